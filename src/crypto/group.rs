@@ -7,6 +7,7 @@
 //! reversed; a scalar is its decimal number.
 
 use std::borrow::Borrow;
+use std::collections::HashMap;
 use std::fmt;
 use std::iter::Sum;
 use std::ops::{Add, Mul, Neg, Sub};
@@ -17,6 +18,7 @@ use curve25519_dalek::edwards::{CompressedEdwardsY, EdwardsBasepointTable, Edwar
 use curve25519_dalek::scalar::Scalar as DalekScalar;
 use curve25519_dalek::traits::{BasepointTable, Identity, IsIdentity, VartimeMultiscalarMul, VartimePrecomputedMultiscalarMul};
 use rand_core::CryptoRng;
+use rayon::prelude::*;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use subtle::{Choice, ConditionallySelectable};
 use zeroize::{Zeroize, Zeroizing};
@@ -322,14 +324,26 @@ impl Encoding {
 
     /// The point of the prime-order subgroup with this canonical encoding.
     pub fn decode(&self) -> Result<Point, NotAPoint> {
+        self.decompress().and_then(check_order)
+    }
+
+    /// What [`decode`](Self::decode) gives for each, on all processors. The order of many points is checked together; if that
+    /// fails, each is checked by itself.
+    fn decode_all(encodings: &[Self]) -> Vec<Result<Point, NotAPoint>> {
+        let on_curve: Vec<_> = encodings.par_iter().map(Self::decompress).collect();
+        let points: Vec<&EdwardsPoint> = on_curve.iter().flatten().collect();
+        if points.len() >= LEAST_BATCH && have_prime_order(&points, digest_all(encodings)) {
+            return on_curve.into_iter().map(|point| point.map(Point)).collect();
+        }
+        on_curve.into_par_iter().map(|point| point.and_then(check_order)).collect()
+    }
+
+    /// The point of the whole curve with this canonical encoding.
+    fn decompress(&self) -> Result<EdwardsPoint, NotAPoint> {
         if !self.is_canonical() {
             return Err(NotAPoint::NotCanonical);
         }
-        let point = CompressedEdwardsY(self.0).decompress().ok_or(NotAPoint::NotOnCurve)?;
-        // q·P = 0, asked as (q − 1)·P = −P because q itself is 0 as a scalar. (q − 1) has few non-zero digits and this way takes
-        // variable time: a quarter less than dalek's `is_torsion_free`.
-        let minus_point = EdwardsPoint::vartime_double_scalar_mul_basepoint(&-DalekScalar::ONE, &point, &DalekScalar::ZERO);
-        if minus_point == -point { Ok(Point(point)) } else { Err(NotAPoint::NotPrimeOrder) }
+        CompressedEdwardsY(self.0).decompress().ok_or(NotAPoint::NotOnCurve)
     }
 
     /// `8·P` for the point P of the whole curve that these bytes encode, canonical or not. The result is always in the
@@ -396,6 +410,82 @@ impl<'de> Deserialize<'de> for Encoding {
     }
 }
 
+/// Many encodings, decoded together. They are looked up by their bytes, so that no caller can take one point for another.
+pub(crate) struct DecodedPoints {
+    places: HashMap<Encoding, usize>,
+    points: Vec<Result<Point, NotAPoint>>,
+}
+
+impl DecodedPoints {
+    pub(crate) fn new(encodings: Vec<Encoding>) -> Self {
+        let (points, places) = rayon::join(|| Encoding::decode_all(&encodings), || encodings.iter().copied().zip(0..).collect());
+        Self { places, points }
+    }
+
+    /// What [`Encoding::decode`] gives, also for an encoding that is not one of them.
+    pub(crate) fn get(&self, encoding: &Encoding) -> Result<Point, NotAPoint> {
+        self.places.get(encoding).and_then(|place| self.points.get(*place)).copied().unwrap_or_else(|| encoding.decode())
+    }
+}
+
+/// A point of the curve as one of the subgroup, if it is one.
+fn check_order(point: EdwardsPoint) -> Result<Point, NotAPoint> {
+    // q·P = 0, asked as (q − 1)·P = −P because q itself is 0 as a scalar. (q − 1) has few non-zero digits and this way takes
+    // variable time: a quarter less than dalek's `is_torsion_free`.
+    let minus_point = EdwardsPoint::vartime_double_scalar_mul_basepoint(&-DalekScalar::ONE, &point, &DalekScalar::ZERO);
+    if minus_point == -point { Ok(Point(point)) } else { Err(NotAPoint::NotPrimeOrder) }
+}
+
+/// Fewer points are checked singly: a batch costs 128 single checks, and its additions.
+const LEAST_BATCH: usize = 256;
+/// Rounds of a batch, with eight subsets each.
+const ROUNDS: u8 = 16;
+
+/// Whether all points are in the subgroup, judged by the sums of 128 random subsets. `seed` must be a digest of all of them.
+///
+/// The curve is the product of the subgroup and a group of order 8, so each point is P_i + T_i, and a sum is in the subgroup
+/// exactly if its T_i add up to 0. Points of the subgroup therefore always pass. Let T_k ≠ 0, and fix which of the other points
+/// a subset has. Its sums with and without point k differ by T_k, so at most one of them passes: probability 1/2 at most,
+/// whatever the other T_i are, and 2^-128 for 128 independent subsets. One sum with long random weights would not do: a part of
+/// order 2 vanishes under every even weight.
+///
+/// The subsets come from SHA-256 of the points, as the challenges of all proofs do. An audit thus says the same each time, and a
+/// forger who changes a point draws all subsets anew: each attempt succeeds with probability 2^-128.
+fn have_prime_order(points: &[&EdwardsPoint], seed: hash::Digest) -> bool {
+    (0..ROUNDS)
+        .into_par_iter()
+        .all(|round| sum_subsets(points, draw_bytes(seed, round)).into_iter().all(|sum| check_order(sum).is_ok()))
+}
+
+/// The seed of a batch.
+fn digest_all(encodings: &[Encoding]) -> hash::Digest {
+    let mut hasher = hash::Hasher::default();
+    hasher.update(b"yepiao/subgroup/v1|");
+    encodings.iter().for_each(|encoding| hasher.update(&encoding.0));
+    hasher.finish()
+}
+
+/// The random bytes of a round, without end.
+fn draw_bytes(seed: hash::Digest, round: u8) -> impl Iterator<Item = u8> {
+    (0_u64..).flat_map(move |block| hash::Digest::of_parts(&[&seed.0, &[round], &block.to_le_bytes()]).0)
+}
+
+/// For each bit of a byte, highest first, the sum of the points whose byte has it set: eight sums for one addition a point.
+fn sum_subsets(points: &[&EdwardsPoint], bytes: impl Iterator<Item = u8>) -> [EdwardsPoint; 8] {
+    let mut buckets = vec![EdwardsPoint::identity(); 256];
+    for (point, byte) in points.iter().zip(bytes) {
+        if let Some(bucket) = buckets.get_mut(usize::from(byte)) {
+            *bucket += *point;
+        }
+    }
+    std::array::from_fn(|_| {
+        // The upper half has the highest bit. Added to the lower half, it leaves the buckets of the other bits.
+        let upper = buckets.split_off(buckets.len() / 2);
+        buckets.iter_mut().zip(&upper).for_each(|(lower, upper)| *lower += upper);
+        upper.iter().sum()
+    })
+}
+
 /// Reads a value from its text.
 fn text<'de, D: Deserializer<'de>, T: FromStr<Err: fmt::Display>>(deserializer: D) -> Result<T, D::Error> {
     struct Text<T>(std::marker::PhantomData<T>);
@@ -446,6 +536,90 @@ mod tests {
                     assert_eq!(encoding.decode(), Err(NotAPoint::NotCanonical));
                 }
             }
+        }
+    }
+
+    /// Enough points of the subgroup for a batch.
+    fn batch(first: u64) -> Vec<Point> {
+        let first = Point::generator_times(&Scalar::from(first));
+        std::iter::successors(Some(first), |point| Some(*point + Point::generator())).take(LEAST_BATCH + 9).collect()
+    }
+
+    /// Adds to the points at these places these multiples of a point of order 8, and expects exactly them to be refused.
+    fn expect_culprits(first: u64, parts: &[(usize, usize)]) {
+        let mut points = batch(first);
+        let mut expected: Vec<_> = points.iter().copied().map(Ok).collect();
+        for &(place, part) in parts {
+            points[place].0 += EIGHT_TORSION[part];
+            expected[place] = Err(NotAPoint::NotPrimeOrder);
+        }
+        assert_eq!(Encoding::decode_all(&Encoding::of_all(&points)), expected, "{parts:?}");
+    }
+
+    #[test]
+    fn a_batch_refuses_each_small_part_alone_and_beside_its_negative() {
+        for part in 1..8 {
+            expect_culprits(0, &[(0, part)]);
+            expect_culprits(1, &[(LEAST_BATCH + 8, part)]);
+            expect_culprits(1, &[(3, part), (4, 8 - part)]);
+            expect_culprits(1, &(0..LEAST_BATCH).map(|place| (place, part)).collect::<Vec<_>>());
+        }
+    }
+
+    #[test]
+    fn a_batch_passes_and_keeps_other_faults_in_their_places() {
+        let points = batch(0);
+        let mut encodings = Encoding::of_all(&points);
+        assert!(have_prime_order(&points.iter().map(|point| &point.0).collect::<Vec<_>>(), digest_all(&encodings)));
+        encodings[5] = Encoding([0xff; 32]);
+        encodings[77] = format!("{:064x}", 2).parse().unwrap();
+        let decoded = Encoding::decode_all(&encodings);
+        assert_eq!((decoded[5], decoded[77]), (Err(NotAPoint::NotCanonical), Err(NotAPoint::NotOnCurve)));
+        assert_eq!(decoded, encodings.iter().map(Encoding::decode).collect::<Vec<_>>());
+    }
+
+    /// Verdicts cannot show this: with far fewer subsets a false point would still hardly ever pass a test.
+    #[test]
+    fn there_are_128_subsets_and_all_change_with_any_point() {
+        let mut encodings = Encoding::of_all(&batch(1));
+        let mut halves = std::collections::BTreeSet::new();
+        for place in [0, 100, LEAST_BATCH + 8] {
+            encodings[place].0[31] ^= 0x80;
+            for round in 0..ROUNDS {
+                let bytes: Vec<u8> = draw_bytes(digest_all(&encodings), round).take(128).collect();
+                for half in bytes.chunks(64) {
+                    halves.extend((0..8).map(|bit| half.iter().map(|byte| byte >> bit & 1).collect::<Vec<_>>()));
+                }
+            }
+        }
+        assert_eq!(halves.len(), 3 * 2 * 128);
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig::with_cases(24))]
+
+        #[test]
+        fn a_batch_names_all_culprits_also_if_their_parts_cancel(
+            first: u64,
+            parts in prop::collection::btree_map(0..LEAST_BATCH, 1..8_usize, 1..9),
+        ) {
+            let mut parts: Vec<_> = parts.into_iter().collect();
+            expect_culprits(first, &parts);
+            let rest = parts.iter().map(|(_, part)| part).sum::<usize>() % 8;
+            if rest != 0 {
+                parts.push((LEAST_BATCH, 8 - rest));
+                expect_culprits(first, &parts);
+            }
+        }
+
+        #[test]
+        fn buckets_give_the_plain_sums_of_subsets(first: u64, bytes in prop::collection::vec(any::<u8>(), 0..LEAST_BATCH)) {
+            let points = batch(first);
+            let points: Vec<_> = points.iter().map(|point| &point.0).collect();
+            let plain = [128, 64, 32, 16, 8, 4, 2, 1].map(|bit| {
+                points.iter().zip(&bytes).filter(|(_, byte)| **byte & bit != 0).map(|(point, _)| *point).sum::<EdwardsPoint>()
+            });
+            prop_assert_eq!(sum_subsets(&points, bytes.into_iter()), plain);
         }
     }
 

@@ -4,14 +4,13 @@ use std::collections::HashMap;
 use std::fmt;
 
 use rand_core::CryptoRng;
-use rayon::prelude::*;
 use serde::{Deserialize, Serialize};
 use zeroize::{Zeroize, ZeroizeOnDrop, Zeroizing};
 
 use super::count::Count;
 use super::json::{self, JsonFault};
 use super::parameters::BASE58;
-use crate::crypto::group::{Encoding, NotAPoint, Point, Scalar};
+use crate::crypto::group::{DecodedPoints, Encoding, NotAPoint, Point, Scalar};
 use crate::crypto::hash::Digest;
 
 /// A private credential: 22 characters of Base58 written `XXXXX-XXXXXX-XXXXX-XXXXXX`. Anyone who has it can vote.
@@ -176,10 +175,13 @@ impl CredentialList {
         let mut first = 0_usize;
         // In chunks: an entry in memory is much larger than the shortest text of a wrong one.
         for texts in texts.chunks(CHUNK) {
-            let read = |(at, text): (usize, &String)| (first.saturating_add(at), entry(first.saturating_add(at), text));
-            let entries: Vec<_> = texts.par_iter().enumerate().map(read).collect();
-            for (index, entry) in entries {
-                let added = entry.and_then(|(encoding, credential)| list.insert(index, encoding, credential));
+            let entries: Vec<_> = (first..).zip(texts).map(|(index, text)| read_entry(index, text)).collect();
+            let decoded = DecodedPoints::new(entries.iter().flatten().map(|(encoding, _)| *encoding).collect());
+            for (index, entry) in (first..).zip(entries) {
+                let added = entry.and_then(|(encoding, weight)| {
+                    let point = decoded.get(&encoding).map_err(|fault| CredentialsFault::Point { index, fault })?;
+                    list.insert(index, encoding, Credential { point, weight })
+                });
                 faults.extend(added.err());
             }
             first = first.saturating_add(texts.len());
@@ -188,6 +190,9 @@ impl CredentialList {
     }
 
     fn insert(&mut self, index: usize, encoding: Encoding, credential: Credential) -> Result<(), CredentialsFault> {
+        if credential.point.is_identity() {
+            return Err(CredentialsFault::Identity { index });
+        }
         if self.positions.contains_key(&encoding) {
             return Err(CredentialsFault::Duplicate { index });
         }
@@ -224,17 +229,12 @@ impl CredentialList {
     }
 }
 
-fn entry(index: usize, text: &str) -> Result<(Encoding, Credential), CredentialsFault> {
+fn read_entry(index: usize, text: &str) -> Result<(Encoding, u64), CredentialsFault> {
     let (point, weight) = match text.split_once(',') {
         None => (text, 1),
         Some((point, weight)) => (point, weight.parse::<Count>().map_err(|_| CredentialsFault::Weight { index })?.0),
     };
-    let encoding: Encoding = point.parse().map_err(|_| CredentialsFault::Form { index })?;
-    let point = encoding.decode().map_err(|fault| CredentialsFault::Point { index, fault })?;
-    if point.is_identity() {
-        return Err(CredentialsFault::Identity { index });
-    }
-    Ok((encoding, Credential { point, weight }))
+    Ok((point.parse().map_err(|_| CredentialsFault::Form { index })?, weight))
 }
 
 #[cfg(test)]

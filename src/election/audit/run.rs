@@ -13,7 +13,7 @@ use crate::crypto::group::Encoding;
 use crate::crypto::hash::Digest;
 use crate::election::archive::{Content, Entry, EventKind, FaultClass, Payload, Reader, SizedEncryptedTally};
 use crate::election::ballot::BallotFault;
-use crate::election::ballot::check::check_listed;
+use crate::election::ballot::check::check_all;
 use crate::election::ballot_box::{BallotBox, Countable};
 use crate::election::count::Count;
 use crate::election::credential::CredentialList;
@@ -24,7 +24,7 @@ use crate::election::tally::{check_result, check_share, check_surplus, combine, 
 use crate::election::trustees::Trustees;
 
 /// Ballots that are checked together, by all processors.
-const CHUNK: usize = 128;
+const CHUNK: usize = 256;
 /// A chunk ends when it holds this many bytes, however few ballots they are.
 const CHUNK_BYTES: usize = 8 << 20;
 
@@ -204,23 +204,26 @@ impl Audit {
         self.setup.as_ref()?.election.as_ref()
     }
 
-    /// Checks each ballot of a chunk by itself, in parallel, except those already known.
+    /// Checks the ballots of a chunk, in parallel, except those already known.
     fn look(&self, chunk: Vec<Entry>, known: &Known<'_>) -> Vec<ExaminedEntry> {
-        let setup = self.setup.as_ref().and_then(|setup| Some((setup.election.as_ref()?, &setup.credentials)));
-        let look = |entry: Entry| {
-            let ballot = match (&entry.content, setup) {
-                (Some(Content { payload: Payload::Ballot(Some(bytes)), event, .. }), Some((election, credentials))) => {
-                    // A payload that was found by its name only may have another content, which is a fault. So a known result
-                    // is used only for an entry without faults.
-                    let known = event.payload.and_then(|digest| known.get(&digest)).filter(|_| entry.faults.is_empty());
-                    let check = || check_listed(election, credentials, bytes).map(Countable::from);
-                    Some(known.map_or_else(check, |known| (*known).clone()))
+        let mut looked: Vec<_> = chunk.into_iter().map(|entry| ExaminedEntry { entry, ballot: None }).collect();
+        let Some(Setup { election: Some(election), credentials, .. }) = &self.setup else { return looked };
+        let (mut open, mut verdicts) = (Vec::new(), Vec::new());
+        for ExaminedEntry { entry, ballot } in &mut looked {
+            let Some(Content { payload: Payload::Ballot(Some(bytes)), event, .. }) = &entry.content else { continue };
+            // A payload that was found by its name only may have another content, which is a fault. So a known result is used
+            // only for an entry without faults.
+            match event.payload.and_then(|digest| known.get(&digest)).filter(|_| entry.faults.is_empty()) {
+                Some(known) => *ballot = Some((*known).clone()),
+                None => {
+                    open.push(bytes.as_slice());
+                    verdicts.push(ballot);
                 }
-                _ => None,
-            };
-            ExaminedEntry { entry, ballot }
-        };
-        chunk.into_par_iter().map(look).collect()
+            }
+        }
+        let checked = check_all(election, credentials, &open);
+        verdicts.into_par_iter().zip(checked).for_each(|(verdict, checked)| *verdict = Some(checked.map(Countable::from)));
+        looked
     }
 
     fn take_all(&mut self, looked: Vec<ExaminedEntry>) {

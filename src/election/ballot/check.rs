@@ -1,9 +1,11 @@
 //! Checks one ballot: recomputes every commitment, equation by equation (the compact check).
 
+use rayon::prelude::*;
+
 use super::claims::{self, Claim, Points, Source};
 use super::{Ballot, BallotFault, CheckedBallot, check_shape};
 use crate::crypto::elgamal::{Ciphertext, EncodedCiphertext};
-use crate::crypto::group::{Encoding, Point, Scalar};
+use crate::crypto::group::{DecodedPoints, Encoding, NotAPoint, Point, Scalar};
 use crate::crypto::hash::Digest;
 use crate::crypto::proof;
 use crate::crypto::signature;
@@ -20,25 +22,65 @@ pub fn check(election: &Election, bytes: &[u8]) -> Result<CheckedBallot, BallotF
 /// As [`check`], but a listed credential's point is not checked again: that was done when the list was read. A credential that
 /// is not listed is checked as usual.
 pub fn check_listed(election: &Election, credentials: &CredentialList, bytes: &[u8]) -> Result<CheckedBallot, BallotFault> {
+    let (ballot, digest) = read_signed(election, credentials, bytes)?;
+    check_answers(election, &ballot, digest, read_points(election, &ballot)?)
+}
+
+/// What [`check_listed`] gives for each ballot, on all processors. The points of all ballots are decoded together.
+pub(crate) fn check_all(
+    election: &Election,
+    credentials: &CredentialList,
+    ballots: &[&[u8]],
+) -> Vec<Result<CheckedBallot, BallotFault>> {
+    let signed: Vec<_> = ballots.par_iter().map(|bytes| read_signed(election, credentials, bytes)).collect();
+    let choices = signed.iter().flatten().flat_map(|(ballot, _)| &ballot.answers).flat_map(|answer| &answer.choices);
+    let decoded = DecodedPoints::new(choices.flat_map(EncodedCiphertext::encodings).copied().collect());
+    let check = |signed: Result<(Ballot, Digest), BallotFault>| {
+        let (ballot, digest) = signed?;
+        check_answers(election, &ballot, digest, read_points_by(election, &ballot, |encoding| decoded.get(encoding))?)
+    };
+    // One at a time, so that no processor waits while another has several left.
+    signed.into_par_iter().with_max_len(1).map(check).collect()
+}
+
+/// A ballot of this election that its credential has signed, and its digest.
+fn read_signed(election: &Election, credentials: &CredentialList, bytes: &[u8]) -> Result<(Ballot, Digest), BallotFault> {
     let ballot = Ballot::parse(bytes)?;
     check_shape(election, &ballot)?;
     // Before the proofs, because it costs a fiftieth of them: without a credential nobody can cause that work.
     let digest = check_signature(credentials, &ballot, bytes)?;
-    let points = read_points(election, &ballot)?;
+    Ok((ballot, digest))
+}
+
+fn check_answers(
+    election: &Election,
+    ballot: &Ballot,
+    digest: Digest,
+    points: Vec<Points>,
+) -> Result<CheckedBallot, BallotFault> {
     hide(&points)?;
-    check_proofs(election, &ballot, &points)?;
+    check_proofs(election, ballot, &points)?;
     let choices = points.into_iter().map(|p| p.choices).collect();
     Ok(CheckedBallot { credential: ballot.credential, digest, choices })
 }
 
 /// The ciphertexts as points of the group.
 pub(super) fn read_points(election: &Election, ballot: &Ballot) -> Result<Vec<Points>, BallotFault> {
+    read_points_by(election, ballot, Encoding::decode)
+}
+
+fn read_points_by(
+    election: &Election,
+    ballot: &Ballot,
+    decode: impl Fn(&Encoding) -> Result<Point, NotAPoint>,
+) -> Result<Vec<Points>, BallotFault> {
     let mut all = Vec::with_capacity(ballot.answers.len());
     for (question, (answer, asked)) in ballot.answers.iter().zip(&election.parameters().questions).enumerate() {
-        let decode = |(choice, encoded): (usize, &EncodedCiphertext)| {
-            encoded.decode().map_err(|fault| BallotFault::Ciphertext { question, choice, fault })
+        let read = |(choice, encoded): (usize, &EncodedCiphertext)| {
+            let point = |encoding| decode(encoding).map_err(|fault| BallotFault::Ciphertext { question, choice, fault });
+            Ok(Ciphertext { alpha: point(&encoded.alpha)?, beta: point(&encoded.beta)? })
         };
-        let choices = answer.choices.iter().enumerate().map(decode).collect::<Result<_, BallotFault>>()?;
+        let choices = answer.choices.iter().enumerate().map(read).collect::<Result<_, BallotFault>>()?;
         all.push(Points::new(choices, asked.allows_blank()));
     }
     Ok(all)

@@ -4,11 +4,11 @@ use chacha20::ChaCha20Rng;
 use proptest::prelude::*;
 use rand_core::SeedableRng as _;
 
-use super::check::check;
+use super::check::{check, check_all};
 use super::hints::{HintedBallot, Hints, HintsFault, check_batch};
 use super::make::{SealFault, Sealer, Selection};
 use super::*;
-use crate::crypto::group::{Point, Scalar};
+use crate::crypto::group::{NotAPoint, Point, Scalar};
 use crate::crypto::seed::Seed;
 use crate::election::credential::CredentialList;
 use crate::election::credential::PrivateCredential;
@@ -243,6 +243,8 @@ proptest! {
         let entries = if listed { vec![(Ballot::parse(&other).unwrap().credential, 1)] } else { Vec::new() };
         let (credentials, _) = CredentialList::parse(&CredentialList::to_json(&entries).unwrap());
         let verdicts = check_batch(&election, &credentials, &batch, &mut ChaCha20Rng::from_seed(weights));
+        let together = check_all(&election, &credentials, &batch.iter().map(|hinted| hinted.ballot).collect::<Vec<_>>());
+        prop_assert!(together.iter().eq(verdicts.iter().map(|verdict| &verdict.ballot)));
         for ((hinted, verdict), (fault, _)) in batch.iter().zip(verdicts).zip(&faults) {
             prop_assert_eq!(&verdict.ballot, &check(&election, hinted.ballot), "the verdict, and the fault it names");
             match fault {
@@ -259,6 +261,24 @@ proptest! {
             }
         }
     }
+}
+
+/// 400 points, so that their order is checked together.
+#[test]
+fn a_point_of_another_order_is_named_among_many_ballots() {
+    let election = election(&[question(20, None, 0, 1)]);
+    let mut ballots: Vec<_> = (0..10).map(|seed| cast(&election, &[marks(20, 1)], seed)).collect();
+    let judge = |ballots: &[Vec<u8>]| {
+        check_all(&election, &CredentialList::default(), &ballots.iter().map(Vec::as_slice).collect::<Vec<_>>())
+    };
+    let mut expected: Vec<_> = ballots.iter().map(|ballot| Ok(check(&election, ballot).unwrap())).collect();
+    assert_eq!(judge(&ballots), expected);
+    let mut spoiled = Ballot::parse(&ballots[6]).unwrap();
+    // y = 0: of order 4.
+    spoiled.answers[0].choices[13].beta = Encoding::from_bytes([0; 32]);
+    ballots[6] = sign_again(&mut spoiled, 6);
+    expected[6] = Err(BallotFault::Ciphertext { question: 0, choice: 13, fault: NotAPoint::NotPrimeOrder });
+    assert_eq!(judge(&ballots), expected);
 }
 
 /// Once the identity as eight times a hint was taken for the ballot's own alpha, and a valid ballot refused.
