@@ -82,27 +82,28 @@ function commonBytes(a: Uint8Array, b: Uint8Array): number {
 
 /** A value and where it stands, for reading a shape: every method throws a fault that names the place. */
 export class Reader {
-  readonly #value: Json | undefined;
-  readonly #path: string;
+  // Not `#`, which becomes a WeakMap for the oldest browsers: a ballot makes hundreds of readers.
+  private readonly value: Json | undefined;
+  private readonly path: string;
 
   constructor(value: Json | undefined, path = '') {
-    this.#value = value;
-    this.#path = path;
+    this.value = value;
+    this.path = path;
   }
 
   /** Throws that this is not `what` it should be. */
   refuse(what: string): never {
-    throw new Fault('json', `${this.#path || '.'}: not ${what}`);
+    throw new Fault('json', `${this.path || '.'}: not ${what}`);
   }
 
   text(): string {
-    const value = this.#value;
+    const value = this.value;
     // Half a pair can come from an escape only, and JSON.stringify would write the same escape again: not Unicode, and refused.
     return typeof value === 'string' && !HALF.test(value) ? value : this.refuse('a text');
   }
 
   isText(): boolean {
-    return typeof this.#value === 'string';
+    return typeof this.value === 'string';
   }
 
   /** A text of which `is` is true. */
@@ -113,41 +114,41 @@ export class Reader {
 
   /** A whole number from 0 to `max`. */
   count(max: number): number {
-    const value = this.#value;
+    const value = this.value;
     return typeof value === 'number' && Number.isInteger(value) && !Object.is(value, -0) && value >= 0 && value <= max
       ? value
       : this.refuse(`a whole number up to ${max}`);
   }
 
   bool(): boolean {
-    return typeof this.#value === 'boolean' ? this.#value : this.refuse('true or false');
+    return typeof this.value === 'boolean' ? this.value : this.refuse('true or false');
   }
 
   list<T>(item: (item: Reader) => T): T[] {
-    const value = this.#value;
+    const value = this.value;
     if (!Array.isArray(value)) return this.refuse('a list');
-    return (value as readonly Json[]).map((entry, index) => item(new Reader(entry, `${this.#path}[${index}]`)));
+    return (value as readonly Json[]).map((entry, index) => item(new Reader(entry, `${this.path}[${index}]`)));
   }
 
   /** An object of any names, all with values of one kind. */
   map<T>(item: (item: Reader) => T): Map<string, T> {
-    const value = this.#value;
+    const value = this.value;
     if (typeof value !== 'object' || value === null || Array.isArray(value)) return this.refuse('an object');
     const entries = Object.entries(value as { readonly [name: string]: Json });
-    return new Map(entries.map(([name, own]) => [name, item(new Reader(own, this.#path))]));
+    return new Map(entries.map(([name, own]) => [name, item(new Reader(own, this.path))]));
   }
 
   /** One field of an object that has others too. */
   field(name: string): Reader {
-    const value = this.#value;
+    const value = this.value;
     const own = typeof value === 'object' && value !== null && !Array.isArray(value) && Object.keys(value).includes(name);
     if (!own) return this.refuse(`an object with the field ${name}`);
-    return new Reader((value as { readonly [name: string]: Json })[name], this.#path ? `${this.#path}.${name}` : name);
+    return new Reader((value as { readonly [name: string]: Json })[name], this.path ? `${this.path}.${name}` : name);
   }
 
   /** An object with fields of these names and no others; those of `optional` may be absent. */
   fields<N extends string, O extends string = never>(names: readonly N[], optional: readonly O[] = []): Fields<N, O> {
-    const value = this.#value;
+    const value = this.value;
     if (typeof value !== 'object' || value === null || Array.isArray(value)) return this.refuse('an object');
     const object = value as { readonly [name: string]: Json };
     const known: readonly string[] = [...names, ...optional];
@@ -155,7 +156,7 @@ export class Reader {
     if (own.some((name) => !known.includes(name)) || names.some((name) => !own.includes(name))) {
       return this.refuse(`an object of the fields ${known.join(', ')}`);
     }
-    const entries = own.map((name) => [name, new Reader(object[name], this.#path ? `${this.#path}.${name}` : name)] as const);
+    const entries = own.map((name) => [name, new Reader(object[name], this.path ? `${this.path}.${name}` : name)] as const);
     return Object.fromEntries(entries) as unknown as Fields<N, O>;
   }
 }

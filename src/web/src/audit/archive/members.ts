@@ -5,7 +5,7 @@
  * Name, size and time determine every byte of a header (mode 0000644, owner and group 0, no "ustar"). So it is not checked field
  * by field but written again and compared.
  */
-import { hex, utf8 } from '../../crypto/bytes.ts';
+import { hex, same, utf8 } from '../../crypto/bytes.ts';
 import { digest } from '../../crypto/hash.ts';
 import type { Input } from '../input.ts';
 import { said, type Said } from '../said.ts';
@@ -97,6 +97,7 @@ const fieldAt = (byte: number): readonly [number, string, string] =>
  * only if nothing else is.
  */
 function firstWrong(block: Uint8Array, expected: Uint8Array): number | undefined {
+  if (same(block, expected)) return undefined;
   const wrong = [...block.keys()].filter((byte) => block[byte] !== expected[byte]);
   return wrong.find((byte) => fieldAt(byte)[2] !== 'checksum') ?? wrong[0];
 }

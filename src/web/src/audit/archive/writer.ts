@@ -29,8 +29,9 @@ export class Writer {
     this.#append('Setup', [election, trustees, credentials, data]);
   }
 
-  ballot(bytes: Uint8Array): void {
-    this.#append('Ballot', [bytes]);
+  /** `own` is the digest of these bytes, by which the caller found them in the log. */
+  ballot(bytes: Uint8Array, own: DigestText): void {
+    this.#append('Ballot', [bytes], () => own);
   }
 
   /** Ends the voting and writes the encrypted tally, of which `tally` is the canonical JSON. */
@@ -41,11 +42,11 @@ export class Writer {
   }
 
   /** Writes the data members and the event that refers to the last of them. */
-  #append(type: EventKind, data: readonly Uint8Array[]): void {
+  #append(type: EventKind, data: readonly Uint8Array[], digestOf = (body: Uint8Array) => hex(digest(body))): void {
     let payload: DigestText | undefined;
     for (const body of data) {
       if (body.length > MAX_MEMBER) throw new TooBig(body.length);
-      payload = hex(digest(body));
+      payload = digestOf(body);
       this.#out.write(writeMember({ kind: 'data', digest: payload }, body, this.#time));
     }
     const event = this.#chain.next(type, payload);

@@ -37,6 +37,7 @@ export function rebuild(work: Work, history: History | undefined, sides: Sides):
   work.trays.examine('cast', history.ballots.length);
   let rebuilders = begin(work, history, sides);
   const [cast, lines] = [new Cast(history), new Lines(stream, MAX_BALLOT)];
+  let bytes = work.read;
   for (let number = 1; !cast.isHopeless; number += 1) {
     const line = lines.next();
     if (line === undefined) break;
@@ -48,13 +49,14 @@ export function rebuild(work: Work, history: History | undefined, sides: Sides):
     if (ballot) cast.look(ballot, line, sides[0].facts.election);
     if (ballot && counts(ballot) && rebuilders) {
       try {
-        for (const { writer } of rebuilders) writer.ballot(line);
+        for (const { writer } of rebuilders) writer.ballot(line, ballot.sha256);
       } catch (error) {
         notRebuilt(work, PEOPLE, error);
         rebuilders = undefined;
       }
     }
-    if (number % STEP === 0) work.progress({ bytes: work.read, ballots: cast.count });
+    bytes += line.length + 1;
+    if (number % STEP === 0) work.progress({ bytes, ballots: sides[0].report.ballots });
   }
   cast.missingUpTo(history.ballots.length);
   for (const fault of cast.faults) work.fail('cast', CAST, fault);
@@ -108,7 +110,7 @@ function begin(work: Work, history: History, sides: Sides): Rebuilder[] | undefi
   try {
     return sides.map((side, index) => {
       const file = index === 0 ? PEOPLE : AREA;
-      const compare = new Compare(work.container.stream(file) ?? EMPTY);
+      const compare = new Compare(work.container.stream(file)?.undigested ?? EMPTY);
       const { credentials } = side.facts.setup;
       return { file, side, compare, writer: new Writer(compare, time, { election, trustees, credentials }) };
     });

@@ -48,6 +48,11 @@ export class EntryStream implements Input {
     return bytes;
   }
 
+  /** The bytes without their digest, for a file that is read a second time. */
+  get undigested(): Input {
+    return this.#pieces;
+  }
+
   /** All that is left. */
   takeAll(): Uint8Array {
     return this.take(Number.MAX_SAFE_INTEGER);
