@@ -24,6 +24,7 @@ export interface KnownElection {
   readonly bytes: Uint8Array;
 }
 
+/** It may be asked again before it has answered. */
 export interface Checker {
   /** Checks ballots of one election, each by itself. */
   ballots(of: KnownElection, ballots: readonly Uint8Array[]): Promise<readonly Checked[]>;

@@ -160,6 +160,7 @@ function save(): void {
       <label for="progress">{{ say(state.step === 'fetching' ? W.fetching : W.working) }} {{ percent }}%</label>
       <progress id="progress" max="100" :value="percent"></progress>
       <p v-if="state.progress.ballots > 0">{{ state.progress.ballots }} {{ say(W.ballots) }}</p>
+      <p v-if="state.step === 'working' && state.timeLeft">{{ say(state.timeLeft) }}</p>
       <p>{{ say(W.local) }}</p>
       <button type="button" class="button" @click="stop">{{ say(W.stop) }}</button>
     </section>

@@ -4,6 +4,7 @@ import type { Said } from '../audit/said.ts';
 import { pollOf, takeAddress } from './address.ts';
 import { entriesOf } from '../audit/record/entries.ts';
 import { fetchElection, fetchEntries, fetchRecord } from './service.ts';
+import { watchPace } from './time-left.ts';
 import { W } from './words.ts';
 import type { Held, Opened } from './work/messages.ts';
 import { GivenUp, Team, type Progress } from './work/team.ts';
@@ -30,6 +31,7 @@ export function useSession() {
     step: 'start' as Step,
     file: '',
     progress: { part: 0, ballots: 0 } as Progress,
+    timeLeft: undefined as Said | undefined,
     /** Why the last thing did not work. */
     problem: undefined as Said | undefined,
   });
@@ -66,9 +68,13 @@ export function useSession() {
   }
 
   async function audit(file: Blob, name: string): Promise<void> {
-    Object.assign(state, { step: 'working', file: name, progress: { part: 0, ballots: 0 } });
+    Object.assign(state, { step: 'working', file: name, progress: { part: 0, ballots: 0 }, timeLeft: undefined });
     [opened.value, held.value, later] = [undefined, [], []];
-    const found = await team.audit(file, name, (progress) => (state.progress = progress));
+    const estimate = watchPace();
+    const found = await team.audit(file, name, (progress) => {
+      state.progress = progress;
+      state.timeLeft = estimate(progress, performance.now());
+    });
     if (found.kind === 'neither') {
       state.step = 'start';
       state.problem = { empty: W.empty, foreign: W.foreign, 'no-manifest': W.noManifest }[found.why];

@@ -79,10 +79,7 @@ const CHUNK_BYTES = 8 << 20;
 /** Audits an archive from its first byte to its last. */
 export async function auditArchive(input: Input, checker: Checker, progress: OnProgress = () => {}): Promise<ArchiveReport> {
   const [reader, audit] = [new ArchiveReader(input), new Audit(checker)];
-  for (let chunk = readChunk(reader); chunk.length > 0; chunk = readChunk(reader)) {
-    await audit.takeAll(chunk, await audit.look(chunk, new Map()));
-    progress({ bytes: reader.bytesRead, ballots: audit.ballots });
-  }
+  await readAll([[reader, audit]], progress);
   return audit.close(reader, true).report;
 }
 
@@ -93,18 +90,47 @@ export async function auditArchive(input: Input, checker: Checker, progress: OnP
 export async function auditPair(people: Input, area: Input, checker: Checker, progress: OnProgress): Promise<[Audited, Audited]> {
   const readers = [new ArchiveReader(people), new ArchiveReader(area)] as const;
   const audits = [new Audit(checker), new Audit(checker)] as const;
-  for (;;) {
-    const [first, second] = readers.map(readChunk) as [Entry[], Entry[]];
-    if (first.length === 0 && second.length === 0) break;
-    const checked = await audits[0].look(first, new Map());
-    // A check says the same only of the same election.
-    const same = audits[0].phi === audits[1].phi;
-    const known = same ? knownOf(first, checked) : new Map<DigestText, Checked>();
-    await audits[0].takeAll(first, checked);
-    await audits[1].takeAll(second, await audits[1].look(second, known));
-    progress({ bytes: readers[0].bytesRead + readers[1].bytesRead, ballots: audits[0].ballots });
-  }
+  await readAll([[readers[0], audits[0]], [readers[1], audits[1]]], progress);
   return [audits[0].close(readers[0], false), audits[1].close(readers[1], false)];
+}
+
+type Side = readonly [ArchiveReader, Audit];
+
+/** Takes every entry in its order. While the checker has one chunk, the chunk before it is counted and the next one read. */
+async function readAll(sides: readonly [Side, ...Side[]], progress: OnProgress): Promise<void> {
+  const [[, first]] = sides;
+  const pending: (() => Promise<void>)[] = [];
+  for (let isOver = false; !isOver; ) {
+    const chunks = sides.map(([reader, audit]) => ({ audit, entries: readChunk(reader) }));
+    const bytes = sides.reduce((sum, [reader]) => sum + reader.bytesRead, 0);
+    isOver = chunks.every(({ entries }) => entries.length === 0);
+    const looking = lookAll(chunks);
+    pending.push(async () => {
+      for (const { audit, entries, checked } of await looking) await audit.takeAll(entries, checked);
+      progress({ bytes, ballots: first.ballots });
+    });
+    // Ballots cannot be checked ahead of their Setup; once it is taken, it never changes.
+    const ahead = !isOver && sides.every(([, audit]) => audit.phi !== undefined) ? 1 : 0;
+    while (pending.length > ahead) await pending.shift()?.();
+  }
+}
+
+interface Chunk {
+  readonly audit: Audit;
+  readonly entries: readonly Entry[];
+}
+type CheckedChunk = Chunk & { readonly checked: readonly (Checked | undefined)[] };
+
+/** Checks the ballots in a chunk of each archive; those that the first one has too, only once. */
+async function lookAll(chunks: readonly Chunk[]): Promise<CheckedChunk[]> {
+  const looked: CheckedChunk[] = [];
+  for (const { audit, entries } of chunks) {
+    const [first] = looked;
+    // A check says the same only of the same election.
+    const known = first && first.audit.phi === audit.phi ? knownOf(first.entries, first.checked) : new Map<DigestText, Checked>();
+    looked.push({ audit, entries, checked: await audit.look(entries, known) });
+  }
+  return looked;
 }
 
 /** What is known of ballots by the digest of their bytes. Without faults the digest is that of the very bytes which were checked. */

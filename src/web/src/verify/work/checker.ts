@@ -6,7 +6,7 @@ import { Fault } from '../../crypto/fault.ts';
 import type { PointText } from '../../crypto/group.ts';
 import type { CheckReply, CheckRequest } from './messages.ts';
 
-/** Ballots in a lot: a ballot takes a tenth of a second, so that the last lots of all end together. */
+/** Ballots in a lot: few, so that the last lots of all end together. */
 const BALLOTS = 4;
 /** Points in a lot. */
 const POINTS = 64;
@@ -36,8 +36,8 @@ export function serve(port: MessagePort): void {
 interface Helper {
   readonly port: MessagePort;
   election: Uint8Array | undefined;
-  /** Takes the answer to the request under way. */
-  resolve: ((reply: CheckReply) => void) | undefined;
+  /** Who waits for the answer to each request under way, oldest first. */
+  readonly waiting: ((reply: CheckReply) => void)[];
 }
 
 /** All checkers behind their ports. */
@@ -46,8 +46,8 @@ export class Spread implements Checker {
 
   constructor(ports: readonly MessagePort[]) {
     this.#helpers = ports.map((port) => {
-      const helper: Helper = { port, election: undefined, resolve: undefined };
-      port.onmessage = ({ data }: MessageEvent<CheckReply>) => helper.resolve?.(data);
+      const helper: Helper = { port, election: undefined, waiting: [] };
+      port.onmessage = ({ data }: MessageEvent<CheckReply>) => helper.waiting.shift()?.(data);
       return helper;
     });
   }
@@ -58,7 +58,8 @@ export class Spread implements Checker {
         helper.election = bytes;
         helper.port.postMessage({ kind: 'election', bytes } satisfies CheckRequest);
       }
-      const reply = await ask(helper, { kind: 'ballots', ballots: lot });
+      // Copies: a part of a buffer would be sent with the whole of it.
+      const reply = await ask(helper, { kind: 'ballots', ballots: lot.map((ballot) => ballot.slice()) });
       return reply.kind === 'ballots' ? reply.checked : [];
     });
   }
@@ -70,23 +71,22 @@ export class Spread implements Checker {
     });
   }
 
-  /** Each helper takes the next lot when it is done with one; the answers come in the order of the items. */
+  /**
+   * All lots go out at once, each to the helper that has least left to do: the auditor hears no answer while it reads on. The answers
+   * come in the order of the items.
+   */
   async #spread<T, R>(items: readonly T[], size: number, work: (helper: Helper, lot: readonly T[]) => Promise<readonly R[]>): Promise<R[]> {
-    const results: R[] = new Array<R>(items.length);
-    let next = 0;
-    const run = async (helper: Helper): Promise<void> => {
-      for (let from = next; from < items.length; from = next) {
-        next += size;
-        (await work(helper, items.slice(from, from + size))).forEach((result, index) => (results[from + index] = result));
-      }
-    };
-    await Promise.all(this.#helpers.map(run));
-    return results;
+    const lots: Promise<readonly R[]>[] = [];
+    for (let from = 0; from < items.length; from += size) {
+      const helper = this.#helpers.reduce((best, own) => (own.waiting.length < best.waiting.length ? own : best));
+      lots.push(work(helper, items.slice(from, from + size)));
+    }
+    return (await Promise.all(lots)).flat();
   }
 }
 
 const ask = (helper: Helper, request: CheckRequest): Promise<CheckReply> =>
   new Promise((resolve) => {
-    helper.resolve = resolve;
+    helper.waiting.push(resolve);
     helper.port.postMessage(request);
   });

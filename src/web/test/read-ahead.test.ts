@@ -1,0 +1,46 @@
+/** An archive of several chunks: it is read on while ballots are checked, and each verdict stays with its ballot. */
+import { setImmediate } from 'node:timers/promises';
+import { expect, it } from 'vitest';
+import { auditPair } from '../src/audit/archive/audit.ts';
+import { Writer } from '../src/audit/archive/writer.ts';
+import { HERE, type Checker } from '../src/audit/checker.ts';
+import { inputOf, sourceOf } from '../src/audit/input.ts';
+import { said } from '../src/audit/said.ts';
+import { concat, hex, textOf, utf8 } from '../src/crypto/bytes.ts';
+import { digest } from '../src/crypto/hash.ts';
+import { vectors } from './support.ts';
+
+const { election } = vectors<{ attacked: { election: string } }>('ballots-by-typescript.json').attacked;
+const { public_key: credential } = JSON.parse(election) as { public_key: string };
+
+/** An archive whose ballots are their numbers; those at the heights `wrong` say so. */
+function writeArchive(count: number, wrong: readonly number[]) {
+  const parts: Uint8Array[] = [];
+  const setup = { election: utf8(election), trustees: utf8('[]'), credentials: utf8(`["${credential}"]`) };
+  const writer = new Writer({ write: (bytes) => parts.push(bytes) }, 1_800_000_000, setup);
+  for (let height = 1; height <= count; height += 1) {
+    const ballot = utf8(wrong.includes(height) ? `"wrong ${height}"` : `"${height}"`);
+    writer.ballot(ballot, hex(digest(ballot)));
+  }
+  return inputOf(sourceOf(concat(...parts)));
+}
+
+it('has two chunks under way, and checks once what both archives hold', async () => {
+  let [open, mostOpen, asked] = [0, 0, 0];
+  const checker: Checker = {
+    points: (texts) => HERE.points(texts),
+    async ballots(_, ballots) {
+      asked += ballots.length;
+      mostOpen = Math.max(mostOpen, (open += ballots.length));
+      // Shorter lots are answered sooner.
+      for (let turn = 0; turn < ballots.length; turn += 1) await setImmediate();
+      open -= ballots.length;
+      return ballots.map((bytes) => (textOf(bytes)?.includes('wrong') ? { fault: said('假', 'false') } : { credential, ciphertexts: new Uint8Array() }));
+    },
+  };
+  const sides = await auditPair(writeArchive(400, [1, 128, 129, 400]), writeArchive(520, [1, 300, 520]), checker, () => undefined);
+  const checks = sides.map(({ report }) => report.checks.find(({ check }) => check === 'ballots'));
+  expect(checks.map((check) => check?.examined)).toEqual([400, 520]);
+  expect(checks.map((check) => check?.findings.map(({ height }) => height))).toEqual([[1, 128, 129, 400], [1, 300, 520]]);
+  expect([mostOpen, asked]).toEqual([256, 520 + 4]);
+});
