@@ -13,7 +13,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// What the pages are built from, in `src/web`.
-const SOURCES: [&str; 12] = [
+const SOURCES: [&str; 13] = [
+    "assembly",
     "desk.html",
     "package-lock.json",
     "package.json",

@@ -49,6 +49,9 @@ const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; w
     img-src 'self' data: blob:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 /// The downloadable file contains its script and style and names their digests itself.
 const POLICY_OF_KEPT: &str = "sandbox allow-downloads allow-scripts; frame-ancestors 'none'";
+/// A worker obeys the policy that comes with its own script. That of an audit may compile WebAssembly, which no page may, and
+/// connects to nothing.
+const POLICY_OF_AUDITS: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; frame-ancestors 'none'";
 /// A year, the longest time that HTTP caches honour.
 const FOR_EVER: &str = "public, max-age=31536000, immutable";
 /// Browsers ask for a page each time, because it names the files that it needs. If it is unchanged, only its ETag is transferred.
@@ -179,6 +182,7 @@ async fn kept(request: HttpRequest, service: web::Data<Service>) -> HttpResponse
 async fn asset(request: HttpRequest, service: web::Data<Service>) -> HttpResponse {
     let name = request.path().trim_start_matches('/');
     match service.pages().0.get(name) {
+        Some(file) if name.starts_with("assets/worker-") => sent(&request, file, POLICY_OF_AUDITS, FOR_EVER),
         Some(file) => sent(&request, file, POLICY, FOR_EVER),
         None => Problem::new(&request, Code::NotFound).error_response(),
     }

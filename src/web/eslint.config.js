@@ -19,6 +19,8 @@ if (gone.length > 0) {
 export default defineConfig(
   // Made by a program: the build, and the types of the API.
   globalIgnores(['dist/', 'src/api/types.ts', ...older]),
+  // AssemblyScript, which only looks like TypeScript; its compiler checks it.
+  globalIgnores(['assembly/']),
   {
     files: ['**/*.ts', '**/*.vue'],
     extends: [js.configs.recommended, ts.configs.recommendedTypeChecked, vue.configs['flat/recommended'], vue.configs['no-layout-rules']],

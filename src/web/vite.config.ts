@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import vue from '@vitejs/plugin-vue';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
+import { assembly } from './tools/assembly.ts';
 
 /**
  * The script that is not a module, so that every browser runs it, in front of all else on the pages of owners. As it is written: nothing may
@@ -25,7 +26,7 @@ function first(): Plugin {
 // The pages, each with its own HTML. Nothing is loaded from another host. `tools/single.mjs` makes the auditor's page once more, as one
 // file; `vite.crypto.config.ts` the cryptography by itself.
 export default defineConfig({
-  plugins: [vue({ features: { optionsAPI: false } }), first()],
+  plugins: [vue({ features: { optionsAPI: false } }), first(), assembly()],
   build: {
     // The oldest browsers with whole numbers of any size as literals: Chrome 80, Safari 14. Younger syntax is compiled; of younger
     // functions, TypeScript lets our code use none (`lib`), and src/crypto/old-browsers.ts adds what the curve's library uses.
@@ -43,7 +44,7 @@ export default defineConfig({
       },
     },
   },
-  worker: { format: 'es' },
+  worker: { format: 'es', plugins: () => [assembly()] },
   test: {
     include: ['test/**/*.test.ts'],
     exclude: ['test/browser/**'],

@@ -1,7 +1,9 @@
 import { defineConfig } from 'vitest/config';
+import { assembly } from './tools/assembly.ts';
 
 // The pages in a real browser: `npm run browser`, after `npm run build`.
 export default defineConfig({
+  plugins: [assembly()],
   test: {
     include: ['test/browser/**/*.test.ts'],
     testTimeout: 180_000,

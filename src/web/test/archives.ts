@@ -1,19 +1,38 @@
 /** Archives and records that others made: the reference archives, and those that `tests/vectors/README.md` describes. */
-import { readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import * as zlib from 'node:zlib';
 import { decompress } from 'fzstd';
 import type { Checked, Checker } from '../src/audit/checker.ts';
 import { HERE } from '../src/audit/checker.ts';
 import { hex } from '../src/crypto/bytes.ts';
+import { useCompiled } from '../src/crypto/compiled.ts';
 import { digest } from '../src/crypto/hash.ts';
 import { vectorPath } from './support.ts';
 
-/** The files of a `.tar.zst` by their names. */
-export function unpack(name: string): Map<string, Uint8Array> {
-  const packed = readFileSync(vectorPath(name));
+// Whoever audits them computes as the page does, or with YEPIAO_PLAIN=1 as a browser without WebAssembly.
+if (!process.env['YEPIAO_PLAIN'] && !useCompiled()) throw new Error('the compiled arithmetic does not run');
+
+/** Five test files read the same vectors, and older Node.js takes seconds to decompress them: it does so once for each content. */
+function decompressOnce(packed: Uint8Array): Uint8Array {
   // Of Node.js since 22.15; ten times as fast.
   const native = (zlib as { zstdDecompressSync?: (bytes: Uint8Array) => Uint8Array }).zstdDecompressSync;
-  const tar = native ? native(packed) : decompress(packed);
+  if (native) return native(packed);
+  const folder = fileURLToPath(new URL('../node_modules/.cache/vectors/', import.meta.url));
+  const kept = `${folder}${hex(digest(packed))}.tar`;
+  if (!existsSync(kept)) {
+    mkdirSync(folder, { recursive: true });
+    // Under another name first: a test beside this one must not read half a file.
+    writeFileSync(`${kept}.${process.pid}`, decompress(packed));
+    renameSync(`${kept}.${process.pid}`, kept);
+  }
+  const { buffer, byteOffset, length } = readFileSync(kept);
+  return new Uint8Array(buffer, byteOffset, length);
+}
+
+/** The files of a `.tar.zst` by their names. */
+export function unpack(name: string): Map<string, Uint8Array> {
+  const tar = decompressOnce(readFileSync(vectorPath(name)));
   const files = new Map<string, Uint8Array>();
   const text = (from: number, length: number): string =>
     new TextDecoder().decode(tar.subarray(from, from + length)).replace(/\0[^]*$/, '');

@@ -1,6 +1,7 @@
 /** Ballots spread over checkers: the same as one alone says, in the same order. */
 import { expect, it } from 'vitest';
 import { checkPoint, HERE } from '../src/audit/checker.ts';
+import { useCompiled } from '../src/crypto/compiled.ts';
 import { Election } from '../src/crypto/election.ts';
 import { serve, Spread } from '../src/verify/work/checker.ts';
 import { utf8 } from '../src/crypto/bytes.ts';
@@ -22,11 +23,13 @@ it('one or many, the answers are the same', async () => {
   const expected = await HERE.ballots(known, ballots);
   expect(expected.filter((own) => 'credential' in own)).toHaveLength(1);
 
+  expect(useCompiled()).toBe(true);
   for (const count of [1, 3, 20]) {
     const channels = Array.from({ length: count }, () => new MessageChannel());
     channels.forEach(({ port1 }) => serve(port1 as unknown as MessagePort));
     const spread = new Spread(channels.map(({ port2 }) => port2 as unknown as MessagePort));
-    expect(await spread.ballots(known, ballots)).toEqual(expected);
+    const both = await Promise.all([spread.ballots(known, ballots), spread.ballots(known, ballots.slice(2, 7))]);
+    expect(both).toEqual([expected, expected.slice(2, 7)]);
     expect(await spread.ballots(known, [])).toEqual([]);
     expect((await spread.points(points)).map((fault) => fault?.code)).toEqual(points.map((text) => checkPoint(text)?.code));
     channels.forEach(({ port1 }) => port1.close());

@@ -1,15 +1,16 @@
 /**
  * How long the auditor's page takes for a record, in a real browser with its workers: `npm run bench-page --prefix src/web --
- * record.zip [smaller.zip]`. Processor time of all the browser's processes (Linux), because a busy neighbour makes the clock say
- * nothing. With two records, what a ballot more takes: neither start nor the rest of the audit counts.
+ * RECORD…`. By the clock, and in processor time of all the browser's processes (Linux), because a busy neighbour makes the clock say
+ * nothing. With BESIDE=FILE, another `yepiao-verify.html` takes its turn after each record.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
 
-const page = new URL('../dist/yepiao-verify.html', import.meta.url);
+const built = new URL('../dist/yepiao-verify.html', import.meta.url);
 const TICK = 10; // Milliseconds: Linux counts processor time in hundredths of a second.
 
-const executablePath = [process.env.CHROMIUM, '/usr/bin/chromium'].find((path) => path && existsSync(path));
+const executablePath = [process.env.CHROMIUM, '/usr/bin/chromium-headless-shell', '/usr/bin/chromium'].find((path) => path && existsSync(path));
 if (!executablePath) throw new Error('there is no chromium; its path can be given as CHROMIUM');
 
 /** Parent and processor time of a process. @param {string} pid @returns {[string, number] | undefined} */
@@ -31,30 +32,35 @@ function spent(root) {
   return [...all].filter(([pid, own]) => own && below(pid)).reduce((sum, [, own]) => sum + (own?.[1] ?? 0), 0);
 }
 
-/** Milliseconds of processor time, and ballots. @param {string} record @returns {Promise<[number, number]>} */
-async function audit(record) {
+/** Audits a record, prints what it took, and returns the seconds. @param {URL} page @param {string} record */
+async function audit(page, record) {
   const server = await chromium.launchServer({ executablePath, chromiumSandbox: process.getuid?.() !== 0 });
   const browser = await chromium.connect(server.wsEndpoint());
   const tab = await (await browser.newContext({ locale: 'zh-CN' })).newPage();
   await tab.goto(page.href);
   const root = server.process().pid ?? 0;
-  const before = spent(root);
+  const [before, began] = [spent(root), performance.now()];
   await tab.locator('input[type=file]').first().setInputFiles(record);
-  await tab.locator('.conclusion').waitFor({ timeout: 600_000 });
-  const after = spent(root);
+  await tab.waitForFunction(() => document.querySelector('.conclusion'), null, { polling: 50, timeout: 3_600_000 });
+  const [clock, processor] = [(performance.now() - began) / 1000, (spent(root) - before) / 1000];
+  const isValid = (await tab.locator('.band.failed').count()) === 0;
   const text = (await tab.locator('section[aria-labelledby=turnout]').textContent()) ?? '';
   const ballots = Number(/计入 (\d+) 张/.exec(text)?.[1]);
   await browser.close();
   await server.close();
-  return [after - before, ballots];
+  if (!isValid) throw new Error(`${record} was refused, so its time says nothing`);
+  console.log(
+    `${page === built ? record : 'the other page'}: ${ballots} ballots in ${clock.toFixed(1)} s, ${(ballots / clock).toFixed(0)} a second; ` +
+      `processor ${processor.toFixed(1)} s, ${((1000 * processor) / ballots).toFixed(1)} ms a ballot with all else`,
+  );
+  return { clock, processor };
 }
 
-const [record, smaller] = process.argv.slice(2);
-if (!record) throw new Error('a record.zip has to be given');
-const [time, ballots] = await audit(record);
-console.log(`${record}: ${ballots} ballots, ${(time / 1000).toFixed(1)} s, ${(time / ballots).toFixed(0)} ms a ballot with all else`);
-if (smaller) {
-  const [less, fewer] = await audit(smaller);
-  console.log(`${smaller}: ${fewer} ballots, ${(less / 1000).toFixed(1)} s`);
-  console.log(`a ballot more: ${((time - less) / (ballots - fewer)).toFixed(0)} ms`);
+const records = process.argv.slice(2);
+if (records.length === 0) throw new Error('a record.zip has to be given');
+for (const record of records) {
+  const ours = await audit(built, record);
+  if (!process.env.BESIDE) continue;
+  const other = await audit(pathToFileURL(process.env.BESIDE), record);
+  console.log(`times faster: clock ${(other.clock / ours.clock).toFixed(1)}, processor ${(other.processor / ours.processor).toFixed(1)}`);
 }

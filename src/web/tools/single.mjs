@@ -38,7 +38,7 @@ export async function singleFile() {
   if (/<\/style/i.test(style)) throw new Error('the style ends its own element');
 
   const digest = (text) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
-  const policy = `default-src 'none'; script-src ${digest(script)}; style-src ${digest(style)}; worker-src blob:; img-src data:; base-uri 'none'; form-action 'none'`;
+  const policy = `default-src 'none'; script-src ${digest(script)} 'wasm-unsafe-eval'; style-src ${digest(style)}; worker-src blob:; img-src data:; base-uri 'none'; form-action 'none'`;
   const page = readFileSync(new URL('../verify.html', import.meta.url), 'utf8');
   const replaced = (text, from, to) => {
     if (!from.test(text)) throw new Error(`verify.html has no ${from}`);

@@ -29,9 +29,9 @@ const BUDGETS = new Map([
   ['verify.html', 1_500],
   ['assets/verify.js', 45_000],
   ['assets/verify.css', 3_000],
-  // The auditor and its checkers: cryptography, audit, and all its words in two languages.
-  ['assets/worker.js', 90_000],
-  [SINGLE, 145_000],
+  // The auditor and its checkers: cryptography, audit, and all its words in two languages. 6 kB are the compiled arithmetic.
+  ['assets/worker.js', 96_000],
+  [SINGLE, 149_000],
   ['start.html', 1_500],
   ['assets/start.js', 8_000],
   ['desk.html', 1_500],

@@ -8,7 +8,7 @@
  * (section 5.1.2) are z in little-endian order.
  */
 import { ed25519 } from '@noble/curves/ed25519.js';
-import { normalizeZ, pippenger } from '@noble/curves/abstract/curve.js';
+import { FpInvertBatch } from '@noble/curves/abstract/modular.js';
 import type { EdwardsPoint } from '@noble/curves/abstract/edwards.js';
 import { fromHex, hex } from './bytes.ts';
 import { Fault } from './fault.ts';
@@ -33,9 +33,16 @@ export const IDENTITY: Point = Curve.ZERO;
  */
 export const GENERATOR: Point = Curve.fromAffine(Curve.BASE.toAffine());
 
-/** The texts of many points, with one field inversion for all of them. */
-export const encodeAll = (points: readonly Point[]): PointText[] =>
-  normalizeZ(Curve, [...points]).map(({ X, Y }) => (X & 1n ? Y + SIGN : Y).toString(16).padStart(64, '0'));
+const digitsOf = (n: bigint): string => n.toString(16).padStart(64, '0');
+
+/** x and y of many points, with one field inversion for all of them. */
+function affineAll(points: readonly Point[]): (readonly [x: bigint, y: bigint])[] {
+  const inverses = FpInvertBatch(Curve.Fp, points.map(({ Z }) => Z));
+  return points.map(({ X, Y }, index) => [(X * (inverses[index] as bigint)) % P, (Y * (inverses[index] as bigint)) % P]);
+}
+
+/** The texts of many points. */
+export const encodeAll = (points: readonly Point[]): PointText[] => affineAll(points).map(([x, y]) => digitsOf(x & 1n ? y + SIGN : y));
 
 /** A point's text. */
 export const encode = (point: Point): PointText => encodeAll([point])[0] as PointText;
@@ -61,37 +68,71 @@ export function decodeMultiplied(text: PointText): Multiplied {
   if (y >= P || (z >= SIGN && (y === 1n || y === P - 1n))) {
     throw new Fault('point-not-canonical', 'not the canonical encoding of a point');
   }
-  let point: Point;
-  try {
-    point = Curve.fromBytes(littleEndian(text));
-  } catch {
-    throw new Fault('point-not-on-curve', 'not on the curve');
-  }
+  const point = arithmetic.decompress(y, z >= SIGN);
+  if (!point) throw new Fault('point-not-on-curve', 'not on the curve');
   const multiplied = new Multiplied(point);
-  if (!multiplied.times(Q).is0()) throw new Fault('point-not-prime-order', 'not in the subgroup of prime order');
+  if (!arithmetic.hasPrimeOrder(multiplied)) throw new Fault('point-not-prime-order', 'not in the subgroup of prime order');
   return multiplied;
 }
+
+/** n·P, of a public number 0 ≤ n < q and a public point. */
+export type Term = readonly [n: Scalar, base: FixedBase | Multiplied];
+
+/** What takes the time of a check. Variable time: no secret may pass through it. */
+export interface Arithmetic {
+  /** The point of the whole curve with this y < p and such an x, if there is one. */
+  decompress(y: bigint, isXOdd: boolean): Point | undefined;
+  /** Whether q·P is the identity. */
+  hasPrimeOrder(base: Multiplied): boolean;
+  sum(terms: readonly Term[]): Point;
+}
+
+/** The library's arithmetic: it runs in every browser, and tests hold the compiled one to it. */
+export const PLAIN: Arithmetic = {
+  decompress(y, isXOdd) {
+    try {
+      return Curve.fromBytes(littleEndian(digitsOf(isXOdd ? y + SIGN : y)));
+    } catch {
+      return undefined;
+    }
+  },
+  hasPrimeOrder: (base) => base.times(Q).is0(),
+  sum: (terms) => terms.reduce((sum, [n, base]) => sum.add(base.times(n)), IDENTITY),
+};
+
+let arithmetic = PLAIN;
+
+/** Chooses how this page or worker computes from now on. No result depends on it, so it is not a parameter of every check. */
+export function useArithmetic(chosen: Arithmetic): void {
+  arithmetic = chosen;
+}
+
+/** Σ n_i·P_i. Variable time. */
+export const sumTerms = (...terms: readonly Term[]): Point => arithmetic.sum(terms);
+
+/** The point that an {@link Arithmetic} computed: x = X/Z, y = Y/Z, x·y = T/Z. */
+export const pointOfCoordinates = (X: bigint, Y: bigint, Z: bigint, T: bigint): Point => new Curve(X, Y, Z, T);
 
 /** 8·P. */
 export const timesEight = (point: Point): Point => point.double().double().double();
 
 /** A point with a table for it, for many multiplications. The table is made at the first, in some 20 ms. */
 export class FixedBase {
-  readonly #point: Point;
+  readonly point: Point;
 
   constructor(point: Point) {
     // Precomputed multiples hang on the object: another's window must not be changed.
-    this.#point = Curve.fromAffine(point.toAffine()).precompute(6);
+    this.point = Curve.fromAffine(point.toAffine()).precompute(6);
   }
 
   /** `secret · point`, by the same operations for every secret but 0, which must not occur. */
   timesSecret(secret: Scalar): Point {
-    return this.#point.multiply(secret);
+    return this.point.multiply(secret);
   }
 
   /** `scalar · point`. */
   times(scalar: Scalar): Point {
-    return this.#point.multiplyUnsafe(scalar);
+    return this.point.multiplyUnsafe(scalar);
   }
 }
 
@@ -153,9 +194,9 @@ function powersOf16(point: Point): Point[] {
   return powers;
 }
 
-/** Σ n_i·P_i of public numbers 0 ≤ n_i < q and public points (Pippenger). Variable time. */
+/** Σ n_i·P_i of public numbers 0 ≤ n_i < q and public points. Variable time. */
 export const weightedSum = (scalars: readonly Scalar[], points: readonly Point[]): Point =>
-  pippenger(Curve, [...points], [...scalars]);
+  arithmetic.sum(points.map((point, index) => [scalars[index] as Scalar, new Multiplied(point)]));
 
 const HALF = Curve.Fp.BYTES;
 
@@ -164,21 +205,22 @@ const HALF = Curve.Fp.BYTES;
  * must know that points of the subgroup were written.
  */
 export function packPoints(points: readonly Point[]): Uint8Array {
-  const bytes = new Uint8Array(2 * HALF * points.length);
-  normalizeZ(Curve, [...points]).forEach(({ X, Y }, index) => {
-    const digits = X.toString(16).padStart(2 * HALF, '0') + Y.toString(16).padStart(2 * HALF, '0');
-    bytes.set(fromHex(digits) as Uint8Array, 2 * HALF * index);
+  const view = new DataView(new ArrayBuffer(2 * HALF * points.length));
+  affineAll(points).flat().forEach((n, index) => {
+    for (let at = HALF - 4; at >= 0; at -= 4, n >>= 32n) view.setUint32(HALF * index + at, Number(n & 0xffffffffn));
   });
-  return bytes;
+  return new Uint8Array(view.buffer);
 }
 
 /** The points that {@link packPoints} wrote. */
 export function unpackPoints(bytes: Uint8Array): Point[] {
   const points: Point[] = [];
-  for (let at = 0; at < bytes.length; at += 2 * HALF) {
-    const digits = hex(bytes.subarray(at, at + 2 * HALF));
-    const [x, y] = [BigInt(`0x${digits.slice(0, 2 * HALF)}`), BigInt(`0x${digits.slice(2 * HALF)}`)];
-    points.push(Curve.fromAffine({ x, y }));
-  }
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  const read = (from: number): bigint => {
+    let n = 0n;
+    for (let at = from; at < from + HALF; at += 4) n = (n << 32n) | BigInt(view.getUint32(at));
+    return n;
+  };
+  for (let at = 0; at < bytes.length; at += 2 * HALF) points.push(Curve.fromAffine({ x: read(at), y: read(at + HALF) }));
   return points;
 }

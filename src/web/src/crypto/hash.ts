@@ -1,16 +1,33 @@
 /** SHA-256 as the protocol writes it: H and Hq at the head of protocol.md Part II. */
 import { sha256 } from '@noble/hashes/sha2.js';
-import { base64, concat, utf8 } from './bytes.ts';
+import { base64, utf8 } from './bytes.ts';
 import { scalarOfBytes, type Scalar } from './scalar.ts';
 
 /** 32 bytes. */
 export type Digest = Uint8Array;
 
+/** A SHA-256 under way. */
+export interface Sha256 {
+  update(bytes: Uint8Array): unknown;
+  digest(): Digest;
+}
+
+let beginHash = (): Sha256 => sha256.create();
+
+/** Chooses how this page or worker hashes from now on. */
+export function useSha256(begin: () => Sha256): void {
+  beginHash = begin;
+}
+
 /** SHA-256 of the parts one after another. */
-export const digest = (...parts: readonly Uint8Array[]): Digest => sha256(concat(...parts));
+export function digest(...parts: readonly Uint8Array[]): Digest {
+  const hash = beginHash();
+  for (const part of parts) hash.update(part);
+  return hash.digest();
+}
 
 /** `H(s)`: SHA-256 of a text's UTF-8 bytes. */
-export const digestOfText = (text: string): Digest => sha256(utf8(text));
+export const digestOfText = (text: string): Digest => digest(utf8(text));
 
 /** `b64`: 43 characters, base64 without its one `=`. So are φ, a ballot's hash and its tracker written. */
 export const base64Digest = (value: Digest): string => base64(value).slice(0, 43);
@@ -20,7 +37,7 @@ export const hashToScalar = (text: string): Scalar => scalarOfBytes(digestOfText
 
 /** SHA-256 of bytes that come piece by piece. */
 export class Hasher {
-  readonly #hash = sha256.create();
+  readonly #hash = beginHash();
 
   update(bytes: Uint8Array): void {
     this.#hash.update(bytes);

@@ -15,6 +15,7 @@ const YOUNGER: Readonly<Record<string, string>> = {
   Uint8Array: 'fromBase64 fromHex',
   'Uint8Array.prototype': 'toBase64 toHex setFromBase64 setFromHex',
   'ArrayBuffer.prototype': 'transfer transferToFixedLength resize',
+  'DataView.prototype': 'getBigInt64 getBigUint64 setBigInt64 setBigUint64',
   'String.prototype': 'replaceAll at isWellFormed toWellFormed',
   Promise: 'any withResolvers try',
   Map: 'groupBy',

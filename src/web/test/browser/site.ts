@@ -24,6 +24,9 @@ const HEADERS = {
 /** And to the page that is one file, which names its script and style by their digests itself (`src/api/pages.rs`). */
 const KEPT = { ...HEADERS, 'Content-Security-Policy': "sandbox allow-downloads allow-scripts; frame-ancestors 'none'" };
 
+/** And to the workers of an audit. */
+const AUDITS = { ...HEADERS, 'Content-Security-Policy': "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; frame-ancestors 'none'" };
+
 /** Serves `dist`, and public documents by their paths. A document may come `in part`, and then nothing more until `letGo` is called. */
 export async function serve(documents: ReadonlyMap<string, Uint8Array | { readonly inPart: Uint8Array; letGo?: () => void }>): Promise<{ server: Server; origin: string; asked: string[] }> {
   const asked: string[] = [];
@@ -41,7 +44,7 @@ export async function serve(documents: ReadonlyMap<string, Uint8Array | { readon
     const file = new URL(page ? page[1] : `.${path}`, dist);
     if (!file.href.startsWith(dist.href) || !existsSync(file)) return response.writeHead(404, HEADERS).end();
     const type = TYPES[extname(file.pathname)] ?? 'application/octet-stream';
-    const headers = file.href === singleFile ? KEPT : HEADERS;
+    const headers = file.href === singleFile ? KEPT : path.startsWith('/assets/worker-') ? AUDITS : HEADERS;
     return response.writeHead(200, { ...headers, 'Content-Type': type }).end(readFileSync(file));
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
@@ -206,3 +209,9 @@ const PIECE = 1400;
 
 /** A file of the vectors. */
 export const vectorFile = (name: string): string => fileURLToPath(new URL(`../../../../tests/vectors/${name}`, import.meta.url));
+
+/** Expects that the page has workers, and that the policy of each lets it compile WebAssembly: an audit would only be slow without. */
+export async function expectWebAssembly(page: Page): Promise<void> {
+  const compile = () => WebAssembly.compile(Uint8Array.of(0, 0x61, 0x73, 0x6d, 1, 0, 0, 0)).then(() => 'compiled', String);
+  expect(new Set(await Promise.all(page.workers().map((worker) => worker.evaluate(compile))))).toEqual(new Set(['compiled']));
+}

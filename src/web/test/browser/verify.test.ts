@@ -18,7 +18,7 @@ import { limitOf } from '../../src/audit/record/files.ts';
 import { unpack } from '../archives.ts';
 import { note, noteKey } from '../signed.ts';
 import { selectionsOf, vectors } from '../support.ts';
-import { axeViolations, launch, open, readAloud, serve, shoot, singleFile, tooSmall, untranslated, vectorFile, type Look } from './site.ts';
+import { axeViolations, expectWebAssembly, launch, open, readAloud, serve, shoot, singleFile, tooSmall, untranslated, vectorFile, type Look } from './site.ts';
 
 const record = new Uint8Array(readFileSync(vectorFile('record.zip')));
 const forged = unpack('forged.tar.zst');
@@ -193,6 +193,7 @@ describe('a good record', () => {
   it('is fetched from the service by link', async () => {
     const { page, context, complaints } = await visit(`/verify?poll=${opening.uuid}`);
     await conclusion(page).waitFor();
+    await expectWebAssembly(page);
     expect(await conclusion(page).textContent()).toContain('各项检查都通过');
     expect(complaints).toEqual([]);
     await page.goto(`${site.origin}/verify?poll=2u7ms3ENMoqM4QLuhWD1Ac`);
@@ -219,8 +220,11 @@ describe('what does not come to an end', () => {
 
   it('an audit that is stopped', async () => {
     const { page, context, complaints } = await visit();
+    // Workers that never answer: real ones might be done before the click.
+    await context.route('**/assets/worker-*', (route) => route.fulfill({ contentType: 'text/javascript', body: '' }));
     await choose(page, named('record.zip', bytesOf('simulated-committee.zip')));
     await page.getByRole('button', { name: '停止' }).click();
+    await context.unrouteAll({ behavior: 'ignoreErrors' });
     await audit(page, 'record.zip', record);
     expect(await page.locator('.band.passed').count()).toBe(2);
     expect(complaints).toEqual([]);
@@ -382,6 +386,7 @@ describe('the page that is one file, opened from the disk without a network', ()
       own.on('request', (request) => asked.push(request.url()));
     });
     await audit(page, 'record.zip', record);
+    await expectWebAssembly(page);
     // The page itself, and its workers, which it has in it; nothing else is asked for, of the disk or of anybody.
     expect(asked.filter((url) => !url.startsWith('blob:') && !url.startsWith('data:'))).toEqual([pathToFileURL(alone).href]);
     expect(await readAloud(page)).toContain('zh-CN: 全部检查通过');
@@ -407,6 +412,7 @@ describe('the page that is one file, opened from the disk without a network', ()
   it('loads nothing', () => {
     const text = readFileSync(new URL(singleFile), 'utf8');
     expect(text.match(/\s(?:src|href)="(?!data:,)[^"]*"/g)).toBeNull();
+    expect(utf8(text).length).toBeLessThan(900_000);
     expect(digest(utf8(text)).length).toBe(32);
   });
 });

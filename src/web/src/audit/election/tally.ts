@@ -12,6 +12,7 @@ import {
   IDENTITY,
   isPointText,
   Multiplied,
+  sumTerms,
   weightedSum,
   type Point,
   type PointText,
@@ -98,8 +99,8 @@ export function checkShare(phi: string, key: Multiplied, keyText: PointText, tal
         return said(zh, `decryption_factors${en}`);
       }
       const { challenge, response } = proofOfText(proofs[question]?.[answer] as ProofText);
-      const a = GENERATOR_BASE.times(response).add(key.times(challenge));
-      const b = alpha.multiplyUnsafe(response).add(factor.times(challenge));
+      const a = sumTerms([response, GENERATOR_BASE], [challenge, key]);
+      const b = sumTerms([response, new Multiplied(alpha)], [challenge, factor]);
       if (challenge !== challengeOf(`decrypt|${phi}|${keyText}|`, encodeAll([a, b]))) {
         const { zh, en } = place(question, answer, '份数据的证明是假的，不是用本人钥匙开的', 'the proof is false');
         return said(zh, `decryption_proofs${en}`);
@@ -206,7 +207,7 @@ export function checkResult(opened: Rows<Point>, published: Rows<bigint>): Said[
   return opened.flatMap((row, question) =>
     row.flatMap((point, answer) => {
       const number = published[question]?.[answer] as bigint;
-      if (GENERATOR_BASE.times(reduce(number)).equals(point)) return [];
+      if (sumTerms([reduce(number), GENERATOR_BASE]).equals(point)) return [];
       const { zh, en } = place(question, answer, '个数字，不是受托人开出的数字', "not what the trustees' shares open");
       return [said(zh, `result${en}`)];
     }),

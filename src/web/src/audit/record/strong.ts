@@ -11,7 +11,7 @@
  */
 import { hex } from '../../crypto/bytes.ts';
 import type { Ciphertext } from '../../crypto/elgamal.ts';
-import { decode, encodeAll, GENERATOR_BASE, type Multiplied, type Point, type PointText, weightedSum } from '../../crypto/group.ts';
+import { decode, encodeAll, GENERATOR_BASE, type Multiplied, type Point, type PointText, sumTerms, weightedSum } from '../../crypto/group.ts';
 import { digestOfText, hashToScalar } from '../../crypto/hash.ts';
 import { challengeOf, proofOfText, type ProofText } from '../../crypto/proof.ts';
 import { sameShape, type Rows, type Share } from '../election/tally.ts';
@@ -101,7 +101,7 @@ function holds(
   const alpha = weightedSum(weights, pairs.map((pair) => pair.alpha));
   const factor = weightedSum(weights, pairs.map((pair) => pair.factor));
   const { challenge: c, response: t } = proofOfText(text);
-  const a = GENERATOR_BASE.times(t).add(key.times(c));
+  const a = sumTerms([t, GENERATOR_BASE], [c, key]);
   const b = weightedSum([t, c], [alpha, factor]);
   return c === challengeOf(`yepiao/decrypt-proof/v1|${e}|`, encodeAll([a, b]));
 }

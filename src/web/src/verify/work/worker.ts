@@ -1,5 +1,6 @@
 /** Entry point of all workers. The first message says whether it is the auditor or a checker. */
 import '../../crypto/old-browsers.ts';
+import { useCompiled } from '../../crypto/compiled.ts';
 import { Auditor } from './auditor.ts';
 import { serve, Spread } from './checker.ts';
 import type { Reply, Start, Task } from './messages.ts';
@@ -10,6 +11,8 @@ interface Scope {
   postMessage(message: unknown): void;
 }
 const scope = globalThis as unknown as Scope;
+
+useCompiled();
 
 scope.onmessage = ({ data }: MessageEvent<Start>) => {
   if (data.role === 'checker') {

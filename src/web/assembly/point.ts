@@ -1,0 +1,124 @@
+/**
+ * Points of the curve −x² + y² = 1 + d·x²·y², with the formulas and the letters of RFC 8032, sections 5.1.3 and 5.1.4. They are
+ * complete: right for every pair of points of the curve, equal ones and those of small order too.
+ *
+ * A point is the address of four elements X, Y, Z, T with x = X/Z, y = Y/Z and x·y = T/Z. An addend is a point prepared for being
+ * added: Y − X, Y + X, 2·Z and 2·d·T in their places.
+ */
+import { add, areEqual, copy, ELEMENT, isOdd, multiply, ONE, raiseForRoot, square, subtract, ZERO } from './field';
+
+/** Bytes of a point or an addend. */
+export const POINT: usize = 4 * ELEMENT;
+const X: usize = 0;
+export const Y: usize = ELEMENT;
+const Z: usize = 2 * ELEMENT;
+const T: usize = 3 * ELEMENT;
+
+/** d = −121665/121666. */
+const CURVE_D = memory.data<i32>([
+  0x135978a3, 0x0f5a6e50, 0x10762add, 0x00149a82, 0x1e898007, 0x003cbbbc, 0x19ce331d, 0x1dc56dff, 0x0052036c,
+]);
+const TWICE_D = memory.data<i32>([
+  0x06b2f159, 0x1eb4dca1, 0x00ec55ba, 0x00293505, 0x1d13000e, 0x00797779, 0x139c663a, 0x1b8adbff, 0x002406d9,
+]);
+/** 2^((p − 1)/4). */
+const ROOT_OF_MINUS_ONE = memory.data<i32>([
+  0x0a0ea0b0, 0x0770d93a, 0x0bf91e31, 0x06300d5a, 0x1d7a72f4, 0x004c9efd, 0x1c2cad34, 0x1009f83b, 0x002b8324,
+]);
+
+const A = memory.data(i32(ELEMENT));
+const B = memory.data(i32(ELEMENT));
+const C = memory.data(i32(ELEMENT));
+const D = memory.data(i32(ELEMENT));
+const E = memory.data(i32(ELEMENT));
+const F = memory.data(i32(ELEMENT));
+const G = memory.data(i32(ELEMENT));
+const H = memory.data(i32(ELEMENT));
+const U = memory.data(i32(ELEMENT));
+const V = memory.data(i32(ELEMENT));
+
+export function setIdentity(point: usize): void {
+  copy(point + X, ZERO);
+  copy(point + Y, ONE);
+  copy(point + Z, ONE);
+  copy(point + T, ZERO);
+}
+
+export function isIdentity(point: usize): bool {
+  return areEqual(point + X, ZERO) && areEqual(point + Y, point + Z) && !areEqual(point + Z, ZERO);
+}
+
+export function prepareAddend(addend: usize, point: usize): void {
+  subtract(addend + X, point + Y, point + X);
+  add(addend + Y, point + Y, point + X);
+  add(addend + Z, point + Z, point + Z);
+  multiply(addend + T, point + T, TWICE_D);
+}
+
+/** Adds to a point an addend, or its negative, whose X and T have the other sign. */
+export function addTo(point: usize, addend: usize, isNegative: bool): void {
+  subtract(A, point + Y, point + X);
+  add(B, point + Y, point + X);
+  multiply(A, A, addend + (isNegative ? Y : X));
+  multiply(B, B, addend + (isNegative ? X : Y));
+  multiply(C, point + T, addend + T);
+  multiply(D, point + Z, addend + Z);
+  subtract(E, B, A);
+  add(H, B, A);
+  subtract(isNegative ? G : F, D, C);
+  add(isNegative ? F : G, D, C);
+  multiply(point + X, E, F);
+  multiply(point + Y, G, H);
+  multiply(point + Z, F, G);
+  multiply(point + T, E, H);
+}
+
+/** Doubles a point at least once. Doubling does not read T, so only the last one computes it. */
+export function double(point: usize, times: i32): void {
+  for (let i = 0; i < times; i++) {
+    add(E, point + X, point + Y);
+    square(A, point + X);
+    square(B, point + Y);
+    square(C, point + Z);
+    square(E, E);
+    add(H, A, B);
+    subtract(G, A, B);
+    add(C, C, C);
+    subtract(E, H, E);
+    add(F, C, G);
+    multiply(point + Y, G, H);
+    multiply(point + X, E, F);
+    multiply(point + Z, F, G);
+  }
+  multiply(point + T, E, H);
+}
+
+/** Completes a point of which Y is given, with Z = 1. False if the curve has none with such an x. */
+export function recoverX(point: usize, isXOdd: bool): bool {
+  const x = point + X;
+  // x² = u/v with u = y² − 1 and v = d·y² + 1.
+  square(A, point + Y);
+  subtract(U, A, ONE);
+  multiply(V, A, CURVE_D);
+  add(V, V, ONE);
+  // The candidate u·v³·(u·v⁷)^((p − 5)/8).
+  square(A, V);
+  multiply(B, A, V);
+  multiply(B, B, U);
+  square(A, A);
+  multiply(A, A, B);
+  raiseForRoot(A, A);
+  multiply(x, A, B);
+  if (!isRoot(x)) multiply(x, x, ROOT_OF_MINUS_ONE);
+  if (isOdd(x) != isXOdd) subtract(x, ZERO, x);
+  copy(point + Z, ONE);
+  multiply(point + T, x, point + Y);
+  return isRoot(x) && isOdd(x) == isXOdd;
+}
+
+/** Whether v·x² = u, which is the equation of the curve. */
+function isRoot(x: usize): bool {
+  square(A, x);
+  multiply(A, A, V);
+  return areEqual(A, U);
+}

@@ -1,0 +1,165 @@
+/**
+ * The arithmetic of checks in WebAssembly (`assembly/`), for whoever audits. Proofs are checked by the same code with and without
+ * it: only what `group.ts` calls {@link Arithmetic} is replaced, and SHA-256.
+ */
+import code from '../../assembly/index.ts?assembly';
+import { fromBase64, same } from './bytes.ts';
+import { encode, FixedBase, GENERATOR, GENERATOR_EIGHTH, Multiplied, pointOfCoordinates, useArithmetic } from './group.ts';
+import type { Arithmetic, Point } from './group.ts';
+import { digest, useSha256, type Sha256 } from './hash.ts';
+import { Q } from './scalar.ts';
+
+/** The exports of `assembly/curve.ts`, which describes them. */
+interface Curve extends Record<'numbers' | 'free' | 'powersSize' | 'multiplesSize', { readonly value: number }> {
+  readonly memory: WebAssembly.Memory;
+  readonly takePoint: () => void;
+  readonly decompress: (isXOdd: boolean) => 0 | 1;
+  readonly makePowers: (table: number) => void;
+  readonly makeMultiples: (table: number) => void;
+  readonly clearSum: () => void;
+  readonly addByPowers: (table: number) => void;
+  readonly addByMultiples: (table: number) => void;
+  readonly isSumIdentity: () => 0 | 1;
+  readonly writeSum: () => void;
+}
+
+/** Those of `assembly/sha256.ts`. */
+interface Hash extends Record<'hashState' | 'inputSize', { readonly value: number }> {
+  readonly memory: WebAssembly.Memory;
+  readonly beginHash: () => void;
+  readonly hashInput: (length: number) => void;
+  readonly endHash: (length: number) => void;
+}
+
+const CODE = fromBase64(code) as Uint8Array<ArrayBuffer>;
+/** Each instance has a memory of its own. */
+const instantiate = (): unknown => new WebAssembly.Instance(new WebAssembly.Module(CODE)).exports;
+
+/** Tables that are kept: for the points of a ballot with over a hundred answers, and for G and the keys of elections. */
+const [POWERS, MULTIPLES] = [256, 4];
+/** Bytes by which the memory of WebAssembly grows. */
+const PAGE = 1 << 16;
+
+/** Lets this worker compute in WebAssembly. False if the browser has none or forbids it: then the plain arithmetic stays. */
+export function useCompiled(): boolean {
+  try {
+    const [compiled, beginHash] = [compileArithmetic(), compileSha256()];
+    // Trials with known results. The first throws in Safari 14, which has WebAssembly but no 64-bit numbers in a DataView.
+    if (encode(compiled.sum([[Q + 8n, new Multiplied(GENERATOR_EIGHTH)]])) !== encode(GENERATOR)) return false;
+    const hash = beginHash();
+    hash.update(CODE);
+    if (!same(hash.digest(), digest(CODE))) return false;
+    useArithmetic(compiled);
+    useSha256(beginHash);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Throws where WebAssembly cannot run. */
+export function compileArithmetic(): Arithmetic {
+  const curve = instantiate() as Curve;
+  let free = curve.free.value;
+
+  /** Room for tables, and the function that finds a point's. A new table takes the place of the oldest. */
+  function keepTables(count: number, size: number, make: (table: number) => void): (point: Point) => number {
+    const first = free;
+    free += count * size;
+    curve.memory.grow(Math.ceil((count * size) / PAGE) + 1);
+    const tables = new Map<Point | undefined, number>();
+    const owners: Point[] = [];
+    let next = 0;
+    return (point) => {
+      let table = tables.get(point);
+      if (table !== undefined) return table;
+      table = first + next * size;
+      tables.delete(owners[next]);
+      [point.X, point.Y, point.Z, point.T].forEach((coordinate, index) => writeNumber(numbers, index, coordinate));
+      curve.takePoint();
+      make(table);
+      tables.set(point, table);
+      owners[next] = point;
+      next = (next + 1) % count;
+      return table;
+    };
+  }
+
+  const findPowers = keepTables(POWERS, curve.powersSize.value, curve.makePowers);
+  const findMultiples = keepTables(MULTIPLES, curve.multiplesSize.value, curve.makeMultiples);
+  // Only now: a memory that grows gets another buffer.
+  const numbers = new DataView(curve.memory.buffer, curve.numbers.value);
+  const readPoint = (): Point =>
+    pointOfCoordinates(readNumber(numbers, 0), readNumber(numbers, 1), readNumber(numbers, 2), readNumber(numbers, 3));
+
+  function addMultiple(n: bigint, table: number, add: (table: number) => void): void {
+    if (n >> 253n !== 0n) throw new RangeError('not a number below 2^253');
+    writeNumber(numbers, 0, n);
+    add(table);
+  }
+
+  return {
+    decompress(y, isXOdd) {
+      writeNumber(numbers, 0, y);
+      return curve.decompress(isXOdd) ? readPoint() : undefined;
+    },
+    hasPrimeOrder({ point }) {
+      curve.clearSum();
+      addMultiple(Q, findPowers(point), curve.addByPowers);
+      return curve.isSumIdentity() === 1;
+    },
+    sum(terms) {
+      curve.clearSum();
+      for (const [n, base] of terms) {
+        if (base instanceof FixedBase) addMultiple(n, findMultiples(base.point), curve.addByMultiples);
+        else addMultiple(n, findPowers(base.point), curve.addByPowers);
+      }
+      curve.writeSum();
+      return readPoint();
+    },
+  };
+}
+
+/** Throws where WebAssembly cannot run. */
+export function compileSha256(): () => Sha256 {
+  const hash = instantiate() as Hash;
+  const size = hash.inputSize.value;
+  const memory = new Uint8Array(hash.memory.buffer, hash.hashState.value);
+  // In two parts, because browsers make arrays of up to 64 bytes far quicker than longer ones.
+  const saveState = () => [memory.slice(0, 32), memory.slice(32, 96)] as const;
+  hash.beginHash();
+  const initial = saveState();
+  return () => {
+    let [state, length] = [initial, 0];
+    const restoreState = (): void => state.forEach((part, index) => memory.set(part, 32 * index));
+    return {
+      update(bytes) {
+        restoreState();
+        for (let at = 0; at < bytes.length; at += size) {
+          const [piece, waiting] = [bytes.subarray(at, at + size), length % 64];
+          memory.set(piece, 32 + waiting);
+          hash.hashInput(waiting + piece.length);
+          length += piece.length;
+        }
+        state = saveState();
+      },
+      digest() {
+        restoreState();
+        hash.endHash(length);
+        return memory.slice(0, 32);
+      },
+    };
+  };
+}
+
+/** The number at `index` in a row of numbers of 32 little-endian bytes. */
+function readNumber(row: DataView, index: number): bigint {
+  let n = 0n;
+  for (let at = 24; at >= 0; at -= 8) n = (n << 64n) | row.getBigUint64(32 * index + at, true);
+  return n;
+}
+
+/** Writes what {@link readNumber} reads. */
+function writeNumber(row: DataView, index: number, n: bigint): void {
+  for (let at = 0; at < 32; at += 8, n >>= 64n) row.setBigUint64(32 * index + at, n, true);
+}

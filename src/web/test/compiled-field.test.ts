@@ -1,0 +1,59 @@
+/** The compiled field beside whole numbers, at the bounds of its limbs: errors of carries are too rare for random points to meet. */
+import { expect, it } from 'vitest';
+import code from '../assembly/field.ts?assembly';
+import { randomScalar } from '../src/crypto/random.ts';
+import { namedSource } from './support.ts';
+
+type Name = 'add' | 'subtract' | 'multiply' | 'square' | 'areEqual' | 'isOdd' | 'read' | 'write';
+type Field = Record<Name, (...addresses: number[]) => number> & { memory: WebAssembly.Memory };
+const field = new WebAssembly.Instance(new WebAssembly.Module(Buffer.from(code, 'base64'))).exports as Field;
+
+const P = 2n ** 255n - 19n;
+const [LEAST, MOST] = [1 - 2 ** 16, 2 ** 29 + 2 ** 16 - 1];
+const [A, B] = [32_000, 33_000];
+const limbsAt = (address: number) => new Int32Array(field.memory.buffer, address, 9);
+const reduce = (n: bigint): bigint => ((n % P) + P) % P;
+const valueAt = (address: number): bigint => reduce(limbsAt(address).reduceRight((sum, limb) => (sum << 29n) + BigInt(limb), 0n));
+const limbsOf = (n: bigint): number[] => Array.from({ length: 9 }, (_, i) => Number(i < 8 ? BigInt.asUintN(29, n >> BigInt(29 * i)) : n >> 232n));
+
+const random = namedSource('field');
+const EDGES = [LEAST, -1, 0, 1, 2 ** 23, 2 ** 29 - 1, 2 ** 29, MOST];
+const elements = [
+  ...EDGES.map((edge) => new Array<number>(9).fill(edge)),
+  ...[0n, P, 2n * P, 64n * P].flatMap((n) => [-20n, -19n, -1n, 0n, 1n, 18n, 19n, 38n].map((near) => limbsOf(n + near))),
+  ...Array.from({ length: 90 }, () => limbsOf(randomScalar(random)).map((limb) => EDGES[limb % 10] ?? limb)),
+];
+
+it.each([
+  ['add', (a: bigint, b: bigint) => a + b],
+  ['subtract', (a: bigint, b: bigint) => a - b],
+  ['multiply', (a: bigint, b: bigint) => a * b],
+  ['square', (a: bigint) => a * a],
+] as const)('%s is right and keeps the bound', (name, compute) => {
+  const isWrong = (a: number[], b: number[]): boolean => {
+    limbsAt(A).set(a);
+    limbsAt(B).set(b);
+    const expected = reduce(compute(valueAt(A), valueAt(B)));
+    field[name](A, A, B);
+    return valueAt(A) !== expected || limbsAt(A).some((limb) => limb < LEAST || limb > MOST);
+  };
+  expect(elements.filter((a) => elements.some((b) => isWrong(a, b)))).toEqual([]);
+});
+
+it('all forms of a number are equal, and have the same sign and bytes', () => {
+  for (const element of elements) {
+    limbsAt(A).set(element);
+    const value = valueAt(A);
+    for (const more of [0n, ...element.map((_, i) => 1n << BigInt(29 * i))]) {
+      limbsAt(B).set(limbsOf(value + more));
+      expect(field.areEqual(A, B)).toBe(Number(more === 0n));
+    }
+    expect(field.isOdd(A)).toBe(Number(value & 1n));
+    limbsAt(A).set(element);
+    field.write(B, A);
+    expect(Buffer.from(field.memory.buffer.slice(B, B + 32)).reverse().toString('hex')).toBe(value.toString(16).padStart(64, '0'));
+    limbsAt(A).fill(7);
+    field.read(A, B);
+    expect(valueAt(A)).toBe(value);
+  }
+});

@@ -1,0 +1,106 @@
+/** The compiled arithmetic, with the plain one as its witness. */
+import { createHash } from 'node:crypto';
+import { ed25519, ED25519_TORSION_SUBGROUP } from '@noble/curves/ed25519.js';
+import { afterEach, expect, it, vi } from 'vitest';
+import { checkOne } from '../src/audit/checker.ts';
+import { hex, utf8 } from '../src/crypto/bytes.ts';
+import { compileArithmetic, compileSha256, useCompiled } from '../src/crypto/compiled.ts';
+import { Election } from '../src/crypto/election.ts';
+import { decode, encode, FixedBase, GENERATOR, GENERATOR_BASE, IDENTITY, Multiplied, PLAIN, useArithmetic } from '../src/crypto/group.ts';
+import type { Point, Term } from '../src/crypto/group.ts';
+import { randomScalar } from '../src/crypto/random.ts';
+import { Q } from '../src/crypto/scalar.ts';
+import { namedSource, vectors } from './support.ts';
+
+const P = 2n ** 255n - 19n;
+const compiled = compileArithmetic();
+const random = namedSource('compiled');
+const drawPoint = (): Point => GENERATOR_BASE.times(randomScalar(random));
+const SMALL = ED25519_TORSION_SUBGROUP.map((text) => ed25519.Point.fromHex(text));
+/** Adding G uses all four coordinates, so a wrong T shows too. */
+const describePoint = (point: Point | undefined) => point && [point.toAffine(), point.add(GENERATOR).toAffine()];
+const expectSame = (...terms: Term[]): void => expect(describePoint(compiled.sum(terms))).toEqual(describePoint(PLAIN.sum(terms)));
+
+afterEach(() => {
+  useArithmetic(PLAIN);
+  vi.unstubAllGlobals();
+  vi.restoreAllMocks();
+});
+
+it('finds the same x for a y, or none', () => {
+  const edges = Array.from({ length: 30 }, (_, n) => [BigInt(n), P - 1n - BigInt(n)]).flat();
+  const drawn = Array.from({ length: 200 }, () => randomScalar(random) ** 2n % P);
+  for (const y of [...edges, ...drawn, ...SMALL.map((point) => point.y)]) {
+    for (const isXOdd of [false, true]) expect(describePoint(compiled.decompress(y, isXOdd))).toEqual(describePoint(PLAIN.decompress(y, isXOdd)));
+  }
+});
+
+it('sees each of the seven parts of small order', () => {
+  for (const inside of [IDENTITY, GENERATOR, ...Array.from({ length: 20 }, drawPoint)]) {
+    expect(SMALL.map((part) => compiled.hasPrimeOrder(new Multiplied(inside.add(part))))).toEqual(SMALL.map((part) => part.is0()));
+  }
+});
+
+it('multiplies alike, by every digit at every place', () => {
+  const point = drawPoint();
+  const [fixed, multiplied] = [new FixedBase(point), new Multiplied(point)];
+  const repeated = Array.from({ length: 256 }, (_, byte) => BigInt.asUintN(252, BigInt(byte) * (2n ** 256n / 255n)));
+  for (const n of [1n, 8n, 128n, 2n ** 252n, Q - 1n, ...repeated]) {
+    const expected = encode(fixed.times(n));
+    expect([encode(compiled.sum([[n, fixed]])), encode(compiled.sum([[n, multiplied]]))]).toEqual([expected, expected]);
+  }
+  for (const n of [-1n, 2n ** 253n]) expect(() => compiled.sum([[n, fixed]])).toThrow(RangeError);
+});
+
+it('adds nothing, the identity, equal and opposite points', () => {
+  const [n, base] = [randomScalar(random), new Multiplied(drawPoint())];
+  expectSame();
+  expectSame([n, new Multiplied(IDENTITY)]);
+  expectSame([n, base], [n, base]);
+  expectSame([n, base], [Q - n, base]);
+});
+
+it('takes no table for that of another point when there are more points than room', () => {
+  const logarithms = Array.from({ length: 300 }, () => randomScalar(random));
+  const bases = logarithms.map((x, index) => new (index % 30 === 0 ? FixedBase : Multiplied)(GENERATOR_BASE.times(x)));
+  const indices = [...bases.keys()];
+  let total = 0n;
+  const terms = [...indices, ...indices.toReversed(), ...indices].map((index): Term => {
+    const n = randomScalar(random);
+    total += n * (logarithms[index] as bigint);
+    return [n, bases[index] as Term[1]];
+  });
+  expect(encode(compiled.sum(terms))).toBe(encode(GENERATOR_BASE.times(total % Q)));
+});
+
+it('hashes every length as Node.js does, in any pieces and several at a time', () => {
+  const begin = compileSha256();
+  const bytes = createHash('shake256', { outputLength: 70_000 }).digest();
+  for (const length of [...new Array<number>(200).keys(), 16_383, 16_384, 16_385, 16_447, 16_448, bytes.length]) {
+    const message = bytes.subarray(0, length);
+    const hashes = [0, 1, 55, 63, 64, 65, 20_001].map((cut) => ({ cut, hash: begin() }));
+    for (const { cut, hash } of hashes) hash.update(message.subarray(0, cut));
+    for (const { cut, hash } of hashes) hash.update(message.subarray(cut));
+    expect(new Set(hashes.map(({ hash }) => hex(hash.digest())))).toEqual(new Set([createHash('sha256').update(message).digest('hex')]));
+  }
+});
+
+it('says the same of every forged ballot', () => {
+  const { election, good, refused } = vectors<{
+    attacked: { election: string; good: string; refused: { keep: [number, number]; middle: string }[] };
+  }>('ballots-by-typescript.json').attacked;
+  const ballots = [good, ...refused.map(({ keep: [first, last], middle }) => good.slice(0, first) + middle + good.slice(good.length - last))];
+  const parsed = Election.parse(utf8(election));
+  const judge = () => ballots.map((ballot) => checkOne(parsed, utf8(ballot)));
+  const expected = judge();
+  const plainSum = vi.spyOn(PLAIN, 'sum');
+  expect(useCompiled()).toBe(true);
+  expect(judge()).toEqual(expected);
+  expect(plainSum).not.toHaveBeenCalled();
+});
+
+it('leaves the plain arithmetic where there is no WebAssembly', () => {
+  vi.stubGlobal('WebAssembly', undefined);
+  expect(useCompiled()).toBe(false);
+  expect(decode(encode(GENERATOR)).equals(GENERATOR)).toBe(true);
+});
