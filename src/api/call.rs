@@ -37,6 +37,11 @@ pub(super) const NO_BODY: Bytes = Bytes::new();
 /// The result of every handler.
 pub(super) type Answer = Result<HttpResponse, Problem>;
 
+/// A handler's work in a transaction. Boxed, so that thread pool, transaction and retry are not compiled again for each route.
+type Flow<T> = Box<dyn Fn(&mut Context<'_>) -> Result<T, Failure> + Send>;
+/// The same for a signed-in caller.
+type CallerFlow<T> = Box<dyn Fn(&mut Context<'_>, &Caller) -> Result<T, Failure> + Send>;
+
 /// A request with the parts that every route needs.
 pub(super) struct Call {
     service: web::Data<Service>,
@@ -195,7 +200,7 @@ impl Call {
     where
         F: Fn(&mut Context<'_>, &Caller) -> Result<Reply, Failure> + Send + 'static,
     {
-        let given = self.run_signed_in(false, work).await?;
+        let given = self.run_signed_in(false, Box::new(work)).await?;
         Ok(self.conditional(given))
     }
 
@@ -204,7 +209,7 @@ impl Call {
     where
         F: Fn(&mut Context<'_>) -> Result<Reply, Failure> + Send + 'static,
     {
-        let given = self.run(false, work).await?;
+        let given = self.run(false, Box::new(work)).await?;
         Ok(self.conditional(given))
     }
 
@@ -214,7 +219,7 @@ impl Call {
     where
         F: Fn(&mut Context<'_>, &Caller) -> Result<Reply, Failure> + Send + 'static,
     {
-        self.traced(self.change(body, work).await?)
+        self.traced(self.change(body, Box::new(work)).await?)
     }
 
     /// Makes a change for a signed-in caller, undoes it, and returns the reply: a dry run.
@@ -238,23 +243,23 @@ impl Call {
     where
         F: Fn(&mut Context<'_>, &Caller) -> Result<Reply, Failure> + Send + 'static,
     {
-        self.change(body, work).await?.map_err(|refusal| self.problem(refusal.into()))
+        self.change(body, Box::new(work)).await?.map_err(|refusal| self.problem(refusal.into()))
     }
 
-    async fn change<F>(&self, body: Bytes, work: F) -> Result<Traced, Problem>
-    where
-        F: Fn(&mut Context<'_>, &Caller) -> Result<Reply, Failure> + Send + 'static,
-    {
+    async fn change(&self, body: Bytes, work: CallerFlow<Reply>) -> Result<Traced, Problem> {
         let session = self.session();
         let key = self.key.clone();
         let method = self.request.method().to_string();
         let path = self.request.path().to_owned();
-        self.run(true, move |inner| {
-            let (who, _) = access::signed_in(inner, session.as_ref().map_err(|code| *code)?)?;
-            let asked = key.as_ref().map_err(|code| *code)?.as_ref();
-            let asked = asked.map(|key| RepeatableRequest::new(&who, key, &[method.as_bytes(), path.as_bytes(), &body]));
-            once_asked(inner, asked.as_ref(), |inner| work(inner, &who).map(Ok))
-        })
+        self.run(
+            true,
+            Box::new(move |inner| {
+                let (who, _) = access::signed_in(inner, session.as_ref().map_err(|code| *code)?)?;
+                let asked = key.as_ref().map_err(|code| *code)?.as_ref();
+                let asked = asked.map(|key| RepeatableRequest::new(&who, key, &[method.as_bytes(), path.as_bytes(), &body]));
+                once_asked(inner, asked.as_ref(), |inner| work(inner, &who).map(Ok))
+            }),
+        )
         .await
     }
 
@@ -267,11 +272,14 @@ impl Call {
         let key = self.key.clone();
         let method = self.request.method().to_string();
         let path = self.request.path().to_owned();
-        let given = self.run(true, move |inner| {
-            let asked = key.as_ref().map_err(|code| *code)?.as_ref();
-            let asked = asked.map(|key| RepeatableRequest::of_a_visitor(key, &[method.as_bytes(), path.as_bytes(), &body]));
-            once_asked(inner, asked.as_ref(), &work)
-        });
+        let given = self.run(
+            true,
+            Box::new(move |inner| {
+                let asked = key.as_ref().map_err(|code| *code)?.as_ref();
+                let asked = asked.map(|key| RepeatableRequest::of_a_visitor(key, &[method.as_bytes(), path.as_bytes(), &body]));
+                once_asked(inner, asked.as_ref(), &work)
+            }),
+        );
         self.traced(given.await?)
     }
 
@@ -285,7 +293,7 @@ impl Call {
         T: Send + 'static,
         F: Fn(&mut Context<'_>) -> Result<T, Failure> + Send + 'static,
     {
-        self.run(true, work).await
+        self.run(true, Box::new(work)).await
     }
 
     /// Runs a query for anybody and returns a value, for handlers with several steps.
@@ -294,7 +302,7 @@ impl Call {
         T: Send + 'static,
         F: Fn(&mut Context<'_>) -> Result<T, Failure> + Send + 'static,
     {
-        self.run(false, work).await
+        self.run(false, Box::new(work)).await
     }
 
     /// Makes a change for a signed-in caller and returns a value, for handlers with several steps.
@@ -303,7 +311,7 @@ impl Call {
         T: Send + 'static,
         F: Fn(&mut Context<'_>, &Caller) -> Result<T, Failure> + Send + 'static,
     {
-        self.run_signed_in(true, work).await
+        self.run_signed_in(true, Box::new(work)).await
     }
 
     /// Runs a query for a signed-in caller and returns a value, for handlers whose further work should not hold a database
@@ -313,7 +321,7 @@ impl Call {
         T: Send + 'static,
         F: Fn(&mut Context<'_>, &Caller) -> Result<T, Failure> + Send + 'static,
     {
-        self.run_signed_in(false, work).await
+        self.run_signed_in(false, Box::new(work)).await
     }
 
     /// Runs a computation without a database connection. Few run at once, because a spreadsheet can need some hundred megabytes.
@@ -383,11 +391,7 @@ impl Call {
         Ok(claims.sid)
     }
 
-    async fn run<T, F>(&self, writes: bool, work: F) -> Result<T, Problem>
-    where
-        T: Send + 'static,
-        F: Fn(&mut Context<'_>) -> Result<T, Failure> + Send + 'static,
-    {
+    async fn run<T: Send + 'static>(&self, writes: bool, work: Flow<T>) -> Result<T, Problem> {
         let service = self.service.clone();
         let done =
             web::block(move || if writes { transaction::write(&service, work) } else { transaction::read(&service, work) });
@@ -395,16 +399,15 @@ impl Call {
         done.await.unwrap_or(Err(Failure::Code(Code::Busy))).map_err(|failure| self.problem(failure))
     }
 
-    async fn run_signed_in<T, F>(&self, writes: bool, work: F) -> Result<T, Problem>
-    where
-        T: Send + 'static,
-        F: Fn(&mut Context<'_>, &Caller) -> Result<T, Failure> + Send + 'static,
-    {
+    async fn run_signed_in<T: Send + 'static>(&self, writes: bool, work: CallerFlow<T>) -> Result<T, Problem> {
         let session = self.session();
-        self.run(writes, move |inner| {
-            let (who, _) = access::signed_in(inner, session.as_ref().map_err(|code| *code)?)?;
-            work(inner, &who)
-        })
+        self.run(
+            writes,
+            Box::new(move |inner| {
+                let (who, _) = access::signed_in(inner, session.as_ref().map_err(|code| *code)?)?;
+                work(inner, &who)
+            }),
+        )
         .await
     }
 
