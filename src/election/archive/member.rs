@@ -105,22 +105,24 @@ impl fmt::Display for HeaderField {
 
 /// The one header for this name (at most 100 bytes), size (at most [`MAX_MEMBER`]) and time.
 fn header(name: &[u8], size: u64, time: Timestamp) -> Vec<u8> {
-    let with_checksum = |checksum: &str| {
-        let mut block = Vec::with_capacity(BLOCK);
-        block.extend_from_slice(name);
-        block.resize(100, 0);
-        block.extend_from_slice(b"0000644\x000000000\x000000000\x00");
-        block.extend_from_slice(format!("{size:011o}\0{:011o}\0{checksum}0", time.seconds()).as_bytes());
-        block.resize(BLOCK, 0);
-        block
-    };
-    let sum: u64 = with_checksum("        ").into_iter().map(u64::from).sum();
-    with_checksum(&format!("{sum:06o}\0 "))
+    let pad = |block: &mut Vec<u8>, length| block.extend_from_slice([0; BLOCK].get(block.len()..length).unwrap_or_default());
+    let fields = format!("0000644\x000000000\x000000000\0{size:011o}\0{:011o}\0", time.seconds());
+    // The checksum counts its own field as spaces; the `0` behind it is the type of a regular file.
+    let sum: u64 = [name, fields.as_bytes(), b"        0"].concat().into_iter().map(u64::from).sum();
+    let mut block = Vec::with_capacity(BLOCK);
+    block.extend_from_slice(name);
+    pad(&mut block, 100);
+    block.extend_from_slice(format!("{fields}{sum:06o}\0 0").as_bytes());
+    pad(&mut block, BLOCK);
+    block
 }
 
 /// The first byte that is not as expected. A wrong byte elsewhere makes the checksum differ from the expected one as well, so the
 /// checksum is the culprit only if nothing else is.
 fn first_wrong(block: &[u8], expected: &[u8]) -> Option<usize> {
+    if block == expected {
+        return None;
+    }
     let wrong = || block.iter().zip(expected).enumerate().filter(|(_, (found, expected))| found != expected).map(|(at, _)| at);
     wrong().find(|&at| HeaderField::at(at) != HeaderField::Checksum).or_else(|| wrong().next())
 }
