@@ -27,6 +27,8 @@ mod test_clock;
 mod test_outbox;
 mod voting;
 
+use std::sync::LazyLock;
+
 use actix_web::dev::ResourceDef;
 use actix_web::http::Method;
 use actix_web::web::{self, PayloadConfig};
@@ -103,8 +105,9 @@ pub(super) fn has_own_head(path: &str) -> bool {
 }
 
 /// Answers requests that match no route.
-async fn otherwise(request: HttpRequest, known: web::Data<Known>, service: web::Data<Service>) -> HttpResponse {
-    match known.methods(request.path()) {
+async fn otherwise(request: HttpRequest, service: web::Data<Service>) -> HttpResponse {
+    static KNOWN: LazyLock<Known> = LazyLock::new(|| Known::of(&described()));
+    match KNOWN.methods(request.path()) {
         Some(methods) => Problem::new(&request, Code::MethodNotAllowed).allowing(methods.to_owned()).error_response(),
         None => pages::for_a_lost_reader(&request, &service)
             .unwrap_or_else(|| Problem::new(&request, Code::NotFound).error_response()),
@@ -117,8 +120,7 @@ pub(super) fn mount(config: &mut web::ServiceConfig, service: &Service) {
     config
         .app_data(PayloadConfig::new(LARGEST))
         .app_data(web::QueryConfig::default().error_handler(|fault, request| query::problem(request, &fault).into()))
-        .app_data(web::PathConfig::default().error_handler(|_, request| Problem::new(request, Code::NotFound).into()))
-        .app_data(web::Data::new(Known::of(&described())));
+        .app_data(web::PathConfig::default().error_handler(|_, request| Problem::new(request, Code::NotFound).into()));
     all(&mut ServiceConfig::new(config));
     if service.clock().is_movable() {
         config.service(test_clock::advance);
