@@ -13,7 +13,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// What the pages are built from, in `src/web`.
-const SOURCES: [&str; 13] = [
+const SOURCES: [&str; 14] = [
     "assembly",
     "desk.html",
     "package-lock.json",
@@ -26,6 +26,7 @@ const SOURCES: [&str; 13] = [
     "verify.html",
     "vite.config.ts",
     "vite.desk.config.ts",
+    "vite.vote.config.ts",
     "vote.html",
 ];
 /// What `npm run build` makes of them.

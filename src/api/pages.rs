@@ -9,6 +9,7 @@
 use std::collections::HashMap;
 use std::fmt;
 use std::io::Write as _;
+use std::sync::OnceLock;
 
 use actix_web::http::{Method, StatusCode, header};
 use actix_web::web::{self, Bytes};
@@ -62,16 +63,21 @@ struct File {
     media: &'static str,
     etag: String,
     plain: Bytes,
-    /// The content compressed by gzip, if that is shorter.
-    packed: Option<Bytes>,
+    /// The content compressed by gzip, if that is shorter. Made for the first request, so that a start does not wait for it.
+    packed: OnceLock<Option<Bytes>>,
+    /// The content compressed by Brotli, where the build of the pages has done that.
+    brotli: Option<Bytes>,
 }
 
 impl File {
     fn new(name: &str, content: Vec<u8>) -> Self {
         let mut etag = Digest::of(&content).to_string();
         etag.truncate(32);
-        let packed = packed(&content).filter(|packed| packed.len() < content.len()).map(Bytes::from);
-        Self { media: media(name), etag: format!("\"{etag}\""), plain: content.into(), packed }
+        Self { media: media(name), etag: format!("\"{etag}\""), plain: content.into(), packed: OnceLock::new(), brotli: None }
+    }
+
+    fn packed(&self) -> Option<&Bytes> {
+        self.packed.get_or_init(|| packed(&self.plain).filter(|packed| packed.len() < self.plain.len()).map(Bytes::from)).as_ref()
     }
 }
 
@@ -106,9 +112,10 @@ impl Pages {
     pub(super) fn load() -> Self {
         let read = |name: std::borrow::Cow<'static, str>| {
             let content = Built::get(&name)?.data.into_owned();
-            Some((name.clone().into_owned(), File::new(&name, content)))
+            let brotli = Built::get(&format!("{name}.br")).map(|file| file.data.into_owned().into());
+            Some((name.clone().into_owned(), File { brotli, ..File::new(&name, content) }))
         };
-        Self(Built::iter().filter_map(read).collect())
+        Self(Built::iter().filter(|name| !name.ends_with(".br")).filter_map(read).collect())
     }
 
     /// Whether all pages are present.
@@ -117,13 +124,13 @@ impl Pages {
     }
 }
 
-/// Whether the client accepts gzip.
-fn unpacks(request: &HttpRequest) -> bool {
+/// Whether the client accepts a content coding.
+fn unpacks(request: &HttpRequest, offered: &str) -> bool {
     let asked = request.headers().get(header::ACCEPT_ENCODING).and_then(|value| value.to_str().ok()).unwrap_or("");
     asked.split(',').any(|one| {
         let (coding, parameters) = one.split_once(';').unwrap_or((one, ""));
         let refused = parameters.trim().strip_prefix("q=").is_some_and(|q| q.trim_end_matches(['0', '.']).is_empty());
-        coding.trim().eq_ignore_ascii_case("gzip") && !refused
+        coding.trim().eq_ignore_ascii_case(offered) && !refused
     })
 }
 
@@ -140,7 +147,10 @@ fn sent(request: &HttpRequest, file: &File, policy: &'static str, keep: &'static
         return response.finish();
     }
     response.content_type(file.media);
-    match file.packed.as_ref().filter(|_| unpacks(request)) {
+    if let Some(brotli) = file.brotli.as_ref().filter(|_| unpacks(request, "br")) {
+        return response.insert_header((header::CONTENT_ENCODING, "br")).body(brotli.clone());
+    }
+    match unpacks(request, "gzip").then(|| file.packed()).flatten() {
         Some(packed) => response.insert_header((header::CONTENT_ENCODING, "gzip")).body(packed.clone()),
         None => response.body(file.plain.clone()),
     }
@@ -227,7 +237,16 @@ mod tests {
         assert_eq!(ask("if-none-match", &format!("\"x\", W/{}", file.etag)).status(), 304);
         assert_eq!(ask("if-none-match", "\"x\"").status(), 200);
         // What gzip makes longer goes as it is.
-        assert!(File::new("a.txt", b"a".to_vec()).packed.is_none());
+        assert!(File::new("a.txt", b"a".to_vec()).packed().is_none());
+    }
+
+    #[test]
+    fn brotli_is_sent_only_where_it_is_accepted() {
+        let file = File { brotli: Some(Bytes::from_static(b"br")), ..File::new("a.js", b"let a = 1;".repeat(100)) };
+        for (accepted, coding) in [("gzip, deflate, br", "br"), ("gzip, br;q=0", "gzip"), ("gzip", "gzip")] {
+            let request = TestRequest::default().insert_header(("accept-encoding", accepted)).to_http_request();
+            assert_eq!(sent(&request, &file, POLICY, FOR_EVER).headers().get("content-encoding").unwrap(), coding);
+        }
     }
 
     #[test]

@@ -35,12 +35,12 @@ export default defineConfig({
     // No data: addresses, which the pages' policy does not allow.
     assetsInlineLimit: 0,
     rolldownOptions: {
-      input: { vote: 'vote.html', public: 'public.html', start: 'start.html', verify: 'verify.html' },
+      input: { public: 'public.html', start: 'start.html', verify: 'verify.html' },
       // What pages share has a name of its own, by which `tools/sizes.mjs` knows it.
       output: {
         chunkFileNames: ({ moduleIds }) => `assets/${moduleIds.some((id) => id.includes('/@vue/')) ? 'vue' : '[name]'}-[hash].js`,
         // A page's own style is called as the page, what pages share is their base.
-        assetFileNames: ({ names }) => `assets/${names.some((name) => /^(?:vote|public|start|verify)\.css$/.test(name)) ? '[name]' : 'base'}-[hash][extname]`,
+        assetFileNames: ({ names }) => `assets/${names.some((name) => /^(?:public|start|verify)\.css$/.test(name)) ? '[name]' : 'base'}-[hash][extname]`,
       },
     },
   },

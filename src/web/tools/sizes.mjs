@@ -62,12 +62,17 @@ const found = [];
 const pieces = new Map();
 /** Texts of pages, by name. @type {Map<string, string>} */
 const pages = new Map();
-for (const configFile of ['vite.config.ts', 'vite.desk.config.ts', 'vite.crypto.config.ts']) {
+/** The owner's screens with what they import: the page does not name them, but needs them at once. @type {string[]} */
+const screens = [];
+for (const configFile of ['vite.config.ts', 'vite.vote.config.ts', 'vite.desk.config.ts', 'vite.crypto.config.ts']) {
   const built = await build({ root, configFile: `${root}${configFile}`, logLevel: 'warn', build: { write: false } });
   for (const file of (Array.isArray(built) ? built : [built]).flatMap(({ output }) => output)) {
     const name = file.fileName.replace(/-[\w-]{8}(?=\.\w+$)/, '');
     if (file.type === 'chunk' ? !file.isEntry : name.endsWith('.css')) pieces.set(name, file.type === 'chunk' ? PIECE : STYLE);
+    // Two builds write the first script.
+    if (name === 'assets/first.js' && configFile !== 'vite.config.ts') continue;
     found.push([name, size(file.type === 'chunk' ? file.code : file.source)]);
+    if (file.type === 'chunk' && file.facadeModuleId?.endsWith('vote/screens.ts')) screens.push(...[file.fileName, ...file.imports].map((own) => own.replace(/-[\w-]{8}(?=\.\w+$)/, '')));
     if (name.endsWith('.html')) pages.set(name, String(file.source));
   }
 }
@@ -82,7 +87,8 @@ for (const [name, bytes] of found) {
 /** What a page names itself, with it. @param {string} page */
 const named = (page) => {
   const names = [...(pages.get(page) ?? '').matchAll(/(?:src|href)="\/(assets\/[^"]+)"/g)].map(([, name = '']) => name.replace(/-[\w-]{8}(?=\.\w+$)/, ''));
-  return found.filter(([name]) => name === page || names.includes(name));
+  if (page === 'vote.html') names.push(...screens);
+  return found.filter(([name]) => name === page || (names.includes(name) && name !== 'assets/sealer.js'));
 };
 /** @param {[string, number][]} files */
 const sum = (files) => files.reduce((all, [, bytes]) => all + bytes, 0);
@@ -91,7 +97,7 @@ for (const [page, budget] of FIRST_LOADS) {
   console.log(`${page} with all it names: ${sum(files)} bytes of ${budget}`);
   if (files.length < 2 || sum(files) > budget) process.exitCode = 1;
 }
-// The same with the worker that encrypts, which is fetched while the voter reads.
+// The same with the worker that encrypts.
 const whole = sum([...named('vote.html'), ...found.filter(([name]) => name === 'assets/sealer.js')]);
 console.log(`the owner's page with its cryptography: ${whole} bytes of 90000`);
 if (whole > 90_000) process.exitCode = 1;

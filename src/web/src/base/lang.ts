@@ -1,5 +1,5 @@
 /** The page's language: Chinese, unless the browser is in English or the reader asks for it. */
-import { ref, watchEffect } from 'vue';
+import { effect, ref } from '@vue/reactivity';
 import type { Said } from '../audit/said.ts';
 import { remember, remembered } from './memory.ts';
 
@@ -14,7 +14,7 @@ export const lang = ref<Lang>(kept === 'zh' || kept === 'en' ? kept : own);
 /** For attributes `lang`, for speech and for `Accept-Language`. */
 export const tag = (): string => (lang.value === 'zh' ? 'zh-CN' : 'en');
 
-watchEffect(() => {
+effect(() => {
   document.documentElement.lang = tag();
 });
 

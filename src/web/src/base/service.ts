@@ -1,5 +1,5 @@
 /** Whether the service is a demo or has a clock that was set: neither may be mistaken for a real vote. */
-import { reactive } from 'vue';
+import { reactive } from '@vue/reactivity';
 
 /** Filled by the first answer of the service. */
 export const service = reactive({

@@ -6,7 +6,7 @@ import { lang, say } from '../base/lang.ts';
 import ReadingTools from '../base/ReadingTools.vue';
 import ServiceBanner from '../base/ServiceBanner.vue';
 import { quiet } from '../base/speech.ts';
-import { AsideScreen, CheckScreen, DenialScreen } from './later.ts';
+import { AsideScreen, CheckScreen, DenialScreen, loadAhead } from './later.ts';
 import CastingScreen from './parts/CastingScreen.vue';
 import DoneScreen from './parts/DoneScreen.vue';
 import FactorScreen from './parts/FactorScreen.vue';
@@ -15,13 +15,12 @@ import ReviewScreen from './parts/ReviewScreen.vue';
 import TitleLine from './parts/TitleLine.vue';
 import TroubleScreen from './parts/TroubleScreen.vue';
 import WhoseScreen from './parts/WhoseScreen.vue';
-import { isRemote, pollOf, type Slip } from './slip.ts';
+import { isRemote } from './slip.ts';
 import { isSameTap } from './taps.ts';
 import { clearChoices } from './choosing.ts';
-import { back, failedToLoad, start, startRemote, state } from './voting.ts';
+import { back, failedToLoad, startRemote, state } from './voting.ts';
 import { W } from './words.ts';
 
-const { slip } = defineProps<{ slip?: Slip }>();
 const main = ref<HTMLElement>();
 /** Only owners far away need it. */
 const remote = shallowRef<Component>();
@@ -44,7 +43,8 @@ watch([() => state.screen, () => state.aside, () => state.item], () => {
     guarded = true;
     guard();
   }
-});
+  if (state.screen === 'whose') setTimeout(loadAhead);
+}, { immediate: true });
 function wentBack(): void {
   if (!guarded) return;
   if (back()) guard();
@@ -52,10 +52,7 @@ function wentBack(): void {
 }
 onMounted(() => {
   window.addEventListener('popstate', wentBack);
-  // The same tab, another slip.
-  window.addEventListener('hashchange', () => location.hash !== '' && location.reload());
   if (isRemote(location.pathname)) void openRemote();
-  else void start(pollOf(location.pathname), slip);
 });
 /** Stops a tap that nobody meant before any button hears of it. */
 function once(event: MouseEvent): void {

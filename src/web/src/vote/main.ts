@@ -1,8 +1,20 @@
+/**
+ * Opens the ballot first and loads the screens second: over a slow line the proof and its two round trips then take no time of their own.
+ * So what is imported here must not import `vue`, only `@vue/reactivity`.
+ */
 // First of all, before anything else can fail or wait.
-import { takeSlip } from './slip.ts';
-import { createApp } from 'vue';
+import { isRemote, pollOf, takeSlip } from './slip.ts';
 import '../base/tokens.css';
 import './vote.css';
-import App from './App.vue';
+import { start } from './voting.ts';
 
-if (!window.yepiaoLeaves) createApp(App, { slip: takeSlip() }).mount('#app');
+if (!window.yepiaoLeaves) {
+  const slip = takeSlip();
+  if (!isRemote(location.pathname)) void start(pollOf(location.pathname), slip);
+  // The same tab, another slip.
+  window.addEventListener('hashchange', () => {
+    if (location.hash !== '') location.reload();
+  });
+  // The page's own text says what to do where no screen comes.
+  import('./screens.ts').catch(() => document.documentElement.classList.add('old'));
+}

@@ -5,12 +5,11 @@
  * The service says whether the voting is open and whether a session is valid. The phone's clock only limits how long a ballot is kept in
  * the tab.
  */
-import { reactive } from 'vue';
+import { reactive } from '@vue/reactivity';
 import type { components } from '../api/types.ts';
 import { bytes, json, Refused, text } from '../base/api.ts';
 import type { Cast } from '../crypto/ballot/seal.ts';
 import { pollSaid } from './format.ts';
-import { loadAhead } from './later.ts';
 import { asksOf, isComplete, type Ask, type Choice } from './asks.ts';
 import { APART, forgetBallot, forgetReceipt, keep, kept, keptReceipt, keepReceipt, KEPT_FOR, type Counted, type Referred, type SentCode } from './kept.ts';
 import type { Possession } from './work/engine.ts';
@@ -20,6 +19,7 @@ import type { Slip } from './slip.ts';
 
 type Schemas = components['schemas'];
 export type Poll = Schemas['PublicPoll'];
+type Challenge = Schemas['Challenge'];
 export type CastSession = Schemas['CastSession'];
 
 /** Where the voter is. */
@@ -86,6 +86,8 @@ let token = '';
 /** When the token came, by the phone's clock. It is good for ten minutes. */
 let tokenCame = 0;
 const TOKEN_USED_FOR = 8 * 60_000;
+/** A challenge is good for two minutes. */
+const CHALLENGE_USED_FOR = 60_000;
 /** The signed ballot, from the cast until its receipt. */
 let cast: Cast | undefined;
 /** Counts the ballots that were sealed: the hash of an older one is ignored. */
@@ -191,8 +193,10 @@ async function open(choices: readonly (Choice | null)[]): Promise<void> {
   // All at once, with the worker's code: over a slow line each question in turn costs the voter half a second.
   void machine('forget').catch(() => undefined);
   const files = Promise.all([bytes(path('opening/election.json')), bytes(path('opening/opening.json'))]);
+  const challenge = fetchChallenge();
   // What is wrong with them is said below, after what is wrong with the poll.
-  files.catch(() => undefined);
+  Promise.all([files, challenge]).catch(() => undefined);
+  const asked = Date.now();
   state.poll = await json<Poll>(path());
   if (state.poll.state === 'cancelled') throw new Refused('poll_cancelled', '', 409);
   const [election, opening] = await files.catch((reason: unknown) => {
@@ -212,7 +216,7 @@ async function open(choices: readonly (Choice | null)[]): Promise<void> {
     const found = await findReceipt(cast);
     return found ? acceptReceipt(cast, found) : sendBallot();
   }
-  await openSession();
+  await openSession(Date.now() - asked < CHALLENGE_USED_FOR ? challenge : undefined);
   state.recognised = confirmed !== '' && (await renewToken());
   state.tooLate = confirmed !== '' && !state.recognised;
   if (!state.recognised) confirmed = '';
@@ -220,7 +224,6 @@ async function open(choices: readonly (Choice | null)[]): Promise<void> {
   keepBallot();
   state.screen = 'whose';
   void machine('warmUp');
-  loadAhead();
 }
 
 /** For a tab that was loaded again while the voter was at a real-name service. */
@@ -236,17 +239,19 @@ async function resumeReferral(referred: Referred): Promise<void> {
 }
 
 /** Opens a session with the slip. Refused at once where no ballot of this voter would be accepted, so that nobody fills one in for nothing. */
-async function openSession(): Promise<void> {
-  const body = { ...(await provePossession()), serial: slip?.serial, ...(release && { release }) };
+async function openSession(challenge?: Promise<Challenge>): Promise<void> {
+  const body = { ...(await provePossession(challenge)), serial: slip?.serial, ...(release && { release }) };
   state.session = await json<CastSession>(path('cast-sessions'), { body });
   if (release !== '') [confirmed, release] = [state.session.session, ''];
   if (state.session.hindrance !== undefined) throw new Refused(state.session.hindrance, '', 409);
   if (state.session.levels.length === 0) throw new Refused('nobody_confirms', '', 409);
 }
 
+const fetchChallenge = (): Promise<Challenge> => json(path('challenges'), { body: {} });
+
 /** Proves, with a new challenge of the service, that this phone has the slip's credential. */
-async function provePossession(): Promise<Possession> {
-  const { nonce } = await json<{ nonce: string }>(path('challenges'), { body: {} });
+async function provePossession(challenge = fetchChallenge()): Promise<Possession> {
+  const { nonce } = await challenge;
   return machine('prove', location.origin, nonce);
 }
 

@@ -253,7 +253,7 @@ it('in WeChat: the address that it shares has no secret, a page that was thrown 
 it('all at once: a slow phone, WeChat, a page thrown away and a code after three minutes', async () => {
   const context = await browser.newContext({ viewport: SMALL, locale: 'zh-CN', hasTouch: true });
   await likeWeChat(context);
-  let [taps, begun] = [0, 0];
+  let taps = 0;
   await context.exposeFunction('countTap', () => (taps += 1));
   await context.addInitScript("addEventListener('click', () => countTap(), true)");
   const before = await program.codes(phoneOf(8));
@@ -261,11 +261,9 @@ it('all at once: a slow phone, WeChat, a page thrown away and a code after three
     const session = await context.newCDPSession(page);
     await session.send('Network.emulateNetworkConditions', { offline: false, latency: 150, downloadThroughput: 50_000, uploadThroughput: 50_000 });
     await session.send('Emulation.setCPUThrottlingRate', { rate: 6 });
-    begun = Date.now();
   });
   const { page } = voter;
   await page.waitForFunction(() => document.querySelector('.button.main'), undefined, { polling: 100 });
-  console.log(`first button in WeChat at 400 kbit/s, processor ÷ 6: ${Date.now() - begun} ms`);
   await main(page).click();
   const code = await program.code(phoneOf(8), before);
   await program.wait(180);

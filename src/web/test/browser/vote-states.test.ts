@@ -263,7 +263,7 @@ it('without a worker the page itself seals, and nothing else changes', async () 
   await recogniseByDigits(voter, lastFour(2));
   await chooseAll(voter);
   await castIt(voter);
-  expect(voter.requests.some((request) => /\/sealer-/.test(request.url()))).toBe(false);
+  expect(voter.page.workers()).toEqual([]);
   await leaksNothing(voter);
   expect(voter.complaints).toEqual([]);
   await voter.context.close();

@@ -1,0 +1,5 @@
+/** Shows the owner's screens. */
+import { createApp } from 'vue';
+import App from './App.vue';
+
+createApp(App).mount('#app');

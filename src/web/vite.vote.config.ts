@@ -1,0 +1,42 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { brotliCompressSync } from 'node:zlib';
+import { defineConfig, type Plugin } from 'vite';
+import pages from './vite.config.ts';
+
+/** Names the owner's worker in the page, so that it is on its way before any script runs. */
+const preloadSealer = (): Plugin => ({
+  name: 'preload-sealer',
+  apply: 'build',
+  transformIndexHtml: {
+    order: 'post',
+    handler(_, { bundle = {} }) {
+      const sealers = Object.keys(bundle).filter((name) => name.startsWith('assets/sealer-'));
+      return sealers.map((name) => ({ tag: 'link', attrs: { rel: 'modulepreload', href: `/${name}` }, injectTo: 'head' }));
+    },
+  },
+});
+
+/** Writes `NAME.br` beside each file. The service sends it to browsers that accept Brotli. */
+const compress = (): Plugin => ({
+  name: 'compress',
+  writeBundle({ dir = '' }, bundle) {
+    for (const name of Object.keys(bundle)) writeFileSync(join(dir, `${name}.br`), brotliCompressSync(readFileSync(join(dir, name))));
+  },
+});
+
+// The owner's page is built by itself: in few files, and with only those parts of Vue that it uses. Each 5 kB cost a slow phone 0.1 s.
+export default defineConfig({
+  ...pages,
+  plugins: [pages.plugins, preloadSealer(), compress()],
+  build: {
+    ...pages.build,
+    emptyOutDir: false,
+    rolldownOptions: {
+      input: { vote: 'vote.html' },
+      output: {
+        chunkFileNames: ({ name }) => `assets/${name === 'engine' ? '' : 'ballot-'}[name]-[hash].js`,
+      },
+    },
+  },
+});
