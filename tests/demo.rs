@@ -87,6 +87,12 @@ impl Demo {
         let chair = signs_in("zuzhang");
         let mut printed = vec![post(&format!("{community}/polls/{poll}/slips/sheet"), &json!({ "number": 1 }), &chair)];
         let notices = self.json(&format!("api/v1/public/polls/{poll}/notices"));
+        let meeting = notices["items"].as_array().unwrap().iter().find(|notice| notice["kind"] == "meeting").unwrap();
+        let meeting = self.get(&format!("api/v1/public/notices/{}/print", meeting["digest"].as_str().unwrap()));
+        let contact = &self.json(&format!("api/v1/public/polls/{poll}"))["contact"];
+        for known in [&contact["phone"], &contact["boxes"][0]] {
+            assert!(meeting.as_str().unwrap().contains(known.as_str().unwrap()), "the notice does not say {known}");
+        }
         let digest = notices["items"][0]["digest"].as_str().unwrap().to_owned();
         printed.push(self.get(&format!("api/v1/public/notices/{digest}/print")));
         for page in printed {

@@ -129,3 +129,19 @@ fn who_would_wait_too_long_is_told_when_to_try_again() {
     other.batch_execute("COMMIT").unwrap();
     server.signs_in(&operator.login, PASSWORD);
 }
+
+#[test]
+#[ignore = "needs a release in YEPIAO_PROGRAM; tests/all runs it"]
+fn a_poll_with_more_voters_than_a_record_holds_is_refused_at_its_first_step() {
+    let server = Server::of_the_program_with(None, &["--log", "warn"]);
+    let operator = server.operator();
+    let community = operator.founds("湖光小区");
+    let chair = operator.brings(&community, "chair");
+    // Five flats have four owners.
+    let version = chair.takes(&community, estate(62_505).as_bytes())["id"].clone();
+    let polls = format!("/api/v1/communities/{community}/polls");
+    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let poll = chair.post(&polls, &json!({ "title": "业主大会", "items": items })).ok(201);
+    let step = chair.request("POST", &format!("{polls}/{}/publish-roll", poll["id"].as_str().unwrap()));
+    step.header("If-Match", "\"1\"").json(&json!({ "roll_version": version })).send().problem(409, "poll_too_large");
+}

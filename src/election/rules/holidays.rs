@@ -165,6 +165,17 @@ mod tests {
     }
 
     #[test]
+    fn both_rule_sets_know_2027_and_say_what_to_do_about_a_missing_year() {
+        for built_in in BuiltIn::ALL {
+            let calendar = calendar(built_in.text());
+            // The Spring Festival lasts until Saturday the 13th, and the Sunday after it is worked.
+            assert_eq!(calendar.last_day(date(2027, 2, 1), Period { count: 7, unit: DayUnit::Days }), Ok(date(2027, 2, 14)));
+            let [chinese, english] = calendar.is_rest_day(date(2090, 3, 1)).unwrap_err().words();
+            assert!(chinese.contains("2089 年 11 月") && english.contains("--holidays"), "{chinese} {english}");
+        }
+    }
+
+    #[test]
     fn a_year_is_added_with_its_source_and_what_was_there_stays() {
         let table = HolidayTable::parse(FILE.as_bytes()).unwrap();
         for built_in in BuiltIn::ALL {

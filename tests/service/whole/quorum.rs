@@ -89,6 +89,8 @@ fn counted(server: &Server, before: [usize; 2], device: usize, paper: usize) -> 
     let words = told.split_whitespace().collect::<Vec<_>>().join(" ");
     let said = result["certified"]["items"][0]["sentences"][0]["en"].as_str().unwrap();
     assert!(words.contains(said), "{said}: {told}");
+    let report: Value = serde_json::from_str(&program(&["verify", record.to_str().unwrap(), "--json"]).ok()).unwrap();
+    assert_eq!(report["remarks"]["window"]["until"], (end + 5 * DAY) * 1000, "the extended end");
 
     voting.open.step("publish-result").ok(200);
     assert_eq!(server.get(&voting.open.path("result")).ok(200)["state"], "published");
