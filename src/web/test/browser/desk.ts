@@ -44,10 +44,10 @@ export async function sitDown(browser: Browser, program: Program, person: Person
 /** What a screen reader or the keyboard would stumble over, by the rules of WCAG 2.2 AA. */
 export async function violations(page: Page): Promise<string[]> {
   // The pages' policy refuses a script that is put into the page, but not one that the browser itself runs.
-  await page.evaluate(axe.source);
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source);
   return page.evaluate(async () => {
     const axe = (globalThis as unknown as { axe: { run: (rules: object) => Promise<{ violations: { id: string; nodes: { html: string }[] }[] }> } }).axe;
-    const found = await axe.run({ runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'] });
+    const found = await axe.run({ runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'], resultTypes: ['violations'] });
     return found.violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 160)).join(' | ')}`);
   });
 }

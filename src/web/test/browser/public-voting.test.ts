@@ -222,7 +222,7 @@ it('shows by room who took part, and leads whoever did not to object', async () 
     const look = async (room: string): Promise<string> => {
       await page.getByLabel('您家的房号').fill(room);
       await page.getByRole('button', { name: '查找' }).click();
-      await page.waitForTimeout(300);
+      await expect.poll(() => text(page), { timeout: 30_000 }).toSatisfy((shown: string) => shown.includes('名单上没有这个房号') === (room !== `3-2-${OWNERS[0][0]}`) && !shown.includes('正在读取'));
       return text(page);
     };
     expect(await text(page)).toContain('7 人');
