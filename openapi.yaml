@@ -10696,6 +10696,48 @@ paths:
                 $ref: '#/components/schemas/Problem'
       security:
       - {}
+  /api/v1/public/polls/{poll}/lost-receipts:
+    post:
+      tags:
+      - voting
+      summary: Hand in the receipt of a lost ballot.
+      description: |-
+        After a backup was restored. The log and the record then show that this voter had voted; the choices cannot be brought back.
+        The same receipt again gets the same entry.
+      operationId: voting_hand_in_receipt
+      parameters:
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewLostReceipt'
+        required: true
+      responses:
+        '201':
+          description: Logged
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/LostReceipt'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
   /api/v1/public/polls/{poll}/nominations:
     post:
       tags:
@@ -14362,6 +14404,21 @@ components:
           type: string
           format: date-time
           description: The time of the last entry before them; missing if the whole log was lost.
+    LostReceipt:
+      type: object
+      description: A receipt that the log now names.
+      required:
+      - index
+      - has_vote
+      properties:
+        has_vote:
+          type: boolean
+          description: Whether another ballot or a paper of this voter counts. If not, the voter has to vote again.
+        index:
+          type: integer
+          format: int64
+          description: The log's entry with the receipt's digest, from 0.
+          minimum: 0
     Lot:
       type: object
       description: |-
@@ -14906,6 +14963,16 @@ components:
             enum:
             - matter
       description: A question.
+    NewLostReceipt:
+      type: object
+      description: A receipt whose ballot the log does not have.
+      required:
+      - receipt
+      properties:
+        receipt:
+          type: string
+          description: The signed note that the voter got.
+      additionalProperties: false
     NewLot:
       type: object
       description: 'A lot to be announced: for the order of candidates, or to decide a tie.'
@@ -16906,6 +16973,11 @@ components:
             items:
               $ref: '#/components/schemas/LostEntries'
             description: Entries that the public log lost because the service was restored from a backup. Whoever voted in that time has to vote again.
+          lost_receipts:
+            type: integer
+            format: int64
+            description: How many receipts of lost ballots were handed in; missing if none.
+            minimum: 0
       description: A poll as shown to visitors.
     Publication:
       type: object
@@ -17938,6 +18010,11 @@ components:
         name:
           type: string
           description: Masked name.
+        other_units:
+          type: array
+          items:
+            type: string
+          description: The further units whose area is part of it, as `3-2-501`; missing if there are none.
         room:
           type: string
         stair:

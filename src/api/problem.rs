@@ -170,6 +170,8 @@ const fn row(code: Code) -> Row {
             Refusal::CopyTooOld => Row(409, "copy_too_old", "备份比检查点旧，缺少已经确认的记录；请找更新的备份", "The copy is older than the checkpoint and lacks entries; find a newer one"),
             Refusal::CopyForked => Row(409, "copy_forked", "备份里的记录与检查点不一致", "The copy's log is another one than the checkpoint's"),
             Refusal::LossLogged => Row(409, "loss_logged", "公开记录已经写明这次恢复丢了哪些记录，不能再改；请保留这个检查点", "The log says already what this restoration lost, and that stands; keep the checkpoint"),
+            Refusal::ReceiptFalse => Row(422, "receipt_false", "这不是本次表决的凭证，或者不完整；请打开投票后保存的凭证文件", "This is no receipt of this poll, or not all of it; open the file that you saved after voting"),
+            Refusal::ReceiptNotLost => Row(409, "receipt_not_lost", "这张票没有在恢复备份时丢失；如果查票没有通过，请保留凭证并提出异议", "This ballot was not lost with a backup; if its check fails, keep the receipt and file an objection"),
             Refusal::OpeningPrepared => Row(409, "opening_prepared", "开票前的材料已经定稿，不能再改；确实要改，只能取消这次表决重新开始", "The opening is prepared, and what it binds stands; to change it, the poll has to be cancelled and begun anew"),
             Refusal::TrusteesBegan => Row(409, "trustees_began", "已经有受托人交了材料；要重新开始请写明", "Trustees have begun; say so if they shall begin anew"),
             Refusal::TrusteesMissing => Row(409, "trustees_missing", "计票受托人的钥匙还没有做齐；请提醒还没有交材料的受托人", "The trustees have not made the key yet; remind those who have not handed in their part"),

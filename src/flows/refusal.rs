@@ -291,6 +291,10 @@ pub(crate) enum Refusal {
     CopyForked,
     /// The log says already that other entries were lost by the same restoration.
     LossLogged,
+    /// Not a receipt that this poll signed.
+    ReceiptFalse,
+    /// The ballot of this receipt was not lost with a restored backup.
+    ReceiptNotLost,
     /// The opening is prepared, and everything that it fixes can no longer change.
     OpeningPrepared,
     /// Trustees have already submitted messages.

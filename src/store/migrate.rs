@@ -43,6 +43,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (30, "machines", include_str!("../../migrations/0030-machines.sql")),
     (31, "large-estates", include_str!("../../migrations/0031-large-estates.sql")),
     (32, "roll-words", include_str!("../../migrations/0032-roll-words.sql")),
+    (33, "lost-receipts", include_str!("../../migrations/0033-lost-receipts.sql")),
 ];
 
 /// A lock number that no other user of the same PostgreSQL server is likely to use: "yepiao" in ASCII.

@@ -29,6 +29,7 @@ pub(crate) mod file;
 mod guards;
 pub(crate) mod invitation;
 pub(crate) mod log;
+pub(crate) mod lost_receipt;
 pub(crate) mod membership;
 pub(crate) mod message;
 mod migrate;

@@ -241,6 +241,15 @@ diesel::table! {
 }
 
 diesel::table! {
+    lost_receipts (poll_id, digest) {
+        poll_id -> Text,
+        digest -> Text,
+        idx -> BigInt,
+        receipt -> Text,
+    }
+}
+
+diesel::table! {
     restored_logs (restoration_id, poll_id) {
         restoration_id -> Text,
         poll_id -> Text,
@@ -452,6 +461,7 @@ diesel::table! {
         point -> Nullable<Text>,
         credential -> Nullable<Text>,
         phone -> Nullable<Text>,
+        other_units -> Text,
     }
 }
 

@@ -57,6 +57,8 @@ pub(crate) struct Voter {
     pub(crate) credential: Option<String>,
     /// The sealed phone number from the time of the freeze.
     pub(crate) phone: Option<String>,
+    /// JSON array of the further addresses whose area counts.
+    pub(crate) other_units: String,
 }
 
 /// A voter without the sealed columns, for lists and counts of the whole poll.

@@ -5,11 +5,11 @@ use diesel::prelude::*;
 use super::schema::{
     announced_packages, audit_entries, ballots, candidate_draws, candidate_orders, candidate_strikes, cast_sessions, chains,
     claims, closing_signatures, codes, communities, counts, file_contents, files, invitations, log_leaves, log_tiles, logs,
-    memberships, messages, nominations, notices, objections, openings, paper_counts, paper_tallies, papers, participation,
-    poll_contacts, poll_keys, poll_staff, poll_steps, poll_timers, poll_voters, polls, postings, published_rolls, releases,
-    restored_logs, results, revotes, roll_contacts, roll_imports, roll_mappings, roll_overlaps, roll_units, roll_words, rolls,
-    slip_deliveries, slip_deliveries_taken_back, slip_printers, slips, tie_lots, trustee_boards, trustee_messages, trustee_seats,
-    trustee_shares, turnouts, voter_lists,
+    lost_receipts, memberships, messages, nominations, notices, objections, openings, paper_counts, paper_tallies, papers,
+    participation, poll_contacts, poll_keys, poll_staff, poll_steps, poll_timers, poll_voters, polls, postings, published_rolls,
+    releases, restored_logs, results, revotes, roll_contacts, roll_imports, roll_mappings, roll_overlaps, roll_units, roll_words,
+    rolls, slip_deliveries, slip_deliveries_taken_back, slip_printers, slips, tie_lots, trustee_boards, trustee_messages,
+    trustee_seats, trustee_shares, turnouts, voter_lists,
 };
 use super::{Connection, StoreError, guards};
 
@@ -40,7 +40,19 @@ pub(crate) fn rehearsal(connection: &mut Connection, id: &str) -> Result<bool, S
     delete!(
         connection,
         poll_id = &ids,
-        [turnouts, participation, ballots, log_tiles, log_leaves, restored_logs, logs, poll_timers, openings, poll_keys]
+        [
+            turnouts,
+            participation,
+            ballots,
+            log_tiles,
+            log_leaves,
+            restored_logs,
+            lost_receipts,
+            logs,
+            poll_timers,
+            openings,
+            poll_keys
+        ]
     );
     delete!(connection, poll_id = &ids, [poll_voters, voter_lists, trustee_messages, trustee_seats, trustee_boards]);
     let theirs = notices::table.filter(notices::poll_id.eq_any(&ids)).select(notices::id);

@@ -17,6 +17,7 @@ mod honest;
 mod keep;
 mod later;
 mod log;
+mod lost;
 mod remarks;
 mod setup;
 mod story;

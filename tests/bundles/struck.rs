@@ -143,14 +143,19 @@ fn the_kept_record_with_a_strike_is_this_poll() {
     let world = world();
     let strikes =
         [strike(&world, 0, StrikeCause::Withdrew, None), strike(&world, 2, StrikeCause::Ineligible, Some("房屋已经出售"))];
-    let told = story(&world, &strikes, None).tell().zip();
-    let desk = Desk::with(&[("record-struck.zip", &told)]);
-    let (code, said, _) = desk.verify(&["--json", "--lang", "en", "record-struck.zip"]);
+    compare_with_vector("record-struck", &story(&world, &strikes, None).tell().zip());
+}
+
+/// Compares what the program says of a record with the vector of this name.
+pub(crate) fn compare_with_vector(name: &str, told: &[u8]) {
+    let file = format!("{name}.zip");
+    let desk = Desk::with(&[(&file, told)]);
+    let (code, said, _) = desk.verify(&["--json", "--lang", "en", &file]);
     assert_eq!(code, Some(0), "{said}");
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/vectors/");
-    let (record, report) = (format!("{folder}record-struck.zip"), format!("{folder}record-struck.json"));
+    let (record, report) = (format!("{folder}{name}.zip"), format!("{folder}{name}.json"));
     if std::env::var("YEPIAO_VECTORS").as_deref() == Ok("write") {
-        std::fs::write(&record, &told).unwrap();
+        std::fs::write(&record, told).unwrap();
         std::fs::write(&report, &said).unwrap();
     }
     let (said, kept): (Value, Value) =

@@ -12,6 +12,16 @@ use super::receipt::Receipt;
 use crate::crypto::hash::Digest;
 use crate::election::jcs::{from_jcs, to_jcs};
 use crate::election::json::JsonFault;
+use crate::election::weight::Weight;
+
+/// What the receipts of lost ballots in a record prove.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+pub struct LostVotes {
+    /// Number of receipts.
+    pub receipts: usize,
+    /// Their voters of whom no ballot and no paper counts.
+    pub uncounted: Weight,
+}
 
 /// Entries that were signed and lost.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

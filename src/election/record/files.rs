@@ -39,6 +39,8 @@ pub const CLOSING: &str = "closing.json";
 pub const CERTIFICATE: &str = "certificate.jws";
 /// What the log lost when the service was restored from a backup, [`crate::election::log::loss`]; only where it did.
 pub const LOSSES: &str = "losses.json";
+/// Receipts that voters handed in for lost ballots; only where there are any.
+pub const LOST_RECEIPTS: &str = "lost-receipts.json";
 /// Head of the log, signed by the service and cosigned, [`crate::election::log::checkpoint`].
 pub const CHECKPOINT: &str = "checkpoint";
 
@@ -72,7 +74,7 @@ pub fn limit(name: &str) -> Option<u64> {
         OPENING | CLOSING | TURNOUT | RULES | STRIKES => MIB,
         PAPER | CERTIFICATE => 8 * MIB,
         PACKAGE => 4 * MIB,
-        ROLL | CHANNELS => 32 * MIB,
+        ROLL | CHANNELS | LOST_RECEIPTS => 32 * MIB,
         LOG => 128 * MIB,
         CAST | PEOPLE | AREA => 4 * GIB,
         _ => strong_owner(name).map(|_| 4 * KIB)?,

@@ -12,6 +12,7 @@ use crate::crypto::hash::Digest;
 use crate::crypto::proof::Proof;
 use crate::election::log::leaf::Entry;
 use crate::election::possession::Possession;
+use crate::election::roll::UnitAddress;
 use crate::election::rules::{Identification, Revote};
 use crate::election::serial::Serial;
 use crate::store::cast_session::{self, CastSession};
@@ -47,6 +48,8 @@ pub(crate) struct NewVotingSession {
     pub(crate) levels: Vec<Identification>,
     /// The voter, as printed on the slip.
     pub(crate) voter: Voter,
+    /// The further units whose area is part of the vote.
+    pub(crate) other_units: Vec<UnitAddress>,
     /// The voter's ballot that counts now, if there is one.
     pub(crate) counts: Option<Counts>,
     /// The digest of the last ballot cast with this credential, whether or not it counts. Its receipt can be fetched again.
@@ -171,7 +174,19 @@ pub(crate) fn begin(
     let rules = ready.opened.rules.rules();
     let levels = holders::levels(work, &ready.community, &voter, &rules.identity_level.value)?;
     let revote = rules.revote.value;
-    Ok(NewVotingSession { secret, pairing, expires_at: row.expires_at, levels, voter, counts, last_ballot, revote, hindrance })
+    let other_units = serde_json::from_str(&voter.other_units).map_err(|_| Fault::Json("poll_voters.other_units"))?;
+    Ok(NewVotingSession {
+        secret,
+        pairing,
+        expires_at: row.expires_at,
+        levels,
+        voter,
+        other_units,
+        counts,
+        last_ballot,
+        revote,
+        hindrance,
+    })
 }
 
 fn of_number(work: &mut Context<'_>, ready: &Ready, number: i64) -> Result<Voter, Error> {

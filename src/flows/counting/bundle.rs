@@ -204,6 +204,10 @@ pub(super) fn write<F: Read + Write + Seek>(
     if !losses.is_empty() {
         writer.file(files::LOSSES, &Loss::to_bytes(&losses).map_err(|_| Fault::Json("losses.json"))?)?;
     }
+    let receipts = log::lost_receipts::list(work, material.id(), size)?;
+    if !receipts.is_empty() {
+        writer.file(files::LOST_RECEIPTS, &to_jcs(&receipts).map_err(|_| Fault::Json("lost-receipts.json"))?)?;
+    }
     writer.file(files::CHECKPOINT, &checkpoint(work, material)?)?;
     if let Some(closing) = &made.closing {
         writer.file(files::CLOSING, closing)?;

@@ -9,6 +9,7 @@
 
 mod batch;
 mod keys;
+pub(crate) mod lost_receipts;
 mod proof;
 mod resume;
 #[cfg(test)]

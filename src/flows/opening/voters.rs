@@ -249,6 +249,8 @@ fn rows(work: &mut Context<'_>, poll: &Poll, kept: &rolls::StoredRoll) -> Result
             Some(phone) => Some(work.vault.seal(work.rng, Place(PHONE, &id), phone.as_bytes())?),
             None => None,
         };
+        let others: Vec<_> =
+            masked.units.iter().filter(|unit| unit.counts && unit.address != *home).map(|unit| &unit.address).collect();
         rows.push(Voter {
             id,
             phone,
@@ -260,6 +262,7 @@ fn rows(work: &mut Context<'_>, poll: &Poll, kept: &rolls::StoredRoll) -> Result
             room: home.room.clone(),
             masked_name: masked.name.clone(),
             holders: serde_json::to_string(&holders).map_err(|_| Fault::Json("poll_voters.holders"))?,
+            other_units: serde_json::to_string(&others).map_err(|_| Fault::Json("poll_voters.other_units"))?,
             point: None,
             credential: None,
         });

@@ -1,9 +1,14 @@
 /** What a log lost when the service was restored from a backup: the bytes are those of the Rust implementation. */
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { sourceOf } from '../src/audit/input.ts';
+import { recordObject } from '../src/audit/machine.ts';
+import { auditRecord } from '../src/audit/record/audit.ts';
 import { explainsEntry, explainsHead, readLosses, says, type Loss } from '../src/audit/record/losses.ts';
 import { fromHex, utf8 } from '../src/crypto/bytes.ts';
 import type { Digest } from '../src/crypto/hash.ts';
-import { vectors } from './support.ts';
+import { Remembering } from './archives.ts';
+import { vectorPath, vectors } from './support.ts';
 
 const { file, notice } = vectors<{ file: string; notice: string }>('losses-v1.json');
 const [loss] = readLosses(utf8(file)) as [Loss];
@@ -21,4 +26,13 @@ it('explains what was signed for the lost part, and nothing else', () => {
   const head = (size: number, root: string) => explainsHead(loss, { origin: '', size, root: fromHex(root) as Digest });
   const other = '00'.repeat(32);
   expect([head(15, loss.root), head(11, other), head(15, other), head(10, other)]).toEqual([true, true, false, false]);
+});
+
+it('counts the receipts of lost ballots as the program does', async () => {
+  const report = await auditRecord(sourceOf(new Uint8Array(readFileSync(vectorPath('record-lost.zip')))), new Remembering());
+  if (typeof report === 'string') throw new Error(report);
+  const ours = JSON.parse(JSON.stringify(recordObject('record-lost.zip', report))) as object;
+  // The limits of either program are its own.
+  expect({ ...ours, not_proven: [] }).toEqual({ ...vectors<object>('record-lost.json'), not_proven: [] });
+  expect(report.lostVotes).toMatchObject({ receipts: 4, uncounted: { people: 1n } });
 });

@@ -63,7 +63,7 @@ fn a_poll_that_lost_nothing_goes_on_at_once_and_one_that_lost_a_vote_says_so_for
         let operator = server.operator();
         let other = Open::by(&server, &operator, 0, 2);
         let operator = server.signs_in(&operator.login, PASSWORD);
-        let open = Open::by(&server, &operator, other.poll.waited, 3);
+        let open = Open::by(&server, &operator, other.poll.waited, 4);
         let teller = open.poll.chair.brings(&open.poll.community, "teller");
         let casts: Vec<(String, String)> =
             open.voters.iter().map(|voter| (open.token(&teller, voter), open.ballot(voter, 0, 1))).collect();
@@ -73,9 +73,12 @@ fn a_poll_that_lost_nothing_goes_on_at_once_and_one_that_lost_a_vote_says_so_for
         let receipt = open.cast(&casts[1].0, &casts[1].1, None).ok(201);
         std::fs::write(file("receipt.txt"), receipt["receipt"].as_str().unwrap()).unwrap();
         save("late.txt", &open.path("log/checkpoint"));
+        let unseen = open.cast(&casts[3].0, &casts[3].1, None).ok(201);
+        std::fs::write(file("after-checkpoint.txt"), unseen["receipt"].as_str().unwrap()).unwrap();
         (other.path("log/checkpoint"), open.put_away(), casts)
     };
     let [other_head, late, receipt, record] = ["other.txt", "late.txt", "receipt.txt", "record.zip"].map(file);
+    let [first, second] = ["receipt.txt", "after-checkpoint.txt"].map(|name| std::fs::read_to_string(file(name)).unwrap());
     let restored = format!("sqlite:{}", file("restored.db").display());
     let said = program(&["restore", "--database", &restored, copy.to_str().unwrap()]).ok();
     assert!(said.contains("yepiao admin resume"), "{said}");
@@ -104,9 +107,19 @@ fn a_poll_that_lost_nothing_goes_on_at_once_and_one_that_lost_a_vote_says_so_for
     assert_eq!((&losses[0]["entries"], &losses[0]["index"]), (&json!(1), &json!(2)), "{losses}");
 
     // Whoever was lost votes again, with the very same ballot; the log says for ever that there was another entry.
-    for (token, ballot) in &casts[1..] {
+    for (token, ballot) in &casts[1..3] {
         open.cast(token, ballot, None).ok(201);
     }
+    let hand_in = |text: &str| server.request("POST", &open.path("lost-receipts")).json(&json!({ "receipt": text })).send();
+    assert_eq!(hand_in(&first).ok(201), json!({ "index": 5, "has_vote": true }));
+    for text in [second.clone(), format!("\u{feff}{}", second.trim().replace('\n', "\r\n"))] {
+        assert_eq!(hand_in(&text).ok(201), json!({ "index": 6, "has_vote": false }));
+    }
+    hand_in(&second.replace("\n3\n", "\n4\n")).problem(422, "receipt_false");
+    for (token, ballot) in [&casts[0], &casts[2]] {
+        hand_in(open.cast(token, ballot, None).ok(201)["receipt"].as_str().unwrap()).problem(409, "receipt_not_lost");
+    }
+    assert_eq!(server.get(open.path("").trim_end_matches('/')).ok(200)["lost_receipts"], 2);
     open.ends(None);
     assert_eq!(open.record(RecordStage::Closed).losses.len(), 1);
     std::fs::write(&record, server.get(&open.path("record")).bytes).unwrap();
@@ -117,6 +130,7 @@ fn a_poll_that_lost_nothing_goes_on_at_once_and_one_that_lost_a_vote_says_so_for
     };
     let (code, words) = verify(&[]);
     assert!(code == Some(0) && words.contains("lost 1 entries (then 2 to 2; entry 2 says so)"), "{words}");
+    assert!(words.contains("lost ballots: 2. Their voters without a vote in the result: 1 (83.00 m²)"), "{words}");
     let (code, words) = verify(&["--receipt", receipt.to_str().unwrap(), "--checkpoint", late.to_str().unwrap()]);
     assert!(code == Some(1) && words.contains("the voter voted again, and entry 3 counts"), "{words}");
     assert!(words.contains("was lost in a restoration, as entry 2 says"), "{words}");

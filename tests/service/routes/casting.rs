@@ -10,6 +10,13 @@ pub(super) const TABLE: &[Known] = &[
     Known { method: "POST", path: "/api/v1/public/polls/{poll}/challenges", who: Anybody, body: none, done: 409 },
     Known {
         method: "POST",
+        path: "/api/v1/public/polls/{poll}/lost-receipts",
+        who: Anybody,
+        body: |_| json!({ "receipt": "x" }),
+        done: 409,
+    },
+    Known {
+        method: "POST",
         path: "/api/v1/public/polls/{poll}/cast-sessions",
         who: Anybody,
         body: |_| json!({ "credential": "0".repeat(64), "serial": "K7P4-92XD", "nonce": "0", "proof": possession() }),

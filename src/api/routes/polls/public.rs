@@ -90,7 +90,8 @@ async fn show_poll(call: Call, path: PathParams<ThePoll>) -> Answer {
     call.query_public(move |work| {
         let (poll, community) = polls::public(work, &path.poll)?;
         let losses = log::losses(work, &poll.row.id)?;
-        Ok(reply::for_a_minute(reply::json(200, &PublicPoll::of(&poll, &community, &losses))?))
+        let lost_receipts = log::lost_receipts::count(work, &poll.row.id)?;
+        Ok(reply::for_a_minute(reply::json(200, &PublicPoll::of(&poll, &community, &losses, lost_receipts))?))
     })
     .await
 }

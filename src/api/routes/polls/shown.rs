@@ -437,6 +437,10 @@ pub(super) struct PublicPoll {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     losses: Vec<LostEntries>,
+    /// How many receipts of lost ballots were handed in; missing if none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    lost_receipts: Option<u64>,
 }
 
 /// Entries that the public log lost.
@@ -454,12 +458,22 @@ pub(super) struct LostEntries {
 
 impl PublicPoll {
     /// Combines the poll with its community, and with what its log lost.
-    pub(super) fn of(poll: &polls::Poll, community: &crate::store::community::Community, losses: &[(Loss, Option<i64>)]) -> Self {
+    pub(super) fn of(
+        poll: &polls::Poll,
+        community: &crate::store::community::Community,
+        losses: &[(Loss, Option<i64>)],
+        lost_receipts: u64,
+    ) -> Self {
         let lost = |(loss, since): &(Loss, Option<i64>)| LostEntries {
             index: loss.index,
             entries: loss.size.saturating_sub(loss.kept),
             since: since.map(rfc3339),
         };
-        Self { stands: poll.into(), community_name: community.name.clone(), losses: losses.iter().map(lost).collect() }
+        Self {
+            stands: poll.into(),
+            community_name: community.name.clone(),
+            losses: losses.iter().map(lost).collect(),
+            lost_receipts: (lost_receipts > 0).then_some(lost_receipts),
+        }
     }
 }

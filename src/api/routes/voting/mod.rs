@@ -18,6 +18,7 @@
 //! GET    /public/polls/{poll}/log/consistency                               log::prove_consistency
 //! GET    /public/polls/{poll}/log/entries                                   log::list_entries
 //! GET    /public/polls/{poll}/log/inclusion                                 log::prove_inclusion
+//! POST   /public/polls/{poll}/lost-receipts                                 lost::hand_in_receipt
 //! GET    /public/polls/{poll}/receipts/{tracker}                            ballots::find_receipt
 //! GET    /public/polls/{poll}/turnout                                       turnout::show_turnout
 //! POST   /public/sent-slips/code                                            remote::request_code
@@ -26,6 +27,7 @@
 
 mod ballots;
 mod log;
+mod lost;
 mod official;
 mod remote;
 mod sessions;
@@ -52,6 +54,7 @@ pub(super) fn routes(config: &mut ServiceConfig<'_>) {
     log::routes(config);
     turnout::routes(config);
     void::routes(config);
+    lost::routes(config);
     witness::routes(config);
     remote::routes(config);
     official::routes(config);

@@ -110,6 +110,9 @@ struct SlipOf {
     name: String,
     /// Area of all units together, in 0.01 m².
     area: i64,
+    /// The further units whose area is part of it, as `3-2-501`; missing if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    other_units: Vec<String>,
 }
 
 /// The ballot that counts for a voter.
@@ -277,6 +280,7 @@ async fn begin_session(call: Call, path: PathParams<InPoll>, body: Body<NewSessi
             room: begun.voter.room,
             name: begun.voter.masked_name,
             area: begun.voter.area,
+            other_units: begun.other_units.iter().map(ToString::to_string).collect(),
         },
         counts: begun.counts.map(|counts| CountsNow {
             on_paper: counts.on_paper,

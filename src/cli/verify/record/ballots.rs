@@ -4,10 +4,11 @@ use super::super::human::TEXT;
 use crate::cli::lang::Lang;
 use crate::cli::terminal::{hanging, printable};
 use crate::election::log::leaf::Entry;
-use crate::election::log::loss::Loss;
+use crate::election::log::loss::{Loss, LostVotes};
 use crate::election::log::receipt::Receipt;
 use crate::election::log::replay::{Fate, LoggedVoid};
 use crate::election::record::{AuditedRecord, RecordReport, RecordStage};
+use crate::election::weight::SquareMetres;
 
 /// Taken-out ballots that are listed; JSON has all of them.
 const LISTED: usize = 50;
@@ -80,6 +81,17 @@ pub(super) fn loss(loss: &Loss, lang: Lang) -> String {
         Lang::En => format!(
             "The service was restored from a backup and lost {entries} entries (then {kept} to {last}; entry {index} says so). Votes \
              cast in that time do not count, unless their voters voted again: ask whether all of them were told."
+        ),
+    }
+}
+
+/// How many lost ballots are proved by receipts, and how much of them is missing from the result.
+pub(super) fn lost_votes(LostVotes { receipts, uncounted }: LostVotes, lang: Lang) -> String {
+    let (people, area) = (uncounted.people, SquareMetres(uncounted.area));
+    match lang {
+        Lang::Zh => format!("业主交回了 {receipts} 份丢失选票的凭证。其中 {people} 人（{area} 平方米）没有票计入结果。"),
+        Lang::En => format!(
+            "Receipts handed in for lost ballots: {receipts}. Their voters without a vote in the result: {people} ({area} m²)."
         ),
     }
 }

@@ -15,7 +15,7 @@ use crate::crypto::hash::Digest;
 use crate::election::audit::{Report, Status};
 use crate::election::certificate::ItemResult;
 use crate::election::log::leaf::State;
-use crate::election::log::loss::Loss;
+use crate::election::log::loss::{Loss, LostVotes};
 use crate::election::log::replay::{Fate, LoggedVoid};
 use crate::election::record::{RecordCheckResult, RecordComparison};
 
@@ -31,7 +31,9 @@ pub(in super::super) const DESCRIPTION: &str = r#"JSON (--json) for a record, fo
                 time, reason}}; times in milliseconds since 1970. Only where
                 the service was restored without its newest entries: losses:
                 [{index, kept, root, size}], entries kept to size - 1 were
-                signed and lost, and the entry index says so
+                signed and lost, and the entry index says so; where receipts
+                were handed in, lost_votes: {receipts, uncounted: {people,
+                area}}
   participation {entitled, took_part, electronic, paper, assisted}, each
                 {people, area}, area in 0.01 m2; or null
   items         null, or what follows for each item, as in the certificate:
@@ -107,6 +109,8 @@ struct Log<'r> {
     cancelled: Option<Cancelled<'r>>,
     #[serde(skip_serializing_if = "<[Loss]>::is_empty")]
     losses: &'r [Loss],
+    #[serde(skip_serializing_if = "Option::is_none")]
+    lost_votes: Option<LostVotes>,
 }
 
 #[derive(Serialize)]
@@ -214,6 +218,7 @@ pub(super) fn object(given: &Given<'_>, checked: &Checked) -> String {
                 reason: &cancelled.reason,
             }),
             losses: &checked.record.losses,
+            lost_votes: checked.record.lost_votes,
         },
         participation: report.participation.as_ref().and_then(|participation| serde_json::to_value(participation).ok()),
         items: report.outcome.as_ref().map(|outcome| outcome.items.as_slice()),

@@ -6,6 +6,7 @@
 //! ([`crate::election::audit`]) some 400 bytes a ballot are kept.
 
 mod count;
+mod lost;
 mod rebuild;
 mod setup;
 pub(super) mod streams;
@@ -28,7 +29,7 @@ use crate::crypto::hash::Digest;
 use crate::election::audit::{AuditedArchive, Progress, Stage, audit_pair};
 use crate::election::log::closing::{Closing, Statement};
 use crate::election::log::leaf::State;
-use crate::election::log::loss::Loss;
+use crate::election::log::loss::{Loss, LostVotes};
 use crate::election::log::opening::Opening;
 use crate::election::log::replay::{History, LoggedBallot};
 use crate::election::log::stage::Stage as LogStage;
@@ -57,6 +58,8 @@ pub struct AuditedRecord {
     pub strikes: Vec<Strike>,
     /// What the log says that it lost when the service was restored from a backup.
     pub losses: Vec<Loss>,
+    /// The lost ballots whose receipts were handed in.
+    pub lost_votes: Option<LostVotes>,
 }
 
 impl AuditedRecord {
@@ -116,7 +119,8 @@ pub fn audit<R: Read + Seek + Send>(record: &Record<R>, progress: &mut dyn FnMut
     work.pair(&sides);
     work.listed(history.as_ref(), &sides);
     work.rebuild(history.as_ref(), &sides, progress);
-    work.close(setup, history, sides)
+    let lost_votes = work.check_lost_receipts(&setup, history.as_ref(), &sides);
+    AuditedRecord { lost_votes, ..work.close(setup, history, sides) }
 }
 
 /// Both archives.
@@ -368,6 +372,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             log_stage: history.stage,
             ballots: history.ballots,
             losses: self.losses,
+            lost_votes: None,
             strikes,
         }
     }

@@ -18,6 +18,11 @@ use crate::election::strike::{self, Strike};
 pub(super) struct Notices(HashMap<Digest, u64>);
 
 impl Notices {
+    /// Returns the leaf of a digest.
+    pub(super) fn find(&self, digest: &Digest) -> Option<u64> {
+        self.0.get(digest).copied()
+    }
+
     /// Notes a leaf if it is a notice.
     pub(super) fn read(&mut self, leaf: &[u8]) {
         // Ballots are by far the most: they are not parsed a second time.
@@ -38,7 +43,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         let (Some(opening), Some(package), Some(history)) = (&setup.opening, &setup.package, history) else { return strikes };
         let whole = u64::try_from(history.leaf_hashes.len()).unwrap_or(u64::MAX);
         let until = history.sheet.as_ref().map_or(whole, |sheet| sheet.size);
-        for fault in faults(&strikes, &opening.uuid, package, |digest| self.notices.0.get(digest).is_some_and(|at| *at < until)) {
+        for fault in faults(&strikes, &opening.uuid, package, |digest| self.notices.find(digest).is_some_and(|at| at < until)) {
             self.fail(RecordCheck::Log, STRIKES, fault);
         }
         strikes

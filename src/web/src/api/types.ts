@@ -3280,6 +3280,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/public/polls/{poll}/lost-receipts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Hand in the receipt of a lost ballot.
+         * @description After a backup was restored. The log and the record then show that this voter had voted; the choices cannot be brought back.
+         *     The same receipt again gets the same entry.
+         */
+        post: operations["voting_hand_in_receipt"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/public/polls/{poll}/nominations": {
         parameters: {
             query?: never;
@@ -5086,6 +5107,16 @@ export interface components {
              */
             since?: string;
         };
+        /** @description A receipt that the log now names. */
+        LostReceipt: {
+            /** @description Whether another ballot or a paper of this voter counts. If not, the voter has to vote again. */
+            has_vote: boolean;
+            /**
+             * Format: int64
+             * @description The log's entry with the receipt's digest, from 0.
+             */
+            index: number;
+        };
         /**
          * @description A lot that decides the order. Anybody can repeat it: run `printf '%s' 'yepiao/draw/v1|SEED|ENTRANT' | sha256sum` for each
          *     entrant, with seed and entrant exactly as given here, and sort the lines; the smallest comes first.
@@ -5388,6 +5419,11 @@ export interface components {
             title: string;
             /** @enum {string} */
             type: "matter";
+        };
+        /** @description A receipt whose ballot the log does not have. */
+        NewLostReceipt: {
+            /** @description The signed note that the voter got. */
+            receipt: string;
         };
         /** @description A lot to be announced: for the order of candidates, or to decide a tie. */
         NewLot: {
@@ -6445,6 +6481,11 @@ export interface components {
             community_name: string;
             /** @description Entries that the public log lost because the service was restored from a backup. Whoever voted in that time has to vote again. */
             losses?: components["schemas"]["LostEntries"][];
+            /**
+             * Format: int64
+             * @description How many receipts of lost ballots were handed in; missing if none.
+             */
+            lost_receipts?: number;
         };
         /** @description The roll to be published. */
         Publication: {
@@ -6994,6 +7035,8 @@ export interface components {
             building: string;
             /** @description Masked name. */
             name: string;
+            /** @description The further units whose area is part of it, as `3-2-501`; missing if there are none. */
+            other_units?: string[];
             room: string;
             stair: string;
         };
@@ -15837,6 +15880,44 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Proof"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    voting_hand_in_receipt: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewLostReceipt"];
+            };
+        };
+        responses: {
+            /** @description Logged */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LostReceipt"];
                 };
             };
             /** @description A problem */

@@ -1,9 +1,10 @@
 /** What has to be said beside a result, in the words of `yepiao verify`: a paragraph each. */
 import type { ItemResult, OptionTotals } from '../audit/record/decide.ts';
 import type { Loss } from '../audit/record/losses.ts';
+import type { LostVotes } from '../audit/record/lost.ts';
 import type { Exposed } from '../audit/record/remarks.ts';
 import type { Identification } from '../audit/record/rules.ts';
-import type { Weight } from '../audit/outcome/weight.ts';
+import { squareMetres, type Weight } from '../audit/outcome/weight.ts';
 import { said, shown, type Said } from '../audit/said.ts';
 import { KEYS } from '../public/items/words.ts';
 import { area, people } from './figures.ts';
@@ -21,6 +22,7 @@ export function remarksOf(report: RecordView): Said[] {
   const more = exposed.length - LISTED;
   return [
     ...report.losses.map(lossSaid),
+    ...(report.lostVotes ? [lostVotesSaid(report.lostVotes)] : []),
     ...window(report),
     ...parking(report),
     ...uncosigned(report),
@@ -41,6 +43,12 @@ const lossSaid = ({ index, kept, size }: Loss): Said =>
   said(
     `服务器从备份恢复过，丢了 ${size - kept} 条记录（原来的第 ${kept} 条到第 ${size - 1} 条，见第 ${index} 条）。这期间投的票没有计入，除非那位业主后来又投了一次：请问清楚有没有通知到他们。`,
     `The service was restored from a backup and lost ${size - kept} entries (then ${kept} to ${size - 1}; entry ${index} says so). Votes cast in that time do not count, unless their voters voted again: ask whether all of them were told.`,
+  );
+
+const lostVotesSaid = ({ receipts, uncounted }: LostVotes): Said =>
+  said(
+    `业主交回了 ${receipts} 份丢失选票的凭证。其中 ${uncounted.people} 人（${squareMetres(uncounted.area)} 平方米）没有票计入结果。`,
+    `Receipts handed in for lost ballots: ${receipts}. Their voters without a vote in the result: ${uncounted.people} (${squareMetres(uncounted.area)} m²).`,
   );
 
 /** How long people could vote, if not as long as the rules want. */

@@ -11,6 +11,7 @@ export const W = {
   publicPage: said('看公开页', 'To the public page'),
 
   whose: said('这是您家的选票', "This is your household's ballot"),
+  otherUnits: said('您名下还有：', 'Also yours: '),
   weight: said('您这一票：1 人，房屋合计 ', 'Your vote: 1 person, and in all '),
   squareMetres: said('平方米', 'm²'),
   begin: said('开始投票', 'Begin'),

@@ -1,7 +1,7 @@
 /** The real program, with a database of its own and a clock that can be set; and what its staff do. */
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { createHmac } from 'node:crypto';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -28,7 +28,7 @@ export const PASSWORD = '花好月圆 2026 人长久';
 
 export class Program {
   readonly url: string;
-  readonly #child: ChildProcess;
+  #child: ChildProcess;
   readonly #folder: string;
 
   private constructor(url: string, child: ChildProcess, folder: string) {
@@ -46,21 +46,27 @@ export class Program {
     // Slips lead to itself, and the pages are its own: what a browser meets there is what owners meet.
     const address = `127.0.0.1:${await freePort()}`;
     const common = ['--database', database, '--secrets-file', secrets, '--public-url', `http://${address}`];
-    const rates = ['--rate-address', '--rate-attempts', '--rate-account'].flatMap((rate) => [rate, '1000000']);
-    const child = spawn(programPath, ['--lang', 'en', 'serve', '--listen', address, '--test-clock', ...common, ...rates, ...more], { stdio: ['ignore', 'ignore', 'pipe'] });
-    const url = await new Promise<string>((resolve, reject) => {
-      const said: string[] = [];
-      createInterface({ input: child.stderr as NodeJS.ReadableStream }).on('line', (line) => {
-        said.push(line);
-        if (line.startsWith('listening on ')) resolve(line.slice('listening on '.length));
-      });
-      child.on('exit', () => reject(new Error(`the program ended: ${said.join('\n')}`)));
-    });
+    const { url, child } = await serve(address, [...common, ...more]);
     const program = new Program(url, child, folder);
     program.#common = common;
     return program;
   }
   #common: readonly string[] = [];
+
+  /** Makes a backup of SQLite, runs `meanwhile`, and goes on from the backup without what a poll's log got since. */
+  async lose<T>(poll: string, meanwhile: () => Promise<T>): Promise<T> {
+    const [copy, checkpoint, database] = [join(this.#folder, 'copy.db'), join(this.#folder, 'checkpoint'), `sqlite:${join(this.#folder, 'restored.db')}`];
+    run(['backup', ...this.#common.slice(0, 2), copy]);
+    const done = await meanwhile();
+    writeFileSync(checkpoint, await this.bytes(`/api/v1/public/polls/${poll}/log/checkpoint`));
+    const clock = ['--test-clock-from', new Date((await this.now()) + 60_000).toISOString()];
+    await new Promise((resolve) => this.#child.on('exit', resolve).kill('SIGKILL'));
+    this.#common = ['--database', database, ...this.#common.slice(2)];
+    run(['restore', '--database', database, copy]);
+    run(['admin', 'resume', ...this.#common, '--test-clock', ...clock, '--accept-loss', checkpoint]);
+    this.#child = (await serve(new URL(this.url).host, [...this.#common, ...clock])).child;
+    return done;
+  }
 
   stop(): void {
     this.#child.kill();
@@ -223,4 +229,19 @@ function run(args: readonly string[]): string {
   const { status, stdout, stderr } = spawnSync(programPath as string, ['--lang', 'en', ...args], { encoding: 'utf8' });
   if (status !== 0) throw new Error(`yepiao ${args.join(' ')}: ${stderr}`);
   return stdout;
+}
+
+/** Starts the service, and returns when it listens. */
+async function serve(address: string, options: readonly string[]): Promise<{ url: string; child: ChildProcess }> {
+  const rates = ['--rate-address', '--rate-attempts', '--rate-account'].flatMap((rate) => [rate, '1000000']);
+  const child = spawn(programPath as string, ['--lang', 'en', 'serve', '--listen', address, '--test-clock', ...rates, ...options], { stdio: ['ignore', 'ignore', 'pipe'] });
+  const url = await new Promise<string>((resolve, reject) => {
+    const said: string[] = [];
+    createInterface({ input: child.stderr as NodeJS.ReadableStream }).on('line', (line) => {
+      said.push(line);
+      if (line.startsWith('listening on ')) resolve(line.slice('listening on '.length));
+    });
+    child.on('exit', () => reject(new Error(`the program ended: ${said.join('\n')}`)));
+  });
+  return { url, child };
 }

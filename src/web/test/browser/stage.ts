@@ -46,6 +46,8 @@ export class Stage {
   readonly members: readonly Person[];
   readonly community: string;
   readonly poll: string;
+  /** Further lines of the roll. */
+  moreFlats = '';
 
   private constructor(program: Program, chair: Person, members: readonly Person[], community: string, poll: string) {
     this.program = program;
@@ -90,7 +92,7 @@ export class Stage {
 
   async publishRoll(): Promise<void> {
     const imports = `/api/v1/communities/${this.community}/roll/imports`;
-    const { id } = await this.chair.ok('POST', imports, { raw: new TextEncoder().encode(ROLL) });
+    const { id } = await this.chair.ok('POST', imports, { raw: new TextEncoder().encode(ROLL + this.moreFlats) });
     const { version } = await this.chair.ok('POST', `${imports}/${id}/take`, { body: {}, headers: { 'If-Match': '"1"' } });
     await this.step('publish-roll', { roll_version: version.id });
   }

@@ -134,6 +134,7 @@ export class Voting {
     const link = this.slip(number);
     const phone = OWNERS[number - 1]?.[2] ?? '';
     const receipt = join(this.#folder, `receipt-${number}.txt`);
+    rmSync(receipt, { force: true });
     const args = ['--lang', 'en', 'vote', '-', '--server', this.#program.url, '--choices', this.#file(`choices-${number}.json`, JSON.stringify(choices)), '--receipt', receipt];
     const before = await this.#program.codes(phone);
     const child = spawn(programPath as string, args, { stdio: ['pipe', 'pipe', 'pipe'] });

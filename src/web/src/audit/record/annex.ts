@@ -194,7 +194,8 @@ export function paperVoters(history: History, area: CredentialList): Weight[] | 
   return weights;
 }
 
-function weightOf(area: CredentialList, credential: PointText): Weight | undefined {
+/** What a voter counts for; nothing if the credential is not listed. */
+export function weightOf(area: CredentialList, credential: PointText): Weight | undefined {
   const entry = area.find(credential);
   return entry && { people: 1n, area: entry.weight };
 }

@@ -25,6 +25,7 @@ import { ALWAYS, AREA, CERTIFICATE, CLOSING, isLong, LOG, MANIFEST, PAPER, PEOPL
 import { counting, isStateAtLeast, type History } from './log.ts';
 import { readManifest } from './manifest.ts';
 import type { Loss } from './losses.ts';
+import { checkLostReceipts } from './lost.ts';
 import type { Opening } from './opening.ts';
 import type { Package } from './package.ts';
 import { openContainer, type NotARecord } from './reader.ts';
@@ -59,7 +60,8 @@ export async function auditRecord(source: Source, checker: Checker, progress: On
   checkPair(work, sides);
   if (history) checkListed(work, history, sides);
   rebuild(work, history, sides);
-  return close(work, setup, history, sides);
+  const lostVotes = checkLostReceipts(work, setup, history, sides);
+  return { ...close(work, setup, history, sides), ...(lostVotes && { lostVotes }) };
 }
 
 /** Both archives. */

@@ -34,6 +34,8 @@ export const CHECKPOINT = 'checkpoint';
 
 /** What the log lost when the service was restored from a backup; only where it did. */
 export const LOSSES = 'losses.json';
+/** Receipts that voters handed in for lost ballots. */
+export const LOST_RECEIPTS = 'lost-receipts.json';
 
 /** What stands in every record; {@link PAPER} not if the poll was cancelled before the count. */
 export const ALWAYS: readonly string[] = [
@@ -82,6 +84,7 @@ const LIMITS = new Map([
   // Room for 20,000 voters with three or four units each, who vote twice.
   [ROLL, 32 * MIB],
   [ANNEX, 32 * MIB],
+  [LOST_RECEIPTS, 32 * MIB],
   [LOG, 128 * MIB],
   [CAST, 4 * GIB],
   [PEOPLE, 4 * GIB],

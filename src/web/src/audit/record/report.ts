@@ -9,6 +9,7 @@ import type { RecordCheck } from './checks.ts';
 import type { ItemResult } from './decide.ts';
 import type { Cancellation, LogEnd, LoggedBallot, LoggedVoid } from './log.ts';
 import type { Loss } from './losses.ts';
+import type { LostVotes } from './lost.ts';
 import type { Opening } from './opening.ts';
 import type { Remarks } from './remarks.ts';
 
@@ -63,6 +64,8 @@ export interface RecordReport {
   readonly ballots: readonly LoggedBallot[];
   /** What the log says that it lost when the service was restored from a backup. */
   readonly losses: readonly Loss[];
+  /** The lost ballots whose receipts were handed in. */
+  readonly lostVotes?: LostVotes;
   /** The election's exact bytes, to check a sealed ballot against; none if they cannot be found. */
   readonly election: Uint8Array | undefined;
 }

@@ -19,6 +19,7 @@ import TaskLines from '../today/TaskLines.vue';
 import { STEPS, TASKS } from '../today/words.ts';
 import { bracketed, labelled } from '../words.ts';
 import ClockPart from './ClockPart.vue';
+import LossPart from './LossPart.vue';
 import ReturnDialog from './ReturnDialog.vue';
 import StepDialog from './StepDialog.vue';
 import UnderwayPart from './UnderwayPart.vue';
@@ -134,6 +135,7 @@ async function done(): Promise<void> {
       <TaskLines :tasks="tasks" :community="community" :poll="poll" />
     </section>
     <ClockPart :until="road.next?.earliest ?? soon" @jumped="refresh" />
+    <LossPart v-if="['open', 'closed', 'counted', 'published'].includes(state)" :key="state" :poll="poll" />
     <UnderwayPart :voting="road.voting" :counting="road.counting" />
 
     <p v-if="road.state !== 'draft'"><a :href="`/p/${poll}`" target="_blank" rel="noopener">{{ say(T.public) }}</a></p>

@@ -12,6 +12,7 @@ import TextField from '../../base/parts/TextField.vue';
 import type { Poll } from '../poll.ts';
 import { reached } from '../states.ts';
 import { checkReceipt, receiptOf, type Checked } from './check.ts';
+import HandInPart from './HandInPart.vue';
 import { W } from './words.ts';
 
 const { poll, more } = defineProps<{ poll: Poll; more: string }>();
@@ -75,6 +76,7 @@ if (more) void byTracker();
       <template v-if="checked.receipt">
         <p>{{ say(W.at) }} {{ say(moment(checked.receipt.leaf.time)) }}<br />{{ say(W.tracker) }} <code>{{ checked.receipt.tracker }}</code></p>
       </template>
+      <HandInPart v-if="checked.verdict === 'bad' && checked.receipt && text" :receipt="text" :is-open="poll.state === 'open'" />
       <p v-if="checked.grave"><b>{{ say(REPORT) }}</b></p>
       <p v-if="checked.verdict === 'good' && !checked.looked" class="small">{{ say(W.later) }}</p>
     </div>

@@ -30,6 +30,12 @@ export const W = {
   replaced: said('同一张票单后来又投过一次，按规则以后一次为准', 'The same slip voted again later; by the rules the later ballot counts'),
   onPaper: said('同一位业主另外投了纸质票，算哪一张按规则定', 'The same owner also voted on paper; the rules say which one counts'),
   later: said('投票截止以后再来查一次，可以看到它有没有被作废。', 'Come back when the voting has ended: then you also see whether it was made void.'),
+  handInWhy: said('如果这张票是在服务器故障时丢的，请交回凭证，让档案写明您投过票。凭证上看不出您选了什么。', 'If this ballot was lost when the server failed, hand in the receipt, so that the record shows that you voted. It does not show your choices.'),
+  handIn: said('交回凭证', 'Hand in the receipt'),
+  handedIn: said('凭证已写入公开记录。', 'The public log now names your receipt.'),
+  lostButVoted: said('您家另有一张票算数，不用再投。', 'Another vote of your household counts; you need not vote again.'),
+  lostVoteAgain: said('这一票还不算数：请用原来的票单再投一次，或者用纸质票。', 'This vote does not count yet: vote again with the same slip, or on paper.'),
+  lostObject: said('投票已经截止，这一票没有计入。您可以在“异议”里要求重新表决。', 'The voting has ended, and this vote was not counted. Under “Objections” you can ask for a new poll.'),
   another: said('再查一张', 'Check another'),
   local: said('核对在这部设备上进行，凭证不会上传。', 'Everything is checked on this device; the receipt is not uploaded.'),
 } satisfies Record<string, Said>;

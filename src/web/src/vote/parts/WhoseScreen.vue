@@ -16,6 +16,12 @@ const voter = computed(() => state.session?.voter);
 const ends = computed(() => Date.parse(state.poll?.meeting?.closes ?? ''));
 const counts = computed(() => state.session?.counts);
 const rule = computed(() => W.final[(state.session?.revote ?? 'no') as keyof typeof W.final] ?? W.final.no);
+/** The developer can have hundreds. */
+const LISTED = 6;
+const units = computed(() => {
+  const all = voter.value?.other_units ?? [];
+  return all.length > LISTED ? [...all.slice(0, LISTED), `… (${all.length})`] : all;
+});
 const other = ref(false);
 /** Its menu offers to forward every page. */
 const isWeChat = /MicroMessenger/.test(navigator.userAgent);
@@ -26,6 +32,7 @@ const isWeChat = /MicroMessenger/.test(navigator.userAgent);
   <div class="panel">
     <p class="soft" lang="zh-CN">{{ pollSaid(state.poll) }}</p>
     <p v-if="voter" class="home">{{ placeSaid(voter) }}<br /><span lang="zh-CN">{{ voter.name }}</span></p>
+    <p v-if="units.length > 0">{{ say(W.otherUnits) }}<span v-for="unit in units" :key="unit" class="unit" lang="zh-CN">{{ unit }}</span></p>
     <p v-if="voter" class="weight">{{ say(W.weight) }}{{ areaSaid(voter.area) }} {{ say(W.squareMetres) }}</p>
     <p v-if="ends > 0" class="soft last">{{ say(W.ends) }}{{ endSaid(ends) }}</p>
   </div>

@@ -1,0 +1,52 @@
+//! Receipts of ballots that were lost when the service was restored from a backup.
+
+use actix_web::post;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use utoipa_actix_web::service_config::ServiceConfig;
+
+use super::super::super::body::Body;
+use super::super::super::call::{Answer, Call};
+use super::super::super::page::PathParams;
+use super::super::super::reply;
+use super::InPoll;
+use crate::flows::Context;
+use crate::flows::log::lost_receipts::{self, LoggedReceipt};
+
+pub(super) fn routes(config: &mut ServiceConfig<'_>) {
+    config.service(hand_in_receipt);
+}
+
+/// A receipt whose ballot the log does not have.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewLostReceipt {
+    /// The signed note that the voter got.
+    receipt: String,
+}
+
+/// A receipt that the log now names.
+#[derive(Serialize, ToSchema)]
+struct LostReceipt {
+    /// The log's entry with the receipt's digest, from 0.
+    index: u64,
+    /// Whether another ballot or a paper of this voter counts. If not, the voter has to vote again.
+    has_vote: bool,
+}
+
+/// Hand in the receipt of a lost ballot.
+///
+/// After a backup was restored. The log and the record then show that this voter had voted; the choices cannot be brought back.
+/// The same receipt again gets the same entry.
+#[utoipa::path(tag = "voting", security(()), params(InPoll), request_body = NewLostReceipt,
+    responses((status = 201, description = "Logged", body = LostReceipt)))]
+#[post("/api/v1/public/polls/{poll}/lost-receipts")]
+async fn hand_in_receipt(call: Call, path: PathParams<InPoll>, body: Body<NewLostReceipt>) -> Answer {
+    let NewLostReceipt { receipt } = body.read().map_err(|failure| call.problem(failure))?;
+    let ready = call.ready_poll(&path.poll).await?;
+    let take_in = move |work: &mut Context<'_>| {
+        Ok(lost_receipts::take_in(work, ready.poll(), &ready.receipts, ready.opened.election.phi(), &receipt)?)
+    };
+    let LoggedReceipt { index, has_vote } = call.change_public_value(take_in).await?;
+    call.answer(reply::json(201, &LostReceipt { index, has_vote }))
+}

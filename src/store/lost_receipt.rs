@@ -1,0 +1,29 @@
+//! Receipts that owners handed in for ballots which a restored log does not have.
+
+use diesel::prelude::*;
+
+use super::schema::lost_receipts::dsl;
+use super::{Connection, StoreError};
+
+/// Stores a receipt with the index of the notice that has its digest.
+pub(crate) fn add(connection: &mut Connection, poll: &str, digest: &str, idx: i64, receipt: &str) -> Result<(), StoreError> {
+    let row = (dsl::poll_id.eq(poll), dsl::digest.eq(digest), dsl::idx.eq(idx), dsl::receipt.eq(receipt));
+    diesel::insert_into(dsl::lost_receipts).values(row).execute(connection)?;
+    Ok(())
+}
+
+/// Returns the index of a receipt's notice, if it was handed in.
+pub(crate) fn find(connection: &mut Connection, poll: &str, digest: &str) -> Result<Option<i64>, StoreError> {
+    Ok(dsl::lost_receipts.find((poll, digest)).select(dsl::idx).first(connection).optional()?)
+}
+
+/// Returns the receipts whose notices are among the first `size` entries, in the order of the log.
+pub(crate) fn list(connection: &mut Connection, poll: &str, size: i64) -> Result<Vec<String>, StoreError> {
+    let rows = dsl::lost_receipts.filter(dsl::poll_id.eq(poll)).filter(dsl::idx.lt(size));
+    Ok(rows.order(dsl::idx).select(dsl::receipt).load(connection)?)
+}
+
+/// Returns how many were handed in.
+pub(crate) fn count(connection: &mut Connection, poll: &str) -> Result<i64, StoreError> {
+    Ok(dsl::lost_receipts.filter(dsl::poll_id.eq(poll)).count().get_result(connection)?)
+}

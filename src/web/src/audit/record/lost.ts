@@ -1,0 +1,48 @@
+/** Checks `lost-receipts.json`: receipts of ballots that the log lost (protocol.md Part I section 6). */
+import { hex, utf8 } from '../../crypto/bytes.ts';
+import type { PointText } from '../../crypto/group.ts';
+import { digest } from '../../crypto/hash.ts';
+import { Reader, reread, writeSorted } from '../../crypto/json.ts';
+import { Note } from '../../crypto/log/note.ts';
+import { openReceipt } from '../../crypto/log/receipt.ts';
+import { attempt } from '../faults.ts';
+import { sumOf, type Weight } from '../outcome/weight.ts';
+import { said } from '../said.ts';
+import { weightOf } from './annex.ts';
+import type { Setup, Sides, Work } from './audit.ts';
+import { LOST_RECEIPTS } from './files.ts';
+import { counting, type History } from './log.ts';
+import { receiptKey } from './opening.ts';
+
+/** What the receipts of lost ballots prove. */
+export interface LostVotes {
+  readonly receipts: number;
+  /** Their voters of whom no ballot and no paper counts. */
+  readonly uncounted: Weight;
+}
+
+const readTexts = (bytes: Uint8Array): readonly string[] => reread(bytes, (value) => new Reader(value).list((own) => own.text()), writeSorted);
+
+/** Returns what the receipts prove; nothing without the file, or if it has a fault. */
+export function checkLostReceipts(work: Work, { opening }: Setup, history: History | undefined, [, area]: Sides): LostVotes | undefined {
+  const texts = work.parse('log', LOST_RECEIPTS, readTexts);
+  if (!texts || !opening || !history?.opening) return undefined;
+  const { phi } = history.opening;
+  work.trays.examine('log', texts.length);
+  let lastNotice = 0;
+  const voters = new Set<PointText>();
+  for (const [at, text] of texts.entries()) {
+    const notice = history.notices.get(hex(digest(utf8(text)))) ?? 0;
+    const receipt = attempt(() => openReceipt(Note.parse(utf8(text)), receiptKey(opening), phi)).value;
+    const logged = receipt && history.leafHashes[receipt.leaf.index];
+    if (notice <= lastNotice || !receipt || (logged && hex(logged) === hex(receipt.leafHash))) {
+      work.fail('log', LOST_RECEIPTS, said(`[${at}]：不是公开记录接下来写明的丢失选票的凭证`, `[${at}]: not the receipt of a lost ballot that the log names next`));
+      return undefined;
+    }
+    lastNotice = notice;
+    voters.add(receipt.leaf.credential);
+  }
+  for (const { credential } of [...counting(history), ...history.papers]) voters.delete(credential);
+  const uncounted = sumOf([...voters].flatMap((voter) => weightOf(area.facts.credentials, voter) ?? []));
+  return uncounted && { receipts: texts.length, uncounted };
+}

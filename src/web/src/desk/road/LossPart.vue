@@ -1,0 +1,27 @@
+<script setup lang="ts">
+/** After votes were lost with a restored backup: what owners are told, and the ways on for the staff. */
+import { said, type Said } from '../../audit/said.ts';
+import { json } from '../../base/api.ts';
+import { ask, type Schema } from '../../base/asked.ts';
+import { say } from '../../base/lang.ts';
+import LossNote from '../../base/parts/LossNote.vue';
+
+const { poll } = defineProps<{ poll: string }>();
+const asked = ask(() => json<Schema<'PublicPoll'>>(`polls/${poll}`, { fresh: true }));
+
+const TITLE = said('有选票丢失', 'Votes were lost');
+const WHILE_OPEN = said('请张贴公告，让三长通知到户；那段时间收到的信封要重新登记。时间不够可以延期。', 'Put up a notice and have the building chiefs tell each household; take in the envelopes of that time again. Extend the voting if time is short.');
+const AFTERWARDS = said(
+  '可以照常计票：档案会写明丢了多少。也可以在计票前取消，再重新发起，名册、候选人和议题都会带过去。丢的票足以改变结果时，应当重新表决。',
+  'You can count as usual: the record says how much was lost. Or cancel before the count and begin again, with the same roll, candidates and matters. If the lost votes could change the result, hold a new poll.',
+);
+const sayReceipts = (count: number): Said => said(`业主已交回 ${count} 份凭证。`, `Receipts that owners handed in: ${count}.`);
+</script>
+
+<template>
+  <section v-if="asked.value?.losses?.length || asked.value?.lost_receipts" class="card">
+    <h2>{{ say(TITLE) }}</h2>
+    <LossNote :poll="asked.value" />
+    <p>{{ say(sayReceipts(asked.value.lost_receipts ?? 0)) }} {{ say(asked.value.state === 'open' ? WHILE_OPEN : AFTERWARDS) }}</p>
+  </section>
+</template>

@@ -1,0 +1,107 @@
+/** Owners who are not the usual case: with several flats, a company, abroad, or with a vote that the server lost. */
+import type { Browser } from 'playwright-core';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { inspect, sitDown } from './desk.ts';
+import { Program } from './program.ts';
+import { PHONE, Reader, text } from './reader.ts';
+import { axeViolations, launch, shoot } from './site.ts';
+import { idNumber, OWNERS, Stage } from './stage.ts';
+import { isFitForTheOld, main, openSlip, seeTitle } from './voter.ts';
+import { Voting } from './voting.ts';
+
+let browser: Browser;
+let program: Program;
+let stage: Stage;
+let voting: Voting;
+let reader: Reader;
+
+beforeAll(async () => {
+  [browser, program] = await Promise.all([launch(), Program.start()]);
+  stage = await Stage.new(program);
+  const owner = `周德海,${idNumber(8)},13900000008`;
+  stage.moreFlats = `3,2,501,100.00,${owner}\n3,2,502,50.00,${owner}\n3,2,601,70.00,长春示范商贸有限公司,91990104MAN1YCM8CM,\n`;
+  voting = new Voting(stage);
+  reader = new Reader(browser, program.url + stage.page);
+  await stage.toAnnouncement();
+  await voting.open();
+});
+afterAll(async () => {
+  await browser.close();
+  voting.close();
+  program.stop();
+});
+
+it('an owner in New York sees her three flats beside their sum, and the end in Beijing time', async () => {
+  const context = await browser.newContext({ viewport: { width: 360, height: 640 }, locale: 'zh-CN', timezoneId: 'America/New_York' });
+  const { page } = await openSlip(browser, voting.slip(8), {}, context);
+  await seeTitle(page, /这是您家的选票/);
+  expect(await text(page)).toMatch(/402[^]*还有：3-2-501\s*3-2-502[^]*237\.56[^]*北京时间/);
+  await isFitForTheOld(page, 'three-flats');
+  await context.close();
+});
+
+it('a company is asked for its licence, not for an ID card', async () => {
+  const { page, context } = await openSlip(browser, voting.slip(9));
+  await seeTitle(page, /这是您家的选票/);
+  await main(page).click();
+  await page.getByText('营业执照').waitFor();
+  expect(await text(page)).not.toContain('身份证');
+  await context.close();
+});
+
+it('the notice of the meeting calls the days of the voting that, and prints no heading without its text', async () => {
+  const { items } = await program.ok<{ items: { kind: string; digest: string }[] }>('GET', `/api/v1/public/polls/${stage.poll}/notices`);
+  const digest = items.find(({ kind }) => kind === 'meeting')?.digest ?? '';
+  await reader.visit(`#/notices/${digest}`, PHONE, async (page) => {
+    await page.getByText(/^投票时间 .+ – /).waitFor();
+    expect(await text(page)).not.toContain('公示时间');
+  });
+  const page = await browser.newPage();
+  await page.goto(`${program.url}/api/v1/public/notices/${digest}/print`);
+  // Columns break by the rules of pages, and can be measured: on pages of any height a heading stays with its first line.
+  const alone = await page.evaluate(() =>
+    Array.from({ length: 60 }, (_, step) => {
+      Object.assign(document.body.style, { height: `${400 + 10 * step}px`, columnWidth: '170mm', columnFill: 'auto' });
+      return [...document.querySelectorAll('h2')].map((own) => own.getBoundingClientRect().left !== own.nextElementSibling?.getClientRects()[0]?.left);
+    }).flat(),
+  );
+  expect(new Set(alone)).toEqual(new Set([false]));
+  await page.close();
+});
+
+it('an English owner is told who withdrew, and that the questions are the Chinese originals', async () => {
+  await stage.chair.signIn();
+  const { items } = await stage.chair.ok<{ items: { candidates: { name: string }[] }[] }>('GET', stage.path);
+  await stage.chair.change('POST', `${stage.path}/candidates/5/strike`, { cause: 'withdrew', name: items[0]?.candidates[5]?.name ?? '' }, stage.path);
+  await reader.visit('', PHONE, (page) => page.getByText('不能当选').first().waitFor());
+  const { page, context } = await openSlip(browser, voting.slip(7), { locale: 'en-GB' });
+  await main(page).click();
+  await page.fill('#typed', await program.code(OWNERS[6][2]));
+  await main(page).click();
+  await page.locator('.struck', { hasText: 'cannot be elected' }).waitFor();
+  expect(await text(page)).toContain('stand here in Chinese');
+  await context.close();
+});
+
+it('the receipt of a lost vote is handed in, and owner and chair are told how to go on', async () => {
+  const choices = [[0, 1, 0, 0, 0, 0, 0], [1, 0, 0], [1, 0, 0]];
+  const receipt = await program.lose(stage.poll, () => voting.vote(1, choices));
+  const handIn = (answer: string): Promise<void> =>
+    reader.visit('#/check', PHONE, async (page) => {
+      await page.locator('textarea').fill(receipt);
+      await page.getByRole('button', { name: '核对凭证' }).click();
+      await page.getByRole('button', { name: '交回凭证' }).click();
+      await page.getByText(answer).waitFor();
+      expect(await axeViolations(page)).toEqual([]);
+      await shoot(page, 'lost-receipt');
+    });
+  await handIn('这一票还不算数');
+  await voting.vote(1, choices);
+  await handIn('不用再投');
+
+  await voting.end();
+  const { page } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}`);
+  await page.getByText('业主已交回 1 份凭证。 可以照常计票').waitFor();
+  await inspect(page, 'road-loss');
+  await page.context().close();
+});
