@@ -80,7 +80,7 @@ impl Costs {
         }
     }
 
-    /// Prints what was answered in every estate, the dearest growth first.
+    /// Prints what was answered in every estate, the dearest growth first. None may cost more than twice as much.
     fn print(&self, engine: &str) {
         let mut rows: Vec<(u128, String)> = Vec::new();
         for (name, costs) in &self.rows {
@@ -92,9 +92,10 @@ impl Costs {
         }
         rows.sort_by(|one, other| other.cmp(one));
         println!("{engine}, flats: {:?}", self.sizes);
-        for (growth, row) in rows {
+        for (growth, row) in &rows {
             println!("{}.{:02} times | {row}", growth / 100, growth % 100);
         }
+        assert!(rows[0].0 <= 200, "{}", rows[0].1);
     }
 }
 
