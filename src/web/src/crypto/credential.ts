@@ -14,7 +14,7 @@ import { scalarOfBytes, type Scalar } from './scalar.ts';
 import { sign } from './signature.ts';
 
 const BASE58 = '[1-9A-HJ-NP-Za-km-z]';
-const CREDENTIAL = new RegExp(`^${BASE58}{5}-${BASE58}{6}-${BASE58}{5}-${BASE58}{6}$`);
+export const CREDENTIAL = new RegExp(`^${BASE58}{5}-${BASE58}{6}-${BASE58}{5}-${BASE58}{6}$`);
 const NONCE = /^[0-9a-f]{64}$/;
 /** As a browser writes the origin of a page: nothing in it can end a field of the text. */
 const WEB_ORIGIN = /^https?:\/\/[^\s|/]+$/;

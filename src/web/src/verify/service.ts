@@ -7,13 +7,15 @@ export async function fetchRecord(poll: string, signal: AbortSignal, progress: (
   const response = await get(`${base(poll)}/record`, signal);
   if (!response?.body) return undefined;
   const total = Number(response.headers.get('content-length') ?? 0);
-  const parts: ArrayBuffer[] = [];
+  let parts: BlobPart[] = [];
   const reader = response.body.getReader();
   try {
     for (let count = 0; ; ) {
       const { done, value } = await reader.read();
       if (done) return new Blob(parts);
       parts.push(value.slice().buffer);
+      // A browser can keep a blob on the disk; the record of a large estate would fill the tab's memory.
+      if (parts.length > 256) parts = [new Blob(parts)];
       count += value.length;
       progress(total > 0 ? Math.min(count / total, 1) : 0);
     }

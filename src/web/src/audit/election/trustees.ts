@@ -16,7 +16,7 @@ import { readInOrder, U32, wholeNumber } from '../json.ts';
 import { said, type Said } from '../said.ts';
 
 /** A trustee's public key, fields in the order they are written. */
-interface TrusteeKey {
+export interface TrusteeKey {
   /** Signature of `pok|Ed25519|X|`: somebody knows the secret. */
   readonly pok: ProofText;
   readonly public_key: PointText;
@@ -26,13 +26,13 @@ interface TrusteeKey {
 }
 
 /** A text with a signature of `sigmsg|text|`. */
-interface SignedMessage {
+export interface SignedMessage {
   readonly message: string;
   readonly signature: ProofText;
 }
 
 /** The public part of a joint key; the four lists have one entry for each member. */
-interface Pedersen {
+export interface Pedersen {
   readonly threshold: number;
   readonly certs: readonly SignedMessage[];
   readonly coefexps: readonly SignedMessage[];
@@ -93,7 +93,11 @@ export class Trustees {
 }
 
 /** What the proof of knowing a secret key signs. */
-const knowledgeText = (key: PointText): string => `pok|Ed25519|${key}|`;
+export const knowledgeText = (key: PointText): string => `pok|Ed25519|${key}|`;
+
+/** What a member signs to say which certificates it answered; `certs` is their JSON. */
+export const certificatesText = (certs: string, coefexps: readonly PointText[]): string =>
+  `certs_sig|{"certs":${certs},"coefexps":${writeInOrder(coefexps)}}`;
 
 /** Σ_k at^k·A_k, from the public coefficients A_0, A_1, … (Horner). */
 export const evaluateInExponent = (coefficients: readonly Point[], position: number): Point =>
@@ -160,7 +164,7 @@ class Reading {
         this.#fail(memberPlace(item, index), '造钥匙的数据（多项式）无效', 'the polynomial is not valid');
         return undefined;
       }
-      const text = `certs_sig|{"certs":${all},"coefexps":${writeInOrder(polynomial.texts)}}`;
+      const text = certificatesText(all, polynomial.texts);
       const proof = signatures[index];
       if (!proof || !isSigned(text, sender, proof)) {
         this.#fail(memberPlace(item, index), '没有为这些证书签名', 'did not sign these certificates');
@@ -197,11 +201,11 @@ const memberPlace = (item: number, index: number): readonly [string, string] => 
   `joint key ${item}, member ${index + 1}`,
 ];
 
-const isSigned = (message: string, sender: Multiplied, proof: ProofText): boolean =>
+export const isSigned = (message: string, sender: Multiplied, proof: ProofText): boolean =>
   verify(sender, `sigmsg|${message}|`, proofOfText(proof));
 
 /** The member's signing key, if the certificate is canonical, for this joint key and place, of proper keys, and signed. */
-function certificateKey(cert: SignedMessage, size: number, threshold: number, index: number): Multiplied | undefined {
+export function certificateKey(cert: SignedMessage, size: number, threshold: number, index: number): Multiplied | undefined {
   const { value } = attempt(() => {
     const { context, verification, encryption } = readInOrder(utf8(cert.message), certificate);
     const [signing, receiving] = [decodeMultiplied(verification), decode(encryption)];
@@ -213,7 +217,7 @@ function certificateKey(cert: SignedMessage, size: number, threshold: number, in
 }
 
 /** A member's public polynomial with `threshold` coefficients, if it is canonical and signed. */
-function coefficients(
+export function coefficients(
   sent: SignedMessage,
   sender: Multiplied,
   threshold: number,
@@ -229,7 +233,7 @@ function coefficients(
 }
 
 const isScalarText = (text: string): text is string => scalarOfText(text) !== undefined;
-const point = (reader: Reader): PointText => reader.textThat(isPointText, 'a point');
+export const point = (reader: Reader): PointText => reader.textThat(isPointText, 'a point');
 
 /** A challenge and a response. */
 export function proof(reader: Reader): ProofText {
@@ -238,7 +242,7 @@ export function proof(reader: Reader): ProofText {
   return { challenge: scalar(challenge), response: scalar(response) };
 }
 
-function item(reader: Reader): Item {
+export function item(reader: Reader): Item {
   const [kind, content, ...more] = reader.list((part) => part);
   if (!kind || !content || more.length > 0) return reader.refuse('["Single",…] or ["Pedersen",…]');
   switch (kind.text()) {
@@ -251,7 +255,7 @@ function item(reader: Reader): Item {
   }
 }
 
-function trusteeKey(reader: Reader): TrusteeKey {
+export function trusteeKey(reader: Reader): TrusteeKey {
   const { pok, public_key: key, signature, name } = reader.fields(['pok', 'public_key'], ['signature', 'name']);
   return {
     pok: proof(pok),
@@ -261,7 +265,7 @@ function trusteeKey(reader: Reader): TrusteeKey {
   };
 }
 
-function signedMessage(reader: Reader): SignedMessage {
+export function signedMessage(reader: Reader): SignedMessage {
   const { message, signature } = reader.fields(['message', 'signature']);
   return { message: message.text(), signature: proof(signature) };
 }
@@ -278,7 +282,7 @@ function pedersen(reader: Reader): Pedersen {
 }
 
 /** Which joint key a certificate is for, so that it cannot be used in another. */
-function certificate(reader: Reader) {
+export function certificate(reader: Reader) {
   const { context, verification, encryption } = reader.fields(['context', 'verification', 'encryption']);
   const { group, size, threshold, index } = context.fields(['group', 'size', 'threshold', 'index']);
   return {

@@ -11,6 +11,7 @@
 import { auditPair, type Audited, type OnProgress } from '../archive/audit.ts';
 import type { Stage } from '../archive/report.ts';
 import type { Checker } from '../checker.ts';
+import { encodeTally } from '../election/tally.ts';
 import { attempt } from '../faults.ts';
 import { EMPTY, type Source } from '../input.ts';
 import type { DigestText } from '../json.ts';
@@ -253,6 +254,12 @@ function close(work: Work, setup: Setup, history: History | undefined, sides: Si
     items,
     remarks,
     statement,
+    sums: {
+      trustees: people.facts.setup.trustees,
+      people: encodeTally(people.facts.tally),
+      area: encodeTally(area.facts.tally),
+      closing: work.files.get(CLOSING),
+    },
     signed,
     listed: new Set(work.container.listed),
     digests: work.digests,

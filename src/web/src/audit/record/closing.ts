@@ -5,7 +5,7 @@
  * archive's event EncryptedTally. Decrypting a second sum that differs in one ballot or one weight would reveal that ballot by
  * subtraction; so nobody decrypts before enough have signed one C.
  */
-import { encode } from '../../crypto/group.ts';
+import { encode, type PointText } from '../../crypto/group.ts';
 import { hex } from '../../crypto/bytes.ts';
 import { digestOfText } from '../../crypto/hash.ts';
 import type { Reader } from '../../crypto/json.ts';
@@ -43,6 +43,9 @@ export const readClosing = (bytes: Uint8Array): Closing =>
 export const statementOf = (phi: string, { size, root }: LoggedSheet, people: DigestText, area: DigestText): string =>
   `yepiao/close/v1|${phi}|${size}|${root}|${people}|${area}`;
 
+/** What the trustee with this key signs, up to the commitment. */
+export const closingText = (statement: string, key: PointText): string => `yepiao/close-sig/v1|${hex(digestOfText(statement))}|${key}|`;
+
 /** Whether a text has the form of a statement. */
 function isStatement(text: string): boolean {
   const [tag, , size, root, people, area, ...more] = text.split('|');
@@ -66,13 +69,12 @@ export function closingFaults({ statement, signatures }: Closing, trustees: Trus
     return [said('签名应按受托人的号数排列，每人一个', 'the signatures are not by ascending owner, each once')];
   }
   const faults: Said[] = [];
-  const digest = hex(digestOfText(expected));
   for (const signature of signatures) {
     const { owner } = signature;
     const key = trustees.owner(owner)?.key;
     if (!key) {
       faults.push(said(`没有第 ${owner} 位受托人`, `there is no trustee ${owner}`));
-    } else if (!verify(key, `yepiao/close-sig/v1|${digest}|${encode(key.point)}|`, proofOfText(signature))) {
+    } else if (!verify(key, closingText(expected, encode(key.point)), proofOfText(signature))) {
       faults.push(
         said(`受托人 ${owner}：对声明的签名是假的`, `trustee ${owner}: the signature of the statement is false`),
       );

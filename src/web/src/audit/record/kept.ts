@@ -21,6 +21,8 @@ export interface Held {
   readonly said: Said;
   /** Of a head that was signed for a longer log: where the service, without its host, shows the entries that are needed. */
   readonly needs?: string;
+  /** Of a head: the log says itself that it lost these entries, or that the poll was cancelled after the record was made. */
+  readonly since?: 'lost' | 'cancelled';
 }
 
 /**
@@ -94,12 +96,13 @@ function holdHead(head: Checkpoint, report: RecordReport, later: readonly Uint8A
   const { fault } = attempt(() => agreesWith(head, known));
   const lost = fault && report.losses.find((loss) => explainsHead(loss, head));
   if (lost) {
-    return refuse(
+    const refused = refuse(
       said(
         `签名时的第 ${lost.kept} 条以后，在服务器从备份恢复时丢了，公开记录第 ${lost.index} 条写明了`,
         `what it was signed for from entry ${lost.kept} on was lost in a restoration, as entry ${lost.index} says`,
       ),
     );
+    return { ...refused, since: 'lost' };
   }
   if (fault && size > known.length) {
     // Neither for nor against the record, as long as nobody knows what was logged since.
@@ -116,6 +119,7 @@ function holdHead(head: Checkpoint, report: RecordReport, later: readonly Uint8A
   return {
     what: 'head',
     holds: true,
+    ...(more.state === 'cancelled' && { since: more.state }),
     said: said(
       `${same.zh}；档案做好以后又记了 ${more.later} 条${came.zh}`,
       `${same.en}; ${more.later} came after the record was made${came.en}`,

@@ -1,6 +1,8 @@
 /** What an audit of a record found, and what it says of it. */
+import type { CiphertextText } from '../../crypto/elgamal.ts';
 import type { Digest } from '../../crypto/hash.ts';
 import { isValid as isArchiveValid, type ArchiveReport } from '../archive/report.ts';
+import type { Rows } from '../election/tally.ts';
 import type { DigestText } from '../json.ts';
 import { isWrong, LOAD_AGAIN, type Ran, type RecordFinding } from '../report.ts';
 import { said, type Said } from '../said.ts';
@@ -28,6 +30,16 @@ export const RECORD_STAGE_WORDS: Readonly<Record<RecordStage, Said>> = {
   counted: said('已计票，有结果', 'counted'),
 };
 
+/** What trustees decrypt, recomputed, as plain data. */
+export interface Sums {
+  /** The trustees' JSON. */
+  readonly trustees: Uint8Array;
+  readonly people: Rows<CiphertextText>;
+  readonly area: Rows<CiphertextText>;
+  /** `closing.json`, if the record has it. */
+  readonly closing: Uint8Array | undefined;
+}
+
 export interface RecordReport {
   readonly checks: readonly Ran<RecordCheck, RecordFinding>[];
   /** What the checks of `people.bel` and `area.bel` found. */
@@ -48,6 +60,8 @@ export interface RecordReport {
   readonly remarks: Remarks;
   /** What the trustees must sign, recomputed. */
   readonly statement: string | undefined;
+  /** The sums that the statement names. */
+  readonly sums: Sums;
   /** What they signed, as it stands there. */
   readonly signed: string | undefined;
   /** Names of all files, readable or not. */

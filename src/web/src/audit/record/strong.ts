@@ -89,19 +89,23 @@ function collect(archive: 'people' | 'area', { tally, share }: Side, pairs: { al
   return undefined;
 }
 
-function holds(
-  { phi, owner, key, keyText, people, area }: Decryption,
-  pairs: readonly { readonly alpha: Point; readonly factor: Point }[],
-  text: ProofText,
-): boolean {
+type Pairs = readonly { readonly alpha: Point; readonly factor: Point }[];
+
+/** α* and f*, and the text that the challenge begins with. */
+export function reducePairs({ phi, owner, keyText, people, area }: Decryption, pairs: Pairs): { alpha: Point; factor: Point; prefix: string } {
   const head = `yepiao/decrypt/v1|${phi}|${people.event}|${area.event}|${owner}|${keyText}|${pairs.length}|`;
   const texts = encodeAll(pairs.flatMap(({ alpha, factor }) => [alpha, factor]));
   const e = hex(digestOfText(head + texts.join(',')));
   const weights = pairs.map((_, index) => hashToScalar(`yepiao/decrypt-weight/v1|${e}|${index + 1}`));
   const alpha = weightedSum(weights, pairs.map((pair) => pair.alpha));
   const factor = weightedSum(weights, pairs.map((pair) => pair.factor));
+  return { alpha, factor, prefix: `yepiao/decrypt-proof/v1|${e}|` };
+}
+
+function holds(decryption: Decryption, pairs: Pairs, text: ProofText): boolean {
+  const { alpha, factor, prefix } = reducePairs(decryption, pairs);
   const { challenge: c, response: t } = proofOfText(text);
-  const a = sumTerms([t, GENERATOR_BASE], [c, key]);
+  const a = sumTerms([t, GENERATOR_BASE], [c, decryption.key]);
   const b = weightedSum([t, c], [alpha, factor]);
-  return c === challengeOf(`yepiao/decrypt-proof/v1|${e}|`, encodeAll([a, b]));
+  return c === challengeOf(prefix, encodeAll([a, b]));
 }

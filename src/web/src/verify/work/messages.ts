@@ -56,6 +56,8 @@ export interface Held {
   readonly said: Said;
   /** Of a head that is newer than the record: where the service, without its host, shows the entries that are needed. */
   readonly needs?: string;
+  /** Of a head: the log says itself that it lost these entries, or that the poll was cancelled after the record was made. */
+  readonly since?: 'lost' | 'cancelled';
 }
 
 /** From the auditor to the page. */

@@ -1,0 +1,97 @@
+/**
+ * A member of a joint key: two key pairs made of a seed, signed messages, and texts sealed for one recipient (protocol.md Part II section 6).
+ *
+ * Sealing signs the text together with its recipient, encrypts a random point K by ElGamal, and the signed text by AES-256-GCM under H(`key|`K).
+ */
+import { gcm } from '@noble/ciphers/aes.js';
+import { isSigned, point, signedMessage, type SignedMessage } from '../audit/election/trustees.ts';
+import { oneOf, readInOrder } from '../audit/json.ts';
+import { fromHex, hex, utf8 } from '../crypto/bytes.ts';
+import { Fault } from '../crypto/fault.ts';
+import { decode, encode, GENERATOR_BASE, type Multiplied, type Point, type PointText } from '../crypto/group.ts';
+import { digestOfText, hashToScalar } from '../crypto/hash.ts';
+import { writeInOrder, type Reader } from '../crypto/json.ts';
+import { proofText, type ProofText } from '../crypto/proof.ts';
+import { randomScalar, type Random } from '../crypto/random.ts';
+import type { Scalar } from '../crypto/scalar.ts';
+import { sign } from '../crypto/signature.ts';
+
+/** Bytes of GCM's authentication tag. */
+const TAG = 16;
+
+export const publicKeyOf = (secret: Scalar): PointText => encode(GENERATOR_BASE.timesSecret(secret));
+
+/** Reads a text that is JSON with its fields in the order of `shape`. */
+export const readText = <T extends object>(text: string, shape: (reader: Reader) => T): T => readInOrder(utf8(text), shape);
+
+/** Checks the form of a sealed text without opening it. */
+export function readSealed(sealed: string): { alpha: Point; beta: Point; data: Uint8Array } {
+  const read = readText(sealed, (reader) => {
+    const { algorithm, alpha, beta, data } = reader.fields(['algorithm', 'alpha', 'beta', 'data']);
+    return { algorithm: oneOf('AES-GCM')(algorithm), alpha: point(alpha), beta: point(beta), data: data.text() };
+  });
+  const data = fromHex(read.data);
+  if (!data || data.length < TAG) throw new Fault('json', 'data: not hexadecimal with an authentication tag');
+  return { alpha: decode(read.alpha), beta: decode(read.beta), data };
+}
+
+/** Encrypts or decrypts, and wipes key and input. */
+function crypt(way: 'encrypt' | 'decrypt', shared: Point, alpha: Point, input: Uint8Array): Uint8Array {
+  const key = digestOfText(`key|${encode(shared)}`);
+  try {
+    return gcm(key, digestOfText(`iv|${encode(alpha)}`))[way](input);
+  } finally {
+    key.fill(0);
+    input.fill(0);
+  }
+}
+
+export class Member {
+  readonly #signing: Scalar;
+  readonly #receiving: Scalar;
+  readonly verification: PointText;
+  readonly encryption: PointText;
+
+  constructor(seed: string) {
+    this.#signing = hashToScalar(`sk|${seed}`);
+    this.#receiving = hashToScalar(`dk|${seed}`);
+    this.verification = publicKeyOf(this.#signing);
+    this.encryption = publicKeyOf(this.#receiving);
+  }
+
+  sign(message: string, random: Random): ProofText {
+    return proofText(sign(this.#signing, `sigmsg|${message}|`, random));
+  }
+
+  signJson(value: object, random: Random): SignedMessage {
+    const message = writeInOrder(value);
+    return { message, signature: this.sign(message, random) };
+  }
+
+  seal(recipient: PointText, secret: object, random: Random): string {
+    const signed = this.signJson({ recipient, message: writeInOrder(secret) }, random);
+    const shared = GENERATOR_BASE.timesSecret(randomScalar(random));
+    const r = randomScalar(random);
+    const [alpha, beta] = [GENERATOR_BASE.timesSecret(r), decode(recipient).multiply(r).add(shared)];
+    const data = hex(crypt('encrypt', shared, alpha, utf8(writeInOrder(signed))));
+    return writeInOrder({ algorithm: 'AES-GCM', alpha: encode(alpha), beta: encode(beta), data });
+  }
+
+  /** Opens what `sender` sealed for this member. Throws if it is anything else. */
+  open<T extends object>(sender: Multiplied, sealed: string, shape: (reader: Reader) => T): T {
+    const { alpha, beta, data } = readSealed(sealed);
+    const plain = crypt('decrypt', beta.subtract(alpha.multiply(this.#receiving)), alpha, data);
+    try {
+      const signed = readInOrder(plain, signedMessage);
+      if (!isSigned(signed.message, sender, signed.signature)) throw new Fault('proof', 'not signed by its sender');
+      const addressed = readText(signed.message, (reader) => {
+        const { recipient, message } = reader.fields(['recipient', 'message']);
+        return { recipient: point(recipient), message: message.text() };
+      });
+      if (addressed.recipient !== this.encryption) throw new Fault('key', 'written for another recipient');
+      return readText(addressed.message, shape);
+    } finally {
+      plain.fill(0);
+    }
+  }
+}

@@ -1,0 +1,128 @@
+/** Voters' credentials made outside the service: the files of `yepiao credentials`, byte for byte (protocol.md Part I, 11). */
+import { attempt } from '../audit/faults.ts';
+import { oneOf, readCanonical, readInOrder, wholeNumber } from '../audit/json.ts';
+import { said } from '../audit/said.ts';
+import { utf8 } from '../crypto/bytes.ts';
+import { CREDENTIAL, VotingKey } from '../crypto/credential.ts';
+import { writeInOrder, writeSorted, type Reader } from '../crypto/json.ts';
+import type { Random } from '../crypto/random.ts';
+import { readSerial } from '../vote/serial.ts';
+import { drawBase58, isBase58 } from './draw.ts';
+import { Trouble } from './trouble.ts';
+
+const PRIVATE = 'yepiao/credentials/v1';
+
+/** Where slips lead. */
+export interface Destination {
+  readonly uuid: string;
+  readonly weborigin: string;
+}
+
+interface Voter {
+  /** The service's id. */
+  readonly voter: string;
+  readonly room: string;
+  /** Masked. */
+  readonly name: string;
+  readonly serial: string;
+}
+
+export interface Voters extends Destination {
+  readonly voters: readonly Voter[];
+}
+
+export interface Slip extends Voter {
+  readonly credential: string;
+}
+
+/** A secret: whoever has it can vote for everybody. */
+export interface PrivateList extends Destination {
+  readonly format: typeof PRIVATE;
+  readonly slips: readonly Slip[];
+}
+
+const textThat = (reader: Reader, what: string, fits: (text: string) => boolean): string => (fits(reader.text()) ? reader.text() : reader.refuse(what));
+const line = (reader: Reader): string => textThat(reader, 'a line of 1 to 400 characters', (text) => /^\P{Cc}{1,400}$/u.test(text));
+
+const destination = (reader: Reader): Destination => ({
+  uuid: textThat(reader.field('uuid'), 'at least 14 characters of Base58', (text) => text.length >= 14 && isBase58(text)),
+  weborigin: textThat(reader.field('weborigin'), 'a host behind https, with or without a port', (text) => /^https:\/\/[A-Za-z0-9.:-]+$/.test(text)),
+});
+
+const voter = (reader: Reader): Voter => ({
+  voter: line(reader.field('voter')),
+  room: line(reader.field('room')),
+  name: line(reader.field('name')),
+  serial: textThat(reader.field('serial'), 'a serial', (text) => readSerial(text) === text),
+});
+
+/** A list that is not empty, and in which no two entries agree in one of the fields `unique`. */
+function distinctList<T>(reader: Reader, unique: readonly string[], entry: (reader: Reader) => T): T[] {
+  const seen = new Set<string>();
+  const all = reader.list((own) => {
+    for (const name of unique) seen.add(name + textThat(own.field(name), 'different from all before', (text) => !seen.has(name + text)));
+    return entry(own);
+  });
+  return all.length > 0 ? all : reader.refuse('a list with somebody in it');
+}
+
+function listedVoter(reader: Reader): Voter {
+  const { weight } = reader.fields(['name', 'room', 'serial', 'voter', 'weight']);
+  const { area, people } = weight.fields(['area', 'people']);
+  return wholeNumber(people) === 1 && wholeNumber(area) > 0 ? voter(reader) : weight.refuse('one person and an area');
+}
+
+/** Reads `voters.json`. */
+export function readVoters(bytes: Uint8Array): Voters {
+  const { value, fault } = attempt(() =>
+    readCanonical(bytes, (reader) => {
+      const { format, voters } = reader.fields(['format', 'uuid', 'voters', 'weborigin']);
+      oneOf('yepiao/voters/v1')(format);
+      return { ...destination(reader), voters: distinctList(voters, ['voter', 'serial'], listedVoter) };
+    }),
+  );
+  if (!fault) return value;
+  throw new Trouble(said(`这不是系统导出的业主名单 voters.json，或者被改动过。请组长重新导出。${fault.zh}`, `This is not voters.json as the service exports it. Ask the chair to export it again. (${fault.en})`));
+}
+
+/** Makes a fresh credential for every voter; returns the secret bytes of the list. */
+export function makePrivateList({ uuid, weborigin, voters }: Voters, random: Random): Uint8Array {
+  const slips = voters.map((own) => ({ ...own, credential: drawBase58(22, random).replace(/(.{5})(.{6})(.{5})/, '$1-$2-$3-') }));
+  return utf8(writeInOrder({ format: PRIVATE, uuid, weborigin, slips } satisfies PrivateList));
+}
+
+export function readPrivateList(bytes: Uint8Array): PrivateList {
+  const slip = (reader: Reader): Slip => ({ ...voter(reader), credential: textThat(reader.field('credential'), 'a credential', (text) => CREDENTIAL.test(text)) });
+  const list = (reader: Reader): PrivateList => ({
+    format: oneOf(PRIVATE)(reader.field('format')),
+    ...destination(reader),
+    slips: distinctList(reader.field('slips'), ['credential'], slip),
+  });
+  const { value } = attempt(() => readInOrder(bytes, list));
+  if (!value) throw new Trouble(said('口令是对的，但这不是凭证文件。请选 credentials.age。', 'The passphrase is right, but this is no list of credentials. Choose credentials.age.'));
+  return value;
+}
+
+/** `points.json`. `pause` is told now and then how many are done. */
+export async function writePoints({ uuid, slips }: PrivateList, pause: (done: number) => Promise<void>): Promise<string> {
+  const points = [];
+  for (const slip of slips) {
+    if (points.length % 250 === 0) await pause(points.length);
+    points.push({ point: VotingKey.derive(slip.credential, uuid).credential, voter: slip.voter });
+  }
+  return writeSorted({ format: 'yepiao/points/v1', points, uuid });
+}
+
+/** The slips by a newer `voters.json`: a replaced slip has a new serial and the same credential, a voided one is left out. */
+export function renewSlips(list: PrivateList, newer: Voters): Slip[] {
+  const known = new Map(list.slips.map((slip) => [slip.voter, slip]));
+  return newer.voters.map(({ voter: id, serial }) => {
+    const slip = newer.uuid === list.uuid && known.get(id);
+    if (!slip) throw new Trouble(said('这份名单和凭证文件对不上，不是同一次表决的同一批业主。请问组长。', 'This list does not have the vote and the voters of these credentials. Ask the chair.'));
+    // Only the serial is taken over: another room would send the credential to another door.
+    return { ...slip, serial };
+  });
+}
+
+/** What a slip's code says. */
+export const linkOf = ({ weborigin, uuid }: Destination, { credential, serial }: Slip): string => `${weborigin}/v/${uuid}#${credential}.${serial}`;
