@@ -13,8 +13,9 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// What the pages are built from, in `src/web`.
-const SOURCES: [&str; 14] = [
+const SOURCES: [&str; 17] = [
     "assembly",
+    "credentials.html",
     "desk.html",
     "package-lock.json",
     "package.json",
@@ -22,15 +23,28 @@ const SOURCES: [&str; 14] = [
     "src",
     "start.html",
     "tools",
+    "trustee.html",
     "tsconfig.json",
     "verify.html",
     "vite.config.ts",
     "vite.desk.config.ts",
     "vite.vote.config.ts",
+    "vite.trustee.config.ts",
     "vote.html",
 ];
 /// What `npm run build` makes of them.
-const BUILT: [&str; 7] = ["assets", "desk.html", "public.html", "start.html", "verify.html", "vote.html", "yepiao-verify.html"];
+const BUILT: [&str; 10] = [
+    "assets",
+    "desk.html",
+    "public.html",
+    "start.html",
+    "trustee.html",
+    "verify.html",
+    "vote.html",
+    "yepiao-credentials.html",
+    "yepiao-trustee.html",
+    "yepiao-verify.html",
+];
 /// Without a network npm gives up soon, and takes what it has of an earlier time. No package of ours needs a script when it is installed.
 const INSTALL: [&str; 8] = [
     "ci",

@@ -15715,6 +15715,19 @@ components:
           type: string
         turnout:
           $ref: '#/components/schemas/Turnout'
+    OfflinePage:
+      type: object
+      description: A page that works from the disk.
+      required:
+      - name
+      - sha256
+      properties:
+        name:
+          type: string
+          description: The file's name, which is also its path in the service.
+        sha256:
+          type: string
+          description: SHA-256 of the file, hexadecimal.
     OnRoll:
       type: object
       description: A right holder of the unit on the roll.
@@ -17809,6 +17822,7 @@ components:
       - demo
       - test_clock
       - now
+      - offline_pages
       properties:
         demo:
           type: boolean
@@ -17817,6 +17831,11 @@ components:
           type: string
           format: date-time
           description: The time by its clock.
+        offline_pages:
+          type: array
+          items:
+            $ref: '#/components/schemas/OfflinePage'
+          description: The pages that are one file each and work offline. `yepiao pages` prints the same.
         test_clock:
           type: boolean
           description: Whether anybody can set its clock.
@@ -18581,6 +18600,9 @@ components:
           type: string
           format: date-time
           description: When the trustee submitted the shares of both sums.
+        signature:
+          type: string
+          description: The signed statement, byte for byte. With it the other trustees need not load and check the record a second time.
         signed_at:
           type: string
           format: date-time

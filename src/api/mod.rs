@@ -62,5 +62,6 @@ pub use document::yaml as openapi;
 pub use gateway::{Sms, SmsTemplates, Way};
 pub use identity::check_identity;
 pub use limits::Rates;
+pub(crate) use pages::offline_pages;
 pub use server::Running;
 pub use service::{Keys, Service, Settings, StartFault};

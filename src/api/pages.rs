@@ -29,26 +29,29 @@ include!(concat!(env!("OUT_DIR"), "/pages.rs"));
 const START: &str = "start.html";
 /// Paths of the pages, with their files. `/r` is the link in SMS, where owners who live elsewhere enter their slip's serial. People
 /// type paths in part and with a slash at the end, so `/v` and `/p` are pages too, and [`mount`] adds the slash.
-const PAGES: [(&str, &str); 9] = [
+const PAGES: [(&str, &str); 10] = [
     ("/v/{poll}", "vote.html"),
     ("/v", "vote.html"),
     ("/r", "vote.html"),
     ("/p", START),
     ("/p/{poll}", "public.html"),
     ("/verify", "verify.html"),
+    ("/trustee", "trustee.html"),
     ("/", START),
     ("/desk", "desk.html"),
     // One-time links for the staff. The secret stands behind `#`.
     ("/invite", "desk.html"),
 ];
-/// The auditor's page as a single file to download. It works without this service.
-const KEPT: &str = "yepiao-verify.html";
+/// The auditor's page as a single file.
+const VERIFIER: &str = "yepiao-verify.html";
+/// Pages that are a single file to download. They work without this service.
+const KEPT: [&str; 3] = ["yepiao-credentials.html", "yepiao-trustee.html", VERIFIER];
 
 /// Content security policy of the pages: load and connect only to this service, and run no inline scripts. Pictures may also come
 /// from `data:` (QR codes drawn by a page) and `blob:` (photos just taken).
 const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; worker-src 'self'; connect-src 'self'; \
     img-src 'self' data: blob:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
-/// The downloadable file contains its script and style and names their digests itself.
+/// A downloadable file contains its script and style and names their digests itself.
 const POLICY_OF_KEPT: &str = "sandbox allow-downloads allow-scripts; frame-ancestors 'none'";
 /// A worker obeys the policy that comes with its own script. That of an audit may compile WebAssembly, which no page may, and
 /// connects to nothing.
@@ -61,6 +64,7 @@ const ASK_AGAIN: &str = "no-cache";
 /// A file ready to be sent.
 struct File {
     media: &'static str,
+    digest: Digest,
     etag: String,
     plain: Bytes,
     /// The content compressed by gzip, if that is shorter. Made for the first request, so that a start does not wait for it.
@@ -71,9 +75,17 @@ struct File {
 
 impl File {
     fn new(name: &str, content: Vec<u8>) -> Self {
-        let mut etag = Digest::of(&content).to_string();
+        let digest = Digest::of(&content);
+        let mut etag = digest.to_string();
         etag.truncate(32);
-        Self { media: media(name), etag: format!("\"{etag}\""), plain: content.into(), packed: OnceLock::new(), brotli: None }
+        Self {
+            media: media(name),
+            digest,
+            etag: format!("\"{etag}\""),
+            plain: content.into(),
+            packed: OnceLock::new(),
+            brotli: None,
+        }
     }
 
     fn packed(&self) -> Option<&Bytes> {
@@ -120,8 +132,18 @@ impl Pages {
 
     /// Whether all pages are present.
     pub(super) fn whole(&self) -> bool {
-        PAGES.iter().map(|(_, file)| *file).chain([KEPT]).all(|file| self.0.contains_key(file))
+        PAGES.iter().map(|(_, file)| *file).chain(KEPT).all(|file| self.0.contains_key(file))
     }
+
+    /// Names and digests of the pages that work offline.
+    pub(super) fn offline_digests(&self) -> impl Iterator<Item = (&'static str, Digest)> {
+        KEPT.into_iter().filter_map(|name| Some((name, self.0.get(name)?.digest)))
+    }
+}
+
+/// Names and contents of the pages that work offline; `None` in a program without pages.
+pub(crate) fn offline_pages() -> Option<Vec<(&'static str, Vec<u8>)>> {
+    KEPT.into_iter().map(|name| Some((name, Built::get(name)?.data.into_owned()))).collect()
 }
 
 /// Whether the client accepts a content coding.
@@ -185,8 +207,14 @@ pub(super) fn for_a_lost_reader(request: &HttpRequest, service: &Service) -> Opt
     Some(response)
 }
 
-async fn kept(request: HttpRequest, service: web::Data<Service>) -> HttpResponse {
-    service.pages().0.get(KEPT).map_or_else(missing, |file| sent(&request, file, POLICY_OF_KEPT, ASK_AGAIN))
+fn kept(request: &HttpRequest, service: &Service, name: &str) -> HttpResponse {
+    let Some(file) = service.pages().0.get(name) else { return missing() };
+    let mut response = sent(request, file, POLICY_OF_KEPT, ASK_AGAIN);
+    // The others handle secrets, and are to be opened from the disk, where their digest can be compared.
+    if name != VERIFIER {
+        response.headers_mut().insert(header::CONTENT_DISPOSITION, header::HeaderValue::from_static("attachment"));
+    }
+    response
 }
 
 async fn asset(request: HttpRequest, service: web::Data<Service>) -> HttpResponse {
@@ -210,8 +238,11 @@ pub(super) fn mount(config: &mut web::ServiceConfig) {
         let resource = web::resource(typed).route(web::get().to(show)).route(web::head().to(show));
         config.service(resource.default_service(web::to(only_looked_at)));
     }
-    let one_file = web::resource(format!("/{KEPT}")).route(web::get().to(kept)).route(web::head().to(kept));
-    config.service(one_file.default_service(web::to(only_looked_at)));
+    for name in KEPT {
+        let save = move |request: HttpRequest, service: web::Data<Service>| async move { kept(&request, &service, name) };
+        let one_file = web::resource(format!("/{name}")).route(web::get().to(save)).route(web::head().to(save));
+        config.service(one_file.default_service(web::to(only_looked_at)));
+    }
     let assets = web::resource("/assets/{file}").route(web::get().to(asset)).route(web::head().to(asset));
     config.service(assets.default_service(web::to(only_looked_at)));
 }

@@ -19,6 +19,17 @@ struct Shown {
     /// The time by its clock.
     #[schema(format = DateTime)]
     now: String,
+    /// The pages that are one file each and work offline. `yepiao pages` prints the same.
+    offline_pages: Vec<OfflinePage>,
+}
+
+/// A page that works from the disk.
+#[derive(Serialize, ToSchema)]
+struct OfflinePage {
+    /// The file's name, which is also its path in the service.
+    name: String,
+    /// SHA-256 of the file, hexadecimal.
+    sha256: String,
 }
 
 pub(super) fn routes(config: &mut ServiceConfig<'_>) {
@@ -31,5 +42,7 @@ pub(super) fn routes(config: &mut ServiceConfig<'_>) {
 async fn show_service(call: Call) -> Answer {
     let service = call.service();
     let (demo, test_clock) = (service.clock().is_demo(), service.clock().is_movable());
-    Ok(HttpResponse::Ok().json(Shown { demo, test_clock, now: rfc3339(service.now()) }))
+    let pages = service.pages().offline_digests();
+    let offline_pages = pages.map(|(name, digest)| OfflinePage { name: name.into(), sha256: digest.to_string() }).collect();
+    Ok(HttpResponse::Ok().json(Shown { demo, test_clock, now: rfc3339(service.now()), offline_pages }))
 }

@@ -5,6 +5,7 @@ mod backup;
 mod doctor;
 mod openapi;
 mod options;
+mod pages;
 mod restore;
 mod secrets;
 mod serve;
@@ -16,7 +17,7 @@ use super::{Exit, Unusable, demo, vote};
 use crate::api::StartFault;
 
 /// All commands that need the feature `service`. `cli/absent.rs` names them for a program without it.
-pub(super) fn commands(lang: Lang) -> [Command; 10] {
+pub(super) fn commands(lang: Lang) -> [Command; 11] {
     [
         demo::command(lang),
         vote::command(lang),
@@ -24,6 +25,7 @@ pub(super) fn commands(lang: Lang) -> [Command; 10] {
         options::with_database(Command::new("migrate"), lang)
             .about(lang.pick("把数据库更新到本程序的版本", "bring the database to this program's form")),
         openapi::command(lang),
+        pages::command(lang),
         doctor::command(lang),
         secrets::command(lang),
         admin::command(lang),
@@ -40,6 +42,7 @@ pub(super) fn run(name: &str, matches: &ArgMatches, lang: Lang) -> Option<Result
         "serve" => serve::run(matches, lang),
         "migrate" => options::migrate(matches, lang),
         "openapi" => openapi::run(lang),
+        "pages" => pages::run(matches, lang),
         "doctor" => doctor::run(matches, lang),
         "secrets" => secrets::run(matches, lang),
         "admin" => admin::run(matches, lang),

@@ -20,6 +20,8 @@ pub(crate) struct Taking {
     pub(crate) name: String,
     /// When the signature was submitted.
     pub(crate) signed_at: Option<Millis>,
+    /// The signed statement as it was submitted.
+    pub(crate) signature: Option<String>,
     /// When the shares were submitted.
     pub(crate) shared_at: Option<Millis>,
 }
@@ -59,6 +61,7 @@ pub(super) fn of(work: &mut Context<'_>, poll: &Poll) -> Result<Progress, Error>
     let trustees = seats.into_iter().map(|seat| Taking {
         place: seat.place,
         signed_at: at(&signatures, seat.place),
+        signature: signatures.iter().find(|given| given.place == seat.place).map(|given| given.text.clone()),
         shared_at: at(&shares, seat.place),
         name: seat.name,
     });

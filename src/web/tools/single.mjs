@@ -1,6 +1,6 @@
 /**
- * The auditor's page as one file, `dist/yepiao-verify.html`: it works from the disk and without a network, workers included. Its policy
- * admits the script and the style that stand in it, by their digests, and no address at all.
+ * The pages that are one file each, `dist/yepiao-NAME.html`: they work from the disk and without a network, workers included. The policy of
+ * each admits the script and the style that stand in it, by their digests, and no address at all. The same sources give the same bytes.
  */
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -8,10 +8,10 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'vite';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-export const SINGLE = 'yepiao-verify.html';
+export const SINGLES = ['verify', 'trustee', 'credentials'];
 
-/** The page's text. */
-export async function singleFile() {
+/** A page's text. @param {string} name */
+export async function singleFile(name) {
   const built = await build({
     root,
     logLevel: 'warn',
@@ -27,21 +27,25 @@ export async function singleFile() {
     build: {
       write: false,
       cssCodeSplit: false,
-      rolldownOptions: { input: 'src/verify/main.ts', output: { format: 'iife' } },
+      chunkSizeWarningLimit: Infinity,
+      rolldownOptions: { input: `src/${name}/main.ts`, output: { format: 'iife' } },
     },
   });
   const files = (Array.isArray(built) ? built : [built]).flatMap(({ output }) => output);
-  const code = only(files.filter((file) => file.type === 'chunk')).code.trim();
+  // Vue labels its errors with the address of its manual. It loads nothing there, but whoever reads the file should not have to find that out.
+  const code = only(files.filter((file) => file.type === 'chunk')).code.trim().replace('https://vuejs.org/error-reference/#', 'Vue ');
   // In a text of the script they would end its element, or begin a comment of HTML.
   const script = code.replace(/<(?=!--|\/script)/gi, '\\x3c');
   const style = String(only(files.filter((file) => file.type === 'asset' && file.fileName.endsWith('.css'))).source).trim();
   if (/<\/style/i.test(style)) throw new Error('the style ends its own element');
 
   const digest = (text) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
-  const policy = `default-src 'none'; script-src ${digest(script)} 'wasm-unsafe-eval'; style-src ${digest(style)}; worker-src blob:; img-src data:; base-uri 'none'; form-action 'none'`;
-  const page = readFileSync(new URL('../verify.html', import.meta.url), 'utf8');
+  // Only pages that check a record have workers, which compute in WebAssembly.
+  const workers = name === 'credentials' ? '' : " 'wasm-unsafe-eval'; worker-src blob:";
+  const policy = `default-src 'none'; script-src ${digest(script)}${workers}; style-src ${digest(style)}; img-src data:; base-uri 'none'; form-action 'none'`;
+  const page = readFileSync(new URL(`../${name}.html`, import.meta.url), 'utf8');
   const replaced = (text, from, to) => {
-    if (!from.test(text)) throw new Error(`verify.html has no ${from}`);
+    if (!from.test(text)) throw new Error(`${name}.html has no ${from}`);
     // A function: the text may have `$&`.
     return text.replace(from, () => to);
   };
@@ -59,7 +63,9 @@ function only(items) {
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
   mkdirSync(new URL('../dist', import.meta.url), { recursive: true });
-  const text = await singleFile();
-  writeFileSync(new URL(`../dist/${SINGLE}`, import.meta.url), text);
-  console.log(`dist/${SINGLE}: ${text.length} characters`);
+  for (const name of SINGLES) {
+    const text = await singleFile(name);
+    writeFileSync(new URL(`../dist/yepiao-${name}.html`, import.meta.url), text);
+    console.log(`${createHash('sha256').update(text).digest('hex')}  yepiao-${name}.html`);
+  }
 }

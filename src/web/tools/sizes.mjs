@@ -5,7 +5,7 @@
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { build } from 'vite';
-import { SINGLE, singleFile } from './single.mjs';
+import { SINGLES, singleFile } from './single.mjs';
 
 /** Bytes, gzip, by the name of the file without its digest. What has no budget fails too: somebody has to decide one. */
 const BUDGETS = new Map([
@@ -31,9 +31,14 @@ const BUDGETS = new Map([
   ['assets/verify.css', 3_000],
   // The auditor and its checkers: cryptography, audit, and all its words in two languages. 6 kB are the compiled arithmetic.
   ['assets/worker.js', 96_000],
-  [SINGLE, 149_000],
+  ['yepiao-verify.html', 149_000],
   ['start.html', 1_500],
   ['assets/start.js', 8_000],
+  // On a computer, twice for a vote. It has the libraries for age files and for reading QR codes.
+  ['trustee.html', 1_500],
+  ['assets/trustee.js', 165_000],
+  ['yepiao-trustee.html', 270_000],
+  ['yepiao-credentials.html', 120_000],
   ['desk.html', 1_500],
   ['assets/desk.js', 20_000],
   ['assets/desk-vue.js', 35_000],
@@ -64,7 +69,7 @@ const pieces = new Map();
 const pages = new Map();
 /** The owner's screens with what they import: the page does not name them, but needs them at once. @type {string[]} */
 const screens = [];
-for (const configFile of ['vite.config.ts', 'vite.vote.config.ts', 'vite.desk.config.ts', 'vite.crypto.config.ts']) {
+for (const configFile of ['vite.config.ts', 'vite.vote.config.ts', 'vite.desk.config.ts', 'vite.trustee.config.ts', 'vite.crypto.config.ts']) {
   const built = await build({ root, configFile: `${root}${configFile}`, logLevel: 'warn', build: { write: false } });
   for (const file of (Array.isArray(built) ? built : [built]).flatMap(({ output }) => output)) {
     const name = file.fileName.replace(/-[\w-]{8}(?=\.\w+$)/, '');
@@ -76,7 +81,7 @@ for (const configFile of ['vite.config.ts', 'vite.vote.config.ts', 'vite.desk.co
     if (name.endsWith('.html')) pages.set(name, String(file.source));
   }
 }
-found.push([SINGLE, size(await singleFile())]);
+for (const name of SINGLES) found.push([`yepiao-${name}.html`, size(await singleFile(name))]);
 
 for (const [name, bytes] of found) {
   const budget = BUDGETS.get(name) ?? pieces.get(name);

@@ -82,6 +82,10 @@ struct TrusteePart {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     signed_at: Option<String>,
+    /// The signed statement, byte for byte. With it the other trustees need not load and check the record a second time.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    signature: Option<String>,
     /// When the trustee submitted the shares of both sums.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
@@ -90,8 +94,8 @@ struct TrusteePart {
 
 impl From<Taking> for TrusteePart {
     fn from(taking: Taking) -> Self {
-        let Taking { place, name, signed_at, shared_at } = taking;
-        Self { place, name, signed_at: signed_at.map(rfc3339), shared_at: shared_at.map(rfc3339) }
+        let Taking { place, name, signed_at, signature, shared_at } = taking;
+        Self { place, name, signed_at: signed_at.map(rfc3339), signature, shared_at: shared_at.map(rfc3339) }
     }
 }
 

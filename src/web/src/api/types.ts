@@ -5812,6 +5812,13 @@ export interface components {
             stair: string;
             turnout: components["schemas"]["Turnout"];
         };
+        /** @description A page that works from the disk. */
+        OfflinePage: {
+            /** @description The file's name, which is also its path in the service. */
+            name: string;
+            /** @description SHA-256 of the file, hexadecimal. */
+            sha256: string;
+        };
         /** @description A right holder of the unit on the roll. */
         OnRoll: {
             certificate: string;
@@ -6920,6 +6927,8 @@ export interface components {
              * @description The time by its clock.
              */
             now: string;
+            /** @description The pages that are one file each and work offline. `yepiao pages` prints the same. */
+            offline_pages: components["schemas"]["OfflinePage"][];
             /** @description Whether anybody can set its clock. */
             test_clock: boolean;
         };
@@ -7355,6 +7364,8 @@ export interface components {
              * @description When the trustee submitted the shares of both sums.
              */
             shared_at?: string;
+            /** @description The signed statement, byte for byte. With it the other trustees need not load and check the record a second time. */
+            signature?: string;
             /**
              * Format: date-time
              * @description When the trustee signed the statement.

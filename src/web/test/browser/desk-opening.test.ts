@@ -1,12 +1,12 @@
 /** The chair leads a poll from the announcement to the voting: trustees, voters, opening, slips. */
-import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { sitDown, violations, type Clerk } from './desk.ts';
-import { Program, programPath } from './program.ts';
+import { Guest, invite } from './guest.ts';
+import { Program } from './program.ts';
 import { launch } from './site.ts';
 import { OWNERS, Stage } from './stage.ts';
 
@@ -21,7 +21,6 @@ beforeAll(async () => {
   stage = await Stage.new(program);
   await stage.toAnnouncement();
   clerk = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}/opening`);
-  writeFileSync(join(folder, 'passphrase'), 'sieben mal sieben', { mode: 0o600 });
 });
 afterAll(async () => {
   await browser.close();
@@ -31,23 +30,12 @@ afterAll(async () => {
 
 const shot = async (page: Page, name: string): Promise<void> => void (process.env['SHOTS'] && (await page.screenshot({ path: `${process.env['SHOTS']}-${name}.png`, fullPage: true })));
 
-/** Runs what a trustee was told to run, in a folder of their own. Returns the path of the file to be sent to the chair. */
-function runs(words: string, name: string, file: string): string {
-  const own = join(folder, name);
-  mkdirSync(join(own, 'table'), { recursive: true });
-  const command = /^yepiao (.*)$/m.exec(words)?.[1] ?? '';
-  const made = spawnSync(programPath as string, [...command.replace(/"/g, '').split(' '), '--passphrase-file', join(folder, 'passphrase')], { cwd: own, encoding: 'utf8' });
-  if (made.status !== 0) throw new Error(`${command}: ${made.stderr}`);
-  return join(own, file);
-}
-
-/** A trustee does what the desk tells the chair to say, and the chair takes in the file. */
-async function does(page: Page, name: string, file: string): Promise<void> {
-  const row = page.locator('.trustees > li', { hasText: name }).first();
-  await row.getByRole('button', { name: '要说的话' }).click();
-  const words = await row.locator('.words').innerText();
-  await row.locator('input[type=file]').setInputFiles(runs(words, name, file));
-  await page.getByText(`收下了${name}的文件`).waitFor();
+/** A trustee follows the link in what the desk tells the chair to send, and makes a key. */
+async function does(page: Page, name: string): Promise<void> {
+  const trustee = await Guest.come(browser, await invite(page, name), folder);
+  await trustee.makeKey();
+  await trustee.leave();
+  await page.reload();
 }
 
 it('names trustees, of whom two of three are enough', async () => {
@@ -61,7 +49,7 @@ it('names trustees, of whom two of three are enough', async () => {
   expect(await violations(page)).toEqual([]);
   await page.getByRole('button', { name: '指定这些人' }).click();
   await page.getByText('请打电话给：街道办、居委会、业主代表').waitFor();
-  await does(page, '居委会', 'table/1-certificate-2.json');
+  await does(page, '居委会');
   await page.getByText('请打电话给：街道办、业主代表').waitFor();
   await shot(page, 'c');
   expect(await violations(page)).toEqual([]);
@@ -73,9 +61,9 @@ it('names somebody else instead, who has a key of their own', async () => {
   await page.getByLabel('受托人 1', { exact: true }).fill('赵书记');
   await page.getByRole('button', { name: '指定这些人' }).click();
   await page.getByText('请打电话给：赵书记').waitFor();
-  // After a reload the desk no longer knows the link, and takes the file all the same.
+  // After a reload the desk no longer knows the link, and offers a new one.
   await page.reload();
-  await does(page, '赵书记', 'my.json');
+  await does(page, '赵书记');
   await page.getByText('钥匙做好了').waitFor();
   const { list } = await stage.chair.ok<{ list: string }>('GET', `${stage.path}/trustees`);
   expect(list).toContain('赵书记');

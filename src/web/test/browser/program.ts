@@ -38,14 +38,14 @@ export class Program {
   }
 
   /** With these options beside what it always has, on SQLite or another database. */
-  static async start(more: readonly string[] = [], other = ''): Promise<Program> {
+  static async start(more: readonly string[] = [], other = '', publicUrl = ''): Promise<Program> {
     if (!programPath) throw new Error('there is no program: cargo build, or name one as YEPIAO_PROGRAM');
     const folder = mkdtempSync(join(tmpdir(), 'yepiao-browser-'));
     const [secrets, database] = [join(folder, 'secrets.toml'), other || `sqlite:${join(folder, 'yepiao.db')}`];
     run(['secrets', '--out', secrets, '--test']);
     // Slips lead to itself, and the pages are its own: what a browser meets there is what owners meet.
     const address = `127.0.0.1:${await freePort()}`;
-    const common = ['--database', database, '--secrets-file', secrets, '--public-url', `http://${address}`];
+    const common = ['--database', database, '--secrets-file', secrets, '--public-url', publicUrl || `http://${address}`];
     const { url, child } = await serve(address, [...common, ...more]);
     const program = new Program(url, child, folder);
     program.#common = common;
@@ -225,7 +225,8 @@ function freePort(): Promise<number> {
   });
 }
 
-function run(args: readonly string[]): string {
+/** Runs a command of the program; what it prints. */
+export function run(args: readonly string[]): string {
   const { status, stdout, stderr } = spawnSync(programPath as string, ['--lang', 'en', ...args], { encoding: 'utf8' });
   if (status !== 0) throw new Error(`yepiao ${args.join(' ')}: ${stderr}`);
   return stdout;

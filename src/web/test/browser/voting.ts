@@ -19,7 +19,7 @@ export class Voting {
   readonly #stage: Stage;
   readonly #program: Program;
   readonly #folder = mkdtempSync(join(tmpdir(), 'yepiao-voting-'));
-  #slips: readonly Slip[] = [];
+  #slips: readonly Pick<Slip, 'number' | 'link'>[] = [];
   #trustee: { readonly secret: string; readonly own: readonly string[] } = { secret: '', own: [] };
 
   constructor(stage: Stage) {
@@ -52,12 +52,30 @@ export class Voting {
 
   /** Key, credentials, opening and slips. */
   async prepare(opening: Json = {}): Promise<void> {
+    await this.makeKey();
+    await this.makeSlips(opening);
+  }
+
+  /** One trustee, with the program. */
+  async makeKey(): Promise<void> {
     const { chair, path } = this.#stage;
     const { links } = await chair.ok('POST', `${path}/trustees`, { body: { singles: ['街道赵书记'] } });
     const [key, passphrase] = [join(this.#folder, 'trustee.key'), this.#file('passphrase', 'sieben mal sieben')];
     this.#trustee = { secret: (links[0].link as string).split('#')[1] ?? '', own: ['--key', key, '--passphrase-file', passphrase] };
     const message = this.#trusteeMakes('keygen', 'half.json', ['--name', '街道赵书记']);
     await this.#program.ok('POST', '/api/v1/public/trustee/messages', { body: { secret: this.#trustee.secret, step: 1, message } });
+  }
+
+  /** The opening of a poll whose slips an authority has printed. */
+  async useSlips(links: readonly string[]): Promise<void> {
+    await this.#noticeHangs();
+    await this.#stage.chair.ok('POST', `${this.#stage.path}/opening`, { body: {} });
+    this.#slips = links.map((link, at) => ({ number: at + 1, link }));
+  }
+
+  /** Credentials by the service, opening and slips. */
+  async makeSlips(opening: Json = {}): Promise<void> {
+    const { chair, path } = this.#stage;
     await chair.ok('POST', `${path}/voters`, { body: { made_by: 'service', because: '业主同意由系统制作' } });
     await this.#noticeHangs();
     await chair.ok('POST', `${path}/opening`, { body: opening });

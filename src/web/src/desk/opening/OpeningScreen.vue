@@ -81,7 +81,7 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], of: (stair: Schema<'Slip
         <template v-if="name === 'voters' && value.voters">
           <p>{{ say(N.voters(value.voters.voters)) }} · {{ say(value.voters.made_by === 'service' ? T.byService : T.byAuthority) }}<template v-if="value.voters.because">{{ say(COLON) }}<span lang="zh-CN">{{ value.voters.because }}</span></template></p>
         </template>
-        <PointsPart v-else-if="name === 'points' && value.voters && leads && before && !value.opening" :community="community" :poll="poll" :voters="value.voters" @changed="again" />
+        <PointsPart v-else-if="name === 'points' && value.voters && leads" :community="community" :poll="poll" :voters="value.voters" :fixed="!before || !!value.opening" @changed="again" />
         <TrusteesPart v-else-if="name === 'keys' && value.trustees" :community="community" :poll="poll" :title="value.poll.title" :table="value.trustees" :leads="leads && before && !value.opening" @changed="again" />
         <template v-else-if="name === 'slips' && value.stairs.length > 0">
           <p v-if="value.voters?.made_by === 'authority'">{{ say(T.authorityPrints) }}</p>

@@ -4,12 +4,19 @@ import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import OfflinePage from '../../base/parts/OfflinePage.vue';
 import { api, read } from '../client.ts';
 import { saveBytes } from '../file.ts';
 import { tell } from '../told.ts';
 import { N, T } from './words.ts';
 
-const { community, poll, voters } = defineProps<{ community: string; poll: string; voters: Schema<'VotersShown'> }>();
+const { community, poll, voters } = defineProps<{
+  community: string;
+  poll: string;
+  voters: Schema<'VotersShown'>;
+  /** Whether the credentials can no longer change. The list is still needed for replaced slips. */
+  fixed: boolean;
+}>();
 const emit = defineEmits<{ changed: [] }>();
 const { sending, problem, wrong, send } = useForm();
 const params = { path: { community, poll } };
@@ -31,7 +38,6 @@ const take = (input: HTMLInputElement): Promise<void> =>
     tell(T.imported);
     emit('changed');
   });
-const COMMAND = 'yepiao credentials generate --voters voters.json --out made';
 </script>
 
 <template>
@@ -39,9 +45,10 @@ const COMMAND = 'yepiao credentials generate --voters voters.json --out made';
   <ul v-if="Object.keys(wrong).length > 0" class="complaint">
     <li v-for="(own, place) in wrong" :key="place">{{ own }} <code>{{ place }}</code></li>
   </ul>
-  <ol>
+  <p v-if="fixed"><button type="button" class="small-button" :disabled="sending" @click="save">{{ say(T.export) }}</button></p>
+  <ol v-else>
     <li>{{ say(T.export1) }} <button type="button" class="small-button" :disabled="sending" @click="save">{{ say(T.export) }}</button></li>
-    <li>{{ say(T.export2) }} <code class="command">{{ COMMAND }}</code></li>
+    <li>{{ say(T.export2) }} <OfflinePage name="yepiao-credentials.html" /></li>
     <li>{{ say(T.export3) }} <label class="small-button file"><input type="file" accept=".json" :disabled="sending" @change="take($event.target as HTMLInputElement)" />{{ say(T.import) }}</label></li>
   </ol>
   <p v-if="voters.waiting > 0" role="status">{{ say(N.lacking(voters.waiting)) }}</p>

@@ -1,97 +1,136 @@
 <script setup lang="ts">
-/** The trustees: who has done what, whom to ring and what to say, and a place for the files that they send. */
-import { computed, ref } from 'vue';
-import { said } from '../../audit/said.ts';
+/** The trustees, in the key ceremony and in the count: who has done what, whom to remind and with which words, and files for those without a network. */
+import { computed, onBeforeUnmount, ref } from 'vue';
+import { said, type Said } from '../../audit/said.ts';
+import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
-import { saveBytes } from '../file.ts';
+import OfflinePage from '../../base/parts/OfflinePage.vue';
+import { saveBytes } from '../../base/save.ts';
+import { BOARD_FORMAT, boardOf, fileOf, owedRound, type Colleague } from '../../trustee/board.ts';
+import { STANDINGS } from '../../trustee/standings.ts';
 import CopyButton from '../parts/CopyButton.vue';
 import { tell } from '../told.ts';
 import { handIn, linkOf, makeLink } from './links.ts';
-import { fileOf, owes, roundDone, type Trustee, type Trustees } from './steps.ts';
-import { askTrustee } from './trustee-words.ts';
+import type { Trustees } from './steps.ts';
+import { askTrustee, type Task } from './trustee-words.ts';
 import { T } from './words.ts';
+import './opening.css';
 
-const { community, poll, title, table, leads } = defineProps<{
+const { community, poll, title, table, count, leads } = defineProps<{
   community: string;
   poll: string;
   title: string;
   table: Trustees;
+  /** Once the voting has ended. */
+  count?: Schema<'CountShown'>;
   /** Whether the reader can act for the trustees. */
   leads: boolean;
 }>();
 const emit = defineEmits<{ changed: [] }>();
 
-const missing = computed(() => table.trustees.filter((own) => owes(table, own) > 0));
-const done = computed(() => roundDone(table));
-const shared = computed(() => table.trustees.some(({ member }) => member !== undefined));
-const names = computed(() => missing.value.map(({ name }) => name).join('、'));
+const boardFor = (place: number) => boardOf({ poll, title, place, table }, count);
+const board = computed(() => boardFor(0));
+
+function taskOf(own: Colleague): Task | undefined {
+  if (count?.stage === 'signing') return own.signature ? undefined : count.stage;
+  if (count?.stage === 'decrypting') return own.shared ? undefined : count.stage;
+  return ([1, 2, 3] as const)[owedRound(board.value, own) - 1];
+}
+const rows = computed(() =>
+  board.value.trustees.map((own) => {
+    const task = taskOf(own);
+    const did = own.shared ? STANDINGS.shared : own.signature ? STANDINGS.signed : count ? STANDINGS.signing : STANDINGS.given;
+    return { ...own, task, says: task ? STANDINGS[task] : did, words: task ? say(askTrustee(own.name, title, task, linkOf(poll, own.place))) : '' };
+  }),
+);
+const missing = computed(() => rows.value.filter(({ task }) => task).map(({ name }) => name));
 const needed = computed(() => {
-  const [all, count] = [table.trustees.length, table.threshold ?? table.trustees.length];
-  return said(`一共 ${all} 位，开票要 ${count} 位到场。`, `${all} trustees, of whom ${count} have to come to the count.`);
+  const [all, least] = [rows.value.length, board.value.threshold + rows.value.filter(({ member }) => !member).length];
+  return said(`一共 ${all} 位，开票要 ${least} 位到场。`, `${all} trustees, of whom ${least} have to come to the count.`);
 });
+
+// The trustees work elsewhere, while the chair has them on the telephone.
+const timer = setInterval(() => (count || !table.list) && !document.hidden && emit('changed'), 10_000);
+onBeforeUnmount(() => clearInterval(timer));
 
 /** Whose message is shown, by place. */
 const shown = ref(0);
 const { sending, problem, wrong, send } = useForm();
-
-const take = (own: Trustee, input: HTMLInputElement): Promise<void> =>
+const take = (own: Colleague, input: HTMLInputElement): Promise<void> =>
   send(async () => {
-    const [file] = input.files ?? [];
+    const [[file], task] = [input.files ?? [], taskOf(own)];
     // The same file can be chosen again after a mistake.
     input.value = '';
-    if (!file) return;
-    await handIn(community, poll, own.place, owes(table, own), file);
+    if (!file || !task) return;
+    await handIn(community, poll, own.place, task, file);
     tell(said(`收下了${own.name}的文件`, `The file of ${own.name} is taken`));
     emit('changed');
   });
-const relink = ({ place }: Trustee): Promise<void> => send(async () => void (await makeLink(community, poll, place)));
+const relink = ({ place }: Colleague): Promise<void> => send(async () => void (await makeLink(community, poll, place)));
 
-/** Saves everybody's messages of a round under the names that the trustees' program reads. */
-function saveRound(round: number): void {
-  for (const { place, member } of table.trustees) {
-    const own = table.messages.find((message) => message.place === place && message.step === round);
-    if (own && member !== undefined) saveBytes(new Blob([own.message]), fileOf(round, member));
-  }
+/** Saves all that the offline page needs to know. The name counts what was handed in, so that the newest file can be told. */
+function saveBoard({ place, name }: Colleague): void {
+  const number = 1 + table.messages.length + (count ? 1 : 0) + rows.value.filter(({ signature }) => signature).length;
+  const file: Said = said(`给${name}-${number}.json`, `for-${name}-${number}.json`);
+  saveBytes(new Blob([JSON.stringify({ format: BOARD_FORMAT, ...boardFor(place) })]), say(file));
 }
-const SAVE = computed(() => said(`存下第 ${done.value} 轮的文件，发给每位受托人`, `Save the files of round ${done.value}, to send to every trustee`));
-const roundOf = (own: Trustee) => (own.member === undefined ? T.missing : said(`第 ${owes(table, own)} 轮还没交`, `round ${owes(table, own)} is missing`));
+
+/** The last round whose messages are all there; 0 before. */
+const done = computed(() => [0, 1, 2].filter((at) => table.threshold && rows.value.every(({ member, messages }) => !member || messages[at])).length);
+/** Saves them under the names that the trustees' program reads. */
+function saveRound(): void {
+  for (const { member, messages } of rows.value) if (member) saveBytes(new Blob([messages[done.value - 1] ?? '']), fileOf(done.value, member));
+}
+const SAVE = computed(() => said(`给用命令行程序的受托人：存下第 ${done.value} 轮的文件`, `For trustees who use the program: save the files of round ${done.value}`));
 </script>
 
 <template>
   <p>{{ say(needed) }}</p>
-  <p v-if="missing.length > 0" class="panel warn">{{ say(T.call) }}<strong lang="zh-CN">{{ names }}</strong></p>
-  <p v-else-if="table.list" class="ready">✓ {{ say(T.allDid) }} <template v-if="shared && leads">{{ say(T.lastRound) }}</template></p>
-  <p v-if="leads && done > 0"><button type="button" class="small-button" @click="saveRound(done)">{{ say(SAVE) }}</button></p>
+  <p v-if="missing.length > 0" class="panel warn">{{ say(T.call) }}<strong lang="zh-CN">{{ missing.join('、') }}</strong></p>
+  <p v-else-if="table.list && !count" class="ready">✓ {{ say(T.allDid) }} <template v-if="done > 0 && leads">{{ say(T.lastRound) }}</template></p>
   <FormProblem :problem="problem" />
-  <p v-if="wrong['message']" class="complaint">✗ {{ wrong['message'] }}</p>
+  <p v-for="(own, field) in wrong" :key="field" class="complaint">✗ {{ own }}</p>
   <ul class="tasks trustees">
-    <li v-for="own in table.trustees" :key="own.place">
+    <li v-for="own in rows" :key="own.place">
       <strong lang="zh-CN">{{ own.name }}</strong>
-      <span v-if="owes(table, own) > 0" class="badge">{{ say(roundOf(own)) }}</span>
-      <span v-else class="ready">✓ {{ say(T.given) }}</span>
-      <template v-if="leads">
-        <template v-if="owes(table, own) > 0">
-          <button type="button" class="small-button" :aria-expanded="shown === own.place" @click="shown = shown === own.place ? 0 : own.place">{{ say(shown === own.place ? T.hide : T.words) }}</button>
-          <label class="small-button file"><input type="file" :disabled="sending" @change="take(own, $event.target as HTMLInputElement)" />{{ say(T.takeFile) }}</label>
-        </template>
-        <div v-if="shown === own.place && owes(table, own) > 0" class="panel">
-          <p class="words">{{ say(askTrustee(table, own, owes(table, own), title)) }}</p>
-          <CopyButton class="button main" :text="say(askTrustee(table, own, owes(table, own), title))">{{ say(T.copy) }}</CopyButton>
+      <span :class="own.task ? 'badge' : 'ready'">{{ say(own.says) }}</span>
+      <template v-if="leads && own.task">
+        <button type="button" class="small-button" :aria-expanded="shown === own.place" @click="shown = shown === own.place ? 0 : own.place">{{ say(shown === own.place ? T.hide : T.words) }}</button>
+        <div v-if="shown === own.place" class="panel">
+          <p class="words">{{ own.words }}</p>
+          <CopyButton class="button main" :text="own.words">{{ say(T.copy) }}</CopyButton>
+          <button v-if="!linkOf(poll, own.place)" type="button" class="button" :disabled="sending" @click="relink(own)">{{ say(T.noLink) }}</button>
         </div>
       </template>
     </li>
   </ul>
-  <details v-if="leads">
-    <summary>{{ say(T.link) }}</summary>
-    <p>{{ say(T.linkNote) }}</p>
-    <ul class="tasks trustees">
-      <li v-for="own in table.trustees" :key="own.place">
-        <strong lang="zh-CN">{{ own.name }}</strong>
-        <CopyButton v-if="linkOf(poll, own.place)" class="small-button" :text="linkOf(poll, own.place) ?? ''">{{ say(T.copyLink) }}</CopyButton>
-        <button type="button" class="small-button" :disabled="sending" @click="relink(own)">{{ say(T.makeLink) }}</button>
-      </li>
-    </ul>
-  </details>
+  <template v-if="leads">
+    <details>
+      <summary>{{ say(T.byFiles) }}</summary>
+      <p>{{ say(T.byFilesHow) }}</p>
+      <OfflinePage name="yepiao-trustee.html" />
+      <p v-if="count"><a :href="`/api/v1/public/polls/${poll}/record`" download="record.zip">{{ say(T.sendRecord) }}</a></p>
+      <ul class="tasks trustees files">
+        <li v-for="own in rows" :key="own.place">
+          <strong lang="zh-CN">{{ own.name }}</strong>
+          <button type="button" class="small-button" @click="saveBoard(own)">{{ say(T.saveBoard) }}</button>
+          <label v-if="own.task" class="small-button file"><input type="file" :disabled="sending" @change="take(own, $event.target as HTMLInputElement)" />{{ say(T.takeFile) }}</label>
+        </li>
+      </ul>
+      <p v-if="done > 0 && !count"><button type="button" class="small-button" @click="saveRound">{{ say(SAVE) }}</button></p>
+    </details>
+    <details>
+      <summary>{{ say(T.link) }}</summary>
+      <p>{{ say(T.linkNote) }}</p>
+      <ul class="tasks trustees">
+        <li v-for="own in rows" :key="own.place">
+          <strong lang="zh-CN">{{ own.name }}</strong>
+          <CopyButton v-if="linkOf(poll, own.place)" class="small-button" :text="linkOf(poll, own.place) ?? ''">{{ say(T.copyLink) }}</CopyButton>
+          <button type="button" class="small-button" :disabled="sending" @click="relink(own)">{{ say(T.makeLink) }}</button>
+        </li>
+      </ul>
+    </details>
+  </template>
 </template>

@@ -3,8 +3,14 @@
  * trustee's link.
  */
 import { shallowReactive } from 'vue';
+import { said } from '../../audit/said.ts';
+import { Refused } from '../../base/api.ts';
 import type { Schema } from '../../base/asked.ts';
+import { say } from '../../base/lang.ts';
 import { api, read } from '../client.ts';
+import type { Task } from './trustee-words.ts';
+
+const KEY_FILE = said('这是他的钥匙文件，不该发给任何人。请删掉它，让他发以 .json 结尾的那个。', 'This is their key file, which nobody else should have. Delete it, and ask for the file that ends in .json.');
 
 const links = shallowReactive(new Map<string, string>());
 const nameOf = (poll: string, place: number): string => `${poll}/${place}`;
@@ -24,10 +30,14 @@ export async function makeLink(community: string, poll: string, place: number): 
   return link;
 }
 
-/** Hands in what a trustee's program wrote. */
-export async function handIn(community: string, poll: string, place: number, step: number, file: File): Promise<void> {
-  const link = linkOf(poll, place) ?? (await makeLink(community, poll, place));
+/** Hands in what a trustee's page or program wrote. */
+export async function handIn(community: string, poll: string, place: number, task: Task, file: File): Promise<void> {
   // A line feed that a mail program put behind it is no part of the message.
-  const message = (await file.text()).trimEnd();
-  await read(api.POST('/api/v1/public/trustee/messages', { body: { secret: link.slice(link.indexOf('#') + 1), step, message } }));
+  const text = (await file.text()).trimEnd();
+  if (text.startsWith('age-encryption')) throw new Refused('key_file', say(KEY_FILE));
+  const link = linkOf(poll, place) ?? (await makeLink(community, poll, place));
+  const secret = link.slice(link.indexOf('#') + 1);
+  if (task === 'signing' || text.startsWith('{"signature"')) await read(api.POST('/api/v1/public/trustee/signature', { body: { secret, signature: text } }));
+  else if (task === 'decrypting') await read(api.POST('/api/v1/public/trustee/share', { body: { secret, share: text } }));
+  else await read(api.POST('/api/v1/public/trustee/messages', { body: { secret, step: task, message: text } }));
 }

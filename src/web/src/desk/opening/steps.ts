@@ -4,7 +4,6 @@ import type { Schema } from '../../base/asked.ts';
 import { api, read } from '../client.ts';
 
 export type Trustees = Schema<'TrusteeTable'>;
-export type Trustee = Schema<'TrusteeSeat'>;
 
 /** What the service knows about a poll's preparation. What is missing is not there yet. */
 export interface Preparation {
@@ -72,21 +71,3 @@ export function stepsOf({ poll, trustees, voters, opening, stairs }: Preparation
   own.push({ name: 'slips', standing: !voters || !whole ? 'later' : handedOut ? 'done' : voters.made_by === 'authority' ? 'waits' : 'now' });
   return own;
 }
-
-/** The round of the key ceremony that a trustee owes, from 1; 0 if they have done what they can. Somebody with a key of their own has one. */
-export function owes({ trustees, messages }: Trustees, { place, member }: Trustee): number {
-  const given = (own: number): number => messages.filter((message) => message.place === own).length;
-  if (member === undefined) return given(place) === 0 ? 1 : 0;
-  const round = 1 + Math.min(...trustees.filter((other) => other.member !== undefined).map((other) => given(other.place)));
-  return round <= 3 && given(place) < round ? round : 0;
-}
-
-/** The last round whose messages are all there, so that everybody can be sent them; 0 before. */
-export function roundDone({ trustees, messages }: Trustees): number {
-  const members = trustees.filter(({ member }) => member !== undefined);
-  return members.length === 0 ? 0 : Math.min(...members.map(({ place }) => messages.filter((message) => message.place === place).length));
-}
-
-const ROUNDS = ['', 'certificate', 'polynomial', 'key'];
-/** The name under which `yepiao trustee ceremony` reads and writes a member's message. */
-export const fileOf = (round: number, member: number): string => `${round}-${ROUNDS[round] ?? ''}-${member}.json`;

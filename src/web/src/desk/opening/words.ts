@@ -20,7 +20,7 @@ export const STEPS: Readonly<Record<StepName, { readonly name: Said; readonly wh
   },
   keys: {
     name: said('受托人做钥匙', 'The trustees make the key'),
-    why: said('每人在自己的电脑上做，把公开的文件发给您。', 'Each on their own computer. They send you the public files.'),
+    why: said('把链接发给每一位，他们在自己的电脑上照着做。', 'Send each their link; they follow it on their own computer.'),
     act: said('看谁还没做', 'See who is missing'),
   },
   opening: {
@@ -69,18 +69,18 @@ export const T = {
 
   call: said('请打电话给：', 'Please ring: '),
   allDid: said('钥匙做好了。', 'The key is made.'),
-  lastRound: said('请把第 3 轮的文件也发给每一位，让他们再运行一次，直到程序说钥匙做好了。', 'Send everybody the files of round 3 too, and ask them to run the command until the program says that the key is made.'),
-  words: said('要说的话', 'What to say'),
+  lastRound: said('有人用离线版或命令行程序的，请把最新的文件再发给他一次，直到他那边也说做好了。', 'Send whoever works with files the newest ones once more, until their side too says that it is finished.'),
+  words: said('通知、提醒他', 'Invite or remind'),
+  noLink: said('他没有链接：生成一个新的', 'They have no link: make a new one'),
+  byFiles: said('有人不联网，用文件来回传', 'Somebody works without a network, by files'),
+  byFilesHow: said('把下面的网页和“给他的文件”发给他，再放进他发回的文件。每一轮都重新存一份发给他。', 'Send them the page below and the file for them, and take in what they send back. Save and send a new file in each round.'),
+  saveBoard: said('存下给他的文件', 'Save the file for them'),
+  sendRecord: said('下载选举档案 record.zip，也发给他', 'Save the record, record.zip, and send it too'),
   hide: said('收起', 'Hide'),
   copy: said('复制，发给他', 'Copy it, and send it'),
   takeFile: said('放进他发来的文件', 'Take in the file they sent'),
-  given: said('已交', 'handed in'),
-  missing: said('还没交', 'missing'),
   link: said('专用链接', 'Own link'),
-  linkNote: said(
-    '文件由您代交时，用不着链接。受托人想用自己的程序直接交，才把链接发给他。有链接的人能以他的名义交材料；新链接一生成，旧的就作废。',
-    'You need no link to hand in files for them. Send it only to a trustee whose own program hands them in. Whoever has the link can act as this trustee; a new link ends the one before.',
-  ),
+  linkNote: said('链接只发给本人，不要发到群里。生成新链接，旧的就不能用了；钥匙不受影响。', 'Send a link to that trustee alone, not to a group. A new link ends the one before; the key stays good.'),
   makeLink: said('生成新链接', 'Make a new link'),
   copyLink: said('复制链接', 'Copy the link'),
 
@@ -104,11 +104,11 @@ export const T = {
 
   export1: said('存下业主名单 voters.json，交给凭证机构。里面有房号和隐去名字的姓名；每次导出都有记录。', 'Save the list of voters, voters.json, and give it to the authority. It has addresses and masked names; each export is logged.'),
   export: said('导出 voters.json', 'Save voters.json'),
-  export2: said('凭证机构在自己的电脑上运行：', 'The authority runs on a computer of its own:'),
+  export2: said('把下面这个网页也交给他们。他们在自己的电脑上双击打开，照着做，不用联网。', 'Give them the page below as well. They open it on a computer of their own and follow it, without a network.'),
   export3: said('凭证机构只把 points.json 发回来。credentials.age 他们自己留着，用来打印票单，不能给任何人。', 'The authority sends back points.json alone. It keeps credentials.age to print the slips, and gives it to nobody.'),
   import: said('放进 points.json', 'Take in points.json'),
   imported: said('凭证收齐了', 'All credentials are there'),
-  again: said('票单补发过以后，要重新导出，请机构重做。', 'After a slip was replaced, export again and ask the authority to make new ones.'),
+  again: said('票单补发过以后，重新导出名单交给机构，请他们用“补印一张”。', 'After a slip was replaced, export the list again; with it the authority prints that one slip.'),
 
   openingPublish: said('受托人名单、规则，以及名册和凭证的防改码，会在公开页面上写明。', 'The trustees, the rules, and the fingerprints of roll and credentials stand on the public page.'),
   openingFix: said('受托人、名册、凭证、规则，一样都不能再换。错了只能取消这次表决，重新开始。', 'Trustees, voters, credentials and rules can never be changed. After a mistake the vote can only be cancelled and begun anew.'),

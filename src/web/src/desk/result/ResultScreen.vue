@@ -7,6 +7,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import SheetView from '../parts/SheetView.vue';
+import CountTrustees from './CountTrustees.vue';
 import SummaryTable from './SummaryTable.vue';
 import { T } from './words.ts';
 
@@ -46,9 +47,7 @@ const print = (): void => void (sheet.value = `<style>${PRINTED}</style><div cla
     <p v-else-if="count?.stage === 'paper'" class="panel">{{ say(T.papers) }} <RouterLink :to="linkTo('count', community, poll)">{{ say(T.toCount) }}</RouterLink></p>
     <section v-else-if="count" class="card">
       <h2>{{ say(T.trustees) }}</h2>
-      <ul>
-        <li v-for="own in count.trustees" :key="own.place"><strong lang="zh-CN">{{ own.name }}</strong> {{ say(own.shared_at ? T.shared : own.signed_at ? T.signed : T.unsigned) }}</li>
-      </ul>
+      <CountTrustees :community="community" :count="count" @changed="asked.again()" />
       <button type="button" class="button" @click="asked.again()">{{ say(T.refresh) }}</button>
     </section>
     <p v-else class="panel">{{ say(T.when) }}</p>

@@ -1,0 +1,37 @@
+//! `yepiao pages`: prints the digests of the pages that are one file each, and saves these files.
+
+use std::path::PathBuf;
+
+use clap::{Arg, ArgMatches, Command, value_parser};
+
+use super::super::files::NewFile;
+use super::super::lang::Lang;
+use super::super::terminal::print;
+use super::super::{Exit, Unusable};
+use crate::crypto::hash::Digest;
+
+pub(super) fn command(lang: Lang) -> Command {
+    let out = Arg::new("out").long("out").value_name("DIR").value_parser(value_parser!(PathBuf));
+    Command::new("pages")
+        .about(lang.pick("打印离线网页的 SHA-256", "print the SHA-256 of the pages that work offline"))
+        .arg(out.help(lang.pick("同时把它们存到这个文件夹里", "also save them in this folder")))
+}
+
+pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+    let without = lang.pick(
+        "这个程序没有网页；请先运行 npm ci --prefix src/web，再重新编译",
+        "this program has no pages; run npm ci --prefix src/web and compile again",
+    );
+    let pages = crate::api::offline_pages().ok_or_else(|| Unusable(without.into()))?;
+    if let Some(folder) = matches.get_one::<PathBuf>("out") {
+        let paths: Vec<PathBuf> = pages.iter().map(|(name, _)| folder.join(name)).collect();
+        // All are complete before any gets its name.
+        let files = paths.iter().zip(&pages).map(|(path, (_, content))| NewFile::holding(path, content, lang));
+        files.collect::<Result<Vec<_>, _>>()?.into_iter().try_for_each(NewFile::finish)?;
+    }
+    for (name, content) in &pages {
+        // The form that `sha256sum --check` reads.
+        print(&format!("{}  {name}\n", Digest::of(content)), lang)?;
+    }
+    Ok(Exit::Good)
+}

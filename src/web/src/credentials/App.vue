@@ -1,0 +1,67 @@
+<script setup lang="ts">
+/** The registrar's page: from `voters.json` to printed slips, without a network. */
+import { computed, ref } from 'vue';
+import { said } from '../audit/said.ts';
+import { count } from '../base/figures.ts';
+import { say } from '../base/lang.ts';
+import TextField from '../base/parts/TextField.vue';
+import GuideFrame from '../guide/GuideFrame.vue';
+import PassphraseForm from '../guide/PassphraseForm.vue';
+import { runTask } from '../guide/task.ts';
+import FilePick from '../verify/parts/FilePick.vue';
+import PrintStep from './PrintStep.vue';
+import { compareNotice, forgetAll, makeCredentials, openList, saveList, savePoints, state, step, takeFile } from './session.ts';
+import { STAGES, STEPS, T } from './words.ts';
+
+// The browser may keep a page that was left, for its button "back".
+addEventListener('pagehide', forgetAll);
+const [address, id] = [ref(''), ref('')];
+const size = computed(() => {
+  const all = (state.list?.slips ?? state.voters?.voters)?.length;
+  return all && said(`名单上有 ${count(all)} 位业主`, `Owners on the list: ${count(all)}`);
+});
+const goToPrint = (): boolean => delete state.fresh;
+</script>
+
+<template>
+  <GuideFrame :title="T.title" :stages="STAGES" :at="STEPS[step][0]" :heading="STEPS[step][1]">
+    <template #about><p v-if="size" class="soft">{{ say(size) }}</p></template>
+    <template v-if="step === 'start'">
+      <p>{{ say(T.why) }}</p>
+      <FilePick :label="T.first" main @files="takeFile" />
+      <FilePick :label="T.later" @files="takeFile" />
+    </template>
+    <form v-else-if="step === 'notice'" @submit.prevent="compareNotice(address, id)">
+      <p>{{ say(T.noticeWhy) }}</p>
+      <TextField v-model="address" :label="say(T.address)" />
+      <TextField v-model="id" :label="say(T.id)" :hint="say(T.idHint)" />
+      <button type="submit" class="button main">{{ say(T.compare) }}</button>
+    </form>
+    <template v-else-if="step === 'passphrase'">
+      <p class="panel warn">{{ say(T.onlyOnce) }}</p>
+      <PassphraseForm fresh :action="T.make" @given="makeCredentials" />
+    </template>
+    <template v-else-if="step === 'keep'">
+      <p>{{ say(T.keepWhy) }}</p>
+      <button type="button" class="button" :class="{ main: !state.isSaved }" @click="saveList">{{ say(T.save) }}</button>
+      <template v-if="state.isSaved">
+        <p role="status">{{ say(T.tryWhy) }}</p>
+        <FilePick :label="T.choose" main @files="takeFile" />
+      </template>
+    </template>
+    <PassphraseForm v-else-if="step === 'open'" :action="T.open" @given="openList" />
+    <template v-else-if="step === 'points'">
+      <p>{{ say(T.pointsWhy) }}</p>
+      <button type="button" class="button" :class="{ main: !state.points }" @click="savePoints">{{ say(T.savePoints) }}</button>
+      <button v-if="state.points" type="button" class="button main" @click="goToPrint">{{ say(T.toPrint) }}</button>
+    </template>
+    <template v-else-if="state.list">
+      <PrintStep :list="state.list" />
+      <details>
+        <summary>{{ say(T.pointsAgain) }}</summary>
+        <button type="button" class="button" @click="savePoints">{{ say(T.savePoints) }}</button>
+      </details>
+    </template>
+    <button v-if="step !== 'start'" type="button" class="quiet" @click="runTask(forgetAll)">{{ say(T.close) }}</button>
+  </GuideFrame>
+</template>

@@ -1,0 +1,20 @@
+<script setup lang="ts">
+/** Print jobs, each with its button. */
+import { said, type Said } from '../audit/said.ts';
+import { say } from '../base/lang.ts';
+import type { Pile } from './stairs.ts';
+import { T } from './words.ts';
+
+defineProps<{ piles: readonly Pile[] }>();
+defineEmits<{ print: [pile: Pile] }>();
+const sizeOf = ({ slips }: Pile): Said => said(`${slips.length} 张`, `slips: ${slips.length}`);
+</script>
+
+<template>
+  <ul class="rows">
+    <li v-for="(pile, at) in piles" :key="at">
+      <span><strong lang="zh-CN">{{ pile.name }}</strong> · {{ say(sizeOf(pile)) }}</span>
+      <button type="button" class="button" :aria-label="`${say(T.print)} ${pile.name}`" @click="$emit('print', pile)">{{ say(T.print) }}</button>
+    </li>
+  </ul>
+</template>

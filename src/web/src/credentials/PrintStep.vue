@@ -1,0 +1,69 @@
+<script setup lang="ts">
+/** Prints all slips, those of a stair, or one again. */
+import { computed, nextTick, reactive, ref, shallowRef, useTemplateRef } from 'vue';
+import { said } from '../audit/said.ts';
+import { say } from '../base/lang.ts';
+import TextField from '../base/parts/TextField.vue';
+import PrintView from '../guide/PrintView.vue';
+import { runTask } from '../guide/task.ts';
+import type { PrivateList } from '../participants/registrar.ts';
+import FilePick from '../verify/parts/FilePick.vue';
+import { readSerial } from '../vote/serial.ts';
+import PileList from './PileList.vue';
+import { state, takeFile } from './session.ts';
+import SlipSheet from './SlipSheet.vue';
+import { pileUp, sortSlips, stairOf, type Pile } from './stairs.ts';
+import { T } from './words.ts';
+
+const { list } = defineProps<{ list: PrivateList }>();
+/** `voters.json` does not have these. */
+const head = reactive({ heading: '', until: '', contact: '', boxes: '' });
+const form = useTemplateRef<HTMLFormElement>('form');
+
+const slips = computed(() => sortSlips(state.renewed ?? list.slips));
+const [all, stairs] = [computed(() => pileUp(slips.value)), computed(() => pileUp(slips.value, stairOf))];
+const replaced = computed(() => {
+  const before = new Set(list.slips.map(({ serial }) => serial));
+  return slips.value.filter(({ serial }) => !before.has(serial));
+});
+const renewal = computed(() => said(`有 ${replaced.value.length} 张换了编号。`, `Slips with a new serial: ${replaced.value.length}.`));
+
+const search = ref('');
+const found = computed(() => {
+  const [typed, serial] = [search.value.normalize('NFKC').trim(), readSerial(search.value)];
+  const fitting = typed ? slips.value.filter((slip) => slip.room.includes(typed) || slip.serial === serial).slice(0, 20) : replaced.value;
+  return pileUp(fitting, ({ voter }) => voter);
+});
+
+const shown = shallowRef<Pile>();
+async function print(pile: Pile): Promise<void> {
+  if (!form.value?.reportValidity()) return;
+  await runTask(() => {
+    shown.value = pile;
+    return nextTick();
+  });
+}
+</script>
+
+<template>
+  <h3>{{ say(T.head) }}</h3>
+  <form ref="form" @submit.prevent>
+    <TextField v-model="head.heading" :label="say(T.heading)" :most="80" />
+    <TextField v-model="head.until" :label="say(T.until)" :most="30" />
+    <TextField v-model="head.contact" :label="say(T.contact)" :most="60" optional />
+    <TextField v-model="head.boxes" :label="say(T.boxes)" :most="80" optional />
+  </form>
+  <h3>{{ say(T.all) }}</h3>
+  <PileList :piles="all" @print="print" />
+  <details><summary>{{ say(T.byStair) }}</summary><PileList :piles="stairs" @print="print" /></details>
+  <details>
+    <summary>{{ say(T.single) }}</summary>
+    <p>{{ say(T.singleWhy) }}</p>
+    <FilePick :label="T.newer" @files="takeFile" />
+    <p v-if="state.renewed" class="panel good" role="status">{{ say(renewal) }}</p>
+    <TextField v-model="search" :label="say(T.search)" optional />
+    <PileList :piles="found" @print="print" />
+    <p v-if="search && found.length === 0" role="status">{{ say(T.nobody) }}</p>
+  </details>
+  <PrintView v-if="shown" :note="T.note" @close="shown = undefined"><SlipSheet :destination="list" :slips="shown.slips" v-bind="head" /></PrintView>
+</template>

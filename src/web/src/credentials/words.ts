@@ -1,0 +1,55 @@
+/** What the registrar's page says. */
+import { said, type Said } from '../audit/said.ts';
+
+export const STAGES = [said('名单', 'Voters'), said('做凭证', 'Make'), said('交回', 'Return'), said('印票单', 'Print')];
+
+/** Each step's stage and heading. */
+export const STEPS = {
+  start: [0, said('给每位业主做一张票单', 'Make a slip for every owner')],
+  notice: [0, said('对一下公告', 'Compare with the notice')],
+  passphrase: [1, said('给凭证文件定一个口令', 'Choose a passphrase for the credentials')],
+  keep: [1, said('把凭证文件存好', 'Keep the credentials safe')],
+  open: [1, said('打开凭证文件', 'Open the credentials')],
+  points: [2, said('把 points.json 交给组长', 'Give points.json to the chair')],
+  print: [3, said('打印票单', 'Print the slips')],
+} as const;
+
+export const T = {
+  title: said('制作投票凭证', 'Voters’ credentials'),
+  why: said('票单上的二维码里有业主的投票凭证。谁有全部凭证，谁就可能替别人投票，所以请您在自己的电脑上做。这一页不联网，您可以先把网断开。', 'The code on a slip holds the owner’s credential. Whoever has them all could vote for others, so you make them on your own computer. This page uses no network; you may disconnect first.'),
+  first: said('第一次：选组长给的 voters.json', 'First time: choose voters.json from the chair'),
+  later: said('做过了，要打印或补印：选 credentials.age', 'To print, or print again: choose credentials.age'),
+  onlyOnce: said('一次表决只做一次。再做一次是另一批凭证，和先前的不通用。', 'Make them once for a vote. A second time gives other credentials, which do not fit the first.'),
+  noticeWhy: said('票单要是指向假网站，选票就会被人拿走。请照着小区里张贴的会议公告输入，不要照别人发来的消息。', 'A slip that leads to a false site gives the vote away. Type from the notice of the meeting as it is posted, not from a message.'),
+  address: said('公告上的网址', 'The address on the notice'),
+  id: said('表决编号', 'The id of the vote'),
+  idHint: said('用手机浏览器打开那个网址，点进这次表决。地址栏里 /p/ 后面的 22 个字母和数字就是，分大小写。', 'Open that address on your phone and choose this vote. The id is the 22 letters and digits behind /p/ in the address bar; capitals matter.'),
+  compare: said('核对，继续', 'Compare and go on'),
+  make: said('做凭证', 'Make the credentials'),
+  save: said('存下 credentials.age', 'Save credentials.age'),
+  keepWhy: said('全部凭证都在这个文件里。自己留着，再复制一份到 U 盘；不要发给任何人，组长也不给。', 'This file has all credentials. Keep it, and a copy on a USB stick. Send it to nobody, not even the chair.'),
+  tryWhy: said('请试着打开一次，打得开才算数。它一般在“下载”文件夹里。', 'Open it once; only then does it count. It is usually in the folder Downloads.'),
+  choose: said('选择刚存的文件', 'Choose the file that was saved'),
+  notFresh: said('这不是刚才存的那个文件。请选最新的 credentials.age，名字里可能带 (1)。', 'This is not the file that was just saved. Choose the newest credentials.age; its name may have a (1).'),
+  open: said('打开', 'Open'),
+  pointsWhy: said('系统靠它认出票单。它不能用来投票，但能看出哪张选票是谁的（看不出选了什么），所以只给组长。', 'By it the service knows the slips. Nobody can vote with it, but it tells whose each ballot is (never what was chosen), so it is for the chair alone.'),
+  savePoints: said('存下 points.json', 'Save points.json'),
+  toPrint: said('组长收下了，去印票单', 'The chair has taken it in; print the slips'),
+  pointsAgain: said('组长还没有拿到 points.json？', 'Does the chair still need points.json?'),
+  close: said('全部收起，回到开头', 'Put everything away and begin again'),
+
+  head: said('票单上印的话（照公告填）', 'What the slips say, from the notice'),
+  heading: said('小区和表决的名称', 'Estate and title of the vote'),
+  until: said('投票截止时间', 'End of the voting'),
+  contact: said('找谁帮忙：姓名、电话（可以不填）', 'Who helps: name and phone (optional)'),
+  boxes: said('投票箱在哪里（可以不填）', 'Where the ballot boxes are (optional)'),
+  all: said('全部打印，已按楼栋、单元排好', 'All slips, sorted by building and stair'),
+  byStair: said('一个单元一个单元地印', 'One stair at a time'),
+  single: said('补印一张', 'One slip again'),
+  singleWhy: said('印坏了的，直接补印。丢了的，要先请工作人员作废、换编号，再向组长要一份新的 voters.json 放进来。', 'A misprint is simply printed again. A lost slip is first replaced by the staff; then add a new voters.json from the chair, which has its new serial.'),
+  newer: said('放进新的 voters.json', 'Add a newer voters.json'),
+  search: said('房号或票单编号', 'Room or serial'),
+  nobody: said('没有找到。房号这样写：3-2-501', 'Nothing found. Write a room like 3-2-501.'),
+  print: said('打印', 'Print'),
+  note: said('A4 纸，单面，缩放 100%。请先印第 1 页，看看二维码清不清楚。不要存成 PDF，不要拿到打印店。', 'A4, one side, 100%. Print page 1 first and see that the codes are sharp. Save no PDF, and use no copy shop.'),
+} satisfies Record<string, Said>;

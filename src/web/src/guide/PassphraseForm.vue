@@ -1,0 +1,52 @@
+<script setup lang="ts">
+/** Asks for a passphrase; twice for a new one. */
+import { onMounted, ref, useId, useTemplateRef } from 'vue';
+import { said, type Said } from '../audit/said.ts';
+import { say } from '../base/lang.ts';
+import { task } from './task.ts';
+
+const { action, fresh = false } = defineProps<{ action: Said; fresh?: boolean }>();
+const emit = defineEmits<{ given: [passphrase: string] }>();
+
+/** As in the program. */
+const LEAST = 8;
+const T = {
+  passphrase: said('口令', 'Passphrase'),
+  hint: said('就是您自己定的密码，至少 8 个字，最好是四五个不相干的词。请先抄在纸上：忘了没有人能找回。', 'A password of your choice: at least 8 characters, best four or five unrelated words. Write it down first: nobody can recover it.'),
+  again: said('再输一遍', 'Once more'),
+  show: said('显示我输的字（输汉字要先勾上）', 'Show what I type (needed for Chinese characters)'),
+  short: said('口令太短，至少要 8 个字。', 'The passphrase is too short: at least 8 characters.'),
+  differ: said('两次输的不一样。', 'The two differ.'),
+} satisfies Record<string, Said>;
+
+const id = useId();
+const [first, second, visible, wrong] = [ref(''), ref(''), ref(false), ref<Said>()];
+const field = useTemplateRef<HTMLElement>('field');
+onMounted(() => fresh || field.value?.focus());
+
+function submit(): void {
+  if (fresh) wrong.value = [...first.value].length < LEAST ? T.short : first.value === second.value ? undefined : T.differ;
+  if (wrong.value) return;
+  emit('given', first.value);
+  [first.value, second.value] = ['', ''];
+}
+/** Spelling checkers send what is typed to their makers. */
+const PRIVATE = { autocomplete: 'off', autocapitalize: 'off', spellcheck: false, required: true };
+</script>
+
+<template>
+  <form @submit.prevent="submit">
+    <div class="field">
+      <label :for="id">{{ say(T.passphrase) }}</label>
+      <p v-if="fresh" class="hint">{{ say(T.hint) }}</p>
+      <input :id="id" ref="field" v-model="first" :type="visible ? 'text' : 'password'" v-bind="PRIVATE" />
+    </div>
+    <div v-if="fresh" class="field">
+      <label :for="`${id}-again`">{{ say(T.again) }}</label>
+      <input :id="`${id}-again`" v-model="second" :type="visible ? 'text' : 'password'" v-bind="PRIVATE" />
+    </div>
+    <label class="choice"><input v-model="visible" type="checkbox" />{{ say(T.show) }}</label>
+    <p v-if="wrong" class="complaint" role="alert">✗ {{ say(wrong) }}</p>
+    <button type="submit" class="button main" :disabled="task.doing !== undefined">{{ say(action) }}</button>
+  </form>
+</template>

@@ -1,0 +1,37 @@
+<script setup lang="ts">
+/** Shows sheets as they will be printed, in the place of the page. */
+import { onBeforeUnmount, onMounted, useTemplateRef } from 'vue';
+import { said, type Said } from '../audit/said.ts';
+import { say } from '../base/lang.ts';
+
+defineProps<{ note: Said }>();
+defineEmits<{ close: [] }>();
+const first = useTemplateRef<HTMLElement>('first');
+const opener = document.activeElement as HTMLElement | null;
+
+onMounted(() => {
+  document.body.classList.add('previews');
+  first.value?.focus();
+});
+onBeforeUnmount(() => {
+  document.body.classList.remove('previews');
+  opener?.focus();
+});
+
+const print = (): void => window.print();
+const [PREVIEW, PRINT, BACK] = [said('打印预览', 'Before you print'), said('打印', 'Print'), said('返回', 'Back')];
+</script>
+
+<template>
+  <Teleport to="body">
+    <main class="preview">
+      <div class="bar">
+        <h1>{{ say(PREVIEW) }}</h1>
+        <p>{{ say(note) }}</p>
+        <button ref="first" type="button" class="button main" @click="print">{{ say(PRINT) }}</button>
+        <button type="button" class="button" @click="$emit('close')">{{ say(BACK) }}</button>
+      </div>
+      <div class="sheets"><slot /></div>
+    </main>
+  </Teleport>
+</template>

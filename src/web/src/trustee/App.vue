@@ -1,0 +1,66 @@
+<script setup lang="ts">
+/** The trustee's page: one step at a time, and under it whom everybody waits for. */
+import { computed } from 'vue';
+import { say } from '../base/lang.ts';
+import OfflinePage from '../base/parts/OfflinePage.vue';
+import ServiceBanner from '../base/ServiceBanner.vue';
+import { W } from '../base/words.ts';
+import { saveFile } from '../guide/files.ts';
+import GuideFrame from '../guide/GuideFrame.vue';
+import { task } from '../guide/task.ts';
+import FilePick from '../verify/parts/FilePick.vue';
+import { isSingleFile } from '../verify/work/start.ts';
+import { begin, closeKey, saveKey, takeFiles, tryAgain } from './actions.ts';
+import CeremonySteps from './parts/CeremonySteps.vue';
+import ColleagueList from './parts/ColleagueList.vue';
+import CountSteps from './parts/CountSteps.vue';
+import KeepStep from './parts/KeepStep.vue';
+import KeyOpener from './parts/KeyOpener.vue';
+import PaperCopy from './parts/PaperCopy.vue';
+import PlaceForm from './parts/PlaceForm.vue';
+import PromiseStep from './parts/PromiseStep.vue';
+import { board, isCounting, link, me, state, step, type Step } from './state.ts';
+import { STAGES, STEPS, T } from './words.ts';
+
+begin();
+const isAt = (...steps: Step[]): boolean => steps.includes(step.value);
+const stage = computed(() => STEPS[isAt('open') && isCounting.value ? 'check' : step.value][0]);
+</script>
+
+<template>
+  <GuideFrame :title="T.title" :stages="STAGES" :at="stage" :heading="isSingleFile && state.share ? T.lastFile : STEPS[step][1]">
+    <template #banner><ServiceBanner v-if="!isSingleFile" /></template>
+    <template #about><p v-if="board?.title" class="soft" lang="zh-CN">{{ board.title }} · <strong>{{ me?.name }}</strong></p></template>
+    <p v-if="state.unreached" class="panel bad" role="alert">✗ {{ say(state.unreached) }}</p>
+    <button v-if="task.trouble && isAt('rounds', 'check')" type="button" class="button" @click="tryAgain">{{ say(W.again) }}</button>
+
+    <p v-if="isAt('start')">{{ say(isSingleFile ? T.offline : link && !state.unreached ? W.waiting : T.noLink) }}</p>
+    <PromiseStep v-else-if="isAt('promise')" />
+    <KeepStep v-else-if="isAt('keep') && state.fresh" :file="state.fresh" />
+    <KeyOpener v-else-if="isAt('open')" />
+    <CeremonySteps v-else-if="isAt('rounds', 'compare', 'ready')" />
+    <CountSteps v-else-if="!isAt('cancelled')" />
+    <p v-if="isAt('open', 'ready') && !state.chosen && me?.messages[0]" class="hint">{{ say(T.notMine) }}</p>
+
+    <FilePick v-if="isSingleFile && !isAt('promise', 'keep', 'open', 'done')" :label="T.take" :main="isAt('start', 'check')" @files="takeFiles" />
+    <template v-if="isSingleFile && isAt('start')">
+      <details><summary>{{ say(T.have) }}</summary><KeyOpener /></details>
+      <PlaceForm />
+    </template>
+    <ColleagueList v-if="board && !isAt('cancelled', 'keep')" :board="board" />
+    <template v-if="state.key">
+      <details>
+        <summary>{{ say(T.more) }}</summary>
+        <button type="button" class="button" @click="saveKey">{{ say(T.saveNow) }}</button>
+        <PaperCopy v-if="state.chosen && !isCounting" :file="state.chosen.bytes" />
+        <button v-if="isSingleFile && me?.member && state.progress?.item" type="button" class="button" @click="saveFile(state.progress.item, 'joint-key.json')">{{ say(T.saveItem) }}</button>
+      </details>
+      <button type="button" class="quiet" @click="closeKey">{{ say(T.close) }}</button>
+    </template>
+    <details v-if="!isSingleFile && isAt('start', 'promise')">
+      <summary>{{ say(T.rather) }}</summary>
+      <p>{{ say(T.ratherWhy) }}</p>
+      <OfflinePage name="yepiao-trustee.html" />
+    </details>
+  </GuideFrame>
+</template>

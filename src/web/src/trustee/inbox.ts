@@ -1,0 +1,60 @@
+/** Files that a trustee was sent, each known by its content or by the name that the program gives it. */
+import { attempt } from '../audit/faults.ts';
+import { oneOf, wholeNumber } from '../audit/json.ts';
+import { said, shown } from '../audit/said.ts';
+import { say } from '../base/lang.ts';
+import { textOf } from '../crypto/bytes.ts';
+import { Reader, type Json } from '../crypto/json.ts';
+import { readFile } from '../guide/files.ts';
+import type { Place } from '../participants/custody.ts';
+import { Trouble } from '../participants/trouble.ts';
+import { workOf } from '../participants/vault.ts';
+import { BOARD_FORMAT, type Board, type Colleague } from './board.ts';
+
+type Received =
+  | { readonly kind: 'record' | 'checkpoint' | 'joint' }
+  | { readonly kind: 'key'; readonly bytes: Uint8Array }
+  | { readonly kind: 'board'; readonly board: Board }
+  | { readonly kind: 'signature'; readonly text: string }
+  | { readonly kind: 'message'; readonly round: number; readonly member: number; readonly text: string };
+
+function readBoard(reader: Reader): Board {
+  const colleague = (own: Reader): Colleague => ({
+    place: wholeNumber(own.field('place')),
+    name: shown(own.field('name').text()),
+    member: wholeNumber(own.field('member')),
+    messages: own.field('messages').list((message) => message.text()),
+    signature: own.field('signature').text(),
+    shared: own.field('shared').bool(),
+  });
+  oneOf(BOARD_FORMAT)(reader.field('format'));
+  const [place, trustees] = [wholeNumber(reader.field('place')), reader.field('trustees').list(colleague)];
+  if (!trustees.some((own) => own.place === place)) reader.refuse('for one of its trustees');
+  const stage = oneOf('voting', 'paper', 'adding', 'signing', 'decrypting', 'opening', 'counted', 'cancelled')(reader.field('stage'));
+  return { poll: reader.field('poll').text(), title: shown(reader.field('title').text()), place, threshold: wholeNumber(reader.field('threshold')), trustees, stage };
+}
+
+export async function recognizeFile(file: File): Promise<Received> {
+  if ((await file.slice(0, 2).text()) === 'PK') return { kind: 'record' };
+  const bytes = await readFile(file);
+  if (workOf(bytes)) return { kind: 'key', bytes };
+  // A line feed that a mail program put behind a message is no part of it, nor is the number that a browser adds to its name.
+  const text = (textOf(bytes) ?? '').trimEnd();
+  const [, round, member] = /^([123])-(?:certificate|polynomial|key)-(\d+)/.exec(file.name) ?? [];
+  if (round && text) return { kind: 'message', round: Number(round), member: Number(member), text };
+  if (text.startsWith('{"signature"')) return { kind: 'signature', text };
+  if (text.startsWith('["Pedersen"')) return { kind: 'joint' };
+  if (text.startsWith('{"items"') || text.includes('\n— ')) return { kind: 'checkpoint' };
+  const { value: board } = attempt(() => readBoard(new Reader(JSON.parse(text) as Json)));
+  if (board) return { kind: 'board', board };
+  const name = shown(file.name);
+  throw new Trouble(said(`不认识 ${name} 这个文件。请看看是不是选错了；收到的文件不要改名。`, `${name} is no file that this page knows. See whether it is the right one; files that you are sent must keep their names.`));
+}
+
+/** The board of somebody who knows no more than the own key's kind: trustees are called by their numbers. */
+export function plainBoard(name: string, place: Place | undefined): Board {
+  const idle = { signature: '', shared: false };
+  const member = (number: number): Colleague => ({ ...idle, place: number, member: number, name: say(said(`第 ${number} 号`, `Member ${number}`)), messages: ['', '', ''] });
+  const trustees = place ? Array.from({ length: place.members }, (_, at) => member(at + 1)) : [{ ...idle, place: 1, member: 0, name, messages: [''] }];
+  return { poll: '', title: '', place: place?.index ?? 1, threshold: place?.threshold ?? 0, trustees, stage: 'voting' };
+}

@@ -1,0 +1,50 @@
+<script setup lang="ts">
+/** From the first message to the finished key, and the time until the count. */
+import { computed } from 'vue';
+import { say } from '../../base/lang.ts';
+import { saveFile } from '../../guide/files.ts';
+import { runTask, task } from '../../guide/task.ts';
+import { confirmCertificates, saveKey } from '../actions.ts';
+import { fileOf } from '../board.ts';
+import { fetchCheckpoint } from '../link.ts';
+import { board, link, me, state, step, unsent } from '../state.ts';
+import { T } from '../words.ts';
+import DigitsForm from './DigitsForm.vue';
+import KeyOpener from './KeyOpener.vue';
+import OutgoingFiles from './OutgoingFiles.vue';
+import OwnDigits from './OwnDigits.vue';
+
+const files = computed(() => unsent.value.map(({ round, text }) => ({ name: me.value?.member ? fileOf(round, me.value.member) : 'public-key.json', text })));
+const digest = computed(() => state.progress?.certificates);
+
+const saveCheckpoint = (): Promise<void> =>
+  runTask(async () => {
+    const note = await fetchCheckpoint(board.value?.poll ?? '');
+    // Its second line is the size of the log.
+    saveFile(note, `checkpoint-${Number(note.split('\n')[1])}.txt`);
+  });
+</script>
+
+<template>
+  <OutgoingFiles :files="files" />
+  <template v-if="step === 'compare' && digest">
+    <p>{{ say(T.compareKeys) }}</p>
+    <DigitsForm :digest="digest" :action="T.goOn" @same="confirmCertificates" />
+  </template>
+  <template v-else-if="step === 'rounds'">
+    <p v-if="!task.trouble">{{ say(link ? T.stay : T.exchange) }}</p>
+    <OwnDigits v-if="digest" :digest="digest" :label="T.asked" open />
+  </template>
+  <template v-else>
+    <p v-if="state.key" class="panel good">✓ {{ say(T.keyGood) }}</p>
+    <p>{{ say(!link ? T.readyOffline : board?.stage === 'voting' ? T.ready : T.counting) }}</p>
+    <button v-if="!link && me?.member" type="button" class="button main" @click="saveKey">{{ say(T.saveMade) }}</button>
+    <OwnDigits v-if="digest" :digest="digest" :label="T.asked" />
+    <details v-if="!state.key"><summary>{{ say(T.tryKey) }}</summary><KeyOpener /></details>
+    <details v-if="link">
+      <summary>{{ say(T.watch) }}</summary>
+      <p>{{ say(T.watchWhy) }}</p>
+      <button type="button" class="button" @click="saveCheckpoint">{{ say(T.saveCheckpoint) }}</button>
+    </details>
+  </template>
+</template>

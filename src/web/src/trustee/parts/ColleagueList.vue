@@ -1,0 +1,54 @@
+<script setup lang="ts">
+/** Who has done what, and who is waited for. */
+import { computed } from 'vue';
+import { said, type Said } from '../../audit/said.ts';
+import { say } from '../../base/lang.ts';
+import { owedRound, type Board, type Colleague } from '../board.ts';
+import { STANDINGS } from '../standings.ts';
+import { isCounting, link, state, step } from '../state.ts';
+
+const { board } = defineProps<{ board: Board }>();
+
+const T = {
+  all: said('大家做到哪儿了', 'Where everybody stands'),
+  you: said('（您）', ' (you)'),
+} satisfies Record<string, Said>;
+const ROUNDS = [STANDINGS[1], STANDINGS[2], STANDINGS[3]];
+
+/** Without a network the board lacks what was made here. */
+const known = computed((): Board => {
+  const withOwn = (own: Colleague): Colleague => ({ ...own, messages: own.messages.map((sent, at) => state.progress?.messages[at] ?? sent), shared: own.shared || !!state.share });
+  return link ? board : { ...board, trustees: board.trustees.map((own) => (own.place === board.place ? withOwn(own) : own)) };
+});
+
+function standingOf(own: Colleague): { says: Said; owes?: true } {
+  const { count, progress } = state;
+  if (own.shared) return { says: STANDINGS.shared };
+  if (board.stage === 'opening' || board.stage === 'counted') return { says: STANDINGS.spared };
+  if (board.stage === 'decrypting' || step.value === 'decrypt' || step.value === 'done') return { says: STANDINGS.decrypting, owes: true };
+  // A board made of a key file alone does not know of Single trustees, who have the first numbers.
+  const hasSigned = own.signature || count?.signatures.some(({ owner }) => owner - count.owner === own.place - board.place);
+  if (isCounting.value && step.value !== 'rounds') return hasSigned ? { says: STANDINGS.signed } : { says: STANDINGS.signing, owes: true };
+  const owed = state.key?.place && progress?.item && own.member ? undefined : ROUNDS[owedRound(known.value, own) - 1];
+  return owed ? { says: owed, owes: true } : { says: STANDINGS.given };
+}
+
+const rows = computed(() => known.value.trustees.map((own) => ({ name: own.name + (own.place === board.place ? say(T.you) : ''), ...standingOf(own) })));
+const waiting = computed(() => {
+  const names = rows.value.filter(({ owes }) => owes).map(({ name }) => name);
+  return names.length > 0 && said(`正在等：${names.join('、')}`, `Waiting for: ${names.join(', ')}`);
+});
+const needed = computed(() => {
+  const count = board.threshold + board.trustees.filter(({ member }) => !member).length;
+  return said(`做钥匙要人人参加，开票要 ${count} 位。`, `All take part in making the key; ${count} are needed to open the sums.`);
+});
+</script>
+
+<template>
+  <template v-if="rows.length > 1">
+    <h3>{{ say(T.all) }}</h3>
+    <p role="status"><strong v-if="waiting">{{ say(waiting) }}</strong></p>
+    <ul class="rows"><li v-for="({ name, says }, at) in rows" :key="at"><span lang="zh-CN">{{ name }}</span> <span>{{ say(says) }}</span></li></ul>
+    <p class="hint">{{ say(needed) }}</p>
+  </template>
+</template>

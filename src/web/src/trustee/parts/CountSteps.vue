@@ -1,0 +1,63 @@
+<script setup lang="ts">
+/** After the voting: check the record, sign, open the sums. */
+import { computed } from 'vue';
+import { said, type Said } from '../../audit/said.ts';
+import { say } from '../../base/lang.ts';
+import { digestOf } from '../../participants/digits.ts';
+import { fetchRecord, handIn } from '../actions.ts';
+import { board, link, me, record, state, step } from '../state.ts';
+import { STEPS, T } from '../words.ts';
+import DigitsForm from './DigitsForm.vue';
+import OutgoingFiles from './OutgoingFiles.vue';
+import OwnDigits from './OwnDigits.vue';
+import RecordFacts from './RecordFacts.vue';
+
+const { objection, report } = record;
+const digest = computed(() => digestOf(state.count?.statement ?? ''));
+const isAlone = computed(() => state.count?.trustees.owners.length === 1);
+const hasSigned = computed(() => state.count?.signatures.some(({ owner }) => owner === state.count?.owner));
+
+const files = computed(() => {
+  const [{ signature, share }, place] = [state, me.value?.place];
+  const all = [{ name: `signature-${place}.json`, text: me.value?.signature ? undefined : signature }, { name: `part-${place}.json`, text: share }];
+  return all.flatMap(({ name, text }) => (text ? [{ name, text }] : []));
+});
+const lockedIn = (name: string): Said =>
+  said(`以后请用刚存下的“${name}”。原来的钥匙文件和备份纸没有上锁，不要再用。`, `From now on use “${name}”, which was just saved. The earlier key file and the paper copy have no lock; use them no more.`);
+</script>
+
+<template>
+  <OutgoingFiles :files="files" />
+  <template v-if="step === 'check'">
+    <p v-if="objection" class="panel bad" role="alert"><strong>✗ {{ say(T.doNotSign) }}</strong> {{ say(objection) }}</p>
+    <p v-else>{{ say(T.checkWhy) }}</p>
+    <p v-if="record.state.step === 'working'">
+      <progress :value="record.state.progress.part" :aria-label="say(STEPS.check[1])" />{{ record.state.timeLeft && say(record.state.timeLeft) }}
+    </p>
+    <button v-else-if="link" type="button" class="button" :class="{ main: !report }" @click="fetchRecord">{{ say(T.check) }}</button>
+    <p v-else-if="!report">{{ say(T.needRecord) }}</p>
+  </template>
+  <template v-else-if="step === 'done'">
+    <p>{{ say(T.destroy) }}</p>
+    <a v-if="link" class="button" :href="`/p/${board?.poll}`">{{ say(T.result) }}</a>
+  </template>
+  <template v-else-if="report">
+    <RecordFacts v-if="step !== 'signed'" :report="report" />
+    <p v-if="hasSigned && !state.key?.isLocked" class="panel warn">{{ say(T.copy) }}</p>
+    <template v-if="step === 'sign' && !isAlone">
+      <h3>{{ say(STEPS.compare[1]) }}</h3>
+      <p>{{ say(T.compareRecord) }}</p>
+      <DigitsForm :digest="digest" :action="T.compareAndSign" @same="handIn('signature')"><p>{{ say(T.once) }}</p></DigitsForm>
+    </template>
+    <template v-else>
+      <p v-if="step === 'signed'">{{ say(link ? T.stay : T.needSignatures) }}</p>
+      <template v-else>
+        <p>{{ say(T.decryptWhy) }} {{ hasSigned ? '' : say(T.once) }}</p>
+        <button type="button" class="button main" @click="handIn(step === 'sign' ? 'signature' : 'share')">{{ say(step === 'sign' ? T.sign : T.decrypt) }}</button>
+      </template>
+      <OwnDigits v-if="!isAlone" :digest="digest" :label="T.asked" :open="step === 'signed'" />
+    </template>
+    <details><summary>{{ say(T.statement) }}</summary><p><code>{{ state.count?.statement }}</code></p></details>
+  </template>
+  <p v-if="state.lockedFile" class="panel">{{ say(lockedIn(state.lockedFile)) }}</p>
+</template>

@@ -1,0 +1,49 @@
+<script setup lang="ts">
+/** Takes the key file, or its paper copy, and asks for the passphrase. */
+import { ref } from 'vue';
+import { said, type Said } from '../../audit/said.ts';
+import { say } from '../../base/lang.ts';
+import TextField from '../../base/parts/TextField.vue';
+import PassphraseForm from '../../guide/PassphraseForm.vue';
+import { runTask } from '../../guide/task.ts';
+import FilePick from '../../verify/parts/FilePick.vue';
+import { chooseKey, closeKey, openKey, takeFiles } from '../actions.ts';
+import { readCodes } from '../paper.ts';
+import { readPhoto } from '../photo.ts';
+import { state } from '../state.ts';
+import { T } from '../words.ts';
+
+const scanned = ref('');
+const missing = ref<Said>();
+
+const read = (photos: readonly File[]): Promise<void> =>
+  runTask(async () => {
+    for (const photo of photos) scanned.value += `${await readPhoto(photo)}\n`;
+    const found = readCodes(scanned.value);
+    missing.value = Array.isArray(found) ? said(`读到了。还差第 ${found.join('、')} 个码。`, `Read. Still missing: code ${found.join(', ')}.`) : undefined;
+    if (!Array.isArray(found)) chooseKey(say(T.paper), found);
+  });
+</script>
+
+<template>
+  <template v-if="state.chosen">
+    <p class="panel">✓ {{ state.chosen.name }}</p>
+    <PassphraseForm :action="T.open" @given="openKey" />
+    <button type="button" class="quiet" @click="runTask(closeKey)">{{ say(T.back) }}</button>
+  </template>
+  <template v-else>
+    <p>{{ say(T.where) }}</p>
+    <FilePick :label="T.choose" main @files="takeFiles" />
+    <details v-if="!state.fresh">
+      <summary>{{ say(T.lost) }}</summary>
+      <p>{{ say(T.lostHow) }}</p>
+      <FilePick :label="T.photos" @files="read" />
+      <p v-if="missing" class="panel warn" role="status">{{ say(missing) }}</p>
+      <form spellcheck="false" @submit.prevent="read([])">
+        <TextField v-model="scanned" :label="say(T.codes)" :lines="3" :most="10_000" />
+        <button type="submit" class="button">{{ say(T.readCodes) }}</button>
+      </form>
+      <p>{{ say(T.forgot) }}</p>
+    </details>
+  </template>
+</template>

@@ -1,0 +1,17 @@
+<script setup lang="ts">
+/** The digits to read out. Folded away at first, so that nobody types their own in the place of those that they hear. */
+import type { Said } from '../../audit/said.ts';
+import { say } from '../../base/lang.ts';
+import { spokenGroups } from '../../participants/digits.ts';
+import { T } from '../words.ts';
+
+defineProps<{ digest: string; label: Said }>();
+</script>
+
+<template>
+  <details>
+    <summary>{{ say(label) }}</summary>
+    <p class="hint">{{ say(T.largeOnly) }}</p>
+    <ol class="digits"><li v-for="(group, at) in spokenGroups(digest)" :key="at">{{ group }}</li></ol>
+  </details>
+</template>

@@ -1,0 +1,46 @@
+<script setup lang="ts">
+/** Without a file from the chair: the kind of key, as `yepiao trustee keygen` and `ceremony` are told it. */
+import { reactive } from 'vue';
+import { said, type Said } from '../../audit/said.ts';
+import { say } from '../../base/lang.ts';
+import TextField from '../../base/parts/TextField.vue';
+import { runTask } from '../../guide/task.ts';
+import { isPlace } from '../../participants/custody.ts';
+import { Trouble } from '../../participants/trouble.ts';
+import { plainBoard } from '../inbox.ts';
+import { state } from '../state.ts';
+import { TROUBLES } from '../words.ts';
+
+const T = {
+  without: said('组长没有发文件，只告诉了我号数', 'The chair sent no file, only my number'),
+  alone: said('我单独保管一把钥匙', 'I keep a key of my own'),
+  name: said('姓名（和组长登记的一样）', 'Name, as the chair entered it'),
+  index: said('我是第几号', 'My number'),
+  members: said('一共几位', 'How many there are'),
+  threshold: said('开票要几位', 'How many are needed'),
+  go: said('下一步', 'Next'),
+} satisfies Record<string, Said>;
+
+const NUMBERS = ['index', 'members', 'threshold'] as const;
+const form = reactive({ alone: false, name: '', index: '', members: '3', threshold: '2' });
+const numberOf = (typed: string): number => Number(/^\d+$/.exec(typed.normalize('NFKC').trim())?.[0]);
+
+const submit = (): Promise<void> =>
+  runTask(() => {
+    const place = form.alone ? undefined : { index: numberOf(form.index), members: numberOf(form.members), threshold: numberOf(form.threshold) };
+    if (place && !isPlace(place)) throw new Trouble(TROUBLES.shape);
+    state.told = plainBoard(form.name.trim(), place);
+  });
+</script>
+
+<template>
+  <details>
+    <summary>{{ say(T.without) }}</summary>
+    <form @submit.prevent="submit">
+      <label class="choice"><input v-model="form.alone" type="checkbox" />{{ say(T.alone) }}</label>
+      <TextField v-if="form.alone" v-model="form.name" :label="say(T.name)" :most="40" />
+      <template v-else><TextField v-for="name in NUMBERS" :key="name" v-model="form[name]" :label="say(T[name])" inputmode="numeric" :most="3" /></template>
+      <button type="submit" class="button">{{ say(T.go) }}</button>
+    </form>
+  </details>
+</template>

@@ -1,0 +1,27 @@
+<script setup lang="ts">
+/** What a trustee promises; then the passphrase for a new key. */
+import { ref } from 'vue';
+import { say } from '../../base/lang.ts';
+import PassphraseForm from '../../guide/PassphraseForm.vue';
+import { makeKey } from '../actions.ts';
+import { PROMISES, T } from '../words.ts';
+import KeyOpener from './KeyOpener.vue';
+
+const agreed = ref(false);
+const inWeChat = navigator.userAgent.includes('MicroMessenger');
+</script>
+
+<template>
+  <p v-if="inWeChat" class="panel warn">{{ say(T.weChat) }}</p>
+  <template v-if="agreed">
+    <h3>{{ say(T.choosePassphrase) }}</h3>
+    <PassphraseForm fresh :action="T.make" @given="makeKey" />
+  </template>
+  <template v-else>
+    <p>{{ say(T.why) }}</p>
+    <h3>{{ say(T.promises) }}</h3>
+    <ol><li v-for="(promise, index) in PROMISES" :key="index">{{ say(promise) }}</li></ol>
+    <button type="button" class="button main" @click="agreed = true">{{ say(T.agree) }}</button>
+    <details><summary>{{ say(T.have) }}</summary><KeyOpener /></details>
+  </template>
+</template>

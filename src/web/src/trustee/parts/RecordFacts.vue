@@ -1,0 +1,41 @@
+<script setup lang="ts">
+/** What a trustee is about to put their name to. */
+import { computed } from 'vue';
+import { said, shown, type Said } from '../../audit/said.ts';
+import { area, people } from '../../base/figures.ts';
+import { say } from '../../base/lang.ts';
+import FilePick from '../../verify/parts/FilePick.vue';
+import type { RecordView } from '../../verify/work/messages.ts';
+import { takeFiles } from '../actions.ts';
+import { record } from '../state.ts';
+import { T } from '../words.ts';
+
+const { report } = defineProps<{ report: RecordView }>();
+const { held } = record;
+
+const facts = computed((): Said[] => {
+  const { participation, log, voids, losses } = report;
+  const [entitled, took] = [participation?.entitled, participation?.tookPart].map((own) => own && `${say(people(Number(own.people)))} · ${say(area(Number(own.area)))}`);
+  return [
+    said(`有权表决：${entitled}`, `Entitled: ${entitled}`),
+    said(`参加表决：${took}`, `Took part: ${took}`),
+    said(`电子选票 ${log.counting} 张，纸质票 ${log.papers} 张，被作废的 ${voids.length} 张`, `Ballots: ${log.counting} electronic, ${log.papers} on paper, ${voids.length} declared void`),
+    ...(losses.length > 0 ? [said(`服务器从备份恢复过，丢了记录。${T.lostEntries.zh}`, `The service was restored from a backup and lost entries. ${T.lostEntries.en}`)] : []),
+  ];
+});
+const DOUBT = said('这些数和公示的对不上，就先不要往下做，问问监督人。', 'If these are not the figures that were posted, stop and ask the supervisor.');
+</script>
+
+<template>
+  <div class="panel good">
+    <strong lang="zh-CN">✓ {{ shown(report.archives[0].election?.parameters.name ?? '') }}</strong>
+    <div v-for="(fact, at) in facts" :key="at">{{ say(fact) }}</div>
+    <div v-for="(own, at) in held" :key="at">{{ own.holds ? '✓' : '✗' }} {{ own.name }} {{ say(own.said) }}</div>
+  </div>
+  <p>{{ say(DOUBT) }}</p>
+  <details>
+    <summary>{{ say(T.kept) }}</summary>
+    <p v-if="held.length === 0">{{ say(T.noneKept) }}</p>
+    <FilePick :label="T.takeKept" @files="takeFiles" />
+  </details>
+</template>

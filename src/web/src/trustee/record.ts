@@ -1,0 +1,63 @@
+/** The record as a trustee needs it: checked from its first byte by the auditor's workers, and held against kept checkpoints. */
+import { computed } from 'vue';
+import { said, shown, type Said } from '../audit/said.ts';
+import { task } from '../guide/task.ts';
+import { toDecrypt } from '../participants/decrypt.ts';
+import { Trouble } from '../participants/trouble.ts';
+import { fetchRecord } from '../verify/service.ts';
+import { useSession } from '../verify/session.ts';
+
+const NO_RECORD = said('这不是选举档案 record.zip。', 'This is not the record, record.zip.');
+const CANCELLED = said('这次表决已经取消，不开票。', 'The vote was cancelled; nothing is opened.');
+const OTHER_POLL = said('这是另一次表决的档案。', 'This is the record of another vote.');
+const NOT_FETCHED = said('档案没有下载下来。请检查网络，再试一次。', 'The record did not arrive. Check your connection and try again.');
+
+/** `poll` is empty where it is not known. */
+export function useRecord(poll: () => string) {
+  const audit = useSession();
+  const report = computed(() => (audit.opened.value?.kind === 'record' ? audit.opened.value.report : undefined));
+
+  /** Why it must not be signed. */
+  const objection = computed((): Said | undefined => {
+    const [opened, held] = [audit.opened.value, audit.held.value];
+    if (!opened) return undefined;
+    if (!report.value) return NO_RECORD;
+    if (!opened.valid) return opened.conclusion;
+    if (report.value.stage === 'cancelled' || held.some(({ since }) => since === 'cancelled')) return CANCELLED;
+    if (poll() && report.value.archives[0].election?.parameters.uuid !== poll()) return OTHER_POLL;
+    const broken = held.find(({ holds, since }) => !holds && since !== 'lost');
+    if (!broken) return undefined;
+    const [name, { zh, en }, needs] = [shown(broken.name), broken.said, broken.needs ?? ''];
+    return said(`${name}：${zh} ${needs}`, `${name}: ${en} ${needs}`);
+  });
+
+  async function finish(work: Promise<void>): Promise<void> {
+    await work;
+    if (audit.state.problem) throw new Trouble(audit.state.problem);
+  }
+
+  function check(file: File): Promise<void> {
+    task.doing = said('正在核对每一张选票，请不要关掉这一页……', 'Checking every ballot; keep this page open…');
+    return finish(audit.open([file]));
+  }
+
+  return {
+    state: audit.state,
+    held: audit.held,
+    report,
+    objection,
+    /** Only of a record against which there is no objection. */
+    checked: computed(() => (report.value?.statement && !objection.value ? toDecrypt(report.value.statement, report.value.sums) : undefined)),
+    check,
+    async fetch(): Promise<void> {
+      const tell = (percent: number): void => void (task.doing = said(`正在下载档案：${percent}%`, `Fetching the record: ${percent}%`));
+      const record = await fetchRecord(poll(), new AbortController().signal, (part) => tell(Math.floor(100 * part)));
+      if (!record) throw new Trouble(NOT_FETCHED);
+      await check(new File([record], 'record.zip'));
+    },
+    hold(files: readonly File[]): Promise<void> {
+      if (!report.value) throw new Trouble(said('请先核对档案，再放防改码。', 'Check the record first, then add the checkpoints.'));
+      return finish(audit.keep(files));
+    },
+  };
+}

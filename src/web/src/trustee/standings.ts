@@ -1,0 +1,15 @@
+/** Where a trustee stands, in the same words for trustees and chair. */
+import { said } from '../audit/said.ts';
+
+/** First what is owed: a round of the ceremony, or the part in a stage of the count. */
+export const STANDINGS = {
+  1: said('还没有做钥匙', 'has no key yet'),
+  2: said('还没有核对数字', 'has not compared the digits'),
+  3: said('还要再打开一次钥匙', 'has to open the key once more'),
+  signing: said('还没有签名', 'has not signed'),
+  decrypting: said('还没有开票', 'has not opened the sums'),
+  given: said('✓ 这一步做完了', '✓ has done this step'),
+  signed: said('✓ 签了名', '✓ has signed'),
+  shared: said('✓ 开了票', '✓ has opened the sums'),
+  spared: said('人数够了，不用来', 'is not needed any more'),
+};

@@ -1,0 +1,129 @@
+/** What the trustee's page says. */
+import { said, type Said } from '../audit/said.ts';
+
+export const STAGES = [said('做钥匙', 'Your key'), said('合钥匙', 'Together'), said('等投票', 'Voting'), said('签名', 'Sign'), said('开票', 'Open')];
+
+/** Each step's stage and heading. */
+export const STEPS = {
+  start: [0, said('从这里开始', 'Begin here')],
+  promise: [0, said('请您保管一把开票的钥匙', 'You are asked to keep a key to the result')],
+  keep: [0, said('把钥匙存好', 'Keep your key safe')],
+  open: [1, said('请打开您的钥匙', 'Open your key')],
+  rounds: [1, said('和其他受托人合钥匙', 'Join your key with the others')],
+  compare: [1, said('打电话，核对数字', 'Compare digits by telephone')],
+  ready: [2, said('钥匙做好了', 'The key is made')],
+  check: [3, said('核对选举档案', 'Check the record')],
+  sign: [3, said('核对无误，请签名', 'The record is right; please sign')],
+  signed: [3, said('您签好了，等其他受托人', 'You have signed; waiting for the others')],
+  decrypt: [4, said('签名够了，请开票', 'Enough have signed; please open the sums')],
+  done: [5, said('谢谢您，钥匙用完了', 'Thank you; your key is needed no more')],
+  cancelled: [-1, said('这次表决已经取消，不用开票', 'The vote was cancelled; nothing is opened')],
+} as const;
+
+export const KEY_FILES = {
+  first: said('业票钥匙', 'yepiao-key'),
+  made: said('业票钥匙-已做好', 'yepiao-key-finished'),
+  locked: said('业票钥匙-已签名', 'yepiao-key-signed'),
+};
+
+export const PROMISES = [
+  said('钥匙和口令自己保管，不给任何人，组长和物业也不给。', 'I keep key and passphrase to myself. Not even the chair or the property company gets them.'),
+  said('要核对数字时，亲自打电话或者当面核对。', 'When digits are to be compared, I do it myself, by telephone or face to face.'),
+  said('投票结束后回来开票，只为一份档案签名。', 'After the voting I come back to open the result, and sign one record only.'),
+];
+
+export const TROUBLES = {
+  otherPlace: said('这个钥匙文件是别的受托人的，或者是别的表决的。请换一个文件。', 'This key file is of another trustee or another vote. Choose another file.'),
+  used: said('这把钥匙以前用过。每次都要做新的：请点“返回”，做一把新钥匙。', 'This key was used before. Each time needs a new one: go back and make it.'),
+  notFresh: said('这不是刚才存的那个文件。请选最新的那个，名字后面可能带 (1)。', 'This is not the file that was just saved. Choose the newest; its name may end in (1).'),
+  notNeeded: said('这里不要这个文件。钥匙文件的名字以 .key 结尾。', 'This file is not needed here. The name of a key file ends in .key.'),
+  shape: said('人数不对：开票要的人数须超过一半、少于全体，自己的号数不能大于总人数。', 'The numbers do not fit: more than half but not all are needed, and your number is at most that of all.'),
+} satisfies Record<string, Said>;
+
+export const falseMessage = (name: string, { zh, en }: Said): Said =>
+  said(`${name}的材料不对：${zh}。请打电话问他本人，并告诉组长；问清楚以前不要再做下去。`, `The message of ${name} is not right: ${en}. Ring this trustee and tell the chair; do not go on before it is clear.`);
+
+export const T = {
+  title: said('计票受托人', 'Trustee'),
+  noLink: said('请打开组长发给您的专用链接。找不到了，请组长再发一个；您的钥匙不受影响。', 'Open the link that the chair sent you. If it is lost, ask for a new one; your key stays good.'),
+  offline: said('这一页不用联网。请放进组长发给您的文件；已经做过钥匙的，把钥匙文件也放进来。', 'This page needs no network. Add the file that the chair sent you, and your key file if you have made one.'),
+  take: said('放进收到的文件', 'Add files that you were sent'),
+  rather: said('不想用这个网站上的页面？', 'Would you rather not rely on this site?'),
+  ratherWhy: said('网站如果被人控制，页面就可能偷走钥匙。离线版不联网，材料用文件和组长来回传。要用离线版，请从做钥匙起就用，并告诉组长。', 'Whoever controls the site could make its page steal your key. The offline page has no network and exchanges files with the chair. Use it from the start, and tell the chair.'),
+  back: said('返回', 'Back'),
+
+  why: said('业主的选票都是加密的，要用受托人的钥匙才能开出总数。钥匙是一个小文件，就在您这台电脑上做。现在大约十分钟，投票结束后再来一次。', 'The ballots are encrypted, and only the keys of the trustees open their sums. A key is a small file, made here on your computer. It takes about ten minutes now, and one more visit after the voting.'),
+  weChat: said('微信里存不了钥匙文件。请回到聊天，复制那个链接，用电脑上的浏览器打开。', 'WeChat cannot save a key file. Go back to the chat, copy the link and open it in the browser of a computer.'),
+  promises: said('请您答应三件事', 'Three things to promise'),
+  agree: said('我答应，开始', 'I promise; begin'),
+  choosePassphrase: said('给钥匙定一个口令', 'Choose a passphrase for your key'),
+  make: said('做我的钥匙', 'Make my key'),
+  have: said('我已经存过钥匙文件了', 'I have saved a key file already'),
+
+  keep1: said('一、存到电脑里', '1. Save it on this computer'),
+  save: said('存下钥匙文件', 'Save the key file'),
+  keep2: said('二、留一个备份', '2. Make a copy'),
+  paperWhy: said('电脑坏了，凭备份纸和口令也能开票。没有打印机，就把钥匙文件复制到 U 盘。', 'If the computer breaks, the paper and the passphrase will do. Without a printer, copy the key file to a USB stick.'),
+  print: said('打印备份纸', 'Print the paper copy'),
+  keep3: said('三、试着打开一次', '3. Open it once'),
+  tryWhy: said('打得开，这把钥匙才算数。开票那天也是这样打开。', 'Only then does the key count. You will open it the same way on the day of the count.'),
+  anew: said('口令想不起来了，重新做一把', 'I forgot the passphrase; make another key'),
+
+  where: said('文件名以“业票钥匙”开头，一般在“下载”文件夹里。有好几个，就选最新的。', 'Its name begins with “yepiao-key”, and it is usually in the folder Downloads. Of several, choose the newest.'),
+  notMine: said('您从来没有做过钥匙？那就是别人用了您的名义，请马上告诉监督人。', 'You never made a key? Then somebody did in your name: tell the supervisor at once.'),
+  choose: said('选择钥匙文件', 'Choose the key file'),
+  open: said('打开钥匙', 'Open the key'),
+  lost: said('文件找不到了，用备份纸', 'The file is lost; use the paper copy'),
+  lostHow: said('用手机给纸上的每个码各拍一张照片，不要拍到口令，传到这台电脑上。用完请删掉照片。', 'Take a photo of each code on the sheet, without the passphrase, and bring them to this computer. Delete them afterwards.'),
+  photos: said('选择照片', 'Choose the photos'),
+  codes: said('也可以用扫码枪，或者照着纸输入', 'Or use a scanner, or type from the sheet'),
+  readCodes: said('读这些码', 'Read these codes'),
+  paper: said('备份纸', 'Paper copy'),
+  forgot: said('口令忘了，或者备份也没有了：请马上告诉组长。', 'If the passphrase or all copies are lost, tell the chair at once.'),
+
+  stay: said('请开着这一页，别人做好了它会自己往下走。关掉也不要紧：再打开链接和钥匙文件就行。', 'Leave this page open: it goes on when the others are done. If you close it, open link and key file again.'),
+  exchange: said('一共三轮。每一轮把您的文件发给组长；等他发来新文件，再放进来。', 'There are three rounds. In each, send your file to the chair, and add the new one that you get back.'),
+  send: said('请存下来发给组长。这不是钥匙，可以用微信发。', 'Save this and send it to the chair. It is not your key, and may go by any chat.'),
+  compareKeys: said('请给其他每位受托人打电话，或者当面核对。大家的数字一样，就说明没有人冒名顶替。', 'Ring each of the other trustees, or meet them. If all have the same digits, nobody has taken the place of one of you.'),
+  compareRecord: said('请给另一位受托人打电话。两人的数字一样，就说明看到的是同一份档案。', 'Ring another trustee. If you have the same digits, you see the same record.'),
+  heard: said('请对方念，您输入听到的数字', 'Let them read, and type the digits that you hear'),
+  mine: said('轮到我念：显示我的数字', 'My turn to read: show my digits'),
+  asked: said('别的受托人来电话，就念这些数字', 'If another trustee rings, read out these digits'),
+  largeOnly: said('只念大字，一组一组慢慢念。', 'Read the large digits only, slowly, group by group.'),
+  goOn: said('核对，继续', 'Compare and go on'),
+
+  ready: said('现在可以关掉这一页了。投票结束后组长会通知您，到时要用链接、钥匙文件和口令，请都留好。', 'You can close this page now. The chair will call you after the voting; keep the link, the key file and the passphrase until then.'),
+  readyOffline: said('投票结束后，组长会发来选举档案 record.zip。到时再打开这一页，把它和钥匙文件放进来。', 'After the voting the chair sends you the record, record.zip. Open this page then, and add it together with your key file.'),
+  saveMade: said('存下做好的钥匙文件（自己留着）', 'Save the finished key file (for you alone)'),
+  counting: said('投票已经结束，正在点纸质票、汇总选票。好了这一页会请您签名。', 'The voting has ended; papers are counted and ballots added up. Then this page asks you to sign.'),
+  tryKey: said('试试钥匙还打不打得开', 'Try whether my key still opens'),
+  keyGood: said('您的钥匙文件和口令都是对的。', 'Your key file and passphrase are right.'),
+  watch: said('投票期间多把一道关（可以不做）', 'One more safeguard during the voting (optional)'),
+  watchWhy: said('隔几天存一份防改码，签名前放进来，就能查出有没有人删过选票。', 'Save a checkpoint every few days and add them before you sign: they show whether ballots were removed.'),
+  saveCheckpoint: said('存下现在的防改码', 'Save the checkpoint of now'),
+
+  checkWhy: said('您的电脑会把每一张加密的选票查一遍，再自己加一遍。看不到谁选了什么。', 'Your computer checks every encrypted ballot and adds them up itself. It does not see who chose what.'),
+  check: said('开始核对', 'Begin the check'),
+  needRecord: said('请放进组长发来的 record.zip。', 'Add record.zip, which the chair sends you.'),
+  doNotSign: said('不要签名。请告诉其他受托人和监督人。', 'Do not sign. Tell the other trustees and the supervisor.'),
+  kept: said('投票期间存过防改码？', 'Did you save checkpoints during the voting?'),
+  noneKept: said('没有比对防改码：有没有删过选票，只能看别人保存的。', 'No checkpoint was compared: only those of others can show whether ballots were removed.'),
+  takeKept: said('放进防改码', 'Add checkpoints'),
+  lostEntries: said('请先问清楚：丢了票的业主有没有重新投。', 'Ask first whether the owners whose votes were lost have voted again.'),
+  statement: said('要签的声明原文', 'The statement to be signed, in full'),
+  once: said('这把钥匙从此只认这一份档案。这叫上锁；页面会另存一个上了锁的钥匙文件，口令不变。', 'From then on your key is locked to this one record. The page saves a new key file with that lock and the same passphrase.'),
+  copy: said('您打开的是签名以前的备份，它没有上锁。请只为这一份档案开票，不要用它签别的。', 'You opened a copy from before you signed; it has no lock. Use it for this one record and nothing else.'),
+  sign: said('签名', 'Sign'),
+  compareAndSign: said('核对并签名', 'Compare and sign'),
+  needSignatures: said('等组长发来别人的签名，再放进来。', 'Add the signatures of the others when the chair sends them.'),
+  decryptWhy: said('只开出总数，不会打开任何一户的选票。', 'Only the sums are opened, never the ballot of a household.'),
+  decrypt: said('开票', 'Open the sums'),
+  lastFile: said('最后一步：把文件发给组长', 'Last step: send the file to the chair'),
+  destroy: said('结果确定、异议期过了以后，请删掉钥匙文件，撕掉备份纸。', 'When the result is final and the time for objections is over, delete the key files and tear up the paper copy.'),
+  result: said('看表决的公示页', 'See the public page of the vote'),
+
+  more: said('备份和其他', 'Copies and more'),
+  saveNow: said('再存一份钥匙文件', 'Save the key file as it is now'),
+  saveItem: said('存下公开的 joint-key.json', 'Save joint-key.json, which is public'),
+  close: said('收起钥匙', 'Put the key away'),
+} satisfies Record<string, Said>;

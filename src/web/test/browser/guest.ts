@@ -1,0 +1,128 @@
+/** A trustee or a registrar at a computer of their own, who has only what they were sent and what they saved. */
+import { mkdtempSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Browser, BrowserContext, Locator, Page } from 'playwright-core';
+import { expect } from 'vitest';
+import { violations } from './desk.ts';
+import { shoot } from './site.ts';
+
+export const PASSPHRASE = '湖光 西瓜 雨伞 1966';
+
+/** The address of a page that is one file, on the disk. */
+export const onDisk = (name: string): string => new URL(`../../dist/yepiao-${name}.html`, import.meta.url).href;
+
+/** Presses a button; the path of the file that it saves. */
+export async function download(button: Locator, folder: string): Promise<string> {
+  const [saved] = await Promise.all([button.page().waitForEvent('download'), button.click()]);
+  const path = join(mkdtempSync(join(folder, 'saved-')), saved.suggestedFilename());
+  await saved.saveAs(path);
+  return path;
+}
+
+/** The link in the words that the desk gives the chair for a trustee. */
+export async function invite(desk: Page, name: string): Promise<string> {
+  const row = desk.locator('.trustees > li', { hasText: name }).first();
+  await row.getByRole('button', { name: '通知、提醒他' }).click();
+  if (!(await row.locator('.words').innerText()).includes('http')) await row.getByRole('button', { name: '他没有链接' }).click();
+  return /http\S+/.exec(await row.locator('.words', { hasText: 'http' }).innerText())?.[0] ?? '';
+}
+
+export class Guest {
+  page!: Page;
+  /** Path of the newest key file. */
+  key = '';
+  readonly #context: BrowserContext;
+  readonly #address: string;
+  readonly #folder: string;
+  readonly #complaints: string[] = [];
+
+  private constructor(context: BrowserContext, address: string, folder: string) {
+    this.#context = context;
+    this.#address = address;
+    this.#folder = folder;
+  }
+
+  static async come(browser: Browser, address: string, folder: string): Promise<Guest> {
+    const offline = address.startsWith('file:');
+    const context = await browser.newContext({ viewport: { width: 1366, height: 768 }, locale: 'zh-CN', offline });
+    context.setDefaultTimeout(90_000);
+    const guest = new Guest(context, address, folder);
+    const own = [offline ? address : new URL(address).origin, 'blob:', 'data:'];
+    context.on('weberror', (error) => guest.#complaints.push(error.error().message));
+    context.on('console', (message) => message.type() === 'error' && !message.text().startsWith('Failed to load resource') && guest.#complaints.push(message.text()));
+    context.on('request', (request) => own.some((start) => request.url().startsWith(start)) || guest.#complaints.push(request.url()));
+    await guest.openTab();
+    return guest;
+  }
+
+  /** Closes the tab, and opens the link in a new one. */
+  async openTab(): Promise<void> {
+    const before = this.#context.pages();
+    this.page = await this.#context.newPage();
+    for (const page of before) await page.close();
+    await this.page.goto(this.#address);
+  }
+
+  async leave(): Promise<void> {
+    expect(this.#complaints).toEqual([]);
+    await this.#context.close();
+  }
+
+  sees = (text: string): Promise<void> => this.page.getByText(text).filter({ visible: true }).first().waitFor();
+  press = (name: string): Promise<void> => this.page.getByRole('button', { name }).click();
+  unfold = (text: string): Promise<void> => this.page.locator('summary', { hasText: text }).click();
+  save = (name: string): Promise<string> => download(this.page.getByRole('button', { name }), this.#folder);
+  idle = (): Promise<void> => this.page.locator('main[aria-busy=false]').waitFor();
+
+  async pick(label: string, files: Parameters<Locator['setInputFiles']>[0]): Promise<void> {
+    await this.page.getByLabel(label).setInputFiles(files);
+    await this.idle();
+  }
+
+  async typePassphrase(passphrase = PASSPHRASE): Promise<void> {
+    await this.page.getByLabel('口令', { exact: true }).fill(passphrase);
+    for (const again of await this.page.getByLabel('再输一遍').all()) await again.fill(passphrase);
+    await this.page.locator('form', { hasText: '显示我输的字' }).getByRole('button').click();
+    await this.idle();
+  }
+
+  async saveNewKey(): Promise<void> {
+    await this.press('我答应');
+    await this.typePassphrase();
+    this.key = await this.save('存下钥匙文件');
+  }
+
+  async openKey(path = this.key): Promise<void> {
+    await this.pick('选择钥匙文件', path);
+    await this.typePassphrase();
+  }
+
+  async makeKey(): Promise<void> {
+    await this.saveNewKey();
+    await this.openKey();
+  }
+
+  async readDigits(): Promise<string> {
+    await this.page.locator('.digits').waitFor({ state: 'attached' });
+    return (await this.page.locator('.digits li').allTextContents()).join(' ');
+  }
+
+  hear = (digits: string): Promise<void> => this.page.getByLabel('请对方念').fill(digits);
+
+  /** Holds the screen to WCAG and to the width of a phone. */
+  async inspect(name: string): Promise<void> {
+    for (const width of [360, 1366]) {
+      await this.page.setViewportSize({ width, height: 768 });
+      await shoot(this.page, `${name}-${width}`);
+      expect(await this.page.evaluate(() => document.documentElement.scrollWidth), name).toBeLessThanOrEqual(width);
+    }
+    expect(await violations(this.page), name).toEqual([]);
+  }
+
+  /** The number of sheets that the printer would use. */
+  async countSheets(name: string): Promise<number | undefined> {
+    await this.page.locator('.sheets').waitFor();
+    await shoot(this.page, name);
+    return (await this.page.pdf({ preferCSSPageSize: true })).toString('latin1').match(/\/Type \/Page\b/g)?.length;
+  }
+}

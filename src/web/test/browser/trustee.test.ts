@@ -1,0 +1,283 @@
+/**
+ * Four trustees, of whom three are needed. Wang follows a link and closes the tab in each step; Li has the page as a file and no network; Zhao
+ * has the program; Sun has the independent tool, and does not come to the count.
+ */
+import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Browser } from 'playwright-core';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { Schema } from '../../src/base/asked.ts';
+import { fileOf } from '../../src/trustee/board.ts';
+import { inspect, sitDown, type Clerk } from './desk.ts';
+import { download, Guest, invite, onDisk, PASSPHRASE } from './guest.ts';
+import { Program, run } from './program.ts';
+import { launch } from './site.ts';
+import { Stage } from './stage.ts';
+import { Voting } from './voting.ts';
+
+/** 3.1 or later. Without it Sun uses the program too. */
+const TOOL = process.env['BELENIOS_TOOL_33'];
+const folder = mkdtempSync(join(tmpdir(), 'yepiao-trustee-'));
+const at = (name: string): string => join(folder, name);
+const read = (name: string): string => readFileSync(at(name), 'utf8');
+
+let browser: Browser;
+let program: Program;
+let stage: Stage;
+let voting: Voting;
+let chair: Clerk;
+let wang: Guest;
+let li: Guest;
+let links: string[];
+let checkpoint: string;
+const photos: { name: string; mimeType: string; buffer: Buffer }[] = [];
+
+beforeAll(async () => {
+  [browser, program] = await Promise.all([launch(), Program.start()]);
+  stage = await Stage.new(program);
+  voting = new Voting(stage);
+  await stage.toAnnouncement();
+  const named = await stage.chair.ok<Schema<'TrusteeLinks'>>('POST', `${stage.path}/trustees`, { body: { members: ['王阿姨', '李师傅', '赵书记', '孙老师'], threshold: 3 } });
+  links = named.links.map(({ link }) => link);
+  writeFileSync(at('passphrase'), PASSPHRASE, { mode: 0o600 });
+  mkdirSync(at('table'));
+  mkdirSync(at('tool'));
+});
+afterAll(async () => {
+  await browser.close();
+  program.stop();
+  voting.close();
+  rmSync(folder, { recursive: true, force: true });
+});
+
+const trustee = (command: string, key: string, ...more: string[]): string => run(['trustee', command, '--key', key, '--passphrase-file', at('passphrase'), ...more]);
+const tool = (args: string[], input = ''): string => execFileSync(TOOL ?? '', args, { cwd: at('tool'), input, encoding: 'utf8', stdio: 'pipe' }).trim();
+const post = (place: number, path: string, body: object): Promise<unknown> => program.ok('POST', `/api/v1/public/trustee/${path}`, { body: { secret: links[place - 1]?.split('#')[1] ?? '', ...body } });
+const fetchPublic = async (path: string, name: string): Promise<void> => writeFileSync(at(name), await program.bytes(`/api/v1/public/polls/${stage.poll}/${path}`));
+
+/** Puts all messages into the program's folder. */
+async function fetchMessages(): Promise<number> {
+  const { messages } = await program.ok<Schema<'TrusteeTable'>>('GET', `/api/v1/public/polls/${stage.poll}/trustees`);
+  for (const { step, place, message } of messages) writeFileSync(at(`table/${fileOf(step, place)}`), message);
+  return messages.length;
+}
+
+function byProgram(round: number, member: number): string {
+  trustee('ceremony', at(`${member}.key`), '--folder', at('table'), ...(round === 1 ? `--member ${member} --members 4 --threshold 3 --work-factor 8`.split(' ') : []));
+  return read(`table/${fileOf(round, member)}`);
+}
+
+function byTool(round: number): string {
+  const step = (args: string, input = ''): string => tool(`setup generate-trustee-key-threshold --group Ed25519 --step ${args}`.split(' '), input);
+  if (round === 1) return read(`tool/${step('1 --threshold-context 4/3/4')}.cert`).trim();
+  const key = readdirSync(at('tool')).find((name) => name.endsWith('.key')) ?? '';
+  writeFileSync(at(round === 2 ? 'tool/certs' : 'tool/polynomials'), [1, 2, 3, 4].map((member) => `${read(`table/${fileOf(round - 1, member)}`)}\n`).join(''));
+  if (round === 2) return step(`3 --certs certs --key ${key}`);
+  step('4 --certs certs --polynomials polynomials');
+  return step(`5 --certs certs --key ${key}`, read(`tool/${key.replace('.key', '.vinput')}`));
+}
+
+async function othersDo(round: number): Promise<void> {
+  await fetchMessages();
+  await post(3, 'messages', { step: round, message: byProgram(round, 3) });
+  await post(4, 'messages', { step: round, message: TOOL ? byTool(round) : byProgram(round, 4) });
+}
+
+const rowOfLi = () => chair.page.locator('.files > li', { hasText: '李师傅' });
+async function fileForLi(): Promise<string> {
+  await chair.page.reload();
+  await chair.page.getByText('有人不联网').click();
+  return download(rowOfLi().getByRole('button', { name: '存下给他的文件' }), folder);
+}
+async function liSends(name: string): Promise<void> {
+  await rowOfLi().locator('input').setInputFiles(await li.save(name));
+  await chair.page.getByText('收下了李师傅的文件').waitFor();
+}
+
+it('service and program state the digests of the files, whose policy admits no address', async () => {
+  const { offline_pages: pages } = await program.ok<Schema<'Service'>>('GET', '/api/v1/public/service');
+  expect(pages).toHaveLength(3);
+  expect(run(['pages', '--out', folder])).toBe(pages.map(({ name, sha256 }) => `${sha256}  ${name}\n`).join(''));
+  expect(() => run(['pages', '--out', folder])).toThrow('is already there');
+  for (const { name, sha256 } of pages) {
+    const text = read(name);
+    for (const own of [text, await program.bytes(`/${name}`)]) expect(createHash('sha256').update(own).digest('hex')).toBe(sha256);
+    expect(/content="(default-src 'none';[^"]*)"/.exec(text)?.[1]).not.toMatch(/'self'|'unsafe|connect-src|\*|https?:/);
+    // Names of XML namespaces are no addresses.
+    expect(text.match(/https?:\/\/(?!www\.w3\.org\/)[a-z][\w.-]+/g), name).toBeNull();
+  }
+});
+
+it('a key counts when its file was loaded once', async () => {
+  chair = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}/opening`);
+  wang = await Guest.come(browser, await invite(chair.page, '王阿姨'), folder);
+  await wang.sees('请您答应三件事');
+  expect(wang.page.url()).toBe(`${program.url}/trustee`);
+  await wang.inspect('trustee-promise');
+  await wang.saveNewKey();
+  await wang.inspect('trustee-keep');
+  await wang.press('打印备份纸');
+  expect(await wang.countSheets('trustee-paper')).toBe(1);
+  // A camera has more pixels than this screen.
+  await wang.page.locator('.paper').evaluate((paper) => paper.style.setProperty('zoom', '2'));
+  for (const code of await wang.page.locator('.paper .code').all()) photos.push({ name: 'photo.jpg', mimeType: 'image/jpeg', buffer: await code.screenshot({ type: 'jpeg' }) });
+  expect(await fetchMessages()).toBe(0);
+
+  await wang.openTab();
+  await wang.unfold('我已经存过');
+  await wang.openKey();
+  await wang.sees('正在等：李师傅、赵书记、孙老师');
+  await othersDo(1);
+  li = await Guest.come(browser, onDisk('trustee'), folder);
+  await li.inspect('trustee-offline');
+  await li.pick('放进收到的文件', await fileForLi());
+  await li.makeKey();
+  await rowOfLi().locator('input').setInputFiles(li.key);
+  await chair.page.getByText('这是他的钥匙文件').waitFor();
+  await liSends('1-certificate-2.json');
+});
+
+it('all compare the same digits before they deal', async () => {
+  await wang.sees('打电话，核对数字');
+  await wang.openTab();
+  await wang.openKey(at('3.key'));
+  await wang.sees('别的受托人的');
+  await wang.press('返回');
+  await wang.openKey();
+  const digits = await li.readDigits();
+  await wang.hear(digits.replace(/\d$/, (last) => String(9 - Number(last))));
+  await wang.press('核对，继续');
+  await wang.sees('第 13 组不一样');
+  await wang.unfold('轮到我念');
+  await wang.inspect('trustee-compare');
+  expect(await fetchMessages()).toBe(4);
+  for (const own of [wang, li]) {
+    await own.hear(digits);
+    await own.press('核对，继续');
+    await own.idle();
+  }
+  await wang.openTab();
+  await othersDo(2);
+  expect(trustee('ceremony', at('3.key'), '--folder', at('table'))).toContain(digits);
+});
+
+it('a false message is refused by its sender’s name, and all come to the same key', async () => {
+  await fetchMessages();
+  const file = await fileForLi();
+  await liSends('2-polynomial-2.json');
+  writeFileSync(at('2-polynomial-3 (1).json'), read('table/2-polynomial-4.json'));
+  await li.pick('放进收到的文件', [file, at('2-polynomial-3 (1).json')]);
+  await li.sees('赵书记的材料不对');
+  await li.pick('放进收到的文件', at('table/2-polynomial-3.json'));
+  await li.inspect('trustee-rounds');
+  await wang.sees('还要再打开一次钥匙');
+  await wang.openKey();
+  await othersDo(3);
+  await li.pick('放进收到的文件', await fileForLi());
+  await liSends('3-key-2.json');
+  await wang.sees('钥匙做好了');
+  await wang.inspect('trustee-ready');
+  li.key = await li.save('存下做好的钥匙文件');
+  await fetchMessages();
+  // The second run would refuse another joint key than the first has written.
+  for (const key of [at('3.key'), li.key]) expect(trustee('ceremony', key, '--folder', at('table'))).toContain('The joint key is made');
+});
+
+it('the owners vote, and a trustee keeps a checkpoint', async () => {
+  await chair.close();
+  await wang.openTab();
+  await voting.makeSlips();
+  await voting.opens();
+  await voting.vote(1, [[0, 1, 1, 1, 1, 1, 0], [1, 0, 0], [0, 1, 0]]);
+  await wang.unfold('多把一道关');
+  checkpoint = await wang.save('存下现在的防改码');
+  await voting.end();
+  await wang.sees('还没有签名');
+  await wang.leave();
+});
+
+it('three sign: one from paper on a new computer, after a reminder', async () => {
+  chair = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}/result`);
+  wang = await Guest.come(browser, await invite(chair.page, '王阿姨'), folder);
+  await chair.page.getByText('有人不联网').click();
+  await inspect(chair.page, 'trustees-count');
+  await wang.unfold('文件找不到了');
+  await wang.pick('选择照片', photos.slice(1));
+  await wang.sees('还差第 1 个码');
+  await wang.inspect('trustee-lost');
+  await wang.pick('选择照片', photos.slice(0, 1));
+  await wang.typePassphrase();
+  await wang.press('开始核对');
+  await wang.unfold('存过防改码');
+  await wang.pick('放进防改码', checkpoint);
+  await wang.sees('就是当时的那些');
+  await wang.inspect('trustee-sign');
+
+  await fetchPublic('record', 'record.zip');
+  writeFileSync(at('damaged.zip'), readFileSync(at('record.zip')).fill(0, 5000, 5020));
+  writeFileSync(at('false.txt'), readFileSync(checkpoint, 'utf8').replace(/\n\d+\n/, '\n0\n'));
+  await li.openTab();
+  await li.pick('放进收到的文件', [li.key, await fileForLi()]);
+  await li.typePassphrase();
+  for (const files of [[at('damaged.zip')], [at('record.zip'), at('false.txt')]]) {
+    await li.pick('放进收到的文件', files);
+    await li.sees('不要签名');
+    expect(await li.page.getByRole('button', { name: '签名' }).count()).toBe(0);
+  }
+  await li.pick('放进收到的文件', at('record.zip'));
+
+  for (const [own, other] of [[wang, li], [li, wang]] as const) {
+    await own.hear(await other.readDigits());
+    own.key = await own.save('核对并签名');
+    await own.sees('您签好了');
+  }
+  await liSends('signature-2.json');
+  await wang.sees('正在等：赵书记、孙老师');
+  await wang.inspect('trustee-signed');
+  trustee('sign', at('3.key'), at('record.zip'), '--heard', await wang.readDigits(), '--out', at('3.sig'));
+  await post(3, 'signature', { signature: read('3.sig') });
+  await wang.sees('签名够了');
+});
+
+it('they open the sums, with key files of either side', async () => {
+  await wang.openTab();
+  await wang.pick('选择照片', photos);
+  await wang.typePassphrase();
+  await wang.press('开始核对');
+  await wang.sees('签名以前的备份，它没有上锁');
+  await wang.inspect('trustee-decrypt');
+  await wang.press('开票');
+  await wang.sees('钥匙用完了');
+  const stored = await wang.page.evaluate(() => Object.values(localStorage).join());
+  expect(stored).toMatch(/^\{"answered":\["\w{64}","\w{64}"\],"lock":\{"phi":".{43}","statement":"\w{64}"\}\}$/);
+
+  await li.pick('放进收到的文件', await fileForLi());
+  await li.press('开票');
+  await liSends('part-2.json');
+  await fetchPublic('record', 'signed.zip');
+  expect(trustee('decrypt', wang.key, at('signed.zip'), '--out', at('1.part'))).toContain('The part is made');
+
+  const zhao = await Guest.come(browser, links[2] ?? '', folder);
+  await zhao.openKey(at('3.key'));
+  await zhao.press('开始核对');
+  await zhao.sees('签名够了');
+  expect(await zhao.page.getByText('没有上锁').count()).toBe(0);
+  await zhao.press('开票');
+  await stage.comesTo('counted');
+  await wang.sees('人数够了，不用来');
+  for (const own of [wang, li, zhao]) await own.leave();
+  expect([...chair.complaints, ...chair.outside]).toEqual([]);
+  await fetchPublic('record', 'counted.zip');
+  // Fails by its exit code unless the record is valid.
+  expect(JSON.parse(run(['verify', '--json', at('counted.zip')]))).toMatchObject({ stage: 'counted' });
+});
+
+it.skipIf(!TOOL)('the independent tool accepts both archives', async () => {
+  for (const name of ['people', 'area']) {
+    await fetchPublic(`${name}.bel`, `tool/${stage.poll}.bel`);
+    expect(() => tool(['election', 'verify'])).not.toThrow();
+  }
+});

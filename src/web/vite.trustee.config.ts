@@ -1,0 +1,17 @@
+import vue from '@vitejs/plugin-vue';
+import { defineConfig } from 'vite';
+import pages from './vite.config.ts';
+
+// The trustees' page, apart from the others for the same reason as the desk (`vite.desk.config.ts`).
+export default defineConfig({
+  plugins: [vue({ features: { optionsAPI: false } })],
+  build: {
+    target: 'es2020',
+    emptyOutDir: false,
+    modulePreload: { polyfill: false },
+    assetsInlineLimit: 0,
+    rolldownOptions: { input: { trustee: 'trustee.html' } },
+  },
+  // The auditor's workers check the record.
+  worker: pages.worker ?? {},
+});
