@@ -10,7 +10,6 @@ import {
   evaluateInExponent,
   isSigned,
   knowledgeText,
-  proof,
   signedMessage,
   trusteeKey,
   type Pedersen,
@@ -19,6 +18,7 @@ import {
 } from '../audit/election/trustees.ts';
 import { attempt } from '../audit/faults.ts';
 import { said, type Said } from '../audit/said.ts';
+import { proof } from '../crypto/ballot/format.ts';
 import { decodeMultiplied, encode, GENERATOR_BASE, IDENTITY, Multiplied, type Point, type PointText } from '../crypto/group.ts';
 import { writeInOrder, type Reader } from '../crypto/json.ts';
 import { proofOfText, proofText } from '../crypto/proof.ts';

@@ -1,6 +1,7 @@
 /**
  * From the encrypted tally to the result: trustees' shares, their combination, the numbers (protocol.md Part II section 7).
  */
+import { ciphertext, proof } from '../../crypto/ballot/format.ts';
 import type { Ciphertext, CiphertextText } from '../../crypto/elgamal.ts';
 import type { Election } from '../../crypto/election.ts';
 import { ciphertextsOf } from '../../crypto/election.ts';
@@ -10,7 +11,6 @@ import {
   encodeAll,
   GENERATOR_BASE,
   IDENTITY,
-  isPointText,
   Multiplied,
   sumTerms,
   weightedSum,
@@ -25,7 +25,7 @@ import { attempt } from '../faults.ts';
 import { readInOrder } from '../json.ts';
 import { nth, said, type Said } from '../said.ts';
 import { lagrange } from './lagrange.ts';
-import { proof, type Trustees } from './trustees.ts';
+import { point, type Trustees } from './trustees.ts';
 
 /** One row for each question, one entry for each ciphertext of an answer, "blank" first where it is possible. */
 export type Rows<T> = readonly (readonly T[])[];
@@ -36,17 +36,10 @@ export interface Share {
   readonly decryption_proofs: Rows<ProofText>;
 }
 
-const point = (reader: Reader): PointText => reader.textThat(isPointText, 'a point');
 const rows = <T>(reader: Reader, entry: (own: Reader) => T): T[][] => reader.list((row) => row.list(entry));
 
 /** The encrypted tally as it is published. */
-export const readTally = (bytes: Uint8Array): Rows<CiphertextText> =>
-  readInOrder(bytes, (reader) =>
-    rows(reader, (own) => {
-      const { alpha, beta } = own.fields(['alpha', 'beta']);
-      return { alpha: point(alpha), beta: point(beta) };
-    }),
-  );
+export const readTally = (bytes: Uint8Array): Rows<CiphertextText> => readInOrder(bytes, (reader) => rows(reader, ciphertext));
 
 export const readShare = (bytes: Uint8Array): Share =>
   readInOrder(bytes, (reader) => {

@@ -5,11 +5,11 @@
  * key together (Pedersen, EUROCRYPT 1991) and any `threshold` of them can decrypt. The election's key is the sum of all sub-keys.
  * Owners are numbered from 1 through all items in order, one number for each Single and for each member.
  */
+import { proof } from '../../crypto/ballot/format.ts';
 import { utf8 } from '../../crypto/bytes.ts';
 import { decode, decodeMultiplied, IDENTITY, isPointText, type Multiplied, type Point, type PointText } from '../../crypto/group.ts';
 import { Reader, writeInOrder } from '../../crypto/json.ts';
 import { proofOfText, type ProofText } from '../../crypto/proof.ts';
-import { scalarOfText } from '../../crypto/scalar.ts';
 import { verify } from '../../crypto/signature.ts';
 import { attempt } from '../faults.ts';
 import { readInOrder, U32, wholeNumber } from '../json.ts';
@@ -232,15 +232,7 @@ export function coefficients(
   return value;
 }
 
-const isScalarText = (text: string): text is string => scalarOfText(text) !== undefined;
 export const point = (reader: Reader): PointText => reader.textThat(isPointText, 'a point');
-
-/** A challenge and a response. */
-export function proof(reader: Reader): ProofText {
-  const { challenge, response } = reader.fields(['challenge', 'response']);
-  const scalar = (own: Reader): string => own.textThat(isScalarText, 'a decimal number below the group order');
-  return { challenge: scalar(challenge), response: scalar(response) };
-}
 
 export function item(reader: Reader): Item {
   const [kind, content, ...more] = reader.list((part) => part);

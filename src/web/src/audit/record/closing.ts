@@ -5,12 +5,11 @@
  * archive's event EncryptedTally. Decrypting a second sum that differs in one ballot or one weight would reveal that ballot by
  * subtraction; so nobody decrypts before enough have signed one C.
  */
+import { scalarText } from '../../crypto/ballot/format.ts';
 import { encode, type PointText } from '../../crypto/group.ts';
 import { hex } from '../../crypto/bytes.ts';
 import { digestOfText } from '../../crypto/hash.ts';
-import type { Reader } from '../../crypto/json.ts';
 import { proofOfText, type ProofText } from '../../crypto/proof.ts';
-import { scalarOfText } from '../../crypto/scalar.ts';
 import { verify } from '../../crypto/signature.ts';
 import { countOfText } from '../count.ts';
 import type { Trustees } from '../election/trustees.ts';
@@ -24,16 +23,13 @@ export interface Closing {
   readonly signatures: readonly (ProofText & { readonly owner: number })[];
 }
 
-const isScalarText = (text: string): text is string => scalarOfText(text) !== undefined;
-
 export const readClosing = (bytes: Uint8Array): Closing =>
   readCanonical(bytes, (reader) => {
     const { signatures, statement } = reader.fields(['signatures', 'statement']);
     return {
       signatures: signatures.list((own) => {
         const { challenge, owner, response } = own.fields(['challenge', 'owner', 'response']);
-        const scalar = (field: Reader): string => field.textThat(isScalarText, 'a decimal number below the group order');
-        return { challenge: scalar(challenge), owner: owner.count(U32), response: scalar(response) };
+        return { challenge: scalarText(challenge), owner: owner.count(U32), response: scalarText(response) };
       }),
       statement: statement.text(),
     };

@@ -9,13 +9,13 @@
  *     ρ_i = Hq(yepiao/decrypt-weight/v1|e|i)       α* = Σ ρ_i·α_i      f* = Σ ρ_i·f_i
  *     A = t·G + c·X      B = t·α* + c·f*      c = Hq(yepiao/decrypt-proof/v1|e|A,B)
  */
+import { proof } from '../../crypto/ballot/format.ts';
 import { hex } from '../../crypto/bytes.ts';
 import type { Ciphertext } from '../../crypto/elgamal.ts';
 import { decode, encodeAll, GENERATOR_BASE, type Multiplied, type Point, type PointText, sumTerms, weightedSum } from '../../crypto/group.ts';
 import { digestOfText, hashToScalar } from '../../crypto/hash.ts';
 import { challengeOf, proofOfText, type ProofText } from '../../crypto/proof.ts';
 import { sameShape, type Rows, type Share } from '../election/tally.ts';
-import { proof } from '../election/trustees.ts';
 import { attempt } from '../faults.ts';
 import { readInOrder, wholeNumber, type DigestText } from '../json.ts';
 import { nth, said, type Said } from '../said.ts';

@@ -69,15 +69,15 @@ function answer(reader: Reader): Answer {
   };
 }
 
-function ciphertext(reader: Reader): CiphertextText {
+export function ciphertext(reader: Reader): CiphertextText {
   const { alpha, beta } = reader.fields(['alpha', 'beta']);
   return { alpha: alpha.textThat(isPointText, 'a point'), beta: beta.textThat(isPointText, 'a point') };
 }
 
-function proof(reader: Reader): ProofText {
+export const scalarText = (reader: Reader): string => reader.textThat(isScalarText, 'a decimal number below the group order');
+
+/** A challenge and a response. */
+export function proof(reader: Reader): ProofText {
   const { challenge, response } = reader.fields(['challenge', 'response']);
-  return {
-    challenge: challenge.textThat(isScalarText, 'a decimal number below the group order'),
-    response: response.textThat(isScalarText, 'a decimal number below the group order'),
-  };
+  return { challenge: scalarText(challenge), response: scalarText(response) };
 }
