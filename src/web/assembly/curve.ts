@@ -7,18 +7,23 @@
 import { ELEMENT, read, write } from './field';
 import { addTo, double, isIdentity, POINT, prepareAddend, recoverX, setIdentity, Y } from './point';
 
+/** Bits of a digit for a table of multiples, digits of a scalar, and multiples for each. */
+const WINDOW = 11;
+const ROWS: usize = 24;
+const ROW: usize = 1 << (WINDOW - 1);
+
 /** Four numbers of 32 little-endian bytes, in and out: a scalar below 2^253, or y, or X, Y, Z and T. */
 export const numbers = memory.data(4 * 32, 8);
 export const free = (__heap_base + 63) & ~63;
 /** Bytes of the tables. */
 export const powersSize: usize = 64 * POINT;
-export const multiplesSize: usize = 32 * 128 * POINT;
+export const multiplesSize: usize = ROWS * ROW * POINT;
 
 const HAND = memory.data(i32(POINT));
 const SUM = memory.data(i32(POINT));
 const RUNNING = memory.data(i32(POINT));
 const ADDEND = memory.data(i32(POINT));
-const DIGITS = memory.data(64);
+const DIGITS = memory.data(2 * 64, 2);
 
 /** Takes the point in `numbers` in hand. */
 export function takePoint(): void {
@@ -41,12 +46,12 @@ export function makePowers(table: usize): void {
   }
 }
 
-/** The table of k·256^i·P for i < 32 and k from 1 to 128. Uses up the point in hand. */
+/** The table of k·2048^i·P for i < 24 and k from 1 to 1024. Uses up the point in hand. */
 export function makeMultiples(table: usize): void {
-  for (let i: usize = 0; i < 32; i++) {
-    const row = table + i * 128 * POINT;
+  for (let i: usize = 0; i < ROWS; i++) {
+    const row = table + i * ROW * POINT;
     prepareAddend(row, HAND);
-    for (let k: usize = 1; k < 128; k++) {
+    for (let k: usize = 1; k < ROW; k++) {
       addTo(HAND, row, false);
       prepareAddend(row + k * POINT, HAND);
     }
@@ -64,7 +69,7 @@ export function addByPowers(table: usize): void {
   setIdentity(RUNNING);
   for (let k = 8; k > 0; k--) {
     for (let i: usize = 0; i < 64; i++) {
-      const digit = i32(load<i8>(DIGITS + i));
+      const digit = i32(load<i16>(DIGITS + 2 * i));
       if (abs(digit) == k) addTo(RUNNING, table + i * POINT, digit < 0);
     }
     prepareAddend(ADDEND, RUNNING);
@@ -72,12 +77,12 @@ export function addByPowers(table: usize): void {
   }
 }
 
-/** Adds n·P for the n in `numbers`, with one addition for each of its bytes. */
+/** Adds n·P for the n in `numbers`, with one addition for each of its digits. */
 export function addByMultiples(table: usize): void {
-  cutDigits(8);
-  for (let i: usize = 0; i < 32; i++) {
-    const digit = i32(load<i8>(DIGITS + i));
-    if (digit != 0) addTo(SUM, table + (i * 128 + usize(abs(digit) - 1)) * POINT, digit < 0);
+  cutDigits(WINDOW);
+  for (let i: usize = 0; i < ROWS; i++) {
+    const digit = i32(load<i16>(DIGITS + 2 * i));
+    if (digit != 0) addTo(SUM, table + (i * ROW + usize(abs(digit) - 1)) * POINT, digit < 0);
   }
 }
 
@@ -95,10 +100,12 @@ function writePoint(point: usize): void {
 
 /** The scalar in digits from −2^(bits − 1) to 2^(bits − 1) − 1. It is below 2^253, so the last one leaves no carry. */
 function cutDigits(bits: i32): void {
+  // The last digit reaches beyond the 32 bytes.
+  store<i32>(numbers + 32, 0);
   let carry = 0;
   for (let i = 0, at = 0; at < 256; i++, at += bits) {
-    const digit = ((i32(load<u8>(numbers + (at >> 3))) >> (at & 7)) & ((1 << bits) - 1)) + carry;
+    const digit = ((load<i32>(numbers + (at >> 3)) >> (at & 7)) & ((1 << bits) - 1)) + carry;
     carry = i32(digit >= 1 << (bits - 1));
-    store<i8>(DIGITS + i, digit - (carry << bits));
+    store<i16>(DIGITS + 2 * i, digit - (carry << bits));
   }
 }

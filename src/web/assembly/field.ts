@@ -1,8 +1,10 @@
 /**
  * Integers modulo p = 2^255 − 19, in AssemblyScript. For public values only: the time depends on them.
  *
- * An element is the address of nine signed limbs of 32 bits, and stands for Σ limb_i·2^(29·i). One bound holds for everything that
- * a function takes or gives: −2^16 < limb < 2^29 + 2^16. So callers have no bounds to keep track of. `out` may be an operand.
+ * An element is the address of nine signed limbs of 32 bits, and stands for Σ limb_i·2^(29·i). `out` may be an operand.
+ *
+ * An element is tight if −2^16 < limb < 2^29 + 2^16, and has weight w if |limb| < w·(2^29 + 2^17). Functions take and give tight
+ * elements, unless they say otherwise.
  */
 
 /** Bytes of an element. */
@@ -30,7 +32,7 @@ function put(out: usize, index: usize, sum: i64): i64 {
   return sum >> BITS;
 }
 
-/** Adds carry·2^261. With |carry| < 2^33, limb 1 changes by less than 2^15. */
+/** Adds carry·2^261. With |carry| < 2^34, limb 1 changes by less than 2^16. */
 @inline
 function wrap(out: usize, carry: i64): void {
   const rest = put(out, 0, limb(out, 0) + WRAP * carry);
@@ -69,9 +71,36 @@ export function subtract(out: usize, a: usize, b: usize): void {
   store<i32>(out, i32(limb(out, 0) + WRAP * carry));
 }
 
+/** a + b without carries: the weights add up, to 3 at most. */
+export function addLoosely(out: usize, a: usize, b: usize): void {
+  store<i32>(out, load<i32>(a, 0) + load<i32>(b, 0), 0);
+  store<i32>(out, load<i32>(a, 4) + load<i32>(b, 4), 4);
+  store<i32>(out, load<i32>(a, 8) + load<i32>(b, 8), 8);
+  store<i32>(out, load<i32>(a, 12) + load<i32>(b, 12), 12);
+  store<i32>(out, load<i32>(a, 16) + load<i32>(b, 16), 16);
+  store<i32>(out, load<i32>(a, 20) + load<i32>(b, 20), 20);
+  store<i32>(out, load<i32>(a, 24) + load<i32>(b, 24), 24);
+  store<i32>(out, load<i32>(a, 28) + load<i32>(b, 28), 28);
+  store<i32>(out, load<i32>(a, 32) + load<i32>(b, 32), 32);
+}
+
+/** a − b without carries: of tight elements, it has weight 1. */
+export function subtractLoosely(out: usize, a: usize, b: usize): void {
+  store<i32>(out, load<i32>(a, 0) - load<i32>(b, 0), 0);
+  store<i32>(out, load<i32>(a, 4) - load<i32>(b, 4), 4);
+  store<i32>(out, load<i32>(a, 8) - load<i32>(b, 8), 8);
+  store<i32>(out, load<i32>(a, 12) - load<i32>(b, 12), 12);
+  store<i32>(out, load<i32>(a, 16) - load<i32>(b, 16), 16);
+  store<i32>(out, load<i32>(a, 20) - load<i32>(b, 20), 20);
+  store<i32>(out, load<i32>(a, 24) - load<i32>(b, 24), 24);
+  store<i32>(out, load<i32>(a, 28) - load<i32>(b, 28), 28);
+  store<i32>(out, load<i32>(a, 32) - load<i32>(b, 32), 32);
+}
+
 /**
- * a·b, column by column. Columns 9 to 16, `high`, are cut into limbs, which count WRAP times in columns 0 to 8. A column
- * has at most nine products below 2^58.01, and less than 2^41 beside them: it stays below 2^62, and its carry below 2^33.
+ * a·b, where one has weight 1 and the other at most 3. Columns 9 to 16, `high`, are cut into limbs, which count WRAP times in columns
+ * 0 to 8. A column has at most nine products below 3.01·2^58, and less than 2^42 beside them: it stays below 2^63, and its carry
+ * below 2^34.
  */
 export function multiply(out: usize, a: usize, b: usize): void {
   const a0 = limb(a, 0), a1 = limb(a, 1), a2 = limb(a, 2), a3 = limb(a, 3), a4 = limb(a, 4);
@@ -98,7 +127,7 @@ export function multiply(out: usize, a: usize, b: usize): void {
   wrap(out, put(out, 8, carry + WRAP * (high >> BITS)));
 }
 
-/** a²: the columns of {@link multiply}, with equal products computed once. */
+/** a² of weight 1: the columns of {@link multiply}, with equal products computed once. */
 export function square(out: usize, a: usize): void {
   const a0 = limb(a, 0), a1 = limb(a, 1), a2 = limb(a, 2), a3 = limb(a, 3), a4 = limb(a, 4);
   const a5 = limb(a, 5), a6 = limb(a, 6), a7 = limb(a, 7), a8 = limb(a, 8);

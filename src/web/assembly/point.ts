@@ -3,9 +3,10 @@
  * complete: right for every pair of points of the curve, equal ones and those of small order too.
  *
  * A point is the address of four elements X, Y, Z, T with x = X/Z, y = Y/Z and x·y = T/Z. An addend is a point prepared for being
- * added: Y − X, Y + X, 2·Z and 2·d·T in their places.
+ * added: Y − X, Y + X, 2·Z and 2·d·T in their places. All are tight; a number behind a line is the weight of a result that is not.
  */
-import { add, areEqual, copy, ELEMENT, isOdd, multiply, ONE, raiseForRoot, square, subtract, ZERO } from './field';
+import { add, addLoosely, multiply, raiseForRoot, square, subtract, subtractLoosely } from './field';
+import { areEqual, copy, ELEMENT, isOdd, ONE, ZERO } from './field';
 
 /** Bytes of a point or an addend. */
 export const POINT: usize = 4 * ELEMENT;
@@ -57,16 +58,16 @@ export function prepareAddend(addend: usize, point: usize): void {
 
 /** Adds to a point an addend, or its negative, whose X and T have the other sign. */
 export function addTo(point: usize, addend: usize, isNegative: bool): void {
-  subtract(A, point + Y, point + X);
-  add(B, point + Y, point + X);
+  subtractLoosely(A, point + Y, point + X); // 1
+  addLoosely(B, point + Y, point + X); // 2
   multiply(A, A, addend + (isNegative ? Y : X));
   multiply(B, B, addend + (isNegative ? X : Y));
   multiply(C, point + T, addend + T);
   multiply(D, point + Z, addend + Z);
-  subtract(E, B, A);
+  subtractLoosely(E, B, A); // 1
   add(H, B, A);
-  subtract(isNegative ? G : F, D, C);
-  add(isNegative ? F : G, D, C);
+  subtractLoosely(isNegative ? G : F, D, C); // 1
+  addLoosely(isNegative ? F : G, D, C); // 2
   multiply(point + X, E, F);
   multiply(point + Y, G, H);
   multiply(point + Z, F, G);
@@ -76,16 +77,17 @@ export function addTo(point: usize, addend: usize, isNegative: bool): void {
 /** Doubles a point at least once. Doubling does not read T, so only the last one computes it. */
 export function double(point: usize, times: i32): void {
   for (let i = 0; i < times; i++) {
-    add(E, point + X, point + Y);
+    // E = −2·X·Y comes from (X − Y)², because X + Y is too heavy to be squared.
+    subtractLoosely(E, point + X, point + Y); // 1
     square(A, point + X);
     square(B, point + Y);
     square(C, point + Z);
     square(E, E);
     add(H, A, B);
-    subtract(G, A, B);
-    add(C, C, C);
-    subtract(E, H, E);
-    add(F, C, G);
+    subtractLoosely(G, A, B); // 1
+    addLoosely(C, C, C); // 2
+    subtractLoosely(E, E, H); // 1
+    addLoosely(F, C, G); // 3
     multiply(point + Y, G, H);
     multiply(point + X, E, F);
     multiply(point + Z, F, G);

@@ -24,12 +24,20 @@ const elements = [
   ...Array.from({ length: 90 }, () => limbsOf(randomScalar(random)).map((limb) => EDGES[limb % 10] ?? limb)),
 ];
 
+/** Elements with limbs at the bounds of a weight, of one sign and of both. */
+function weigh(weight: number): number[][] {
+  const most = weight * (2 ** 29 + 2 ** 17) - 1;
+  const signs = [0, 511, ...Array.from({ length: 40 }, () => Number(randomScalar(random) % 512n))];
+  return [...elements, ...signs.map((bits) => Array.from({ length: 9 }, (_, i) => ((bits >> i) & 1 ? -most : most)))];
+}
+
 it.each([
-  ['add', (a: bigint, b: bigint) => a + b],
-  ['subtract', (a: bigint, b: bigint) => a - b],
-  ['multiply', (a: bigint, b: bigint) => a * b],
-  ['square', (a: bigint) => a * a],
-] as const)('%s is right and keeps the bound', (name, compute) => {
+  ['add', (a: bigint, b: bigint) => a + b, elements, elements],
+  ['subtract', (a: bigint, b: bigint) => a - b, elements, elements],
+  ['multiply', (a: bigint, b: bigint) => a * b, weigh(1), weigh(3)],
+  ['multiply', (a: bigint, b: bigint) => a * b, weigh(3), weigh(1)],
+  ['square', (a: bigint) => a * a, weigh(1), elements.slice(0, 1)],
+] as const)('%s is right and gives a tight element', (name, compute, left, right) => {
   const isWrong = (a: number[], b: number[]): boolean => {
     limbsAt(A).set(a);
     limbsAt(B).set(b);
@@ -37,7 +45,7 @@ it.each([
     field[name](A, A, B);
     return valueAt(A) !== expected || limbsAt(A).some((limb) => limb < LEAST || limb > MOST);
   };
-  expect(elements.filter((a) => elements.some((b) => isWrong(a, b)))).toEqual([]);
+  expect(left.filter((a) => right.some((b) => isWrong(a, b)))).toEqual([]);
 });
 
 it('all forms of a number are equal, and have the same sign and bytes', () => {

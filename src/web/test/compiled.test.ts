@@ -52,6 +52,14 @@ it('multiplies alike, by every digit at every place', () => {
   for (const n of [-1n, 2n ** 253n]) expect(() => compiled.sum([[n, fixed]])).toThrow(RangeError);
 });
 
+it('has every multiple of a fixed base in its place', () => {
+  const ones = 2n ** 253n / 2047n;
+  const step = new Multiplied(GENERATOR).times(ones);
+  for (let [digit, expected] = [0n, IDENTITY]; digit < 2048n; digit += 1n, expected = expected.add(step)) {
+    expect(encode(compiled.sum([[digit * ones, GENERATOR_BASE]]))).toBe(encode(expected));
+  }
+});
+
 it('adds nothing, the identity, equal and opposite points', () => {
   const [n, base] = [randomScalar(random), new Multiplied(drawPoint())];
   expectSame();

@@ -66,9 +66,9 @@ type State =
 // `private` and not `#`: for the oldest browsers each use of a `#` becomes a look-up in a WeakMap, here several for every byte.
 export class Inflate {
   private readonly packed: Uint8Array;
+  /** The byte that has the next bit, and how many of its bits are used. */
   private at = 0;
-  private bits = 0;
-  private bitCount = 0;
+  private bit = 0;
   private state: State = { kind: 'between' };
   private last = false;
   /** What was unpacked last, behind the window that copies refer to. */
@@ -82,7 +82,7 @@ export class Inflate {
 
   /** Whole compressed bytes used so far. */
   get consumed(): number {
-    return this.at - (this.bitCount >> 3);
+    return this.at + ((this.bit + 7) >> 3);
   }
 
   /** The next bytes; none at the end. Throws where they are not deflate, after all that came before. */
@@ -125,32 +125,28 @@ export class Inflate {
     }
   }
 
-  /** Has at least `count` bits at hand, zeros behind the end: a code may be shorter than 15 bits. */
-  private fill(count: number): void {
-    while (this.bitCount < count) {
-      this.bits |= (this.packed[this.at] ?? 0) << this.bitCount;
-      this.at += 1;
-      this.bitCount += 8;
-    }
+  /** The next 17 bits or more, zeros behind the end: a code may be shorter than what is looked at. */
+  private peek(): number {
+    const { packed, at } = this;
+    return ((packed[at] ?? 0) | ((packed[at + 1] ?? 0) << 8) | ((packed[at + 2] ?? 0) << 16)) >> this.bit;
   }
 
   private take(count: number): number {
-    this.fill(count);
-    const bits = this.bits & ((1 << count) - 1);
+    const bits = this.peek() & ((1 << count) - 1);
     this.drop(count);
     return bits;
   }
 
   private drop(count: number): void {
-    this.bits >>>= count;
-    this.bitCount -= count;
+    const bits = this.bit + count;
+    this.at += bits >> 3;
+    this.bit = bits & 7;
     // Bits that are used must have been there.
     if (this.consumed > this.packed.length) throw new NotDeflate();
   }
 
   private symbol(code: Uint16Array): number {
-    this.fill(MAX_BITS);
-    const found = code[this.bits & (code.length - 1)] as number;
+    const found = code[this.peek() & (code.length - 1)] as number;
     if (found === 0) throw new NotDeflate();
     this.drop(found & 15);
     return found >> 4;
@@ -162,7 +158,7 @@ export class Inflate {
     switch (this.take(2)) {
       case 0: {
         this.at = this.consumed;
-        [this.bits, this.bitCount] = [0, 0];
+        this.bit = 0;
         const [length, complement] = [this.take(16), this.take(16)];
         if ((length ^ 0xffff) !== complement) throw new NotDeflate();
         return { kind: 'stored', left: length };
@@ -220,12 +216,15 @@ export class Inflate {
       const length = this.number(LENGTH_BASE, LENGTH_EXTRA, symbol - 257);
       const distance = this.number(DISTANCE_BASE, DISTANCE_EXTRA, this.symbol(distances));
       if (distance > this.end) throw new NotDeflate();
-      for (let i = 0; i < length; i += 1, this.end += 1) out[this.end] = out[this.end - distance] as number;
+      const end = this.end + length;
+      for (let at = this.end; at < end; at += 1) out[at] = out[at - distance] as number;
+      this.end = end;
     }
   }
 
   private number(base: readonly number[], extra: readonly number[], index: number): number {
-    const [least, bits] = [base[index], extra[index]];
+    const least = base[index];
+    const bits = extra[index];
     if (least === undefined || bits === undefined) throw new NotDeflate();
     return least + this.take(bits);
   }
