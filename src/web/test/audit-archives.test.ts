@@ -35,6 +35,8 @@ it('every archive and record among the vectors is judged by a test', () => {
   const judged = new Set([...files.values(), ...unpack('forged.tar.zst').values()].map((bytes) => hex(digest(bytes))));
   // By audit-struck.test.ts.
   judged.add(hex(digest(readFileSync(vectorPath('record-struck.zip')))));
+  // By losses.test.ts.
+  judged.add(hex(digest(readFileSync(vectorPath('record-lost.zip')))));
   expect(lying.filter((name) => !judged.has(hex(digest(readFileSync(`${folder}${name}`)))))).toEqual([]);
 });
 
