@@ -4,7 +4,7 @@ import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import { Program } from './program.ts';
 import { LAPTOP, PHONE, Reader, text } from './reader.ts';
-import { axeViolations, launch, open, shoot } from './site.ts';
+import { axeViolations, expectWebAssembly, launch, open, shoot } from './site.ts';
 import { HELPER, OWNERS, Stage } from './stage.ts';
 import { Voting } from './voting.ts';
 
@@ -272,6 +272,7 @@ it('leads the auditor’s page to the record that the service writes, and the re
   expect(await kept.locator('li').nth(1).innerText()).toMatch(/通过[^]*档案做好以后又记了 \d+ 条/);
   expect(await page.locator('.band.passed').count()).toBe(2);
   expect(await axeViolations(page)).toEqual([]);
+  await expectWebAssembly(page);
   await shoot(page, 'verify-live');
   expect(complaints).toEqual([]);
   await context.close();
