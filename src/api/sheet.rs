@@ -4,6 +4,9 @@
 //! Every slip is at least a quarter of a page high and is never divided. The printing program decides how many fit on a page: only
 //! it knows how high the texts are in its fonts. With very long texts that are fewer than four, and nothing is cut off.
 //!
+//! A stub (存根) at the end far from the secret code is signed and torn off. Its code has the serial alone, so that noting a delivery
+//! shows nobody the credential.
+//!
 //! The slips are black on white, because they are often copied on bad copiers.
 
 use std::fmt::Write as _;
@@ -74,16 +77,18 @@ pub(super) fn escaped(text: &str) -> String {
 
 const STYLE: &str = "@page{size:A4;margin:0}*{box-sizing:border-box}body{margin:0 auto;width:210mm;color:#000;background:#fff;\
     font:14pt/1.35 'PingFang SC','HarmonyOS Sans','Noto Sans CJK SC',sans-serif}\
-    .slip{position:relative;display:flex;gap:6mm;min-height:74mm;padding:6mm 12mm 5mm 10mm;border-bottom:1px dashed #000;break-inside:avoid}\
+    .slip{position:relative;display:flex;gap:3mm;min-height:74mm;padding:5mm 8mm 4mm;border-bottom:1px dashed #000;break-inside:avoid}\
     .slip::after{content:'✂';position:absolute;left:3mm;bottom:0;font-size:11pt;line-height:1}\
-    .code{flex:none;width:40mm;text-align:center;font-size:10pt;overflow-wrap:anywhere}.code svg{display:block;margin:0 auto}\
+    .code{flex:none;width:36mm;text-align:center;font-size:10pt;overflow-wrap:anywhere}.code svg{display:block;margin:0 auto}\
     .text{flex:1;min-width:0;overflow-wrap:anywhere}h1{font-size:16pt;line-height:1.3;margin:0}p{margin:0 0 1mm}\
     .serial{font:bold 16pt/1.2 monospace}.to{font-size:20pt;line-height:1.3;font-weight:bold;margin:1mm 0}\
+    .stub{flex:none;width:43mm;padding-left:3mm;border-left:1px dashed #000;font-size:10pt;overflow-wrap:anywhere}\
+    .stub svg{display:block;width:24mm;height:24mm}.stub .line{margin:0;padding-top:3mm;border-bottom:1px solid #000}\
     .long{font-size:12pt}.long h1{font-size:13pt}.long .to{font-size:17pt}";
 
 /// Characters of the heading and of the instructions that fit on a quarter of a page in large type. Longer texts are printed smaller,
 /// so that four slips still fill a page.
-const LARGE: [usize; 2] = [24, 100];
+const LARGE: [usize; 2] = [19, 80];
 
 /// Names the community and the poll, whose title often begins with the community's name.
 pub(super) fn heading(community: &str, title: &str) -> String {
@@ -134,14 +139,17 @@ impl Sheet {
             (!some.is_empty()).then(|| {
                 let mut piece = String::new();
                 for slip in some {
-                    let code = svg(&slip.link).ok_or_else(|| io::Error::other("a link that is too long for a code"))?;
+                    let codes = svg(&slip.link).zip(svg(&slip.serial));
+let (code, stub) = codes.ok_or_else(|| io::Error::other("a link that is too long for a code"))?;
                     let (room, name, serial) = (escaped(&slip.room), escaped(&slip.name), escaped(&slip.serial));
                     let _ = write!(
                         piece,
                         "<article class=\"slip\"><div class=\"code\">{}<p>{host}</p><p>编号<br><span class=\"serial\">{serial}</span></p></div>\
                          <div class=\"text\"><h1>{heading}</h1><p class=\"to\">{room}　{name}</p>\
-                         <p>用手机扫码投票，到 {until} 为止。</p><p>这张票单只给本户，请不要转给别人。</p><p>{help}</p></div></article>",
-                        code.as_str()
+                         <p>用手机扫码投票，到 {until} 为止。</p><p>这张票单只给本户，请不要转给别人。</p><p>{help}</p></div>\
+                         <div class=\"stub\"><b>存根</b>　签字后撕下<br><b>{room}</b>{}{serial}\
+                         <p class=\"line\">签收人</p><p class=\"line\">与业主关系</p><p class=\"line\">日期</p></div></article>",
+                        code.as_str(), stub.as_str()
                     );
                 }
                 Ok(piece)
@@ -175,7 +183,7 @@ mod tests {
             hours: Some("每天9点到17点".into()),
         };
         let page = text(&head, 9);
-        assert_eq!((page.matches("<svg").count(), page.matches("class=\"slip\"").count()), (9, 9));
+        assert_eq!((page.matches("<svg").count(), page.matches("class=\"slip\"").count()), (2 * 9, 9));
         assert!(page.contains("<h1>湖光小区　业主&lt;大会&gt;</h1>") && !page.contains("<大会>"));
         assert!(page.contains("请找 王书记 0431-88880000（每天9点到17点）。投票箱：社区服务站、3栋&lt;门厅&gt;。"));
         let page = text(&Head { boxes: Vec::new(), contact: None, ..head.clone() }, 9);
@@ -184,7 +192,7 @@ mod tests {
         let page = text(&Head { title: "湖光小区首次业主大会".into(), ..head }, several);
         assert!(page.contains("<h1>湖光小区首次业主大会</h1>"), "the community is named once");
         assert!(page.starts_with("<!DOCTYPE html>") && page.ends_with("</section></body></html>"));
-        assert_eq!((page.matches("<svg").count(), page.matches("<html").count()), (several, 1));
+        assert_eq!((page.matches("<svg").count(), page.matches("<html").count()), (2 * several, 1));
     }
 
     #[test]

@@ -437,7 +437,7 @@ stories! {
         let many = json!({ "boxes": ["1", "2", "3", "4", "5"] });
         poll.chair.post(&format!("{}/slips/sheet", poll.path), &many).problem(422, "field_invalid");
         assert_eq!((page.status, page.header("content-type")), (200, Some("text/html; charset=utf-8")), "{}", page.text);
-        assert_eq!(page.text.matches("<svg").count(), 2);
+        assert_eq!(page.text.matches("<svg").count(), 2 * 2, "a slip and its stub have a code each");
         assert!(slips.iter().all(|slip| page.text.contains(slip["serial"].as_str().unwrap())));
         assert!(!page.text.contains("<script") && page.header("content-security-policy").unwrap().starts_with("default-src 'none'"));
 

@@ -47,7 +47,7 @@ fn set_up(server: &Server, engine: &str) {
     done("slips of all as data");
     // Every second one lives in building 1.
     let sheet = poll.chair.post(&format!("{}/slips/sheet", poll.path), &json!({ "building": "1" }));
-    assert_eq!((sheet.status, sheet.text.matches("<svg").count()), (200, all.div_ceil(2)));
+    assert_eq!((sheet.status, sheet.text.matches("<svg").count()), (200, 2 * all.div_ceil(2)));
     done("slips of half of them as a page");
     poll.wait(server, 21 * DAY);
     poll.comes_to("open");
