@@ -1032,7 +1032,9 @@ paths:
                             `failed`.
                         template:
                           type: string
-                          description: 'The template: `code`, `trial`, `slip_sent`, `slip_voided`, `ballot_received`, `ballot_voided`, `paper_received`.'
+                          description: |-
+                            The template: `code`, `trial`, `slip_sent`, `slip_voided`, `ballot_received`, `ballot_voided`, `paper_received`,
+                            `vote_reminder`.
                     description: The items, in the order asked for.
                   next:
                     type: string
@@ -1799,6 +1801,244 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Poll'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/doors:
+    get:
+      tags:
+      - slips
+      summary: List the doors with their slips and visits.
+      description: Never says who has voted. Canvassers get only their assigned buildings.
+      operationId: slips_list_doors
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: All doors
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/DoorList'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/doors/lists:
+    get:
+      tags:
+      - slips
+      summary: Get printable lists of doors by stair (上门名单).
+      description: Canvassers get only their assigned buildings.
+      operationId: slips_print_lists
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: building
+        in: query
+        description: 'Only this building, in any spelling: `3`, `3号楼`.'
+        required: false
+        schema:
+          type: string
+      - name: stair
+        in: query
+        description: Only this stair.
+        required: false
+        schema:
+          type: string
+      responses:
+        '200':
+          description: HTML
+          content:
+            text/html:
+              schema:
+                type: string
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/doors/notice:
+    post:
+      tags:
+      - slips
+      summary: Draft the public notice for owners who were not reached (送达公告).
+      description: |-
+        It names the flats whose last visit or SMS failed, has the kind `reminder`, and is frozen and hung like any notice. For the chair
+        and members.
+      operationId: slips_draft_delivery_notice
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      responses:
+        '201':
+          description: Drafted
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/DeliveryNotice'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/doors/photo-rule:
+    post:
+      tags:
+      - slips
+      summary: Set which deliveries need a photo.
+      description: A delivery without it is still recorded, and marked in the register. For the chair.
+      operationId: slips_set_photo_rule
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewPhotoRule'
+        required: true
+      responses:
+        '204':
+          description: Set
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/doors/register:
+    get:
+      tags:
+      - slips
+      summary: Get the printable register of deliveries (送达登记表).
+      description: |-
+        It has the recipients' names and signatures, so the look is recorded in the audit log. For the preparatory group, supervisors,
+        and canvassers in their buildings.
+      operationId: slips_print_register
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: building
+        in: query
+        description: 'Only this building, in any spelling: `3`, `3号楼`.'
+        required: false
+        schema:
+          type: string
+      - name: stair
+        in: query
+        description: Only this stair.
+        required: false
+        schema:
+          type: string
+      responses:
+        '200':
+          description: HTML
+          content:
+            text/html:
+              schema:
+                type: string
         default:
           description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
           headers:
@@ -4792,6 +5032,95 @@ paths:
             application/problem+json:
               schema:
                 $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/reminders:
+    get:
+      tags:
+      - voting
+      summary: List the reminders of stairs, and count those that voters asked for.
+      operationId: voting_list_reminders
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The reminders
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ReminderSummary'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+    post:
+      tags:
+      - voting
+      summary: Remind the voters of a stair who have not voted.
+      description: At most every three days; between 21:00 and 08:00 the messages wait. The reply does not say who gets one. For the chair.
+      operationId: voting_remind_stair
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewStairReminder'
+        required: true
+      responses:
+        '202':
+          description: Queued
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/StairReminder'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
   /api/v1/communities/{community}/polls/{poll}/revote:
     post:
       tags:
@@ -5329,8 +5658,8 @@ paths:
       - slips
       summary: Get a printable page of slips.
       description: |-
-        A4, four slips on each page with their QR codes. If an authority generates the credentials, it prints the slips instead. For
-        the chair.
+        A4, four slips on each page with their QR codes and stubs. If an authority generates the credentials, it prints the slips
+        instead. For the chair.
       operationId: slips_sheet
       parameters:
       - name: community
@@ -5928,6 +6257,162 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Stairs'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/visits:
+    post:
+      tags:
+      - slips
+      summary: Record a visit at a door.
+      description: |-
+        Sending the same `id` again changes nothing, however late. A slip is delivered once: a second report of it is kept as a
+        conflict. A person who carried the slip can no longer confirm this voter's identity. For tellers, the preparatory group, and
+        canvassers in their buildings.
+      operationId: slips_record_visit
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewVisit'
+        required: true
+      responses:
+        '200':
+          description: The door as it is now
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Door'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/visits/{visit}/photo:
+    get:
+      tags:
+      - slips
+      summary: Get the photo of a visit.
+      description: The look is recorded in the audit log. For the preparatory group, supervisors, and canvassers in their buildings.
+      operationId: slips_show_visit_photo
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: visit
+        in: path
+        description: The visit's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The photo
+          content:
+            image/jpeg:
+              schema:
+                type: string
+                format: binary
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/visits/{visit}/take-back:
+    post:
+      tags:
+      - slips
+      summary: Mark a visit as wrong.
+      description: |-
+        Its delivery is taken back too, and a conflicting report of the same slip takes its place. Can be repeated. For the visitor and
+        the chair.
+      operationId: slips_withdraw_visit
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: visit
+        in: path
+        description: The visit's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      responses:
+        '200':
+          description: The door as it is now
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Door'
         default:
           description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
           headers:
@@ -10342,6 +10827,46 @@ paths:
                 $ref: '#/components/schemas/Problem'
       security:
       - {}
+  /api/v1/public/polls/{poll}/cast-sessions/reminder:
+    post:
+      tags:
+      - voting
+      summary: Ask for a reminder by SMS.
+      description: It is sent once, about two days before the end, and later if less than four days are left. No second factor is needed.
+      operationId: voting_request_reminder
+      parameters:
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/TheSession'
+        required: true
+      responses:
+        '200':
+          description: Planned
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/VoterReminder'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
   /api/v1/public/polls/{poll}/cast-sessions/token:
     post:
       tags:
@@ -13641,6 +14166,15 @@ components:
         because:
           $ref: '#/components/schemas/WhyTakenBack'
       additionalProperties: false
+    DeliveryNotice:
+      type: object
+      description: The draft of a public notice.
+      required:
+      - notice
+      properties:
+        notice:
+          type: string
+          description: The notice's id.
     DeliveryRecorded:
       type: object
       description: A recorded delivery with the slip's voter.
@@ -13697,6 +14231,73 @@ components:
             description: 'For a recommendation that the nominee has not accepted yet: the form that the nominee signed.'
           - type: 'null'
       additionalProperties: false
+    Door:
+      type: object
+      description: A voter's door.
+      required:
+      - number
+      - building
+      - stair
+      - room
+      - name
+      - state
+      - visits
+      properties:
+        building:
+          type: string
+        deliverer:
+          type: string
+          description: The name of the person who delivered it.
+        name:
+          type: string
+          description: Masked name.
+        number:
+          type: integer
+          format: int64
+          description: The voter's number on the roll.
+        room:
+          type: string
+          example: '501'
+        serial:
+          type: string
+          description: The serial on its stub. Missing for a replacement until the voting has ended.
+        slip:
+          type: string
+          description: The id of the valid printed slip.
+        stair:
+          type: string
+        state:
+          type: string
+          description: 'Of the slip: `waiting`, `handed_over`, `sent`, `not_sent` or `void`.'
+        visits:
+          type: array
+          items:
+            $ref: '#/components/schemas/Visit'
+          description: Oldest first, without those that were taken back.
+    DoorList:
+      type: object
+      description: All that a phone needs to work without signal.
+      required:
+      - now
+      - photo_rule
+      - unreachable
+      - doors
+      properties:
+        doors:
+          type: array
+          items:
+            $ref: '#/components/schemas/Door'
+          description: In the order of the roll.
+        now:
+          type: string
+          format: date-time
+          description: The service's time, by which a phone corrects its own.
+        photo_rule:
+          $ref: '#/components/schemas/PhotoRule'
+        unreachable:
+          type: integer
+          description: How many of these doors were tried in vain and are in no public notice yet.
+          minimum: 0
     Due:
       type: object
       description: A timed step of the service.
@@ -14618,7 +15219,9 @@ components:
             `failed`.
         template:
           type: string
-          description: 'The template: `code`, `trial`, `slip_sent`, `slip_voided`, `ballot_received`, `ballot_voided`, `paper_received`.'
+          description: |-
+            The template: `code`, `trial`, `slip_sent`, `slip_voided`, `ballot_received`, `ballot_voided`, `paper_received`,
+            `vote_reminder`.
     Missing:
       type: object
       description: A reason why a draft cannot be frozen yet.
@@ -15133,6 +15736,15 @@ components:
           maxLength: 128
           minLength: 10
       additionalProperties: false
+    NewPhotoRule:
+      type: object
+      description: A new rule on photos.
+      required:
+      - photo_rule
+      properties:
+        photo_rule:
+          $ref: '#/components/schemas/PhotoRule'
+      additionalProperties: false
     NewReview:
       type: object
       description: A new review.
@@ -15208,6 +15820,18 @@ components:
         because:
           $ref: '#/components/schemas/WhyReplaced'
       additionalProperties: false
+    NewStairReminder:
+      type: object
+      description: A stair, spelled as in the turnout.
+      required:
+      - building
+      - stair
+      properties:
+        building:
+          type: string
+        stair:
+          type: string
+      additionalProperties: false
     NewTrustees:
       type: object
       description: The trustees to be named for a poll.
@@ -15262,6 +15886,45 @@ components:
       enum:
       - accept
       - reject
+    NewVisit:
+      type: object
+      description: A visit to be recorded.
+      required:
+      - id
+      - number
+      - outcome
+      - at
+      properties:
+        at:
+          type: string
+          format: date-time
+          description: A time in the future, or before there were slips, is replaced by the nearest possible one.
+          maxLength: 40
+        come_back_at:
+          type: string
+          format: date-time
+          description: Required for `come_back`.
+          maxLength: 40
+        id:
+          type: string
+          description: Drawn at random by the sender.
+          pattern: ^[0-9a-f]{32}$
+        number:
+          type: integer
+          format: int64
+          description: The voter's number on the roll.
+        outcome:
+          $ref: '#/components/schemas/VisitOutcome'
+        photo:
+          type: string
+          description: JPEG, PNG or WebP in base64. Location and camera data are removed. The whole request has at most 1 MiB.
+        recipient:
+          $ref: '#/components/schemas/SlipRecipient'
+        slip:
+          type: string
+          description: 'Required for a delivery: the slip''s id, from the list of doors.'
+          maxLength: 64
+      additionalProperties: false
     NewVoters:
       oneOf:
       - type: object
@@ -16490,6 +17153,13 @@ components:
           description: SHA-256.
         id:
           type: string
+    PhotoRule:
+      type: string
+      description: 'Which deliveries need a photo: none, those for which nobody signed, or all.'
+      enum:
+      - never
+      - unsigned
+      - always
     Poll:
       allOf:
       - $ref: '#/components/schemas/PollStands'
@@ -17136,6 +17806,22 @@ components:
           description: |-
             One-time secret that proves the code was entered. If the page returns it within ten minutes when the session begins, no
             second code is needed.
+    ReminderSummary:
+      type: object
+      description: The reminders of a poll.
+      required:
+      - requested
+      - stairs
+      properties:
+        requested:
+          type: integer
+          format: int64
+          description: How many voters asked for one.
+        stairs:
+          type: array
+          items:
+            $ref: '#/components/schemas/StairReminder'
+          description: Oldest first.
     Renewal:
       type: object
       description: A new proof of possession for a session whose voter was identified.
@@ -17924,6 +18610,12 @@ components:
           type: integer
           format: int64
           description: A voter's number on the roll.
+        numbers:
+          type: array
+          items:
+            type: integer
+            format: int64
+          description: Only these voters, for example those of a torn page.
         stair:
           type: string
           maxLength: 40
@@ -18038,6 +18730,30 @@ components:
           type: string
         stair:
           type: string
+    SlipRecipient:
+      type: object
+      description: The person who took a slip.
+      required:
+      - signed_stub
+      properties:
+        name:
+          type: string
+          maxLength: 40
+        relation:
+          type: string
+          description: How they are related to the owner.
+          example: 配偶
+          maxLength: 40
+        signature:
+          type: string
+          description: 'Their signature on the glass: an SVG path in a box of 600 by 300.'
+          example: M20 150L580 160
+          maxLength: 16000
+          pattern: ^M[ML0-9 ]*$
+        signed_stub:
+          type: boolean
+          description: Whether they signed the stub.
+      additionalProperties: false
     SlipShown:
       type: object
       description: A slip.
@@ -18138,6 +18854,22 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/SlipShown'
+    StairReminder:
+      type: object
+      description: A stair's reminder.
+      required:
+      - building
+      - stair
+      - at
+      properties:
+        at:
+          type: string
+          format: date-time
+          description: When the messages go out.
+        building:
+          type: string
+        stair:
+          type: string
     Stairs:
       type: object
       description: Turnout of all stairs that the caller may see.
@@ -18852,6 +19584,53 @@ components:
           description: All rules that differ from the place's rule set. An empty list removes all variants.
           maxItems: 100
       additionalProperties: false
+    Visit:
+      type: object
+      description: A visit at a door.
+      required:
+      - id
+      - outcome
+      - at
+      - by
+      - visitor
+      - has_photo
+      - conflicts
+      properties:
+        at:
+          type: string
+          format: date-time
+        by:
+          type: string
+          description: The visitor's account.
+        come_back_at:
+          type: string
+          format: date-time
+        conflicts:
+          type: boolean
+          description: 'Whether it contradicts the recorded delivery: the slip was handed over once more, or refused afterwards.'
+        has_photo:
+          type: boolean
+        id:
+          type: string
+        outcome:
+          $ref: '#/components/schemas/VisitOutcome'
+        visitor:
+          type: string
+          description: The visitor's name.
+    VisitOutcome:
+      type: string
+      description: 'What came of a visit. The first three deliver the slip. `wish_met`: the paper or the help that was wanted has been brought.'
+      enum:
+      - in_person
+      - household
+      - letterbox
+      - nobody_home
+      - refused
+      - come_back
+      - wants_paper
+      - wants_help
+      - wants_reminder
+      - wish_met
     Voided:
       type: object
       description: A voided ballot.
@@ -18905,6 +19684,16 @@ components:
           description: The poll's state.
         title:
           type: string
+    VoterReminder:
+      type: object
+      description: A voter's reminder.
+      required:
+      - at
+      properties:
+        at:
+          type: string
+          format: date-time
+          description: When it is sent, unless the voter has voted by then.
     VotersAsked:
       type: object
       description: Filters voters; without any condition, selects all.

@@ -376,6 +376,12 @@ impl Call {
         let turn = actix_web::rt::time::timeout(Duration::from_secs(20), self.service.uploads().acquire()).await;
         let Ok(Ok(_turn)) = turn else { return Err(busy()) };
         let bytes = self.file(payload, files::LARGEST).await?;
+        self.redraw(bytes, kind).await
+    }
+
+    /// Prepares a received photo or document for storing, without a database connection.
+    pub(super) async fn redraw(&self, bytes: Bytes, kind: files::Kind) -> Result<files::Clean, Problem> {
+        let busy = || self.problem(Code::Busy.into());
         let Ok(_drawing) = self.service.drawing().acquire().await else { return Err(busy()) };
         let clean = web::block(move || files::clean(&Pictures, kind, &bytes)).await.map_err(|_| busy())?;
         clean.map_err(|refusal| self.problem(refusal.into()))

@@ -25,6 +25,7 @@ mod clock;
 mod counting;
 mod disk;
 mod document;
+mod door_sheets;
 mod edge;
 mod failure;
 mod gateway;

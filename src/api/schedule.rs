@@ -7,6 +7,7 @@ use actix_web::web;
 use super::clock::rfc3339;
 use super::service::Service;
 use super::{disk, problem, transaction};
+use crate::flows::casting::reminders;
 use crate::flows::clock::Doubt;
 use crate::flows::opening::schedule::{self, Timer};
 use crate::flows::opening::voters;
@@ -48,6 +49,7 @@ fn look(service: &Service, tells: bool) {
     for timer in due {
         done(service, &timer);
     }
+    send_reminders(service);
     wipe_rehearsals(service);
     clear_abandoned(service);
 }
@@ -89,6 +91,19 @@ pub(super) fn tell_doubt(doubt: Doubt) {
         seen,
         "the clock may be wrong: polls neither open nor close and take no votes. Set it, or run `yepiao admin confirm-clock` if it is right"
     );
+}
+
+/// Sends the reminders that voters asked for.
+fn send_reminders(service: &Service) {
+    let due = match transaction::read(service, reminders::due) {
+        Ok(due) => due,
+        Err(error) => return tracing::error!(%error, "reminders cannot be read"),
+    };
+    for (poll, numbers) in due {
+        if let Err(error) = transaction::write(service, |work| reminders::send_due(work, &poll, &numbers)) {
+            tracing::error!(%poll, %error, "reminders cannot be sent");
+        }
+    }
 }
 
 /// Deletes rehearsals whose time is over.

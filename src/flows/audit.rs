@@ -174,6 +174,16 @@ pub(crate) enum Action {
     SlipDelivered,
     /// A record of a slip's delivery was marked as wrong.
     SlipDeliveryTakenBack,
+    /// A visit at a door was recorded.
+    DoorVisited,
+    /// A visit was marked as wrong.
+    VisitTakenBack,
+    /// It was set which deliveries need a photo.
+    PhotoRuleSet,
+    /// Somebody looked at recipients, signatures or photos of deliveries.
+    LookedAtDeliveries,
+    /// The voters of a stair were reminded by SMS.
+    StairReminded,
     /// Slips without credentials were exported for printing.
     SlipsPrinted,
     /// Slips with credentials that the service generated were exported for printing.
@@ -300,6 +310,11 @@ impl Action {
             Self::SlipVoided => "slips.voided",
             Self::SlipDelivered => "slips.delivered",
             Self::SlipDeliveryTakenBack => "slips.delivery_taken_back",
+            Self::DoorVisited => "slips.door_visited",
+            Self::VisitTakenBack => "slips.visit_taken_back",
+            Self::PhotoRuleSet => "slips.photo_rule_set",
+            Self::LookedAtDeliveries => "looked.deliveries",
+            Self::StairReminded => "slips.stair_reminded",
             Self::SlipsPrinted => "slips.printed",
             Self::LookedAtCredentials => "looked.credentials",
             Self::OpeningPrepared => "opening.prepared",

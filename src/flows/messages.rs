@@ -23,7 +23,7 @@ use crate::assembly::message::delivery::{Delivery, Event, Failure};
 use crate::assembly::message::kind::Kind;
 use crate::assembly::message::phone::takes_sms;
 use crate::assembly::message::quiet;
-use crate::assembly::message::text::Values;
+use crate::assembly::message::text::{Text, Values};
 use crate::store::message::{self, State};
 use crate::store::{Connection, Millis, StoreError, account, community};
 
@@ -43,10 +43,40 @@ const BATCH: i64 = 50;
 /// Signature and host for checking that a template accepts its values.
 const TRIAL: [&str; 2] = ["业主大会", "localhost"];
 
+/// What a message is about. [`Kind`] is released and cannot grow, so later messages stand beside it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Topic {
+    /// One with a text in each set of templates.
+    Of(Kind),
+    /// [`Text::REMINDER`].
+    Reminder,
+}
+
+impl Topic {
+    /// The word used in the database and the API.
+    pub(crate) const fn word(self) -> &'static str {
+        match self {
+            Self::Of(kind) => kind.word(),
+            Self::Reminder => Text::REMINDER.name,
+        }
+    }
+
+    fn parse(word: &str) -> Option<Self> {
+        if word == Self::Reminder.word() { Some(Self::Reminder) } else { Kind::of(word).map(Self::Of) }
+    }
+
+    const fn purpose(self) -> quiet::Purpose {
+        match self {
+            Self::Of(kind) => kind.purpose(),
+            Self::Reminder => quiet::Purpose::Notice,
+        }
+    }
+}
+
 /// A message to be queued.
 pub(crate) struct New<'m> {
     /// The template.
-    pub(crate) kind: Kind,
+    pub(crate) kind: Topic,
     /// The recipient's phone number; `None` if numbers are known and none of them can be used. If it takes no SMS, the message is
     /// stored as failed.
     pub(crate) phone: Option<&'m str>,
@@ -63,7 +93,12 @@ pub(crate) struct New<'m> {
 impl<'m> New<'m> {
     /// A message without values, whose row does not reveal the recipient.
     pub(crate) const fn notice(kind: Kind, phone: Option<&'m str>) -> Self {
-        Self { kind, phone, values: &[], recipient: None, not_before: 0, expires_at: None }
+        Self { kind: Topic::Of(kind), phone, values: &[], recipient: None, not_before: 0, expires_at: None }
+    }
+
+    /// A reminder of a voting that ends at this time.
+    pub(crate) const fn reminder(phone: Option<&'m str>, ends: Option<Millis>) -> Self {
+        Self { kind: Topic::Reminder, phone, values: &[], recipient: None, not_before: 0, expires_at: ends }
     }
 }
 
@@ -104,8 +139,9 @@ pub(crate) fn hold_back(work: &mut Context<'_>, id: &str) -> Result<bool, Error>
 fn row(work: &mut Context<'_>, of: &community::Community, new: &New<'_>) -> message::Message {
     let id = work.id();
     let latest = work.now.saturating_add(OF_USE);
+    let earliest = quiet::send_at(new.kind.purpose(), work.now, communities::utc_offset(&of.time_zone));
     let (sealed, delivery) = match sealed(work, &id, new) {
-        Ok(sealed) => (Some(sealed), Delivery::new(goes_out_at(work, of, new.kind).max(new.not_before))),
+        Ok(sealed) => (Some(sealed), Delivery::new(earliest.max(new.not_before))),
         Err(because) => (None, Delivery::Failed { at: work.now, because }),
     };
     log_failure(&id, new.kind.word(), delivery);
@@ -136,8 +172,11 @@ fn sealed(work: &mut Context<'_>, id: &str, new: &New<'_>) -> Result<(String, St
     let values: Values =
         new.values.iter().map(|(name, value)| ((*name).to_owned(), Zeroizing::new((*value).to_owned()))).collect();
     let [signature, host] = TRIAL;
-    let template = new.kind.template(signature, host).map_err(|_| Failure::Refused)?;
-    template.render(&values).map_err(|_| Failure::Refused)?;
+    let template = match new.kind {
+        Topic::Of(kind) => kind.template(signature, host),
+        Topic::Reminder => Text::REMINDER.template(signature, host),
+    };
+    template.and_then(|template| template.render(&values)).map_err(|_| Failure::Refused)?;
     let json = Zeroizing::new(serde_json::to_vec(&plain(&values)).map_err(|_| Failure::Refused)?);
     let mut seal = |column, plain: &[u8]| {
         work.vault.seal(work.rng, Place(column, id), plain).map_err(|error| {
@@ -189,7 +228,7 @@ pub(crate) struct Outgoing {
     /// Whether it is sent before others.
     pub(crate) urgent: bool,
     /// The template.
-    pub(crate) kind: Kind,
+    pub(crate) kind: Topic,
     /// The recipient's phone number.
     pub(crate) phone: Zeroizing<String>,
     /// The template's values.
@@ -232,7 +271,7 @@ pub(crate) fn next(work: &mut Context<'_>) -> Result<Option<Outgoing>, Error> {
 }
 
 fn opened(work: &Context<'_>, row: &message::Message, attempt: &str) -> Result<Outgoing, Fault> {
-    let kind = Kind::of(&row.kind).ok_or(Fault::Impossible("a message of an unknown kind"))?;
+    let kind = Topic::parse(&row.kind).ok_or(Fault::Impossible("a message of an unknown kind"))?;
     let sealed = row.phone.as_deref().zip(row.parameters.as_deref());
     let (phone, parameters) = sealed.ok_or(Fault::Impossible("a message that waits without a phone"))?;
     let phone = work.vault.open_text(Place(PHONE, &row.id), phone)?;

@@ -21,6 +21,7 @@ pub(crate) mod clock;
 pub(crate) mod codes;
 pub(crate) mod communities;
 pub(crate) mod counting;
+pub(crate) mod doors;
 pub(crate) mod fields;
 pub(crate) mod files;
 pub(crate) mod invite;

@@ -273,6 +273,14 @@ pub(crate) enum Refusal {
     SameHand,
     /// This voter has too many delivery records.
     DeliveriesFull,
+    /// No door needs a public notice.
+    NobodyUnreachable,
+    /// A reminder was sent already, or would come after the end.
+    ReminderTooLate,
+    /// The voter has no number to which a reminder could go.
+    ReminderWithoutPhone,
+    /// The stair was reminded less than three days ago.
+    StairReminded,
     /// The delivery record was marked as wrong already.
     DeliveryTakenBack,
     /// No voting session with this slip waits for a witness.

@@ -46,6 +46,7 @@ pub(crate) mod poll_step;
 mod postgres_url;
 pub(crate) mod published;
 pub(crate) mod release;
+pub(crate) mod reminder;
 pub(crate) mod restoration;
 pub(crate) mod revote;
 pub(crate) mod roll;
@@ -65,6 +66,7 @@ pub(crate) mod tie_lot;
 pub(crate) mod timer;
 mod tls;
 pub(crate) mod trustee;
+pub(crate) mod visit;
 pub(crate) mod voter;
 pub(crate) mod wipe;
 

@@ -522,6 +522,58 @@ diesel::table! {
 }
 
 diesel::table! {
+    door_visits (id) {
+        id -> Text,
+        poll_id -> Text,
+        number -> BigInt,
+        place -> BigInt,
+        outcome -> Text,
+        slip_id -> Nullable<Text>,
+        delivery_id -> Nullable<Text>,
+        recipient -> Nullable<Text>,
+        has_photo -> Bool,
+        come_back_at -> Nullable<BigInt>,
+        visited_by -> Text,
+        visited_at -> BigInt,
+        recorded_at -> BigInt,
+        withdrawn_at -> Nullable<BigInt>,
+    }
+}
+
+diesel::table! {
+    door_photos (id) {
+        id -> Text,
+        poll_id -> Text,
+        sealed -> Text,
+    }
+}
+
+diesel::table! {
+    photo_rules (poll_id) {
+        poll_id -> Text,
+        demand -> Text,
+    }
+}
+
+diesel::table! {
+    voter_reminders (poll_id, number) {
+        poll_id -> Text,
+        number -> BigInt,
+        due_at -> BigInt,
+        done -> Bool,
+    }
+}
+
+diesel::table! {
+    stair_reminders (poll_id, building, stair, sent_at) {
+        poll_id -> Text,
+        building -> Text,
+        stair -> Text,
+        sent_at -> BigInt,
+    }
+}
+
+diesel::table! {
     openings (poll_id) {
         poll_id -> Text,
         opening -> Text,

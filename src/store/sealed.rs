@@ -3,8 +3,8 @@
 use diesel::prelude::*;
 
 use super::schema::{
-    accounts, claims, file_contents, messages, nominations, objections, papers, poll_keys, poll_voters, roll_contacts,
-    roll_imports, roll_overlaps, roll_units, rolls, slips,
+    accounts, claims, door_photos, door_visits, file_contents, messages, nominations, objections, papers, poll_keys, poll_voters,
+    roll_contacts, roll_imports, roll_overlaps, roll_units, rolls, slips,
 };
 use super::{Connection, StoreError};
 
@@ -71,6 +71,8 @@ pub(crate) const COLUMNS: &[Column] = &[
     column!(poll_voters.credential, is_not_null),
     column!(poll_voters.phone, is_not_null),
     column!(slips.serial),
+    column!(door_visits.recipient, is_not_null),
+    column!(2, door_photos.sealed),
     column!(papers.serial),
     column!(2, file_contents.sealed),
     column!(claims.person, is_not_null),

@@ -129,3 +129,9 @@ pub(crate) fn prints(connection: &mut Connection, poll: &str, account: &str) -> 
     diesel::insert_into(slip_printers::table).values(row).execute(connection)?;
     Ok(())
 }
+
+/// All slips, valid or void, of the voters from one number to another.
+pub(crate) fn between(connection: &mut Connection, poll: &str, (from, to): (i64, i64)) -> Result<Vec<Slip>, StoreError> {
+    let rows = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::number.ge(from)).filter(slips::number.le(to));
+    Ok(rows.select(Slip::as_select()).load(connection)?)
+}

@@ -4,12 +4,13 @@ use diesel::prelude::*;
 
 use super::schema::{
     announced_packages, audit_entries, ballots, candidate_draws, candidate_orders, candidate_strikes, cast_sessions, chains,
-    claims, closing_signatures, codes, communities, counts, file_contents, files, invitations, log_leaves, log_tiles, logs,
-    lost_receipts, memberships, messages, nominations, notices, objections, openings, paper_counts, paper_tallies, papers,
-    participation, poll_contacts, poll_keys, poll_staff, poll_steps, poll_timers, poll_voters, polls, postings, published_rolls,
-    releases, restored_logs, results, revotes, roll_contacts, roll_imports, roll_mappings, roll_overlaps, roll_units, roll_words,
-    rolls, slip_deliveries, slip_deliveries_taken_back, slip_printers, slips, tie_lots, trustee_boards, trustee_messages,
-    trustee_seats, trustee_shares, turnouts, voter_lists,
+    claims, closing_signatures, codes, communities, counts, door_photos, door_visits, file_contents, files, invitations,
+    log_leaves, log_tiles, logs, lost_receipts, memberships, messages, nominations, notices, objections, openings, paper_counts,
+    paper_tallies, papers, participation, photo_rules, poll_contacts, poll_keys, poll_staff, poll_steps, poll_timers,
+    poll_voters, polls, postings, published_rolls, releases, restored_logs, results, revotes, roll_contacts, roll_imports,
+    roll_mappings, roll_overlaps, roll_units, roll_words, rolls, slip_deliveries, slip_deliveries_taken_back, slip_printers,
+    slips, stair_reminders, tie_lots, trustee_boards, trustee_messages, trustee_seats, trustee_shares, turnouts, voter_lists,
+    voter_reminders,
 };
 use super::{Connection, StoreError, guards};
 
@@ -36,6 +37,7 @@ pub(crate) fn rehearsal(connection: &mut Connection, id: &str) -> Result<bool, S
     );
     let theirs = slips::table.filter(slips::poll_id.eq_any(&ids)).select(slips::id);
     diesel::delete(releases::table.filter(releases::slip_id.eq_any(theirs))).execute(connection)?;
+    delete!(connection, poll_id = &ids, [door_photos, door_visits, photo_rules, stair_reminders, voter_reminders]);
     delete!(connection, poll_id = &ids, [cast_sessions, slip_deliveries_taken_back, slip_deliveries, slip_printers, slips]);
     delete!(
         connection,

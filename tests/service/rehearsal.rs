@@ -94,6 +94,12 @@ pub(crate) fn leaves_nothing(server: &Server, community: &str) {
         "INSERT INTO releases SELECT id, id, 1 FROM slips;\
          INSERT INTO slip_deliveries SELECT id, poll_id, number, id, 'post', issued_by, 1, issued_by, 1 FROM slips;\
          INSERT INTO slip_deliveries_taken_back SELECT id, poll_id, 'other', handed_by, 1 FROM slip_deliveries;\
+         INSERT INTO door_visits SELECT id, poll_id, number, 0, how, slip_id, id, NULL, TRUE, NULL, handed_by, 1, 1, NULL \
+         FROM slip_deliveries LIMIT 1;\
+         INSERT INTO door_photos SELECT id, poll_id, '' FROM door_visits;\
+         INSERT INTO photo_rules SELECT poll_id, 'always' FROM door_visits;\
+         INSERT INTO voter_reminders SELECT poll_id, number, 1, TRUE FROM door_visits;\
+         INSERT INTO stair_reminders SELECT poll_id, '1', '1', 1 FROM door_visits;\
          INSERT INTO communities (id, version, name, address, rules, time_zone, created_at) \
          VALUES ('real', 1, '另一个小区', '', 'national', 'Asia/Shanghai', 1);\
          INSERT INTO chains (id, next_seq, head) VALUES ('real', 0, '');\

@@ -5,6 +5,7 @@ mod across;
 mod casting;
 mod claims;
 mod counting;
+mod doors;
 mod lengths;
 mod messages;
 mod nominations;
@@ -223,6 +224,7 @@ impl<'s> World<'s> {
             .replace("{posting}", &self.posting)
             // Nothing was handed over.
             .replace("{delivery}", "none")
+            .replace("{visit}", "none")
             .replace("{digest}", &self.notice_digest)
     }
 }
@@ -284,6 +286,7 @@ fn table() -> impl Iterator<Item = &'static Known> {
         rolls::TABLE,
         people::AFTERWARDS,
         opening::TABLE,
+        doors::TABLE,
         casting::TABLE,
         counting::TABLE,
         claims::TABLE,

@@ -37,7 +37,7 @@ use super::signature::{Signatures, Signed, Subject};
 use crate::assembly::message::kind::Kind;
 use crate::assembly::message::template::Rendered;
 use crate::assembly::message::text::{Text, Values};
-use crate::flows::messages::{Outcome, Outgoing};
+use crate::flows::messages::{Outcome, Outgoing, Topic};
 use crate::flows::secrets::Secrets;
 
 /// Settings for sending SMS.
@@ -70,7 +70,11 @@ impl Sms {
     /// English.
     pub fn reviewed_templates(&self, public_url: &str) -> Vec<(&'static str, String, [&'static str; 2])> {
         let host = host(public_url);
-        Text::ALL.iter().map(|text| (text.name, text.words(&self.signature, host), text.category.rule())).collect()
+        Text::ALL
+            .into_iter()
+            .chain([Text::REMINDER])
+            .map(|text| (text.name, text.words(&self.signature, host), text.category.rule()))
+            .collect()
     }
 
     /// The first templates: the name under which each is sent, and its text.
@@ -198,13 +202,16 @@ impl Post {
 
     /// The name of a message's template, the values for it, and the complete text.
     fn fill_in<'m>(&self, message: &'m Outgoing) -> Option<(&'static str, Cow<'m, Values>, Rendered)> {
-        let (name, template, values) = match self.templates {
-            SmsTemplates::First => {
-                let template = message.kind.template(&self.signature, &self.host);
-                (message.kind.word(), template, Cow::Borrowed(&message.values))
+        let (name, template, values) = match (message.kind, self.templates) {
+            (Topic::Reminder, _) => {
+                (Text::REMINDER.name, Text::REMINDER.template(&self.signature, &self.host), Cow::Borrowed(&message.values))
             }
-            SmsTemplates::Second => {
-                let (text, values) = Text::of(message.kind, &message.values)?;
+            (Topic::Of(kind), SmsTemplates::First) => {
+                let template = kind.template(&self.signature, &self.host);
+                (kind.word(), template, Cow::Borrowed(&message.values))
+            }
+            (Topic::Of(kind), SmsTemplates::Second) => {
+                let (text, values) = Text::of(kind, &message.values)?;
                 (text.name, text.template(&self.signature, &self.host), Cow::Owned(values))
             }
         };

@@ -27,7 +27,8 @@ const REPORTS: usize = 200;
 #[derive(Serialize, ToSchema)]
 pub(super) struct Message {
     id: String,
-    /// The template: `code`, `trial`, `slip_sent`, `slip_voided`, `ballot_received`, `ballot_voided`, `paper_received`.
+    /// The template: `code`, `trial`, `slip_sent`, `slip_voided`, `ballot_received`, `ballot_voided`, `paper_received`,
+    /// `vote_reminder`.
     template: String,
     /// The recipient's id; missing for codes.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -73,6 +74,7 @@ const KINDS: &[(&str, Words)] = &[
     ("ballot_received", ["收到选票", "Ballot received"]),
     ("ballot_voided", ["选票作废", "Ballot voided"]),
     ("paper_received", ["收到纸质票", "Paper ballot received"]),
+    ("vote_reminder", ["投票提醒", "Reminder to vote"]),
 ];
 
 /// What the reasons are called for which a message failed.

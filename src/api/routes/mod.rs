@@ -9,6 +9,7 @@ mod claims;
 mod communities;
 mod counting;
 mod demo;
+mod doors;
 mod health;
 mod invitations;
 mod me;
@@ -64,6 +65,7 @@ fn all(config: &mut ServiceConfig<'_>) {
     polls::routes(config);
     counting::routes(config);
     opening::routes(config);
+    doors::routes(config);
     papers::routes(config);
     rolls::routes(config);
 }

@@ -60,7 +60,7 @@ pub struct Text {
     pub name: &'static str,
     /// What it is registered as.
     pub category: Category,
-    kind: Kind,
+    kind: Option<Kind>,
     /// What a code is for, as in the value `purpose` of [`Kind::Code`].
     purpose: &'static str,
     body: &'static str,
@@ -68,15 +68,24 @@ pub struct Text {
 
 const fn code(name: &'static str, purpose: &'static str) -> Text {
     let body = "验证码 {code}，用于{purpose}，10 分钟内有效。请不要告诉任何人，工作人员不会向您要验证码。";
-    Text { name, category: Category::Code, kind: Kind::Code, purpose, body }
+    Text { name, category: Category::Code, kind: Some(Kind::Code), purpose, body }
 }
 
 const fn notice(name: &'static str, category: Category, kind: Kind, body: &'static str) -> Text {
-    Text { name, category, kind, purpose: "", body }
+    Text { name, category, kind: Some(kind), purpose: "", body }
 }
 
 impl Text {
-    /// All of them.
+    /// 催票: the reminder to vote. It is younger than [`Kind`], so it has this one text, whichever set is in use.
+    pub const REMINDER: Self = Self {
+        name: "vote_reminder",
+        category: Category::Notice,
+        kind: None,
+        purpose: "",
+        body: "业主大会正在投票，请在截止前用票单或纸质票投票。投不投、怎么投由您决定；已经投过的不用再投。",
+    };
+
+    /// The texts for every [`Kind`].
     pub const ALL: [Self; 10] = [
         code("code_vote", "业主大会投票"),
         code("code_slip", "打开您的电子选票"),
@@ -118,7 +127,7 @@ impl Text {
     /// The text for a message, with its values. `None` for a code whose purpose this version does not know.
     pub fn of(kind: Kind, values: &Values) -> Option<(Self, Values)> {
         let value = |name: &str| values.get(name).map_or("", |value| value.as_str());
-        let text = Self::ALL.into_iter().find(|text| text.kind == kind && text.purpose == value("purpose"))?;
+        let text = Self::ALL.into_iter().find(|text| text.kind == Some(kind) && text.purpose == value("purpose"))?;
         let own: Vec<(&str, &str)> = match text.category {
             Category::Code => vec![("code", value("code"))],
             Category::Notice => Vec::new(),
@@ -161,7 +170,7 @@ mod tests {
 
     #[test]
     fn every_text_follows_the_rule_that_it_names() {
-        for text in Text::ALL {
+        for text in Text::ALL.into_iter().chain([Text::REMINDER]) {
             let words = text.words(SIGNATURE, HOST);
             let template = text.template(SIGNATURE, HOST).unwrap();
             let (is_code, is_link) = (text.category == Category::Code, text.category == Category::Link);
@@ -177,7 +186,7 @@ mod tests {
             // A signature is refused anywhere else, and so are two variables without words between them.
             assert_eq!((words.matches('【').count(), words.contains("}{")), (1, false), "{words}");
             assert!(words.chars().count() <= 500 && !words.contains("测试"), "{words}");
-            assert_eq!(Text::ALL.iter().filter(|other| other.name == text.name).count(), 1, "{words}");
+            assert_eq!(Text::ALL.iter().chain(&[Text::REMINDER]).filter(|other| other.name == text.name).count(), 1, "{words}");
             assert_eq!(Kind::of(text.name), None, "a name of the first release means its text");
         }
     }

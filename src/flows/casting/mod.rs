@@ -18,6 +18,7 @@ pub(crate) mod holders;
 mod notify;
 pub(crate) mod official;
 pub(crate) mod participants;
+pub(crate) mod reminders;
 pub(crate) mod remote;
 pub(crate) mod session;
 pub(crate) mod turnout;

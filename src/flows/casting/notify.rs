@@ -11,6 +11,7 @@ use super::super::rolls::{self, SmsNumber};
 use super::super::{Context, Error, Fault, opening};
 use super::holders;
 use crate::assembly::message::kind::Kind;
+use crate::store::Millis;
 use crate::store::voter::Voter;
 
 /// Where messages for a voter go.
@@ -25,10 +26,34 @@ enum Reach {
 
 /// Sends a message of this kind to each of these voters.
 pub(in super::super) fn tell_voters(work: &mut Context<'_>, community: &str, voters: &[&Voter], kind: Kind) -> Result<(), Error> {
+    queue_for(work, community, voters, |phone| New::notice(kind, phone))
+}
+
+/// Reminds each of these voters of a voting that ends at this time.
+pub(super) fn remind_voters(
+    work: &mut Context<'_>,
+    community: &str,
+    voters: &[&Voter],
+    ends: Option<Millis>,
+) -> Result<(), Error> {
+    queue_for(work, community, voters, |phone| New::reminder(phone, ends))
+}
+
+/// Whether a number is known to which messages for this voter can go.
+pub(super) fn can_reach(work: &mut Context<'_>, community: &str, voter: &Voter) -> Result<bool, Error> {
+    Ok(matches!(reach(work, community, &[voter])?.as_slice(), [Reach::Number(_)]))
+}
+
+fn queue_for(
+    work: &mut Context<'_>,
+    community: &str,
+    voters: &[&Voter],
+    message: impl Fn(Option<&str>) -> New<'_>,
+) -> Result<(), Error> {
     let reached = reach(work, community, voters)?;
     let new = reached.iter().filter_map(|reach| match reach {
-        Reach::Number(number) => Some(New::notice(kind, Some(number))),
-        Reach::Unusable => Some(New::notice(kind, None)),
+        Reach::Number(number) => Some(message(Some(number.as_str()))),
+        Reach::Unusable => Some(message(None)),
         Reach::Unknown => None,
     });
     messages::queue_all(work, community, &new.collect::<Vec<_>>())?;

@@ -101,6 +101,11 @@ pub(crate) struct Clean {
 }
 
 impl Clean {
+    /// The bytes to be stored.
+    pub(crate) fn content(&self) -> &[u8] {
+        &self.bytes
+    }
+
     /// SHA-256 of the bytes to be stored, hexadecimal.
     pub(crate) fn digest(&self) -> String {
         hex::encode(digest(&SHA256, &self.bytes))

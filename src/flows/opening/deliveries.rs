@@ -8,13 +8,14 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use super::super::access::CommunityAccess;
 use super::super::audit::{self, Action};
+use super::super::doors::visits;
 use super::super::polls::{self, Poll};
 use super::super::roles::{Right, Role};
 use super::super::{Context, Error, Fault, FieldFault, Refusal};
 use super::slips;
 use crate::assembly::course::{CourseRefusal, Phase};
 use crate::election::roll::UnitAddress;
-use crate::store::slip::{self, GoodSlip};
+use crate::store::slip::{self, GoodSlip, Slip};
 use crate::store::slip_delivery::{self as rows, Delivery, TakenBack};
 use crate::store::voter::{self, Home, Voter};
 use crate::store::{Millis, StoreError, membership, message};
@@ -44,7 +45,7 @@ impl How {
     const ALL: [Self; 4] = [Self::InPerson, Self::Household, Self::Letterbox, Self::Post];
 
     /// The word used in the database and the API.
-    const fn word(self) -> &'static str {
+    pub(crate) const fn word(self) -> &'static str {
         match self {
             Self::InPerson => "in_person",
             Self::Household => "household",
@@ -54,7 +55,7 @@ impl How {
     }
 
     /// Parses the word.
-    fn of(word: &str) -> Result<Self, Fault> {
+    pub(crate) fn of(word: &str) -> Result<Self, Fault> {
         Self::ALL.into_iter().find(|how| how.word() == word).ok_or(Fault::Impossible("a slip handed over in no known way"))
     }
 }
@@ -121,6 +122,19 @@ pub(crate) fn deliver(
     if at < slip.issued_at || at > work.now.saturating_add(AHEAD) {
         return Err(Refusal::Field { field: "at", why: FieldFault::Unknown }.into());
     }
+    Ok((add_record(work, within, slip, handed.how, handed_by, at)?, home))
+}
+
+/// Stores the delivery of a slip. The caller has checked the poll's state, the people and the time.
+pub(in super::super) fn add_record(
+    work: &mut Context<'_>,
+    within: &CommunityAccess,
+    slip: Slip,
+    how: How,
+    handed_by: String,
+    at: Millis,
+) -> Result<Delivery, Error> {
+    let (id, own) = (slip.poll_id.as_str(), &within.who().account);
     // A slip that was delivered before it was voided can be recorded, because somebody had it in hand.
     if slip.void_at.is_some_and(|void_at| at >= void_at) {
         return Err(Refusal::SlipVoid.into());
@@ -133,7 +147,7 @@ pub(crate) fn deliver(
         poll_id: id.to_owned(),
         number: slip.number,
         slip_id: slip.id,
-        how: handed.how.word().to_owned(),
+        how: how.word().to_owned(),
         handed_by,
         handed_at: at,
         recorded_by: own.clone(),
@@ -147,7 +161,7 @@ pub(crate) fn deliver(
         ("by", row.handed_by.as_str().into()),
     ];
     audit::note_within(work, within, Action::SlipDelivered, id, &details)?;
-    Ok((row, home))
+    Ok(row)
 }
 
 /// Marks a record as wrong. Allowed for the person who delivered, the person who recorded, and the chair. The record itself
@@ -187,7 +201,7 @@ pub(crate) fn take_back(
 
 /// Deliveries can be recorded from the announcement until the result is counted, because canvassers' paper lists are entered
 /// afterwards.
-fn recorded(poll: &Poll) -> Result<(), Error> {
+pub(in super::super) fn recorded(poll: &Poll) -> Result<(), Error> {
     match poll.phase() {
         Phase::Announced | Phase::Open | Phase::Closed => Ok(()),
         phase => Err(Refusal::Course(CourseRefusal::WrongPhase(phase)).into()),
@@ -201,7 +215,7 @@ fn delivers(work: &mut Context<'_>, within: &CommunityAccess, account: &str) -> 
     if may { Ok(()) } else { Err(Refusal::Field { field: "by", why: FieldFault::Unknown }.into()) }
 }
 
-/// Whether this account may have seen the voter's credential: it issued, delivered or recorded a slip of the voter, or exported
+/// Whether this account may have seen the voter's credential: it issued, carried or recorded a slip of the voter, or exported
 /// credentials of the poll. Void slips count, because a replacement has the same credential. Records marked as wrong count too,
 /// and so do people who only recorded a delivery: they had the serial, and could otherwise name a colleague.
 pub(crate) fn had_in_hand(work: &mut Context<'_>, poll: &str, number: i64, account: &str) -> Result<bool, Error> {
@@ -211,7 +225,12 @@ pub(crate) fn had_in_hand(work: &mut Context<'_>, poll: &str, number: i64, accou
     }
     let issued = slip::of_voter(work.conn, poll, number)?;
     let handed = rows::of_voter(work.conn, poll, number)?;
+    let was_underway = |at: Millis| {
+        let mut valid = issued.iter().filter(|slip| slip.sent.is_none() && slip.void_at.is_none_or(|void_at| at < void_at));
+        valid.any(|slip| slip.issued_at <= at && !handed.iter().any(|row| row.slip_id == slip.id && row.handed_at < at))
+    };
     Ok(issued.iter().any(|slip| slip.issued_by == account)
+        || visits::carried_slip(work, (poll, number), account, was_underway)?
         || handed.iter().any(|row| row.handed_by == account || row.recorded_by == account))
 }
 
@@ -267,8 +286,8 @@ impl Known {
             taken_back: self.wrong.get(&record.id).cloned(),
             row: record,
         });
-        let Home { number, building, stair, room, masked_name: name, .. } = home;
-        SlipSummary { number, unit: UnitAddress { building, stair, room }, name, state, records: records.collect() }
+        let Home { number, area, building, stair, room, masked_name: name, .. } = home;
+        SlipSummary { number, area, unit: UnitAddress { building, stair, room }, name, state, records: records.collect() }
     }
 }
 
@@ -366,10 +385,25 @@ pub(crate) enum State {
     Void,
 }
 
+impl State {
+    /// The word used in the API.
+    pub(crate) const fn word(self) -> &'static str {
+        match self {
+            Self::HandedOver(_) => "handed_over",
+            Self::Sent => "sent",
+            Self::NotSent => "not_sent",
+            Self::Waiting => "waiting",
+            Self::Void => "void",
+        }
+    }
+}
+
 /// A voter with the state of their slip.
 pub(crate) struct SlipSummary {
     /// The voter's number.
     pub(crate) number: i64,
+    /// Area in 0.01 m².
+    pub(crate) area: i64,
     /// Where the slip goes.
     pub(crate) unit: UnitAddress,
     /// The masked name: `王**`.
@@ -380,8 +414,15 @@ pub(crate) struct SlipSummary {
     pub(crate) records: Vec<Record>,
 }
 
+impl SlipSummary {
+    /// The record that holds for the voter's valid slip.
+    pub(crate) fn delivery(&self) -> Option<&Record> {
+        self.records.iter().rfind(|record| record.of_good && record.taken_back.is_none())
+    }
+}
+
 /// Filter for a list of slips.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct Filter<'a> {
     /// Only this building, in any spelling.
     pub(crate) building: Option<&'a str>,

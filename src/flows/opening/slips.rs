@@ -169,7 +169,7 @@ pub(super) fn issue_first(
 }
 
 /// Decrypts a slip's serial.
-pub(super) fn serial(work: &Context<'_>, slip: &Slip) -> Result<Serial, Error> {
+pub(in super::super) fn serial(work: &Context<'_>, slip: &Slip) -> Result<Serial, Error> {
     let text = work.vault.open_text(Place(SERIAL, &slip.id), &slip.serial)?;
     Ok(text.parse().map_err(|_| Fault::Impossible("a slip's serial that is none"))?)
 }
@@ -221,7 +221,7 @@ pub(crate) fn reissue(
 }
 
 /// Slips can be issued from the announcement until the voting ends.
-pub(super) fn given_out(poll: &Poll) -> Result<(), Refusal> {
+pub(in super::super) fn given_out(poll: &Poll) -> Result<(), Refusal> {
     match poll.phase() {
         Phase::Announced | Phase::Open => Ok(()),
         phase => Err(Refusal::Course(CourseRefusal::WrongPhase(phase))),
@@ -288,19 +288,21 @@ pub(crate) struct PrintedSlip {
 }
 
 /// Returns slips for printing, in the order of the roll. Recorded in the audit log; if the service generates the credentials, as
-/// a look at them.
+/// a look at them. `numbers` narrows the choice, unless it is empty.
 pub(crate) fn print(
     work: &mut Context<'_>,
     within: &CommunityAccess,
     poll: &Poll,
     which: &Which,
+    numbers: &[i64],
 ) -> Result<Vec<PrintedSlip>, Error> {
     given_out(poll)?;
     let id = poll.row.id.as_str();
     voter::list(work.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
     let serials = serials(work, id)?;
     let mut printed = Vec::new();
-    let voters: Vec<Voter> = voter::all(work.conn, id)?.into_iter().filter(|row| which.has(row)).collect();
+    let mut voters = voter::all(work.conn, id)?;
+    voters.retain(|row| which.has(row) && (numbers.is_empty() || numbers.contains(&row.number)));
     if voters.is_empty() {
         return Err(which.nobody().into());
     }

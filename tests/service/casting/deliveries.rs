@@ -27,14 +27,14 @@ fn takes_back(open: &Open<'_>, staff: &Person<'_>, delivery: &str) -> Answer {
 
 /// A canvasser who had no building works in these.
 #[track_caller]
-fn assigns(open: &Open<'_>, canvasser: &Person<'_>, buildings: &Value) {
+pub(super) fn assigns(open: &Open<'_>, canvasser: &Person<'_>, buildings: &Value) {
     let path = format!("/api/v1/communities/{}/staff/{}/roles/canvasser/buildings", open.poll.community, canvasser.id);
     open.poll.chair.put(&path, "\"1\"", &json!({ "buildings": buildings })).ok(200);
 }
 
 /// The row of a voter in the list of slips.
 #[track_caller]
-fn listed(open: &Open<'_>, voter: &Voter) -> Value {
+pub(super) fn listed(open: &Open<'_>, voter: &Voter) -> Value {
     let list = open.poll.chair.get(&deliveries(open, "/list")).ok(200);
     list["items"].as_array().unwrap().iter().find(|row| row["number"] == voter.number).unwrap().clone()
 }

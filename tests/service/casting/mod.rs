@@ -3,6 +3,7 @@
 mod crash;
 mod deliveries;
 mod disturbed;
+mod doors;
 mod faults;
 mod full_disk;
 mod log;

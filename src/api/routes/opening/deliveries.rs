@@ -14,7 +14,7 @@ use super::super::super::problem::Code;
 use super::super::super::reply;
 use super::super::polls::OfPoll;
 use crate::assembly::search::Search;
-use crate::flows::opening::deliveries::{self, DeliveryReport, How, Mistake, Record, SlipSummary, State};
+use crate::flows::opening::deliveries::{self, DeliveryReport, How, Mistake, Record, SlipSummary};
 use crate::flows::opening::room;
 use crate::flows::roles::Right;
 use crate::flows::{access, polls};
@@ -208,19 +208,9 @@ impl From<Record> for DeliveryListed {
 }
 
 impl From<SlipSummary> for SlipListed {
-    fn from(SlipSummary { number, unit, name, state, records }: SlipSummary) -> Self {
+    fn from(SlipSummary { number, unit, name, state, records, .. }: SlipSummary) -> Self {
         let (room, deliveries) = (unit.to_string(), records.into_iter().map(DeliveryListed::from).collect());
-        Self { number, building: unit.building, stair: unit.stair, room, name, state: state_word(state), deliveries }
-    }
-}
-
-const fn state_word(state: State) -> &'static str {
-    match state {
-        State::HandedOver(_) => "handed_over",
-        State::Sent => "sent",
-        State::NotSent => "not_sent",
-        State::Waiting => "waiting",
-        State::Void => "void",
+        Self { number, building: unit.building, stair: unit.stair, room, name, state: state.word(), deliveries }
     }
 }
 
@@ -230,11 +220,6 @@ const WAYS: &[(&str, Words)] = &[
     ("letterbox", ["放进信箱或者门缝", "Into the letterbox"]),
     ("post", ["邮寄", "By post"]),
 ];
-
-/// The record that holds for the voter's valid slip.
-fn delivery(slip: &SlipSummary) -> Option<&Record> {
-    slip.records.iter().rfind(|record| record.of_good && record.taken_back.is_none())
-}
 
 impl Listed for SlipSummary {
     const NAME: &'static str = "deliveries";
@@ -248,14 +233,14 @@ impl Listed for SlipSummary {
     ];
     const OPEN: &'static [&'static str] = &["waiting", "not_sent", "void"];
     const ORDERS: &'static [Order<Self>] =
-        &[Order::Usual("voter"), Order::Down("newest", |slip| sortable(delivery(slip).map_or(0, |own| own.row.handed_at)))];
+        &[Order::Usual("voter"), Order::Down("newest", |slip| sortable(slip.delivery().map_or(0, |own| own.row.handed_at)))];
     const COLUMNS: &'static [Column<Self>] = &[
         Column(["业主序号", "Voter"], |slip| Cell::Number(slip.number)),
         Column(["房号", "Room"], |slip| Cell::Text(slip.unit.to_string())),
         Column(["业主", "Owner"], |slip| Cell::text(&slip.name)),
         Column(["情况", "State"], Self::state_cell),
-        Column(["送达方式", "How"], |slip| Cell::maybe(delivery(slip), |own| word(WAYS, &own.row.how))),
-        Column(["送达时间", "When"], |slip| Cell::maybe(delivery(slip), |own| Cell::Time(own.row.handed_at))),
+        Column(["送达方式", "How"], |slip| Cell::maybe(slip.delivery(), |own| word(WAYS, &own.row.how))),
+        Column(["送达时间", "When"], |slip| Cell::maybe(slip.delivery(), |own| Cell::Time(own.row.handed_at))),
     ];
     const FILTERS: &'static [&'static str] = &["building", "stair", "waiting"];
 
@@ -264,7 +249,7 @@ impl Listed for SlipSummary {
     }
 
     fn state(&self) -> &str {
-        state_word(self.state)
+        self.state.word()
     }
 
     fn is_found(&self, search: &Search) -> bool {

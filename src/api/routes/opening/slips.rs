@@ -63,6 +63,9 @@ struct SheetAsked {
     #[serde(default)]
     #[schema(nullable = false)]
     number: Option<i64>,
+    /// Only these voters, for example those of a torn page.
+    #[serde(default)]
+    numbers: Vec<i64>,
     /// Places of the ballot boxes.
     #[serde(default)]
     #[schema(max_items = 4, example = json!(["社区服务站"]))]
@@ -165,7 +168,7 @@ async fn print_slips(call: Call, path: PathParams<OfPoll>, body: Body<VotersAske
         let within = access::enter(work, who, &path.community, Right::Conduct)?;
         let poll = polls::load(work, &within, &path.poll)?;
         let which = body.read()?.into();
-        let printed = slips::print(work, &within, &poll, &which)?;
+        let printed = slips::print(work, &within, &poll, &which, &[])?;
         let origin = service.web_origin();
         let slip = |slip: slips::PrintedSlip| SlipShown {
             number: slip.number,
@@ -184,8 +187,8 @@ async fn print_slips(call: Call, path: PathParams<OfPoll>, body: Body<VotersAske
 
 /// Get a printable page of slips.
 ///
-/// A4, four slips on each page with their QR codes. If an authority generates the credentials, it prints the slips instead. For
-/// the chair.
+/// A4, four slips on each page with their QR codes and stubs. If an authority generates the credentials, it prints the slips
+/// instead. For the chair.
 #[utoipa::path(tag = "slips", operation_id = "sheet", params(OfPoll), request_body = SheetAsked,
     responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
 #[post("/api/v1/communities/{community}/polls/{poll}/slips/sheet")]
@@ -194,7 +197,7 @@ async fn print_sheet(call: Call, path: PathParams<OfPoll>, body: Body<SheetAsked
     let given = call.change_signed_in_reply(asked.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Conduct)?;
         let poll = polls::load(work, &within, &path.poll)?;
-        let SheetAsked { building, stair, number, boxes, contact, hours } = body.read()?;
+        let SheetAsked { building, stair, number, numbers, boxes, contact, hours } = body.read()?;
         let line = |field, text: Option<String>| text.map(|text| fields::line(field, &text, polls::SHORT)).transpose();
         let (mut boxes, mut contact, mut hours) = (polls::places(&boxes)?, line("contact", contact)?, line("hours", hours)?);
         if let Some(known) = &poll.contact {
@@ -203,7 +206,7 @@ async fn print_sheet(call: Call, path: PathParams<OfPoll>, body: Body<SheetAsked
             contact = contact.or_else(|| Some(known.line()));
             boxes = if boxes.is_empty() { known.boxes.clone() } else { boxes };
         }
-        let printed = slips::print(work, &within, &poll, &Which { building, stair, number })?;
+        let printed = slips::print(work, &within, &poll, &Which { building, stair, number }, &numbers)?;
         let community = communities::see(work, &within)?;
         let mut slips = Vec::with_capacity(printed.len());
         for slip in printed {
@@ -295,7 +298,7 @@ async fn send_code(call: Call, path: PathParams<OfVoter>) -> Answer {
         let within = access::enter(work, who, &path.community, Right::Conduct)?;
         let poll = polls::load(work, &within, &path.poll)?;
         let which = Which { number: Some(path.number), ..Which::default() };
-        let printed = slips::print(work, &within, &poll, &which)?;
+        let printed = slips::print(work, &within, &poll, &which, &[])?;
         let slip = printed.first().ok_or(Error::Missing)?;
         let fragment = slip.fragment.as_ref().ok_or(Refusal::MadeByAuthority)?;
         let link = Zeroizing::new(format!("{}/v/{}#{}", service.web_origin(), poll.row.id, **fragment));

@@ -4,6 +4,8 @@
 //! ```text
 //! GET    /.well-known/jwks.json                                             log::list_keys
 //! POST   /communities/{community}/polls/{poll}/attestations                 witness::attest_voter
+//! GET    /communities/{community}/polls/{poll}/reminders                    reminders::list_reminders
+//! POST   /communities/{community}/polls/{poll}/reminders                    reminders::remind_stair
 //! GET    /communities/{community}/polls/{poll}/turnout                      turnout::count_by_stair
 //! POST   /communities/{community}/polls/{poll}/voters/{number}/void-ballot  void::void_ballot
 //! POST   /identity/confirmations                                            official::report_person
@@ -12,6 +14,7 @@
 //! POST   /public/polls/{poll}/cast-sessions/code                            sessions::send_code
 //! POST   /public/polls/{poll}/cast-sessions/confirm                         sessions::confirm_code
 //! POST   /public/polls/{poll}/cast-sessions/official                        official::refer_to_service
+//! POST   /public/polls/{poll}/cast-sessions/reminder                        reminders::request_reminder
 //! POST   /public/polls/{poll}/cast-sessions/token                           sessions::renew_token
 //! POST   /public/polls/{poll}/challenges                                    sessions::create_challenge
 //! GET    /public/polls/{poll}/log/checkpoint                                log::show_checkpoint
@@ -29,6 +32,7 @@ mod ballots;
 mod log;
 mod lost;
 mod official;
+mod reminders;
 mod remote;
 mod sessions;
 mod turnout;
@@ -58,4 +62,5 @@ pub(super) fn routes(config: &mut ServiceConfig<'_>) {
     witness::routes(config);
     remote::routes(config);
     official::routes(config);
+    reminders::routes(config);
 }

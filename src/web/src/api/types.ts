@@ -487,6 +487,108 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/communities/{community}/polls/{poll}/doors": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the doors with their slips and visits.
+         * @description Never says who has voted. Canvassers get only their assigned buildings.
+         */
+        get: operations["slips_list_doors"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/doors/lists": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get printable lists of doors by stair (上门名单).
+         * @description Canvassers get only their assigned buildings.
+         */
+        get: operations["slips_print_lists"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/doors/notice": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Draft the public notice for owners who were not reached (送达公告).
+         * @description It names the flats whose last visit or SMS failed, has the kind `reminder`, and is frozen and hung like any notice. For the chair
+         *     and members.
+         */
+        post: operations["slips_draft_delivery_notice"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/doors/photo-rule": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Set which deliveries need a photo.
+         * @description A delivery without it is still recorded, and marked in the register. For the chair.
+         */
+        post: operations["slips_set_photo_rule"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/doors/register": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the printable register of deliveries (送达登记表).
+         * @description It has the recipients' names and signatures, so the look is recorded in the audit log. For the preparatory group, supervisors,
+         *     and canvassers in their buildings.
+         */
+        get: operations["slips_print_register"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/communities/{community}/polls/{poll}/extend": {
         parameters: {
             query?: never;
@@ -1324,6 +1426,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/communities/{community}/polls/{poll}/reminders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the reminders of stairs, and count those that voters asked for. */
+        get: operations["voting_list_reminders"];
+        put?: never;
+        /**
+         * Remind the voters of a stair who have not voted.
+         * @description At most every three days; between 21:00 and 08:00 the messages wait. The reply does not say who gets one. For the chair.
+         */
+        post: operations["voting_remind_stair"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/communities/{community}/polls/{poll}/revote": {
         parameters: {
             query?: never;
@@ -1480,8 +1603,8 @@ export interface paths {
         put?: never;
         /**
          * Get a printable page of slips.
-         * @description A4, four slips on each page with their QR codes. If an authority generates the credentials, it prints the slips instead. For
-         *     the chair.
+         * @description A4, four slips on each page with their QR codes and stubs. If an authority generates the credentials, it prints the slips
+         *     instead. For the chair.
          */
         post: operations["slips_sheet"];
         delete?: never;
@@ -1647,6 +1770,69 @@ export interface paths {
         get: operations["voting_by_stair"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/visits": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Record a visit at a door.
+         * @description Sending the same `id` again changes nothing, however late. A slip is delivered once: a second report of it is kept as a
+         *     conflict. A person who carried the slip can no longer confirm this voter's identity. For tellers, the preparatory group, and
+         *     canvassers in their buildings.
+         */
+        post: operations["slips_record_visit"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/visits/{visit}/photo": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the photo of a visit.
+         * @description The look is recorded in the audit log. For the preparatory group, supervisors, and canvassers in their buildings.
+         */
+        get: operations["slips_show_visit_photo"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/visits/{visit}/take-back": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Mark a visit as wrong.
+         * @description Its delivery is taken back too, and a conflicting report of the same slip takes its place. Can be repeated. For the visitor and
+         *     the chair.
+         */
+        post: operations["slips_withdraw_visit"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3123,6 +3309,26 @@ export interface paths {
          *     invalid.
          */
         post: operations["voting_refer"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/polls/{poll}/cast-sessions/reminder": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Ask for a reminder by SMS.
+         * @description It is sent once, about two days before the end, and later if less than four days are left. No second factor is needed.
+         */
+        post: operations["voting_request_reminder"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4716,6 +4922,11 @@ export interface components {
         DeliveryMistake: {
             because: components["schemas"]["WhyTakenBack"];
         };
+        /** @description The draft of a public notice. */
+        DeliveryNotice: {
+            /** @description The notice's id. */
+            notice: string;
+        };
         /** @description A recorded delivery with the slip's voter. */
         DeliveryRecorded: {
             /** Format: date-time */
@@ -4746,6 +4957,43 @@ export interface components {
         /** @description A check of the nominee's identity document. */
         DocumentSeen: {
             form?: components["schemas"]["NominationForm"] | null;
+        };
+        /** @description A voter's door. */
+        Door: {
+            building: string;
+            /** @description The name of the person who delivered it. */
+            deliverer?: string;
+            /** @description Masked name. */
+            name: string;
+            /**
+             * Format: int64
+             * @description The voter's number on the roll.
+             */
+            number: number;
+            /** @example 501 */
+            room: string;
+            /** @description The serial on its stub. Missing for a replacement until the voting has ended. */
+            serial?: string;
+            /** @description The id of the valid printed slip. */
+            slip?: string;
+            stair: string;
+            /** @description Of the slip: `waiting`, `handed_over`, `sent`, `not_sent` or `void`. */
+            state: string;
+            /** @description Oldest first, without those that were taken back. */
+            visits: components["schemas"]["Visit"][];
+        };
+        /** @description All that a phone needs to work without signal. */
+        DoorList: {
+            /** @description In the order of the roll. */
+            doors: components["schemas"]["Door"][];
+            /**
+             * Format: date-time
+             * @description The service's time, by which a phone corrects its own.
+             */
+            now: string;
+            photo_rule: components["schemas"]["PhotoRule"];
+            /** @description How many of these doors were tried in vain and are in no public notice yet. */
+            unreachable: number;
         };
         /** @description A timed step of the service. */
         Due: {
@@ -5225,7 +5473,10 @@ export interface components {
              *     `failed`.
              */
             state: string;
-            /** @description The template: `code`, `trial`, `slip_sent`, `slip_voided`, `ballot_received`, `ballot_voided`, `paper_received`. */
+            /**
+             * @description The template: `code`, `trial`, `slip_sent`, `slip_voided`, `ballot_received`, `ballot_voided`, `paper_received`,
+             *     `vote_reminder`.
+             */
             template: string;
         };
         /** @description A reason why a draft cannot be frozen yet. */
@@ -5507,6 +5758,10 @@ export interface components {
             /** Format: password */
             password: string;
         };
+        /** @description A new rule on photos. */
+        NewPhotoRule: {
+            photo_rule: components["schemas"]["PhotoRule"];
+        };
         /** @description A new review. */
         NewReview: {
             /** @description What was found. Required for `untrue_statement`, `objection_upheld` and `local_rule`. */
@@ -5549,6 +5804,11 @@ export interface components {
         NewSlip: {
             because: components["schemas"]["WhyReplaced"];
         };
+        /** @description A stair, spelled as in the turnout. */
+        NewStairReminder: {
+            building: string;
+            stair: string;
+        };
         /** @description The trustees to be named for a poll. */
         NewTrustees: {
             /** @description Whether to discard messages that trustees have already submitted. */
@@ -5586,6 +5846,32 @@ export interface components {
          * @enum {string}
          */
         NewVerdict: "accept" | "reject";
+        /** @description A visit to be recorded. */
+        NewVisit: {
+            /**
+             * Format: date-time
+             * @description A time in the future, or before there were slips, is replaced by the nearest possible one.
+             */
+            at: string;
+            /**
+             * Format: date-time
+             * @description Required for `come_back`.
+             */
+            come_back_at?: string;
+            /** @description Drawn at random by the sender. */
+            id: string;
+            /**
+             * Format: int64
+             * @description The voter's number on the roll.
+             */
+            number: number;
+            outcome: components["schemas"]["VisitOutcome"];
+            /** @description JPEG, PNG or WebP in base64. Location and camera data are removed. The whole request has at most 1 MiB. */
+            photo?: string;
+            recipient?: components["schemas"]["SlipRecipient"];
+            /** @description Required for a delivery: the slip's id, from the list of doors. */
+            slip?: string;
+        };
         /** @description Who generates the poll's credentials. Whoever does could vote for owners who do not. */
         NewVoters: {
             /** @enum {string} */
@@ -6229,6 +6515,11 @@ export interface components {
             digest: string;
             id: string;
         };
+        /**
+         * @description Which deliveries need a photo: none, those for which nobody signed, or all.
+         * @enum {string}
+         */
+        PhotoRule: "never" | "unsigned" | "always";
         /** @description A poll as shown to staff. */
         Poll: components["schemas"]["PollStands"] & {
             /**
@@ -6574,6 +6865,16 @@ export interface components {
              *     second code is needed.
              */
             release: string;
+        };
+        /** @description The reminders of a poll. */
+        ReminderSummary: {
+            /**
+             * Format: int64
+             * @description How many voters asked for one.
+             */
+            requested: number;
+            /** @description Oldest first. */
+            stairs: components["schemas"]["StairReminder"][];
         };
         /** @description A new proof of possession for a session whose voter was identified. */
         Renewal: {
@@ -6990,6 +7291,8 @@ export interface components {
              * @description A voter's number on the roll.
              */
             number?: number;
+            /** @description Only these voters, for example those of a torn page. */
+            numbers?: number[];
             stair?: string;
         };
         /** @description A column with its meaning. */
@@ -7049,6 +7352,22 @@ export interface components {
             room: string;
             stair: string;
         };
+        /** @description The person who took a slip. */
+        SlipRecipient: {
+            name?: string;
+            /**
+             * @description How they are related to the owner.
+             * @example 配偶
+             */
+            relation?: string;
+            /**
+             * @description Their signature on the glass: an SVG path in a box of 600 by 300.
+             * @example M20 150L580 160
+             */
+            signature?: string;
+            /** @description Whether they signed the stub. */
+            signed_stub: boolean;
+        };
         /** @description A slip. */
         SlipShown: {
             /**
@@ -7107,6 +7426,16 @@ export interface components {
         /** @description Slips for printing. */
         SlipsShown: {
             slips: components["schemas"]["SlipShown"][];
+        };
+        /** @description A stair's reminder. */
+        StairReminder: {
+            /**
+             * Format: date-time
+             * @description When the messages go out.
+             */
+            at: string;
+            building: string;
+            stair: string;
         };
         /** @description Turnout of all stairs that the caller may see. */
         Stairs: {
@@ -7508,6 +7837,27 @@ export interface components {
             /** @description All rules that differ from the place's rule set. An empty list removes all variants. */
             changes: components["schemas"]["Variant"][];
         };
+        /** @description A visit at a door. */
+        Visit: {
+            /** Format: date-time */
+            at: string;
+            /** @description The visitor's account. */
+            by: string;
+            /** Format: date-time */
+            come_back_at?: string;
+            /** @description Whether it contradicts the recorded delivery: the slip was handed over once more, or refused afterwards. */
+            conflicts: boolean;
+            has_photo: boolean;
+            id: string;
+            outcome: components["schemas"]["VisitOutcome"];
+            /** @description The visitor's name. */
+            visitor: string;
+        };
+        /**
+         * @description What came of a visit. The first three deliver the slip. `wish_met`: the paper or the help that was wanted has been brought.
+         * @enum {string}
+         */
+        VisitOutcome: "in_person" | "household" | "letterbox" | "nobody_home" | "refused" | "come_back" | "wants_paper" | "wants_help" | "wants_reminder" | "wish_met";
         /** @description A voided ballot. */
         Voided: {
             /**
@@ -7537,6 +7887,14 @@ export interface components {
             /** @description The poll's state. */
             state: string;
             title: string;
+        };
+        /** @description A voter's reminder. */
+        VoterReminder: {
+            /**
+             * Format: date-time
+             * @description When it is sent, unless the voter has voted by then.
+             */
+            at: string;
         };
         /** @description Filters voters; without any condition, selects all. */
         VotersAsked: {
@@ -8411,7 +8769,10 @@ export interface operations {
                              *     `failed`.
                              */
                             state: string;
-                            /** @description The template: `code`, `trial`, `slip_sent`, `slip_voided`, `ballot_received`, `ballot_voided`, `paper_received`. */
+                            /**
+                             * @description The template: `code`, `trial`, `slip_sent`, `slip_voided`, `ballot_received`, `ballot_voided`, `paper_received`,
+                             *     `vote_reminder`.
+                             */
                             template: string;
                         }[];
                         /** @description `cursor` for the next page, with the same filter and order; missing on the last page. */
@@ -9014,6 +9375,204 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Poll"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    slips_list_doors: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description All doors */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DoorList"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    slips_print_lists: {
+        parameters: {
+            query?: {
+                /** @description Only this building, in any spelling: `3`, `3号楼`. */
+                building?: string;
+                /** @description Only this stair. */
+                stair?: string;
+            };
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description HTML */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": string;
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    slips_draft_delivery_notice: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Drafted */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DeliveryNotice"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    slips_set_photo_rule: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewPhotoRule"];
+            };
+        };
+        responses: {
+            /** @description Set */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    slips_print_register: {
+        parameters: {
+            query?: {
+                /** @description Only this building, in any spelling: `3`, `3号楼`. */
+                building?: string;
+                /** @description Only this stair. */
+                stair?: string;
+            };
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description HTML */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": string;
                 };
             };
             /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
@@ -11214,6 +11773,85 @@ export interface operations {
             };
         };
     };
+    voting_list_reminders: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The reminders */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReminderSummary"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    voting_remind_stair: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewStairReminder"];
+            };
+        };
+        responses: {
+            /** @description Queued */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StairReminder"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     polls_begin_revote: {
         parameters: {
             query?: never;
@@ -12083,6 +12721,128 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Stairs"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    slips_record_visit: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewVisit"];
+            };
+        };
+        responses: {
+            /** @description The door as it is now */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Door"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    slips_show_visit_photo: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+                /** @description The visit's id. */
+                visit: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The photo */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/jpeg": string;
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    slips_withdraw_visit: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+                /** @description The visit's id. */
+                visit: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The door as it is now */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Door"];
                 };
             };
             /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
@@ -15587,6 +16347,44 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Referred"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    voting_request_reminder: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TheSession"];
+            };
+        };
+        responses: {
+            /** @description Planned */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["VoterReminder"];
                 };
             };
             /** @description A problem */

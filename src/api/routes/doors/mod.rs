@@ -1,0 +1,122 @@
+//! The work at doors (上门), below `/communities/{community}/polls/{poll}`.
+//!
+//! ```text
+//! GET  /doors                     list_doors
+//! POST /doors/photo-rule          set_photo_rule
+//! POST /doors/notice              draft_delivery_notice
+//! GET  /doors/lists               sheets::print_lists
+//! GET  /doors/register            sheets::print_register
+//! POST /visits                    visits::record_visit
+//! POST /visits/{visit}/take-back  visits::withdraw_visit
+//! GET  /visits/{visit}/photo      visits::show_visit_photo
+//! ```
+
+mod sheets;
+mod shown;
+mod visits;
+
+use actix_web::{get, post};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use utoipa_actix_web::service_config::ServiceConfig;
+
+use super::super::body::Body;
+use super::super::call::{Answer, Call, NO_BODY};
+use super::super::clock::rfc3339;
+use super::super::gateway::host;
+use super::super::page::PathParams;
+use super::super::reply;
+use super::polls::OfPoll;
+use crate::flows::doors::photos;
+use crate::flows::doors::unreachable::{self, NoticeIndex};
+use crate::flows::opening::deliveries::Filter;
+use crate::flows::roles::Right;
+use crate::flows::{access, doors, polls};
+use shown::{Door, PhotoRule};
+
+/// All that a phone needs to work without signal.
+#[derive(Serialize, ToSchema)]
+struct DoorList {
+    /// The service's time, by which a phone corrects its own.
+    #[schema(format = DateTime)]
+    now: String,
+    photo_rule: PhotoRule,
+    /// How many of these doors were tried in vain and are in no public notice yet.
+    unreachable: usize,
+    /// In the order of the roll.
+    doors: Vec<Door>,
+}
+
+/// A new rule on photos.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewPhotoRule {
+    photo_rule: PhotoRule,
+}
+
+/// The draft of a public notice.
+#[derive(Serialize, ToSchema)]
+struct DeliveryNotice {
+    /// The notice's id.
+    notice: String,
+}
+
+pub(super) fn routes(config: &mut ServiceConfig<'_>) {
+    config.service(list_doors).service(set_photo_rule).service(draft_delivery_notice);
+    sheets::routes(config);
+    visits::routes(config);
+}
+
+/// List the doors with their slips and visits.
+///
+/// Never says who has voted. Canvassers get only their assigned buildings.
+#[utoipa::path(tag = "slips", params(OfPoll), responses((status = 200, description = "All doors", body = DoorList)))]
+#[get("/api/v1/communities/{community}/polls/{poll}/doors")]
+async fn list_doors(call: Call, path: PathParams<OfPoll>) -> Answer {
+    call.query_signed_in(move |work, who| {
+        let within = access::enter(work, who, &path.community, Right::SeeTurnout)?;
+        let poll = polls::load(work, &within, &path.poll)?;
+        let doors = doors::list(work, &within, &poll, Filter::default())?;
+        let notices = NoticeIndex::read(work, &poll)?;
+        let list = DoorList {
+            now: rfc3339(work.now),
+            photo_rule: photos::read_rule(work, &poll)?.into(),
+            unreachable: doors.iter().filter(|door| notices.lacks(door)).count(),
+            doors: doors.into_iter().map(Door::from).collect(),
+        };
+        reply::json(200, &list)
+    })
+    .await
+}
+
+/// Set which deliveries need a photo.
+///
+/// A delivery without it is still recorded, and marked in the register. For the chair.
+#[utoipa::path(tag = "slips", params(OfPoll), request_body = NewPhotoRule, responses((status = 204, description = "Set")))]
+#[post("/api/v1/communities/{community}/polls/{poll}/doors/photo-rule")]
+async fn set_photo_rule(call: Call, path: PathParams<OfPoll>, body: Body<NewPhotoRule>) -> Answer {
+    call.change_signed_in(body.raw(), move |work, who| {
+        let within = access::enter(work, who, &path.community, Right::Conduct)?;
+        let poll = polls::lock(work, &within, &path.poll)?;
+        photos::set_rule(work, &within, &poll, body.read()?.photo_rule.into())?;
+        Ok(reply::nothing())
+    })
+    .await
+}
+
+/// Draft the public notice for owners who were not reached (送达公告).
+///
+/// It names the flats whose last visit or SMS failed, has the kind `reminder`, and is frozen and hung like any notice. For the chair
+/// and members.
+#[utoipa::path(tag = "slips", params(OfPoll), responses((status = 201, description = "Drafted", body = DeliveryNotice)))]
+#[post("/api/v1/communities/{community}/polls/{poll}/doors/notice")]
+async fn draft_delivery_notice(call: Call, path: PathParams<OfPoll>) -> Answer {
+    let service = call.shared();
+    call.change_signed_in(NO_BODY, move |work, who| {
+        let within = access::enter(work, who, &path.community, Right::Prepare)?;
+        let poll = polls::load(work, &within, &path.poll)?;
+        let draft = unreachable::draft_notice(work, &within, &poll, host(service.public_url()))?;
+        reply::json(201, &DeliveryNotice { notice: draft.row.id })
+    })
+    .await
+}

@@ -1,0 +1,72 @@
+//! Printable lists of doors.
+
+use actix_web::get;
+use serde::Deserialize;
+use utoipa_actix_web::service_config::ServiceConfig;
+
+use super::super::super::call::{Answer, Call};
+use super::super::super::page::{PathParams, QueryParams};
+use super::super::super::sheet::heading;
+use super::super::super::{door_sheets, reply};
+use super::super::polls::OfPoll;
+use crate::flows::doors::{self, register};
+use crate::flows::opening::deliveries::Filter;
+use crate::flows::roles::Right;
+use crate::flows::{access, communities, polls};
+
+/// Filters doors.
+#[derive(Debug, Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+struct StairQuery {
+    /// Only this building, in any spelling: `3`, `3号楼`.
+    building: Option<String>,
+    /// Only this stair.
+    stair: Option<String>,
+}
+
+impl StairQuery {
+    fn filter(&self) -> Filter<'_> {
+        Filter { building: self.building.as_deref(), stair: self.stair.as_deref(), waiting: false }
+    }
+}
+
+pub(super) fn routes(config: &mut ServiceConfig<'_>) {
+    config.service(print_lists).service(print_register);
+}
+
+/// Get printable lists of doors by stair (上门名单).
+///
+/// Canvassers get only their assigned buildings.
+#[utoipa::path(tag = "slips", params(OfPoll, StairQuery),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
+#[get("/api/v1/communities/{community}/polls/{poll}/doors/lists")]
+async fn print_lists(call: Call, path: PathParams<OfPoll>, query: QueryParams<StairQuery>) -> Answer {
+    let service = call.shared();
+    call.query_signed_in(move |work, who| {
+        let within = access::enter(work, who, &path.community, Right::SeeTurnout)?;
+        let poll = polls::load(work, &within, &path.poll)?;
+        let doors = doors::list(work, &within, &poll, query.filter())?;
+        let heading = heading(&communities::see(work, &within)?.name, &service.titled(&poll.row.title));
+        Ok(reply::page(&door_sheets::lists(&heading, &poll.rules.rules().calendar.value, &doors)))
+    })
+    .await
+}
+
+/// Get the printable register of deliveries (送达登记表).
+///
+/// It has the recipients' names and signatures, so the look is recorded in the audit log. For the preparatory group, supervisors,
+/// and canvassers in their buildings.
+#[utoipa::path(tag = "slips", params(OfPoll, StairQuery),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
+#[get("/api/v1/communities/{community}/polls/{poll}/doors/register")]
+async fn print_register(call: Call, path: PathParams<OfPoll>, query: QueryParams<StairQuery>) -> Answer {
+    let service = call.shared();
+    let page = call.change_signed_in_value(move |work, who| {
+        let within = access::enter(work, who, &path.community, Right::LookAtOwners)?;
+        let poll = polls::load(work, &within, &path.poll)?;
+        let lines = register::read(work, &within, &poll, query.filter())?;
+        let heading = heading(&communities::see(work, &within)?.name, &service.titled(&poll.row.title));
+        Ok(reply::page(&door_sheets::register(&heading, &poll.rules.rules().calendar.value, work.now, &lines)))
+    });
+    Ok(reply::send(page.await?))
+}

@@ -1,0 +1,162 @@
+//! Visits at doors: record one, take it back, look at its photo.
+
+use actix_web::{HttpResponse, get, post};
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use serde::Deserialize;
+use utoipa::ToSchema;
+use utoipa_actix_web::service_config::ServiceConfig;
+
+use super::super::super::body::{Body, LARGE};
+use super::super::super::call::{Answer, Call, NO_BODY};
+use super::super::super::clock::written;
+use super::super::super::page::PathParams;
+use super::super::super::reply;
+use super::super::polls::OfPoll;
+use super::shown::{Door, VisitOutcome};
+use crate::flows::doors::photos;
+use crate::flows::doors::visits::{self, Recipient, VisitReport};
+use crate::flows::roles::Right;
+use crate::flows::{FieldFault, Refusal, access, files, polls};
+
+/// A visit to be recorded.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewVisit {
+    /// Drawn at random by the sender.
+    #[schema(pattern = "^[0-9a-f]{32}$")]
+    id: String,
+    /// The voter's number on the roll.
+    number: i64,
+    outcome: VisitOutcome,
+    /// A time in the future, or before there were slips, is replaced by the nearest possible one.
+    #[schema(format = DateTime, max_length = 40)]
+    at: String,
+    /// Required for a delivery: the slip's id, from the list of doors.
+    #[serde(default)]
+    #[schema(max_length = 64, nullable = false)]
+    slip: Option<String>,
+    #[serde(default)]
+    #[schema(nullable = false)]
+    recipient: Option<SlipRecipient>,
+    /// Required for `come_back`.
+    #[serde(default)]
+    #[schema(format = DateTime, max_length = 40, nullable = false)]
+    come_back_at: Option<String>,
+    /// JPEG, PNG or WebP in base64. Location and camera data are removed. The whole request has at most 1 MiB.
+    #[serde(default)]
+    #[schema(nullable = false)]
+    photo: Option<String>,
+}
+
+/// The person who took a slip.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct SlipRecipient {
+    #[serde(default)]
+    #[schema(max_length = 40, nullable = false)]
+    name: Option<String>,
+    /// How they are related to the owner.
+    #[serde(default)]
+    #[schema(max_length = 40, nullable = false, example = "配偶")]
+    relation: Option<String>,
+    /// Whether they signed the stub.
+    signed_stub: bool,
+    /// Their signature on the glass: an SVG path in a box of 600 by 300.
+    #[serde(default)]
+    #[schema(max_length = 16000, pattern = "^M[ML0-9 ]*$", nullable = false, example = "M20 150L580 160")]
+    signature: Option<String>,
+}
+
+impl NewVisit {
+    /// The report, and the bytes of its photo.
+    fn parse(self) -> Result<(VisitReport, Option<Vec<u8>>), Refusal> {
+        let Self { id, number, outcome, at, slip, recipient, come_back_at, photo } = self;
+        let (at, come_back_at) = (written("at", &at)?, come_back_at.map(|at| written("come_back_at", &at)).transpose()?);
+        let recipient = recipient.map(|SlipRecipient { name, relation, signed_stub, signature }| Recipient {
+            name,
+            relation,
+            signed_stub,
+            signature,
+        });
+        let photo = photo.map(|text| STANDARD.decode(text)).transpose();
+        let photo = photo.map_err(|_| Refusal::Field { field: "photo", why: FieldFault::Characters })?;
+        Ok((VisitReport { id, number, outcome: outcome.into(), at, slip, recipient, come_back_at }, photo))
+    }
+}
+
+/// Names a visit.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Path)]
+struct OfVisit {
+    /// The community's id.
+    community: String,
+    /// The poll's id.
+    poll: String,
+    /// The visit's id.
+    visit: String,
+}
+
+pub(super) fn routes(config: &mut ServiceConfig<'_>) {
+    config.service(record_visit).service(withdraw_visit).service(show_visit_photo);
+}
+
+/// Record a visit at a door.
+///
+/// Sending the same `id` again changes nothing, however late. A slip is delivered once: a second report of it is kept as a
+/// conflict. A person who carried the slip can no longer confirm this voter's identity. For tellers, the preparatory group, and
+/// canvassers in their buildings.
+#[utoipa::path(tag = "slips", params(OfPoll), request_body = NewVisit,
+    responses((status = 200, description = "The door as it is now", body = Door)))]
+#[post("/api/v1/communities/{community}/polls/{poll}/visits")]
+async fn record_visit(call: Call, path: PathParams<OfPoll>, body: Body<NewVisit, LARGE>) -> Answer {
+    let (first, raw) = (path.clone(), body.raw());
+    let parsed = call.query_signed_in_value(move |work, who| {
+        let within = access::enter(work, who, &first.community, Right::DeliverSlips)?;
+        polls::load(work, &within, &first.poll)?;
+        Ok(body.read()?.parse()?)
+    });
+    let (report, photo) = parsed.await?;
+    let photo = match photo {
+        // A door is photographed as a notice board is.
+        Some(bytes) => Some(call.redraw(bytes.into(), files::Kind::Posting).await?),
+        None => None,
+    };
+    call.change_signed_in(raw, move |work, who| {
+        let within = access::enter(work, who, &path.community, Right::DeliverSlips)?;
+        let poll = polls::lock(work, &within, &path.poll)?;
+        reply::json(200, &Door::from(visits::record(work, &within, &poll, &report, photo.as_ref())?))
+    })
+    .await
+}
+
+/// Mark a visit as wrong.
+///
+/// Its delivery is taken back too, and a conflicting report of the same slip takes its place. Can be repeated. For the visitor and
+/// the chair.
+#[utoipa::path(tag = "slips", params(OfVisit), responses((status = 200, description = "The door as it is now", body = Door)))]
+#[post("/api/v1/communities/{community}/polls/{poll}/visits/{visit}/take-back")]
+async fn withdraw_visit(call: Call, path: PathParams<OfVisit>) -> Answer {
+    call.change_signed_in(NO_BODY, move |work, who| {
+        let within = access::enter(work, who, &path.community, Right::DeliverSlips)?;
+        let poll = polls::lock(work, &within, &path.poll)?;
+        reply::json(200, &Door::from(visits::withdraw(work, &within, &poll, &path.visit)?))
+    })
+    .await
+}
+
+/// Get the photo of a visit.
+///
+/// The look is recorded in the audit log. For the preparatory group, supervisors, and canvassers in their buildings.
+#[utoipa::path(tag = "slips", params(OfVisit),
+    responses((status = 200, description = "The photo", body = Vec<u8>, content_type = "image/jpeg")))]
+#[get("/api/v1/communities/{community}/polls/{poll}/visits/{visit}/photo")]
+async fn show_visit_photo(call: Call, path: PathParams<OfVisit>) -> Answer {
+    let photo = call.change_signed_in_value(move |work, who| {
+        let within = access::enter(work, who, &path.community, Right::LookAtOwners)?;
+        let poll = polls::load(work, &within, &path.poll)?;
+        Ok(photos::open(work, &within, &poll, &path.visit)?)
+    });
+    let photo = photo.await?;
+    Ok(HttpResponse::Ok().content_type("image/jpeg").body(photo.to_vec()))
+}

@@ -1,0 +1,128 @@
+//! The work at doors (上门): [`list`] gives a phone all that it needs without signal, and [`visits`] takes what it sends later.
+//! [`unreachable`](mod@unreachable) serves the others by public notice, and [`register`] is the evidence of both.
+//!
+//! Nothing here says who has voted.
+
+pub(crate) mod photos;
+pub(crate) mod register;
+pub(crate) mod unreachable;
+pub(crate) mod visits;
+
+use std::collections::{BTreeSet, HashMap};
+
+use super::access::CommunityAccess;
+use super::opening::deliveries::{self, Filter, SlipSummary};
+use super::opening::slips;
+use super::polls::Poll;
+use super::{Context, Error};
+use crate::assembly::course::Phase;
+use crate::store::slip::{self, Slip};
+use crate::store::{account, visit};
+use visits::Outcome;
+
+/// Doors read at one time.
+const AT_ONCE: i64 = 1000;
+
+/// A voter's door.
+pub(crate) struct Door {
+    /// The voter, the state of the slip and its deliveries.
+    pub(crate) summary: SlipSummary,
+    /// The id of the valid printed slip.
+    pub(crate) slip: Option<String>,
+    /// Its serial. That of a replacement is withheld while one can vote: with it, the lost slip would work again.
+    pub(crate) serial: Option<String>,
+    /// The name of the person who delivered it.
+    pub(crate) deliverer: Option<String>,
+    /// The visits that were not taken back, oldest first.
+    pub(crate) visits: Vec<Visit>,
+}
+
+/// A visit at a door.
+pub(crate) struct Visit {
+    /// As it is stored.
+    pub(crate) row: visit::Visit,
+    /// What came of it.
+    pub(crate) outcome: Outcome,
+    /// The visitor's name.
+    pub(crate) visitor: String,
+    /// Whether it contradicts the recorded delivery: the slip was handed over once more, or refused afterwards.
+    pub(crate) conflicts: bool,
+}
+
+/// The doors in the order of the roll, which is the order in which people walk. A canvasser gets only the assigned buildings.
+pub(crate) fn list(
+    work: &mut Context<'_>,
+    within: &CommunityAccess,
+    poll: &Poll,
+    filter: Filter<'_>,
+) -> Result<Vec<Door>, Error> {
+    let mut doors: Vec<Door> = Vec::new();
+    loop {
+        let after = doors.last().map_or(0, |door| door.summary.number);
+        let page = deliveries::list(work, within, poll, filter, (after, AT_ONCE))?;
+        if page.is_empty() {
+            return Ok(doors);
+        }
+        doors.extend(complete(work, poll, page)?);
+    }
+}
+
+/// One door. Refused for a canvasser who does not work in its building.
+fn load(work: &mut Context<'_>, within: &CommunityAccess, poll: &Poll, number: i64) -> Result<Door, Error> {
+    let Some(summary) = deliveries::of_voter(work, within, poll, number)? else {
+        return Err(if within.only_buildings().is_some() { super::Refusal::OtherBuilding.into() } else { Error::Missing });
+    };
+    complete(work, poll, vec![summary])?.pop().ok_or(Error::Missing)
+}
+
+fn by_voter<T>(rows: Vec<T>, number: impl Fn(&T) -> i64) -> HashMap<i64, Vec<T>> {
+    let mut groups: HashMap<i64, Vec<T>> = HashMap::new();
+    for row in rows {
+        groups.entry(number(&row)).or_default().push(row);
+    }
+    groups
+}
+
+/// Adds slips, visits and names to voters that are in the order of the roll.
+fn complete(work: &mut Context<'_>, poll: &Poll, page: Vec<SlipSummary>) -> Result<Vec<Door>, Error> {
+    let (Some(first), Some(last)) = (page.first(), page.last()) else { return Ok(Vec::new()) };
+    let (id, numbers) = (&poll.row.id, (first.number, last.number));
+    let visits = visit::between(work.conn, id, numbers)?;
+    let deliverers = page.iter().filter_map(SlipSummary::delivery).map(|record| record.row.handed_by.as_str());
+    let accounts: BTreeSet<&str> = visits.iter().map(|row| row.visited_by.as_str()).chain(deliverers).collect();
+    let names: HashMap<String, String> = account::names(work.conn, &Vec::from_iter(accounts))?.into_iter().collect();
+    let mut visits = by_voter(visits, |row| row.number);
+    let mut issued = by_voter(slip::between(work.conn, id, numbers)?, |row| row.number);
+    let door = |summary: SlipSummary| -> Result<Door, Error> {
+        let issued = issued.remove(&summary.number).unwrap_or_default();
+        let valid = issued.iter().find(|slip| slip.void_at.is_none() && slip.sent.is_none());
+        let shown = valid.filter(|_| issued.len() == 1 || poll.phase() > Phase::Open);
+        let rows = visits.remove(&summary.number).unwrap_or_default().into_iter().filter(|row| holds(row, &summary));
+        let visit = |row: visit::Visit| -> Result<Visit, Error> {
+            let outcome = Outcome::of(&row.outcome)?;
+            let visitor = names.get(&row.visited_by).cloned().unwrap_or_default();
+            Ok(Visit { conflicts: conflicts(&row, outcome, &summary, valid), row, outcome, visitor })
+        };
+        Ok(Door {
+            slip: valid.map(|slip| slip.id.clone()),
+            serial: shown.map(|slip| slips::serial(work, slip)).transpose()?.map(|serial| serial.grouped()),
+            deliverer: summary.delivery().and_then(|record| names.get(&record.row.handed_by).cloned()),
+            visits: rows.map(visit).collect::<Result<_, _>>()?,
+            summary,
+        })
+    };
+    page.into_iter().map(door).collect()
+}
+
+/// Whether neither a visit nor its delivery was taken back.
+fn holds(visit: &visit::Visit, summary: &SlipSummary) -> bool {
+    let mut wrong = summary.records.iter().filter(|record| record.taken_back.is_some());
+    visit.withdrawn_at.is_none() && wrong.all(|record| visit.delivery_id.as_ref() != Some(&record.row.id))
+}
+
+fn conflicts(visit: &visit::Visit, outcome: Outcome, summary: &SlipSummary, valid: Option<&Slip>) -> bool {
+    if outcome == Outcome::Refused {
+        return summary.delivery().is_some_and(|record| record.row.handed_at < visit.visited_at);
+    }
+    visit.delivery_id.is_none() && valid.is_some_and(|slip| visit.slip_id.as_ref() == Some(&slip.id))
+}

@@ -1,0 +1,66 @@
+//! Photos of visits, and which deliveries need one.
+//!
+//! That is a matter of the estate's own 议事规则, so the chair sets it. The phone insists on the photo. The service takes a delivery
+//! without it, because it has happened, and the register says that the photo is missing.
+
+use zeroize::Zeroizing;
+
+use super::super::access::CommunityAccess;
+use super::super::audit::{self, Action};
+use super::super::files::Clean;
+use super::super::opening::deliveries;
+use super::super::polls::Poll;
+use super::super::vault::Place;
+use super::super::{Context, Error, Fault};
+use crate::store::visit;
+
+/// Column in which a photo is sealed.
+const DOOR_PHOTO: &str = "door_photos.sealed";
+
+/// Which deliveries need a photo.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum PhotoRule {
+    /// None.
+    Never,
+    /// Those for which nobody signed.
+    Unsigned,
+    /// All.
+    Always,
+}
+
+impl PhotoRule {
+    const fn word(self) -> &'static str {
+        match self {
+            Self::Never => "never",
+            Self::Unsigned => "unsigned",
+            Self::Always => "always",
+        }
+    }
+}
+
+/// The poll's rule.
+pub(crate) fn read_rule(work: &mut Context<'_>, poll: &Poll) -> Result<PhotoRule, Error> {
+    let Some(word) = visit::photo_rule(work.conn, &poll.row.id)? else { return Ok(PhotoRule::Never) };
+    let rule = [PhotoRule::Never, PhotoRule::Unsigned, PhotoRule::Always].into_iter().find(|rule| rule.word() == word);
+    Ok(rule.ok_or(Fault::Impossible("an unknown rule on photos"))?)
+}
+
+/// Sets the rule of a locked poll.
+pub(crate) fn set_rule(work: &mut Context<'_>, within: &CommunityAccess, poll: &Poll, rule: PhotoRule) -> Result<(), Error> {
+    deliveries::recorded(poll)?;
+    visit::set_photo_rule(work.conn, &poll.row.id, rule.word())?;
+    audit::note_within(work, within, Action::PhotoRuleSet, &poll.row.id, &[("rule", rule.word().into())])
+}
+
+pub(super) fn seal(work: &mut Context<'_>, visit: &str, photo: &Clean) -> Result<String, Error> {
+    Ok(work.vault.seal(work.rng, Place(DOOR_PHOTO, visit), photo.content())?)
+}
+
+/// Returns a visit's photo as JPEG. The look is logged.
+pub(crate) fn open(work: &mut Context<'_>, within: &CommunityAccess, poll: &Poll, id: &str) -> Result<Zeroizing<Vec<u8>>, Error> {
+    let row = visit::by_id(work.conn, id)?.filter(|row| row.poll_id == poll.row.id).ok_or(Error::Missing)?;
+    super::load(work, within, poll, row.number)?;
+    let sealed = visit::photo(work.conn, id)?.ok_or(Error::Missing)?;
+    audit::note_within(work, within, Action::LookedAtDeliveries, &poll.row.id, &[("voter", row.number.into())])?;
+    Ok(work.vault.open(Place(DOOR_PHOTO, id), &sealed)?)
+}

@@ -1,0 +1,263 @@
+//! Records visits, and takes them back.
+//!
+//! A phone sends a visit when it has signal, perhaps days later, and again until it hears an answer. So the phone draws the id,
+//! and both acts can be repeated. Two phones may report the same slip: the first report becomes its delivery, and the second is
+//! kept as a conflict until one of them is taken back.
+
+use serde::{Deserialize, Serialize};
+use zeroize::Zeroizing;
+
+use super::super::access::CommunityAccess;
+use super::super::audit::{self, Action};
+use super::super::casting::reminders;
+use super::super::files::Clean;
+use super::super::opening::deliveries::{self, How, Mistake};
+use super::super::polls::{self, Poll};
+use super::super::roles::Right;
+use super::super::vault::Place;
+use super::super::{Context, Error, Fault, FieldFault, Refusal, fields};
+use super::{Door, load, photos};
+use crate::store::visit::{self as rows, Visit};
+use crate::store::{Millis, reminder, slip, voter};
+
+/// Column in which a recipient is sealed.
+const RECIPIENT: &str = "door_visits.recipient";
+/// Most visits at one door.
+const MOST: i64 = 100;
+/// Longest name or relation, in characters.
+const NAME: usize = 40;
+/// Longest signature, in characters.
+const SIGNATURE: usize = 16_000;
+
+/// What came of a visit.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Outcome {
+    /// The slip was handed over.
+    Delivered(How),
+    /// 家中无人.
+    NobodyHome,
+    /// 拒收.
+    Refused,
+    /// 改天再来.
+    ComeBack,
+    /// The owner wants a paper ballot.
+    WantsPaper,
+    /// The owner wants help with voting.
+    WantsHelp,
+    /// The owner wants an SMS before the voting ends.
+    WantsReminder,
+    /// The paper or the help was brought.
+    WishMet,
+}
+
+impl Outcome {
+    /// The word used in the database and the API.
+    pub(crate) const fn word(self) -> &'static str {
+        match self {
+            Self::Delivered(how) => how.word(),
+            Self::NobodyHome => "nobody_home",
+            Self::Refused => "refused",
+            Self::ComeBack => "come_back",
+            Self::WantsPaper => "wants_paper",
+            Self::WantsHelp => "wants_help",
+            Self::WantsReminder => "wants_reminder",
+            Self::WishMet => "wish_met",
+        }
+    }
+
+    /// Parses the word.
+    pub(super) fn of(word: &str) -> Result<Self, Fault> {
+        let others = [
+            Self::NobodyHome,
+            Self::Refused,
+            Self::ComeBack,
+            Self::WantsPaper,
+            Self::WantsHelp,
+            Self::WantsReminder,
+            Self::WishMet,
+        ];
+        others.into_iter().find(|own| own.word() == word).map_or_else(|| How::of(word).map(Self::Delivered), Ok)
+    }
+}
+
+/// The person who took a slip.
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub(crate) struct Recipient {
+    /// Their name.
+    pub(crate) name: Option<String>,
+    /// How they are related to the owner.
+    pub(crate) relation: Option<String>,
+    /// Whether they signed the stub.
+    pub(crate) signed_stub: bool,
+    /// Their signature on the glass: an SVG path of straight lines in a box of 600 by 300.
+    pub(crate) signature: Option<String>,
+}
+
+impl Recipient {
+    /// Whether there is a signature of either kind.
+    pub(crate) const fn has_signed(&self) -> bool {
+        self.signed_stub || self.signature.is_some()
+    }
+
+    fn seal(&self, work: &mut Context<'_>, visit: &str) -> Result<String, Error> {
+        let line = |field, text: &Option<String>| text.as_ref().map(|text| fields::line(field, text, NAME)).transpose();
+        let (name, relation) = (line("recipient/name", &self.name)?, line("recipient/relation", &self.relation)?);
+        if let Some(path) = &self.signature {
+            let field = "recipient/signature";
+            demand(path.len() <= SIGNATURE, field, FieldFault::Long)?;
+            let is_path = path.starts_with('M') && path.bytes().all(|byte| matches!(byte, b'M' | b'L' | b' ' | b'0'..=b'9'));
+            demand(is_path, field, FieldFault::Characters)?;
+        }
+        let json = serde_json::to_vec(&Self { name, relation, ..self.clone() }).map_err(|_| Fault::Json(RECIPIENT))?;
+        Ok(work.vault.seal(work.rng, Place(RECIPIENT, visit), &Zeroizing::new(json))?)
+    }
+
+    /// Decrypts the recipient of a visit.
+    pub(super) fn open(work: &Context<'_>, visit: &Visit) -> Result<Self, Error> {
+        let Some(sealed) = &visit.recipient else { return Ok(Self::default()) };
+        let json = work.vault.open(Place(RECIPIENT, &visit.id), sealed)?;
+        Ok(serde_json::from_slice(&json).map_err(|_| Fault::Json(RECIPIENT))?)
+    }
+}
+
+/// A visit to be recorded.
+pub(crate) struct VisitReport {
+    /// 32 hexadecimal digits, drawn by the phone.
+    pub(crate) id: String,
+    /// The voter's number.
+    pub(crate) number: i64,
+    /// What came of it.
+    pub(crate) outcome: Outcome,
+    /// When, by the phone's clock.
+    pub(crate) at: Millis,
+    /// For a delivery: the slip's id.
+    pub(crate) slip: Option<String>,
+    /// For a delivery: who took it.
+    pub(crate) recipient: Option<Recipient>,
+    /// For [`Outcome::ComeBack`]: when.
+    pub(crate) come_back_at: Option<Millis>,
+}
+
+const fn demand(holds: bool, field: &'static str, why: FieldFault) -> Result<(), Refusal> {
+    if holds { Ok(()) } else { Err(Refusal::Field { field, why }) }
+}
+
+impl VisitReport {
+    fn check(&self) -> Result<(), Refusal> {
+        let is_id = self.id.len() == 32 && self.id.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'));
+        demand(is_id, "id", FieldFault::Characters)?;
+        let delivers = matches!(self.outcome, Outcome::Delivered(_));
+        let comes_back = self.outcome == Outcome::ComeBack;
+        let fault = |needed| if needed { FieldFault::Empty } else { FieldFault::Unknown };
+        demand(self.slip.is_some() == delivers, "slip", fault(delivers))?;
+        demand(self.come_back_at.is_some() == comes_back, "come_back_at", fault(comes_back))?;
+        demand(self.recipient.is_none() || delivers, "recipient", FieldFault::Unknown)
+    }
+}
+
+/// Records a visit in a locked poll, unless it is recorded already. Returns the door as it is now.
+pub(crate) fn record(
+    work: &mut Context<'_>,
+    within: &CommunityAccess,
+    poll: &Poll,
+    report: &VisitReport,
+    photo: Option<&Clean>,
+) -> Result<Door, Error> {
+    report.check()?;
+    let (id, number, own) = (&poll.row.id, report.number, &within.who().account);
+    let door = load(work, within, poll, number)?;
+    if let Some(known) = rows::by_id(work.conn, &report.id)? {
+        let is_same = (&known.poll_id, known.number, &known.visited_by) == (id, number, own);
+        demand(is_same && known.outcome == report.outcome.word(), "id", FieldFault::Taken)?;
+        return Ok(door);
+    }
+    deliveries::recorded(poll)?;
+    polls::disinterested(work, poll, own)?;
+    let place = i64::try_from(rows::between(work.conn, id, (number, number))?.len()).unwrap_or(MOST);
+    if place >= MOST {
+        return Err(Refusal::DeliveriesFull.into());
+    }
+    let earliest = voter::list(work.conn, id)?.ok_or(Refusal::VotersNotFrozen)?.frozen_at;
+    let mut row = Visit {
+        id: report.id.clone(),
+        poll_id: id.clone(),
+        number,
+        place,
+        outcome: report.outcome.word().to_owned(),
+        slip_id: report.slip.clone(),
+        delivery_id: None,
+        recipient: report.recipient.as_ref().map(|recipient| recipient.seal(work, &report.id)).transpose()?,
+        has_photo: photo.is_some(),
+        come_back_at: report.come_back_at,
+        visited_by: own.clone(),
+        // A phone's wrong clock must not cost an evening's work.
+        visited_at: report.at.max(earliest).min(work.now),
+        recorded_at: work.now,
+        withdrawn_at: None,
+    };
+    row.delivery_id = deliver_once(work, within, &door, &row)?;
+    let photo = photo.map(|photo| photos::seal(work, &row.id, photo)).transpose()?;
+    rows::add(work.conn, &row, photo.as_deref())?;
+    if report.outcome == Outcome::WantsReminder {
+        reminders::plan(work, poll, number)?.ok_or(Refusal::ReminderTooLate)?;
+    }
+    let details = [("voter", number.into()), ("visit", row.id.as_str().into()), ("outcome", row.outcome.as_str().into())];
+    audit::note_within(work, within, Action::DoorVisited, id, &details)?;
+    load(work, within, poll, number)
+}
+
+/// Records the delivery that a visit reports, unless its slip has one. Returns the new record's id.
+fn deliver_once(work: &mut Context<'_>, within: &CommunityAccess, door: &Door, visit: &Visit) -> Result<Option<String>, Error> {
+    let Outcome::Delivered(how) = Outcome::of(&visit.outcome)? else { return Ok(None) };
+    let mut slips = slip::of_voter(work.conn, &visit.poll_id, visit.number)?.into_iter();
+    let slip = slips.find(|slip| visit.slip_id.as_ref() == Some(&slip.id) && slip.sent.is_none()).ok_or(Refusal::SlipUnknown)?;
+    if door.summary.records.iter().any(|record| record.row.slip_id == slip.id && record.taken_back.is_none()) {
+        return Ok(None);
+    }
+    let at = visit.visited_at.max(slip.issued_at);
+    Ok(Some(deliveries::add_record(work, within, slip, how, visit.visited_by.clone(), at)?.id))
+}
+
+/// Marks a visit in a locked poll as wrong, with its delivery. For the visitor and the chair. Returns the door as it is now.
+pub(crate) fn withdraw(work: &mut Context<'_>, within: &CommunityAccess, poll: &Poll, visit: &str) -> Result<Door, Error> {
+    let id = &poll.row.id;
+    let row = rows::by_id(work.conn, visit)?.filter(|row| row.poll_id == *id).ok_or(Error::Missing)?;
+    let door = load(work, within, poll, row.number)?;
+    if row.visited_by != within.who().account && !within.may(Right::Conduct) {
+        return Err(Refusal::Forbidden.into());
+    }
+    if door.visits.iter().all(|own| own.row.id != visit) {
+        return Ok(door);
+    }
+    deliveries::recorded(poll)?;
+    rows::withdraw(work.conn, visit, work.now)?;
+    audit::note_within(work, within, Action::VisitTakenBack, id, &[("voter", row.number.into()), ("visit", visit.into())])?;
+    if row.outcome == Outcome::WantsReminder.word() {
+        reminder::cancel(work.conn, id, row.number)?;
+    }
+    if let Some(delivery) = &row.delivery_id {
+        deliveries::take_back(work, within, poll, delivery, Mistake::Other)?;
+        // Then the other phone's report was the right one.
+        let door = load(work, within, poll, row.number)?;
+        if let Some(other) = door.visits.iter().find(|own| own.conflicts)
+            && let Some(delivery) = deliver_once(work, within, &door, &other.row)?
+        {
+            rows::link_delivery(work.conn, &other.row.id, &delivery)?;
+        }
+    }
+    load(work, within, poll, row.number)
+}
+
+/// Whether an account carried a voter's slip to the door, by any report, even one that was taken back. A visit in vain counts
+/// if a slip `was_underway` at its time.
+pub(crate) fn carried_slip(
+    work: &mut Context<'_>,
+    (poll, number): (&str, i64),
+    account: &str,
+    was_underway: impl Fn(Millis) -> bool,
+) -> Result<bool, Error> {
+    let in_vain = [Outcome::NobodyHome, Outcome::Refused, Outcome::ComeBack].map(Outcome::word);
+    let visits = rows::between(work.conn, poll, (number, number))?;
+    let carried_in_vain = |row: &Visit| in_vain.contains(&row.outcome.as_str()) && was_underway(row.visited_at);
+    Ok(visits.iter().any(|row| row.visited_by == account && (row.slip_id.is_some() || carried_in_vain(row))))
+}

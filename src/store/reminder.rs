@@ -1,0 +1,68 @@
+//! Reminders that voters asked for, and those sent to whole stairs. Writers lock the poll first.
+
+use diesel::prelude::*;
+
+use super::schema::{stair_reminders, voter_reminders};
+use super::{Connection, Millis, StoreError};
+
+/// A reminder that was sent to a stair.
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = stair_reminders)]
+pub(crate) struct StairReminder {
+    /// The poll's id.
+    pub(crate) poll_id: String,
+    /// The building.
+    pub(crate) building: String,
+    /// The stair.
+    pub(crate) stair: String,
+    /// When the messages go out.
+    pub(crate) sent_at: Millis,
+}
+
+/// Inserts a stair's reminder.
+pub(crate) fn add_for_stair(connection: &mut Connection, row: &StairReminder) -> Result<(), StoreError> {
+    diesel::insert_into(stair_reminders::table).values(row).execute(connection)?;
+    Ok(())
+}
+
+/// The reminders of all stairs, oldest first.
+pub(crate) fn of_stairs(connection: &mut Connection, poll: &str) -> Result<Vec<StairReminder>, StoreError> {
+    let rows = stair_reminders::table.filter(stair_reminders::poll_id.eq(poll)).order(stair_reminders::sent_at);
+    Ok(rows.select(StairReminder::as_select()).load(connection)?)
+}
+
+/// Plans a voter's reminder.
+pub(crate) fn add(connection: &mut Connection, poll: &str, voter: i64, at: Millis) -> Result<(), StoreError> {
+    use voter_reminders::{done, due_at, number, poll_id};
+    let row = (poll_id.eq(poll), number.eq(voter), due_at.eq(at), done.eq(false));
+    diesel::insert_into(voter_reminders::table).values(row).execute(connection)?;
+    Ok(())
+}
+
+/// When a voter's reminder is or was due.
+pub(crate) fn of_voter(connection: &mut Connection, poll: &str, voter: i64) -> Result<Option<Millis>, StoreError> {
+    Ok(voter_reminders::table.find((poll, voter)).select(voter_reminders::due_at).first(connection).optional()?)
+}
+
+/// Deletes a voter's reminder, unless it was sent.
+pub(crate) fn cancel(connection: &mut Connection, poll: &str, voter: i64) -> Result<(), StoreError> {
+    diesel::delete(voter_reminders::table.find((poll, voter)).filter(voter_reminders::done.eq(false))).execute(connection)?;
+    Ok(())
+}
+
+/// How many voters asked for a reminder.
+pub(crate) fn count(connection: &mut Connection, poll: &str) -> Result<i64, StoreError> {
+    Ok(voter_reminders::table.filter(voter_reminders::poll_id.eq(poll)).count().get_result(connection)?)
+}
+
+/// Poll and voter of some reminders that are due.
+pub(crate) fn due(connection: &mut Connection, now: Millis, limit: i64) -> Result<Vec<(String, i64)>, StoreError> {
+    let rows = voter_reminders::table.filter(voter_reminders::done.eq(false)).filter(voter_reminders::due_at.le(now));
+    Ok(rows.select((voter_reminders::poll_id, voter_reminders::number)).limit(limit).load(connection)?)
+}
+
+/// Marks a reminder as done. Returns false if another instance has.
+pub(crate) fn claim(connection: &mut Connection, poll: &str, voter: i64) -> Result<bool, StoreError> {
+    let row = voter_reminders::table.find((poll, voter)).filter(voter_reminders::done.eq(false));
+    Ok(diesel::update(row).set(voter_reminders::done.eq(true)).execute(connection)? == 1)
+}
