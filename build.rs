@@ -13,10 +13,11 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// What the pages are built from, in `src/web`.
-const SOURCES: [&str; 17] = [
+const SOURCES: [&str; 19] = [
     "assembly",
     "credentials.html",
     "desk.html",
+    "doors.html",
     "package-lock.json",
     "package.json",
     "public.html",
@@ -28,14 +29,17 @@ const SOURCES: [&str; 17] = [
     "verify.html",
     "vite.config.ts",
     "vite.desk.config.ts",
+    "vite.doors.config.ts",
     "vite.vote.config.ts",
     "vite.trustee.config.ts",
     "vote.html",
 ];
 /// What `npm run build` makes of them.
-const BUILT: [&str; 10] = [
+const BUILT: [&str; 12] = [
     "assets",
     "desk.html",
+    "doors-worker.js",
+    "doors.html",
     "public.html",
     "start.html",
     "trustee.html",

@@ -27,9 +27,11 @@ include!(concat!(env!("OUT_DIR"), "/pages.rs"));
 
 /// The page that lists the public polls and says how to vote.
 const START: &str = "start.html";
+/// The page for the work at doors: the only one that may use the camera, to read the stubs of slips.
+const DOORS: &str = "doors.html";
 /// Paths of the pages, with their files. `/r` is the link in SMS, where owners who live elsewhere enter their slip's serial. People
 /// type paths in part and with a slash at the end, so `/v` and `/p` are pages too, and [`mount`] adds the slash.
-const PAGES: [(&str, &str); 10] = [
+const PAGES: [(&str, &str); 12] = [
     ("/v/{poll}", "vote.html"),
     ("/v", "vote.html"),
     ("/r", "vote.html"),
@@ -39,6 +41,9 @@ const PAGES: [(&str, &str); 10] = [
     ("/trustee", "trustee.html"),
     ("/", START),
     ("/desk", "desk.html"),
+    ("/doors", DOORS),
+    // Keeps `/doors` in the phone. A service worker reaches only what is below its own folder.
+    ("/doors-worker.js", "doors-worker.js"),
     // One-time links for the staff. The secret stands behind `#`.
     ("/invite", "desk.html"),
 ];
@@ -189,7 +194,12 @@ fn missing() -> HttpResponse {
 }
 
 fn page(request: &HttpRequest, service: &Service, name: &str) -> HttpResponse {
-    service.pages().0.get(name).map_or_else(missing, |file| sent(request, file, POLICY, ASK_AGAIN))
+    let mut response = service.pages().0.get(name).map_or_else(missing, |file| sent(request, file, POLICY, ASK_AGAIN));
+    if name == DOORS {
+        let camera = header::HeaderValue::from_static("camera=(self), geolocation=(), microphone=()");
+        response.headers_mut().insert(header::PERMISSIONS_POLICY, camera);
+    }
+    response
 }
 
 /// The answer to an address that does not exist, for somebody who looks at it in a browser: the start page, which leads on. `None`

@@ -44,6 +44,12 @@ stories! {
         }
     }
 
+    fn only_the_page_for_doors_may_use_the_camera(server) {
+        for (address, camera) in [("/doors", "camera=(self),"), ("/desk", "camera=(),"), ("/r", "camera=(),")] {
+            assert!(server.get(address).header("permissions-policy").unwrap().starts_with(camera), "{address}");
+        }
+    }
+
     fn what_people_type_leads_to_a_page(server) {
         for address in ["/", "/p", "/p/", "/v", "/v/", "/r/", "/verify/", "/desk/", "/p/111111111111111111111a/", "/v/111111111111111111111a/"] {
             let answer = server.get(address);

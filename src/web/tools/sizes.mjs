@@ -42,6 +42,10 @@ const BUDGETS = new Map([
   ['desk.html', 1_500],
   ['assets/desk.js', 20_000],
   ['assets/desk-vue.js', 35_000],
+  ['doors.html', 1_500],
+  // With its own Vue.
+  ['assets/doors.js', 55_000],
+  ['doors-worker.js', 1_500],
 ]);
 
 /**
@@ -52,6 +56,7 @@ const FIRST_LOADS = new Map([
   ['vote.html', 60_000],
   ['public.html', 60_000],
   ['start.html', 60_000],
+  ['doors.html', 60_000],
   // On a laptop, once: browsers keep it.
   ['desk.html', 250_000],
 ]);
@@ -69,7 +74,7 @@ const pieces = new Map();
 const pages = new Map();
 /** The owner's screens with what they import: the page does not name them, but needs them at once. @type {string[]} */
 const screens = [];
-for (const configFile of ['vite.config.ts', 'vite.vote.config.ts', 'vite.desk.config.ts', 'vite.trustee.config.ts', 'vite.crypto.config.ts']) {
+for (const configFile of ['vite.config.ts', 'vite.vote.config.ts', 'vite.desk.config.ts', 'vite.doors.config.ts', 'vite.trustee.config.ts', 'vite.crypto.config.ts']) {
   const built = await build({ root, configFile: `${root}${configFile}`, logLevel: 'warn', build: { write: false } });
   for (const file of (Array.isArray(built) ? built : [built]).flatMap(({ output }) => output)) {
     const name = file.fileName.replace(/-[\w-]{8}(?=\.\w+$)/, '');

@@ -23,6 +23,9 @@ export const session = reactive<SessionState>({
   interrupted: false,
 });
 
+/** The page that is loaded anew when its reader changes. */
+const home = (): string => (location.pathname.startsWith('/doors') ? '/doors' : '/desk');
+
 let token = '';
 let renewal: Promise<boolean> | undefined;
 const goOn: (() => void)[] = [];
@@ -47,13 +50,14 @@ async function send(method: string, path: string, headers: Readonly<Record<strin
 async function enter(response: Response): Promise<void> {
   const { access_token: fresh, account } = (await response.json()) as Schema<'Session'>;
   const before = session.me?.id;
-  token = fresh;
   if (before !== undefined && before !== account) {
     // Somebody else sits down here: nothing of the one before may stay on the screen.
     forgetDrafts();
-    location.assign('/desk');
-    return;
+    location.assign(home());
+    // Never goes on: a request that waits must not be sent in the new name.
+    return new Promise(() => undefined);
   }
+  token = fresh;
   if (session.me === undefined) await learnWhoIAm();
   session.state = 'in';
   session.interrupted = false;
@@ -95,16 +99,16 @@ export async function signIn(login: string, password: string): Promise<void> {
   await enter(response);
 }
 
-/** Ends the session. Throws if that fails: on a shared computer nobody may believe that they are signed out. */
-export async function signOut(): Promise<void> {
+/** Ends the session, then lets the page `forget` what it kept. Throws if that fails: on a shared computer nobody may believe that they are signed out. */
+export async function signOut(forget: () => void | Promise<void> = forgetDrafts): Promise<void> {
   const close = (): Promise<Response> => send('DELETE', 'sessions/current', { Authorization: `Bearer ${token}` });
   let response = await close();
   // The access token lasts for minutes, the session for days.
   if (response.status === 401 && (await renew())) response = await close();
   if (!response.ok && response.status !== 401) throw await refused(response);
   token = '';
-  forgetDrafts();
-  location.assign('/desk');
+  await forget();
+  location.assign(home());
 }
 
 /** Waits until somebody has signed in again. */

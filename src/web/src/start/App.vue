@@ -63,6 +63,7 @@ watch(lang, () => (document.title = `${say(T.title)} · ${say(T.service)}`), { i
       <h2>{{ say(T.others) }}</h2>
       <ul class="ways">
         <li><a href="/desk">{{ say(T.staff) }}</a></li>
+        <li><a href="/doors">{{ say(T.doors) }}</a></li>
         <li><a href="/verify">{{ say(T.auditor) }}</a></li>
         <li><span>{{ say(T.trustee) }}</span></li>
       </ul>

@@ -18,6 +18,7 @@ export const T = {
   lost: said('没有票单？请找楼栋长或居委会，也可以用纸质选票。', 'No slip? Ask the chief of your building or the residents\' committee. You can also vote on paper.'),
   others: said('其他人', 'Others'),
   staff: said('筹备组和工作人员：工作台', 'Preparatory group and staff: the desk'),
+  doors: said('上门送票单：我的楼栋', 'Delivering slips: my stairs'),
   trustee: said('计票受托人：打开发给您的链接，按里面的说明做', 'Trustees: open the link you were given and follow it'),
   auditor: said('核对选举档案', 'Check the record of a vote'),
   demo: said('试一试：点一下，就以这个人的身份登录', 'Try it: one click signs you in as one of them'),

@@ -6,6 +6,7 @@ const LOADERS = {
   check: () => import('./parts/CheckScreen.vue'),
   denial: () => import('./parts/DenialScreen.vue'),
   official: () => import('./parts/OfficialPart.vue'),
+  reminder: () => import('./parts/ReminderPart.vue'),
 };
 
 /** Without a connection it is tried again until there is one. */
@@ -13,6 +14,7 @@ const later = (loader: () => Promise<{ default: Component }>): Component =>
   defineAsyncComponent({ loader, onError: (_, retry) => void setTimeout(retry, 2000) });
 
 export const [AsideScreen, CheckScreen, DenialScreen, OfficialPart] = [later(LOADERS.aside), later(LOADERS.check), later(LOADERS.denial), later(LOADERS.official)];
+export const ReminderPart = later(LOADERS.reminder);
 
 /** Draws what is to be kept. */
 export const loadPicture = (): Promise<typeof import('../base/picture.ts')> => import('../base/picture.ts');

@@ -1,8 +1,9 @@
 /** Sheets that the service makes, printed on A4: nothing is cut off or torn, and no sheet is wasted. */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import type { Browser } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { readCodes } from './copier.ts';
 import { launch } from './site.ts';
 
 let browser: Browser;
@@ -18,11 +19,19 @@ interface Block {
   readonly over: number;
 }
 
-/** Prints a file of `tests/printed`. Returns the number of its pages, and the blocks of a kind as they lie on paper. */
-async function print(name: string, kind: string): Promise<{ pages: number; blocks: Block[] }> {
+/** What the slips in these files lead to. */
+const LINK = 'https://vote.example.cn/v/o3JHbEwRLoXJh1o3JHbEwR#My9nJ-ruuhJC-Dt8gP-ZhGg1C.ABCD1234';
+
+async function load(name: string): Promise<Page> {
   const page = await browser.newPage({ viewport: { width: Math.round((210 / 25.4) * 96), height: 1000 } });
   await page.emulateMedia({ media: 'print' });
   await page.setContent(readFileSync(fileURLToPath(new URL(`../../../../tests/printed/${name}`, import.meta.url)), 'utf8'));
+  return page;
+}
+
+/** Prints a file of `tests/printed`. Returns the number of its pages, and the blocks of a kind as they lie on paper. */
+async function print(name: string, kind: string): Promise<{ pages: number; blocks: Block[] }> {
+  const page = await load(name);
   const blocks = await page.locator(kind).evaluateAll((all) => {
     const millimetres = (pixels: number): number => (pixels / 96) * 25.4;
     return all.map((own) => {
@@ -66,5 +75,19 @@ it('prints each sheet of a ballot on a page of its own', async () => {
     // The label keeps its height, so nothing in it may reach over the line where it is cut off.
     const labels = await print(name, '.label');
     for (const { over } of labels.blocks) expect(over).toBeLessThan(0.1);
+  }
+});
+
+it('every code is read again from a bad copy', async () => {
+  for (const [name, kind] of [['slips', '.page'], ['slips_longest', '.slip'], ['ballots', '.paper:has(svg)'], ['ballots_long', '.paper:has(svg)']] as const) {
+    const page = await load(`${name}.html`);
+    const sheets = await page.locator(kind).all();
+    expect(sheets.length, name).toBeGreaterThan(0);
+    for (const sheet of sheets) {
+      // Each code has a serial printed beside it. On slips, the first of the two is the link.
+      const serials = (await sheet.innerText()).match(/\b[0-9A-Z]{4}-[0-9A-Z]{4}\b/g) ?? [];
+      expect(await readCodes(sheet, name, 'copy'), name).toEqual(serials.map((serial, at) => (name.startsWith('slips') && at % 2 === 0 ? LINK : serial)));
+    }
+    await page.close();
   }
 });

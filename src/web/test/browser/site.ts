@@ -62,11 +62,17 @@ export const executable = [process.env['CHROMIUM'], '/usr/bin/chromium-headless-
 /** Nothing that a browser does of its own accord: no other host is asked for anything. */
 const QUIET = ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync'];
 
-export const launch = (): Promise<Browser> => {
+function settings(more: readonly string[] = []) {
   if (!executable) throw new Error('there is no chromium; its path can be given as CHROMIUM');
   // A browser that runs as root cannot have its sandbox; nothing but our own pages is opened.
-  return chromium.launch({ executablePath: executable, chromiumSandbox: process.getuid?.() !== 0, args: QUIET });
-};
+  return { executablePath: executable, chromiumSandbox: process.getuid?.() !== 0, args: [...QUIET, ...more] };
+}
+
+export const launch = (): Promise<Browser> => chromium.launch(settings());
+
+/** A browser that keeps what pages store in a folder, as a phone does. */
+export const launchWithDisk = (folder: string, options: Parameters<Browser['newContext']>[0], more: readonly string[]): Promise<BrowserContext> =>
+  chromium.launchPersistentContext(folder, { ...options, ...settings(more) });
 
 export interface Look {
   readonly width?: number;

@@ -4,7 +4,7 @@ import { computed } from 'vue';
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
-import { KINDS as NAMES } from '../../public/notices/words.ts';
+import { nameKind } from '../../public/notices/words.ts';
 import { api, read, readVersion } from '../client.ts';
 import { linkTo } from '../link.ts';
 import NoticeText from '../parts/NoticeText.vue';
@@ -35,7 +35,7 @@ const asked = ask(async () => {
 <template>
   <p><RouterLink :to="linkTo('notices', community, poll)">← {{ say(T.back) }}</RouterLink></p>
   <AskedPart v-slot="{ value: { own, about, until } }" :asked="asked">
-    <h1>{{ say(NAMES[own.value.kind] ?? T.notice) }}</h1>
+    <h1>{{ say(nameKind(own.value.kind, own.value.parts[0]?.text)) }}</h1>
     <HangPart v-if="own.value.digest" :community="community" :poll="about" :notice="own.value" :until="until" :writes="writes" :posts="roles.some((role) => role !== 'teller' && role !== 'auditor' && role !== 'operator')" @changed="asked.again()" />
     <DraftForm v-else-if="writes" :community="community" :poll="poll" :own="own" :leads="roles.includes('chair')" @frozen="asked.again()" />
     <NoticeText v-else :parts="own.value.parts" />

@@ -10,7 +10,7 @@ import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { serviceNow } from '../../base/service.ts';
-import { KINDS as NAMES } from '../../public/notices/words.ts';
+import { nameKind } from '../../public/notices/words.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { isInGroup, usePlace } from '../work.ts';
@@ -52,12 +52,11 @@ const lines = computed((): readonly Line[] => {
   if (!asked.value) return [];
   const { own, notices } = asked.value;
   const elects = own.items.some((item) => item.type === 'committee');
-  const nameOf = (kind: string): Said => NAMES[kind] ?? said(kind, kind);
   const known = KINDS.filter((kind) => elects || !kind.election).flatMap((kind): Line[] => {
-    const line = { kind, name: nameOf(kind.kind), time: timeOf(kind, own.state) };
+    const line = { kind, name: nameKind(kind.kind), time: timeOf(kind, own.state) };
     const written = notices.filter((notice) => notice.kind === kind.kind);
     if (written.length === 0) return own.state === 'cancelled' ? [] : [line];
-    return written.map((notice) => ({ ...line, notice }));
+    return written.map((notice) => ({ ...line, notice, name: nameKind(notice.kind, notice.parts[0]?.text) }));
   });
   const corrections = notices.filter((notice) => notice.kind === 'correction').map((notice): Line => ({ kind: undefined, name: T.corrects, notice, time: 'now' }));
   return [...known, ...corrections];

@@ -9,6 +9,7 @@ export const MESSAGES: Readonly<Record<string, Said>> = {
   ballot_received: said('收到选票', 'Ballot received'),
   ballot_voided: said('选票作废', 'Ballot voided'),
   paper_received: said('收到纸质票', 'Paper ballot received'),
+  vote_reminder: said('投票提醒', 'Reminder to vote'),
 };
 
 export const SENT: Readonly<Record<string, Said>> = {

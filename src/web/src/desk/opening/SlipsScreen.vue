@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Prints the slips by stair, after a trial of one. */
+/** Prints the slips by stair, after a trial of one, and those of a torn page again. */
 import { ref, shallowRef } from 'vue';
 import { ask, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
@@ -10,7 +10,9 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import SheetView from '../parts/SheetView.vue';
+import TestPage from '../parts/TestPage.vue';
 import { nameStair } from '../words.ts';
+import ReprintDialog from './ReprintDialog.vue';
 import { onPaper, readStairs } from './steps.ts';
 import { S } from './words.ts';
 
@@ -43,6 +45,13 @@ const show = (which: Schema<'SheetAsked'>, name: string, stairs: readonly string
     const html = await read(api.POST('/api/v1/communities/{community}/polls/{poll}/slips/sheet', { params, body: which, parseAs: 'text' }));
     sheet.value = { html, name, stairs };
   });
+
+/** The stair with a torn page, while its dialog is open. */
+const torn = shallowRef<Schema<'SlipsOfStair'>>();
+function reprint(numbers: number[]): Promise<void> {
+  torn.value = undefined;
+  return show({ numbers }, say(S.reprint), []);
+}
 </script>
 
 <template>
@@ -55,6 +64,7 @@ const show = (which: Schema<'SheetAsked'>, name: string, stairs: readonly string
       <p v-if="!contact" class="panel bad">{{ say(S.contact) }} <RouterLink :to="linkTo('items', community, poll)">{{ say(S.fill) }}</RouterLink></p>
       <FormProblem :problem="problem" />
       <p>{{ say(S.pages) }}</p>
+      <TestPage :poll="poll" />
       <p>
         <button type="button" class="button" :class="{ main: printed.size === 0 }" :disabled="sending" @click="show({ number: 1 }, say(S.trial), [])">{{ say(S.trial) }}</button>
         <span class="hint">{{ say(S.trialHint) }}</span>
@@ -71,6 +81,7 @@ const show = (which: Schema<'SheetAsked'>, name: string, stairs: readonly string
               <td class="number">{{ onPaper(stair) - stair.waiting }}</td>
               <td>
                 <button type="button" class="small-button" :disabled="sending" :aria-label="`${say(S.print)} ${say(nameStair(stair))}`" @click="show({ building: stair.building, stair: stair.stair }, nameOf(stair), [nameOf(stair)])">{{ say(S.print) }}</button>
+                {{ ' ' }}<button v-if="stair.waiting > 0" type="button" class="small-button" :aria-label="`${say(S.reprint)} ${say(nameStair(stair))}`" @click="torn = stair">{{ say(S.reprint) }}</button>
                 <small v-if="printed.has(nameOf(stair))" class="ready"> ✓ {{ say(S.opened) }}</small>
               </td>
             </tr>
@@ -79,6 +90,7 @@ const show = (which: Schema<'SheetAsked'>, name: string, stairs: readonly string
       </div>
       <p class="actions"><button type="button" class="button" :disabled="sending" @click="show({}, say(S.all), stairs.map(nameOf))">{{ say(S.all) }}</button></p>
     </template>
+    <ReprintDialog v-if="torn" :community="community" :poll="poll" :place="torn" @close="torn = undefined" @picked="reprint" />
     <SheetView v-if="sheet" :html="sheet.html" :name="sheet.name" @close="sheet = undefined" @printed="notePrinted(sheet.stairs)" />
   </AskedPart>
 </template>

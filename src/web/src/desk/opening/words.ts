@@ -148,5 +148,7 @@ export const S = {
   contact: said('票单上还没有联系人。请先填好：业主不会用手机时要找他。', 'The slips name no contact yet. Enter one first: owners who do not vote by phone need it.'),
   fill: said('去填写', 'Enter it'),
   none: said('名册冻结以后才有票单。', 'There are slips once the voters are frozen.'),
-  pages: said('每张 A4 纸四张票单，沿虚线剪开。', 'Four slips on a sheet of A4; cut along the dashed lines.'),
+  pages: said('每张 A4 纸四张票单，沿横的虚线剪开。右边的存根，送到时签字撕下。', 'Four slips on a sheet of A4; cut them apart. The stub on the right is signed and torn off at the door.'),
+  reprint: said('补印几张', 'Some again'),
+  reprintHow: said('勾出印坏的那几户。印坏的请销毁：上面的码还能用。票单丢了的，请到那一户的页面补发。', 'Tick the spoiled slips, and destroy them: their codes still work. A lost slip is replaced on the flat’s page.'),
 } satisfies Record<string, Said>;

@@ -7,10 +7,12 @@ import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { api, read } from '../client.ts';
+import { onPaper } from '../opening/steps.ts';
 import type { ListQuery } from '../pages.ts';
 import ListFrame from '../parts/ListFrame.vue';
 import SheetView from '../parts/SheetView.vue';
-import { readTurnout } from '../voting/stairs.ts';
+import TestPage from '../parts/TestPage.vue';
+import { readSlips } from '../voting/stairs.ts';
 import { nameStair } from '../words.ts';
 import BalancePart from './BalancePart.vue';
 import { usePapers } from './papers.ts';
@@ -18,7 +20,7 @@ import { STATES, T } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const { params, asked, isTeller } = usePapers(community, poll);
-const stairs = ask(() => readTurnout(community, poll));
+const stairs = ask(async () => (await readSlips(community, poll)).map((own) => ({ ...own, voters: onPaper(own) + own.sent + own.not_sent + own.without })));
 const sheet = shallowRef<string>();
 const { sending, problem, send } = useForm();
 
@@ -50,10 +52,10 @@ async function show(body: Schema<'VotersAsked'>): Promise<void> {
   await asked.again();
 }
 
-const printStair = ({ building, stair, turnout }: Schema<'OfStair'>): Promise<void> =>
+const printStair = ({ building, stair, voters }: Schema<'SlipsOfStair'> & { voters: number }): Promise<void> =>
   send(async () => {
     // Another teller may use the new stock first.
-    while (!(await issue({ building, stair }))) await addStock(Math.max(1, turnout.entitled.people - (asked.value?.papers.balance.unused ?? 0)));
+    while (!(await issue({ building, stair }))) await addStock(Math.max(1, voters - (asked.value?.papers.balance.unused ?? 0)));
     await show({ building, stair });
   });
 const page = ({ q, cursor }: ListQuery) =>
@@ -70,6 +72,7 @@ const page = ({ q, cursor }: ListQuery) =>
       <p v-if="value.length === 0 || !['announced', 'open'].includes(own.state)" class="panel">{{ say(T.printWhen) }}</p>
       <template v-else>
         <p>{{ say(T.printHow) }}</p>
+        <TestPage :poll="poll" />
         <table class="list">
           <thead>
             <tr><th scope="col">{{ say(T.stair) }}</th><th scope="col" class="number">{{ say(T.voters) }}</th><td></td></tr>
@@ -77,7 +80,7 @@ const page = ({ q, cursor }: ListQuery) =>
           <tbody>
             <tr v-for="stair in value" :key="nameStair(stair).zh">
               <th scope="row">{{ say(nameStair(stair)) }}</th>
-              <td class="number">{{ stair.turnout.entitled.people }}</td>
+              <td class="number">{{ stair.voters }}</td>
               <td>
                 <button type="button" class="small-button" :disabled="sending" :aria-label="`${say(T.printStair)} ${say(nameStair(stair))}`" @click="printStair(stair)">{{ say(T.printStair) }}</button>
               </td>

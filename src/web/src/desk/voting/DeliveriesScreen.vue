@@ -16,12 +16,13 @@ import { HANDED, SLIPS } from '../roll/words.ts';
 import { quiet, tell } from '../told.ts';
 import { labelled } from '../words.ts';
 import { loadWork, rolesIn, usePlace } from '../work.ts';
-import { readTurnout } from './stairs.ts';
+import DoorsPart from './DoorsPart.vue';
+import { readSlips } from './stairs.ts';
 import { T } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
-const stairs = ask(() => readTurnout(community, poll));
+const stairs = ask(() => readSlips(community, poll));
 const place = usePlace();
 const delivers = computed(() => rolesIn(place.community.value).some((role) => ['chair', 'member', 'teller', 'canvasser'].includes(role)));
 
@@ -56,6 +57,7 @@ const record = (): Promise<void> =>
   <AskedPart v-slot="{ value }" :asked="stairs">
     <p v-if="value.length === 0" class="panel">{{ say(T.deliveriesWhen) }}</p>
     <template v-else>
+      <DoorsPart :community="community" :poll="poll" @changed="refresh" />
       <form v-if="delivers" class="card" @submit.prevent="record">
         <TextField v-model="serial" :label="say(T.serial)" :hint="say(T.neverScan)" :most="16" :wrong="wrong['serial']" />
         <ChoiceField v-model="how" class="inline" :label="say(T.how)" :choices="ways" />

@@ -1,12 +1,23 @@
-/** Turnout by stair. */
+/** Turnout and slips by stair. */
 import { asRefused, type Schema } from '../../base/asked.ts';
 import { api, read } from '../client.ts';
+import { readStairs } from '../opening/steps.ts';
 
-/** In the order in which people walk; none before the voters are frozen. */
+/** In the order in which people walk; none before the voting. */
 export async function readTurnout(community: string, poll: string): Promise<Schema<'OfStair'>[]> {
   try {
     const { stairs } = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/turnout', { params: { path: { community, poll } } }));
     return stairs.sort((one, other) => `${one.building} ${one.stair}`.localeCompare(`${other.building} ${other.stair}`, 'zh', { numeric: true }));
+  } catch (reason) {
+    if (['voters_not_frozen', 'not_open_yet'].includes(asRefused(reason).code)) return [];
+    throw reason;
+  }
+}
+
+/** The slips of each stair, which are there before the voting begins; none before the voters are frozen. */
+export async function readSlips(community: string, poll: string): Promise<readonly Schema<'SlipsOfStair'>[]> {
+  try {
+    return await readStairs(community, poll);
   } catch (reason) {
     if (asRefused(reason).code === 'voters_not_frozen') return [];
     throw reason;

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 /** The frozen notices; one of them, if its digest stands in the address. */
-import { said } from '../../audit/said.ts';
 import { json } from '../../base/api.ts';
 import { say } from '../../base/lang.ts';
 import { query, type Page, type RowOf } from '../../base/asked.ts';
@@ -9,7 +8,7 @@ import MoreRows from '../../base/parts/MoreRows.vue';
 import { linkTo } from '../place.ts';
 import { path, type Poll } from '../poll.ts';
 import OneNotice from './OneNotice.vue';
-import { KINDS, W } from './words.ts';
+import { nameKind, W } from './words.ts';
 
 const { more } = defineProps<{ poll: Poll; more: string }>();
 type Row = RowOf<'/api/v1/public/polls/{poll}/notices'>;
@@ -26,7 +25,7 @@ const page = (cursor: string | undefined): Promise<Page<Row>> => json(path(`noti
           <li v-for="row in rows" :key="row.digest ?? row.title">
             <a :href="linkTo('notices', row.digest)">
               <b lang="zh-CN">{{ row.title }}</b>
-              <span class="soft">{{ say(KINDS[row.kind] ?? said(row.kind, row.kind)) }}<template v-if="row.frozen_at"> · {{ say(day(row.frozen_at)) }}</template></span>
+              <span class="soft">{{ say(nameKind(row.kind, row.title)) }}<template v-if="row.frozen_at"> · {{ say(day(row.frozen_at)) }}</template></span>
             </a>
           </li>
         </ul>

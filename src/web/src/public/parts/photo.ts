@@ -4,14 +4,14 @@
  */
 const LONG_SIDE = 2000;
 
-export async function prepared(file: Blob): Promise<Blob> {
+export async function prepared(file: Blob, longSide = LONG_SIDE): Promise<Blob> {
   if (!file.type.startsWith('image/')) return file;
   const address = URL.createObjectURL(file);
   try {
     const image = new Image();
     image.src = address;
     await image.decode();
-    const scale = Math.min(1, LONG_SIDE / Math.max(image.naturalWidth, image.naturalHeight));
+    const scale = Math.min(1, longSide / Math.max(image.naturalWidth, image.naturalHeight));
     const canvas = document.createElement('canvas');
     canvas.width = Math.max(1, Math.round(image.naturalWidth * scale));
     canvas.height = Math.max(1, Math.round(image.naturalHeight * scale));

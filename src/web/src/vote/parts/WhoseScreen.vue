@@ -6,6 +6,7 @@ import { say } from '../../base/lang.ts';
 import { areaSaid, endSaid, placeSaid, pollSaid, timeSaid } from '../format.ts';
 import LossNote from '../../base/parts/LossNote.vue';
 import { clearChoices } from '../choosing.ts';
+import { ReminderPart } from '../later.ts';
 import { startBallot, state } from '../voting.ts';
 import { W } from '../words.ts';
 import RestorePart from './RestorePart.vue';
@@ -53,4 +54,5 @@ const isWeChat = /MicroMessenger/.test(navigator.userAgent);
     <p class="panel" role="status">{{ say(W.notMineHint) }}</p>
     <HelperPart :contact="state.poll?.contact" />
   </template>
+  <ReminderPart v-if="!counts" />
 </template>

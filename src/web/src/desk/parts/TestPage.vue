@@ -1,0 +1,46 @@
+<script setup lang="ts">
+/** A page without any secret that shows whether the printer keeps size and margins, and whether its codes can be read. */
+import { shallowRef, useTemplateRef } from 'vue';
+import { said } from '../../audit/said.ts';
+import { say } from '../../base/lang.ts';
+import QrCode from '../../base/QrCode.vue';
+import SheetView from './SheetView.vue';
+
+const { poll } = defineProps<{ poll: string }>();
+/** As long as the link of a slip, so that its code is as fine. */
+const link = `${location.origin}/p/${poll}?${'test-page'.padEnd(34, '-')}`;
+/** The frame is where the print of slips comes nearest to the paper's edge. */
+const STYLE =
+  '@page{size:A4;margin:0}body{margin:0;color:#000;font:14pt/1.6 sans-serif}.page{box-sizing:border-box;width:210mm;padding:5mm 8mm 0}' +
+  '.frame{box-sizing:border-box;height:287mm;padding:15mm;border:1px solid}.ruler{box-sizing:border-box;width:100mm;height:5mm;border:2px solid;border-top:0}svg{width:34mm}';
+const source = useTemplateRef<HTMLElement>('source');
+const html = shallowRef<string>();
+function show(): void {
+  html.value = `<style>${STYLE}</style>${source.value?.innerHTML ?? ''}`;
+}
+const T = {
+  name: said('打印机测试页', 'Printer test page'),
+  frame: said('1. 四条边框都印出来了吗？缺了：纸张选 A4，边距选“无”。', '1. Are all four sides of the frame there? If not, choose A4 and no margins.'),
+  ruler: said('2. 下面这条线是 10 厘米吗？不是：缩放选 100%。', '2. Is this line 10 cm long? If not, print at 100 %.'),
+  code: said('3. 手机扫得出这个码吗？扫不出：关掉省墨模式，或者换墨。', '3. Does a phone read this code? If not, switch toner saving off or change the toner.'),
+  side: said('4. 票单和选票请单面打印。', '4. Print slips and ballots on one side only.'),
+};
+</script>
+
+<template>
+  <p><button type="button" class="button" @click="show">{{ say(T.name) }}</button></p>
+  <div ref="source" hidden>
+    <section class="page">
+      <div class="frame">
+        <h2>{{ say(T.name) }}</h2>
+        <p>{{ say(T.frame) }}</p>
+        <p>{{ say(T.ruler) }}</p>
+        <div class="ruler"></div>
+        <p>{{ say(T.code) }}</p>
+        <QrCode :text="link" :label="say(T.name)" />
+        <p>{{ say(T.side) }}</p>
+      </div>
+    </section>
+  </div>
+  <SheetView v-if="html" :html="html" :name="say(T.name)" @close="html = undefined" />
+</template>

@@ -1,0 +1,118 @@
+<script setup lang="ts">
+/** The work at doors, seen from the desk: the way to the phone's page, sheets to print, and the doors that need somebody. */
+import { computed, ref, shallowRef } from 'vue';
+import { useRouter } from 'vue-router';
+import type { Said } from '../../audit/said.ts';
+import { ask, type Schema } from '../../base/asked.ts';
+import { room } from '../../base/figures.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import QrCode from '../../base/QrCode.vue';
+import { groupByStair, judgeDoor, needsCare, type Door } from '../../doors/doors.ts';
+import VisitText from '../../doors/VisitText.vue';
+import { STATUSES } from '../../doors/words.ts';
+import { api, download, read } from '../client.ts';
+import { saveBytes } from '../file.ts';
+import { linkTo } from '../link.ts';
+import SheetView from '../parts/SheetView.vue';
+import { tell } from '../told.ts';
+import { nameStair } from '../words.ts';
+import { isInGroup, rolesIn, usePlace } from '../work.ts';
+import './voting.css';
+import { D, PHOTO_RULES, T, unreached } from './words.ts';
+
+const { community, poll } = defineProps<{ community: string; poll: string }>();
+const emit = defineEmits<{ changed: [] }>();
+const path = { community, poll };
+const asked = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/doors', { params: { path } })));
+const [place, router] = [usePlace(), useRouter()];
+const roles = computed(() => rolesIn(place.community.value));
+const seesOwners = computed(() => roles.value.some((role) => ['chair', 'member', 'supervisor', 'canvasser'].includes(role)));
+const address = `${location.origin}/doors`;
+
+/** The number of the chosen stair's first voter; 0 for all stairs. */
+const chosen = ref(0);
+const stairs = computed(() => groupByStair(asked.value?.doors ?? []));
+const stair = computed(() => stairs.value.find(([first]) => first.number === chosen.value));
+const rows = computed(() => stair.value?.filter(({ visits }) => visits.length > 0) ?? asked.value?.doors.filter(needsCare) ?? []);
+
+const sheet = shallowRef<{ html: string; name: Said }>();
+const { sending, problem, send } = useForm();
+const show = (which: 'lists' | 'register'): Promise<void> =>
+  send(async () => {
+    const query = stair.value ? { building: stair.value[0].building, stair: stair.value[0].stair } : {};
+    const html = await read(api.GET(`/api/v1/communities/{community}/polls/{poll}/doors/${which}`, { params: { path, query }, parseAs: 'text' }));
+    sheet.value = { html, name: D[which] };
+  });
+const draftNotice = (): Promise<void> =>
+  send(async () => {
+    const { notice } = await read(api.POST('/api/v1/communities/{community}/polls/{poll}/doors/notice', { params: { path } }));
+    await router.push(linkTo(`notices/${notice}`, community, poll));
+  });
+const setRule = (event: Event): Promise<void> =>
+  send(async () => {
+    const body = { photo_rule: (event.target as HTMLSelectElement).value as Schema<'PhotoRule'> };
+    await api.POST('/api/v1/communities/{community}/polls/{poll}/doors/photo-rule', { params: { path }, body });
+    await asked.again();
+    tell(D.ruleSet);
+  });
+const withdraw = (visit: string): Promise<void> =>
+  send(async () => {
+    await api.POST('/api/v1/communities/{community}/polls/{poll}/visits/{visit}/take-back', { params: { path: { ...path, visit } } });
+    await asked.again();
+    emit('changed');
+  });
+const savePhoto = (door: Door, visit: string): Promise<void> =>
+  send(async () => saveBytes(await download(`/api/v1/communities/${community}/polls/${poll}/visits/${visit}/photo`), `${room(door).zh}.jpg`));
+</script>
+
+<template>
+  <AskedPart v-slot="{ value: { photo_rule: rule, unreachable } }" :asked="asked">
+    <section class="card at-doors">
+      <QrCode :text="address" :label="address" />
+      <h2>{{ say(D.heading) }}</h2>
+      <p>{{ say(D.how) }} <a :href="address">{{ say(D.open) }}</a></p>
+      <div v-if="roles.includes('chair')" class="field">
+        <label for="photo-rule">{{ say(D.rule) }}</label>
+        <select id="photo-rule" :value="rule" @change="setRule">
+          <option v-for="(name, value) in PHOTO_RULES" :key="value" :value="value">{{ say(name) }}</option>
+        </select>
+      </div>
+      <div class="field">
+        <label for="doors-stair">{{ say(D.which) }}</label>
+        <select id="doors-stair" v-model="chosen">
+          <option :value="0">{{ say(T.all) }}</option>
+          <option v-for="[first] in stairs" :key="first.number" :value="first.number">{{ say(nameStair(first)) }}</option>
+        </select>
+      </div>
+      <p class="actions">
+        <button type="button" class="button" :disabled="sending" @click="show('lists')">{{ say(D.lists) }}</button>
+        <button v-if="seesOwners" type="button" class="button" :disabled="sending" @click="show('register')">{{ say(D.register) }}</button>
+      </p>
+      <p v-if="unreachable > 0 && isInGroup(place.community.value)" class="panel warn">
+        {{ say(unreached(unreachable)) }} <button type="button" class="small-button" :disabled="sending" @click="draftNotice">{{ say(D.notice) }}</button>
+      </p>
+      <FormProblem :problem="problem" />
+      <table v-if="rows.length > 0" class="list">
+        <thead>
+          <tr><th scope="col">{{ say(stair ? T.room : D.care) }}</th><th scope="col">{{ say(D.visits) }}</th></tr>
+        </thead>
+        <tbody>
+          <tr v-for="door in rows" :key="door.number">
+            <th scope="row">{{ say(room(door)) }} <span class="badge">{{ say(STATUSES[judgeDoor(door)]) }}</span></th>
+            <td>
+              <p v-for="visit in door.visits" :key="visit.id">
+                <VisitText :visit="visit" />
+                <button v-if="visit.has_photo && seesOwners" type="button" class="small-button" :disabled="sending" @click="savePhoto(door, visit.id)">{{ say(D.photo) }}</button>
+                <button v-if="roles.includes('chair') && judgeDoor(door) === 'conflict'" type="button" class="small-button" :disabled="sending" @click="withdraw(visit.id)">{{ say(D.wrong) }}</button>
+              </p>
+            </td>
+          </tr>
+        </tbody>
+      </table>
+    </section>
+  </AskedPart>
+  <SheetView v-if="sheet" :html="sheet.html" :name="say(sheet.name)" @close="sheet = undefined" />
+</template>

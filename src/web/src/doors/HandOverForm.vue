@@ -1,0 +1,67 @@
+<script setup lang="ts">
+/** A delivery with its evidence: to whom, how related, signature, photo. */
+import { computed, ref, shallowRef } from 'vue';
+import type { Said } from '../audit/said.ts';
+import type { Schema } from '../base/asked.ts';
+import { say } from '../base/lang.ts';
+import ChoiceField from '../base/parts/ChoiceField.vue';
+import TextField from '../base/parts/TextField.vue';
+import type { Note } from './doors.ts';
+import { encodePhoto } from './photo.ts';
+import SignaturePad from './SignaturePad.vue';
+import { OUTCOMES, RELATIONS, SIGNATURES, T } from './words.ts';
+
+const { slip, photoRule } = defineProps<{ slip: string; photoRule: Schema<'PhotoRule'> }>();
+const emit = defineEmits<{ note: [Note] }>();
+const WAYS = ['in_person', 'household', 'letterbox'] as const;
+const way = ref<(typeof WAYS)[number] | ''>('in_person');
+const [relation, name, signed, signature, photo] = [ref(''), ref(''), ref('stub'), ref(''), ref('')];
+const hasRecipient = computed(() => way.value !== 'letterbox');
+const needsPhoto = computed(() => photoRule === 'always' || (photoRule === 'unsigned' && (!hasRecipient.value || signed.value === 'none')));
+const complaint = shallowRef<Said>();
+const encoding = ref(false);
+
+async function takePhoto(event: Event): Promise<void> {
+  const file = (event.target as HTMLInputElement).files?.[0];
+  if (!file) return;
+  encoding.value = true;
+  photo.value = await encodePhoto(file);
+  encoding.value = false;
+  complaint.value = photo.value ? undefined : T.photoBad;
+}
+
+function submit(): void {
+  const onGlass = hasRecipient.value && signed.value === 'glass';
+  complaint.value = onGlass && !signature.value ? T.signHere : needsPhoto.value && !photo.value ? T.photoNeeded : undefined;
+  if (complaint.value || !way.value) return;
+  // The service would refuse hidden characters, hours later.
+  const typed = name.value.replace(/[\p{C}\s]+/gu, ' ').trim();
+  const recipient = {
+    signed_stub: signed.value === 'stub',
+    ...(onGlass && { signature: signature.value }),
+    ...(way.value === 'household' && { relation: relation.value, ...(typed && { name: typed }) }),
+  };
+  emit('note', { outcome: way.value, slip, ...(hasRecipient.value && { recipient }), ...(photo.value && { photo: photo.value }) });
+}
+</script>
+
+<template>
+  <form @submit.prevent="submit">
+    <ChoiceField v-model="way" :label="say(T.whom)" :choices="WAYS.map((value) => ({ value, name: say(OUTCOMES[value]) }))" />
+    <template v-if="way === 'household'">
+      <ChoiceField v-model="relation" :label="say(T.relation)" :choices="RELATIONS.map((own) => ({ value: own.zh, name: say(own) }))" />
+      <TextField v-model="name" :label="say(T.name)" :most="40" optional />
+    </template>
+    <template v-if="hasRecipient">
+      <ChoiceField v-model="signed" :label="say(T.signed)" :choices="Object.entries(SIGNATURES).map(([value, own]) => ({ value, name: say(own) }))" />
+      <SignaturePad v-if="signed === 'glass'" v-model="signature" />
+    </template>
+    <template v-if="needsPhoto || photo || !hasRecipient">
+      <p class="hint">{{ say(T.photoHint) }}</p>
+      <label class="button"><input class="unseen" type="file" accept="image/*" capture="environment" @change="takePhoto" />{{ say(T.photo) }}</label>
+      <img v-if="photo" class="view" :src="`data:image/jpeg;base64,${photo}`" alt="" />
+    </template>
+    <p v-if="complaint" class="panel bad" role="alert">{{ say(complaint) }}</p>
+    <button type="submit" class="button main" :disabled="encoding">{{ say(T.save) }}</button>
+  </form>
+</template>

@@ -1,0 +1,29 @@
+<script setup lang="ts">
+/** Always in sight: how many taps wait in the phone, and what keeps them there. */
+import { useForm } from '../base/form.ts';
+import { say } from '../base/lang.ts';
+import FormProblem from '../base/parts/FormProblem.vue';
+import SignInForm from '../desk/entry/SignInForm.vue';
+import { session } from '../desk/session.ts';
+import { phone, refusedTaps, settleTap, waitingTaps } from './phone.ts';
+import { OUTCOMES, T, unsent } from './words.ts';
+
+const { problem, send } = useForm();
+</script>
+
+<template>
+  <p v-if="waitingTaps.length + refusedTaps.length > 0" class="queue warn">{{ say(unsent(waitingTaps.length + refusedTaps.length)) }}</p>
+  <p v-else class="queue">✓ {{ say(T.sent) }}</p>
+  <details v-if="session.state === 'out' || session.interrupted" class="panel warn">
+    <summary>{{ say(T.signIn) }}</summary>
+    <SignInForm :known="phone.snapshot?.login ?? ''" />
+  </details>
+  <div v-for="tap in refusedTaps.slice(0, 1)" :key="tap.key" class="panel bad" role="alert">
+    <p><b>{{ say(T.refused) }}</b><br /><span lang="zh-CN">{{ tap.flat }}</span> {{ say('visit' in tap ? OUTCOMES[tap.visit.outcome] : T.undo) }}<br />{{ tap.refusal }}</p>
+    <div class="pairs">
+      <button type="button" class="button" @click="send(() => settleTap(tap, 'retry'))">{{ say(T.retry) }}</button>
+      <button type="button" class="button danger" @click="send(() => settleTap(tap, 'discard'))">{{ say(T.discard) }}</button>
+    </div>
+  </div>
+  <FormProblem :problem="problem" />
+</template>

@@ -1,0 +1,15 @@
+<script setup lang="ts">
+/** A visit in words, on the phone and at the desk. */
+import type { Schema } from '../base/asked.ts';
+import { moment } from '../base/figures.ts';
+import { say } from '../base/lang.ts';
+import { OUTCOMES } from './words.ts';
+
+defineProps<{ visit: Schema<'Visit'> }>();
+</script>
+
+<template>
+  <span>
+    <b>{{ say(OUTCOMES[visit.outcome]) }} {{ visit.come_back_at && say(moment(visit.come_back_at)) }}</b> · <span lang="zh-CN">{{ visit.visitor }}</span> · {{ say(moment(visit.at)) }}
+  </span>
+</template>

@@ -1,0 +1,63 @@
+/** Doors as people see them: with the taps that wait, by stair and floor, each with one word. */
+import type { Schema } from '../base/asked.ts';
+import type { Deed } from './storage.ts';
+
+export type Door = Schema<'Door'>;
+export type Outcome = Schema<'VisitOutcome'>;
+/** What a person says about a visit. */
+export type Note = Omit<Schema<'NewVisit'>, 'id' | 'number' | 'at'>;
+export type Status = 'conflict' | 'wants_paper' | 'wants_help' | 'come_back' | 'nobody_home' | 'refused' | 'delivered' | 'sent' | 'no_slip' | 'waiting';
+
+const delivers = ({ outcome }: { outcome: Outcome }): boolean => ['in_person', 'household', 'letterbox'].includes(outcome);
+
+function applyDeed(door: Door, deed: Deed, by: string, visitor: string): Door {
+  if ('visit' in deed) {
+    const { id, number, outcome, at, come_back_at } = deed.visit;
+    if (number !== door.number || door.visits.some((visit) => visit.id === id)) return door;
+    const visit = { id, outcome, at, by, visitor, has_photo: false, conflicts: false, ...(come_back_at && { come_back_at }) };
+    return { ...door, state: delivers(visit) ? 'handed_over' : door.state, visits: [...door.visits, visit] };
+  }
+  const gone = door.visits.find(({ id }) => id === deed.withdraws);
+  if (!gone) return door;
+  const visits = door.visits.filter((visit) => visit !== gone);
+  const wasDelivery = door.state === 'handed_over' && delivers(gone) && !gone.conflicts && !visits.some((visit) => visit.conflicts && delivers(visit));
+  return { ...door, state: wasDelivery ? 'waiting' : door.state, visits };
+}
+
+/** The doors as they will be once the service has these deeds. */
+export const applyDeeds = (doors: readonly Door[], deeds: readonly Deed[], account: string, name: string): Door[] =>
+  doors.map((door) => deeds.reduce((changed, deed) => applyDeed(changed, deed, account, name), door));
+
+/** What the owner asked for and has not got yet. */
+export function findWish({ visits }: Door): 'wants_paper' | 'wants_help' | undefined {
+  const last = visits.filter(({ outcome }) => ['wants_paper', 'wants_help', 'wish_met'].includes(outcome)).pop()?.outcome;
+  return last === 'wants_paper' || last === 'wants_help' ? last : undefined;
+}
+
+/** The last visit that says more than a wish for an SMS. */
+export const findLastVisit = ({ visits }: Door): Schema<'Visit'> | undefined => visits.filter(({ outcome }) => outcome !== 'wants_reminder').pop();
+
+/** What matters most at a door. */
+export function judgeDoor(door: Door): Status {
+  const [last, wish] = [findLastVisit(door)?.outcome, findWish(door)];
+  if (door.visits.some(({ conflicts }) => conflicts)) return 'conflict';
+  if (wish) return wish;
+  if (last === 'come_back') return last;
+  if (door.state === 'handed_over') return 'delivered';
+  if (door.state === 'sent') return 'sent';
+  if (door.state !== 'waiting') return 'no_slip';
+  return last === 'nobody_home' || last === 'refused' ? last : 'waiting';
+}
+
+/** Whether somebody has to see to this door, beyond bringing its slip. */
+export const needsCare = (door: Door): boolean => ['conflict', 'wants_paper', 'wants_help', 'come_back'].includes(judgeDoor(door));
+
+function group(doors: readonly Door[], keyOf: (door: Door) => string): [Door, ...Door[]][] {
+  const groups = new Map<string, [Door, ...Door[]]>();
+  for (const door of doors) if (!groups.get(keyOf(door))?.push(door)) groups.set(keyOf(door), [door]);
+  return [...groups.values()];
+}
+
+export const groupByStair = (doors: readonly Door[]): [Door, ...Door[]][] => group(doors, ({ building, stair }) => `${building}\n${stair}`);
+/** `1203` is on floor 12. Rooms that name no floor stand together. */
+export const groupByFloor = (doors: readonly Door[]): [Door, ...Door[]][] => group(doors, ({ room }) => /^(\d+)\d\d\D*$/.exec(room)?.[1] ?? '');

@@ -1,0 +1,19 @@
+/** Prepares the phone for stairs without signal. */
+import { ref } from 'vue';
+
+/** Whether the page can be opened without signal. Without a service worker it works only as long as it stays open. */
+export const opensOffline = ref(false);
+
+export const loadDecoder = (): Promise<typeof import('./decoder.ts')> => import('./decoder.ts');
+
+async function keepPage(): Promise<void> {
+  await navigator.serviceWorker.register('/doors-worker.js', { scope: '/doors' });
+  await navigator.serviceWorker.ready;
+  opensOffline.value = true;
+}
+
+/** Asks the browser not to clear the taps when space runs out. */
+const keepStorage = async (): Promise<boolean> => navigator.storage.persist();
+
+/** A browser may lack or refuse each of these. The first screen and the scanner say what then does not work. */
+export const prepareOffline = (): Promise<unknown> => Promise.allSettled([keepPage(), keepStorage(), loadDecoder()]);

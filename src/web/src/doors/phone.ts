@@ -1,0 +1,140 @@
+/**
+ * Taps go to the phone's disk first, and from there to the service, in their order. A tap is removed only after the service has answered, and
+ * the service knows a repeated one by its id. So none is lost or doubled, whenever the phone dies.
+ */
+import { computed, shallowReactive } from 'vue';
+import type { Refused } from '../base/api.ts';
+import { asRefused, type Schema } from '../base/asked.ts';
+import { room } from '../base/figures.ts';
+import { api, read } from '../desk/client.ts';
+import { resume, session } from '../desk/session.ts';
+import { addTap, markTap, readAll, readPhoto, removeTap, saveSnapshot, type Deed, type Round, type Snapshot, type Tap } from './storage.ts';
+
+/** Milliseconds until a request is given up, and until the next attempt. */
+const [PATIENCE, PAUSE] = [60_000, 15_000];
+/** The doors are read again after so many milliseconds, to show what colleagues did. */
+const FRESH = 120_000;
+
+export const phone = shallowReactive<{ snapshot: Snapshot | undefined; taps: readonly Tap[]; problem: Refused | undefined; sending: boolean }>({
+  snapshot: undefined,
+  taps: [],
+  problem: undefined,
+  sending: false,
+});
+
+const own = computed(() => phone.taps.filter(({ account }) => account === phone.snapshot?.account));
+export const waitingTaps = computed(() => own.value.filter(({ refusal }) => !refusal));
+export const refusedTaps = computed(() => own.value.filter(({ refusal }) => refusal));
+
+/** The service's time, as well as the phone knows it. */
+export const now = (): number => Date.now() + (phone.snapshot?.skew ?? 0);
+
+async function reload(): Promise<void> {
+  [phone.snapshot, phone.taps] = await readAll();
+}
+
+function limit(): { signal: AbortSignal } {
+  const controller = new AbortController();
+  setTimeout(() => controller.abort(), PATIENCE);
+  return { signal: controller.signal };
+}
+
+async function post(tap: Tap): Promise<Schema<'Door'>> {
+  const path = { community: tap.community, poll: tap.poll };
+  if ('withdraws' in tap) {
+    return read(api.POST('/api/v1/communities/{community}/polls/{poll}/visits/{visit}/take-back', { params: { path: { ...path, visit: tap.withdraws } }, ...limit() }));
+  }
+  const photo = await readPhoto(tap);
+  return read(api.POST('/api/v1/communities/{community}/polls/{poll}/visits', { params: { path }, body: { ...tap.visit, ...(photo && { photo }) }, ...limit() }));
+}
+
+/** Whether the service has judged the tap itself. Anything else may pass by itself. */
+const isFinal = ({ status, code }: Refused): boolean => code !== 'busy' && [403, 404, 409, 410, 413, 415, 422].includes(status);
+
+async function sendTap(tap: Tap): Promise<void> {
+  const undone = 'withdraws' in tap && phone.taps.find((other) => 'visit' in other && other.visit.id === tap.withdraws);
+  try {
+    await removeTap(tap, await post(tap));
+  } catch (reason) {
+    const refused = asRefused(reason);
+    if (!isFinal(refused)) throw refused;
+    // The visit was refused, so there is nothing to take back.
+    if (undone && refused.status === 404) await Promise.all([removeTap(undone), removeTap(tap)]);
+    else await markTap(tap, refused.message);
+  }
+  await reload();
+}
+
+let readAt = 0;
+
+async function readRounds({ id, name, login }: Schema<'Me'>): Promise<void> {
+  const { communities } = await read(api.GET('/api/v1/work', limit()));
+  const rounds: Round[] = [];
+  let skew = 0;
+  for (const { community, name: estate, roles, polls } of communities) {
+    if (!roles.some((role) => ['chair', 'member', 'teller', 'canvasser'].includes(role))) continue;
+    for (const { poll, title } of polls.filter(({ state }) => ['announced', 'open', 'closed'].includes(state))) {
+      try {
+        const list = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/doors', { params: { path: { community, poll } }, ...limit() }));
+        skew = Date.parse(list.now) - Date.now();
+        rounds.push({ community, poll, title: title.includes(estate) ? title : `${estate} ${title}`, photoRule: list.photo_rule, doors: list.doors });
+      } catch (reason) {
+        if (asRefused(reason).code !== 'voters_not_frozen') throw reason;
+      }
+    }
+  }
+  await saveSnapshot({ account: id, name, login, skew, rounds });
+  readAt = Date.now();
+  await reload();
+}
+
+/** Sends what waits, and reads the doors again if they are stale. */
+async function sync(): Promise<void> {
+  if (phone.sending) return;
+  phone.sending = true;
+  try {
+    if (session.state === 'unknown') await resume();
+    for (let me = session.me; me; me = session.me) {
+      const { id } = me;
+      const tap = waitingTaps.value.find(({ account }) => account === id);
+      if (tap) await sendTap(tap);
+      else if (Math.abs(Date.now() - readAt) > FRESH) await readRounds(me);
+      else break;
+    }
+    phone.problem = undefined;
+  } catch (reason) {
+    phone.problem = asRefused(reason);
+  } finally {
+    phone.sending = false;
+  }
+}
+
+/** Sends and reads at once. */
+export function refresh(): void {
+  readAt = 0;
+  void sync();
+}
+
+/** Keeps a tap. Throws if the phone cannot store it. */
+export async function keepTap({ community, poll }: Round, door: Schema<'Door'>, deed: Deed, photo?: string): Promise<void> {
+  if (!phone.snapshot) throw new Error('a tap without doors');
+  await addTap({ ...deed, account: phone.snapshot.account, community, poll, flat: room(door).zh }, photo);
+  await reload();
+  void sync();
+}
+
+/** A person has read why a tap was refused. */
+export async function settleTap(tap: Tap, decision: 'retry' | 'discard'): Promise<void> {
+  await (decision === 'retry' ? markTap(tap, '') : removeTap(tap));
+  await reload();
+  refresh();
+}
+
+/** Shows what the phone has, and sends from then on whenever it can. Throws if the browser stores nothing. */
+export async function startPhone(): Promise<void> {
+  await reload();
+  addEventListener('online', refresh);
+  document.addEventListener('visibilitychange', () => void sync());
+  setInterval(() => void ((waitingTaps.value.length > 0 || !document.hidden) && sync()), PAUSE);
+  refresh();
+}

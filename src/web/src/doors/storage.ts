@@ -1,0 +1,85 @@
+/** What the phone keeps, also when it is switched off: the doors as the service last told them, and the taps that it has not confirmed. */
+import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
+import type { Schema } from '../base/asked.ts';
+
+/** The doors of one poll. */
+export interface Round {
+  readonly community: string;
+  readonly poll: string;
+  readonly title: string;
+  readonly photoRule: Schema<'PhotoRule'>;
+  readonly doors: readonly Schema<'Door'>[];
+}
+
+export interface Snapshot {
+  readonly account: string;
+  readonly name: string;
+  readonly login: string;
+  /** Milliseconds by which the service's clock is ahead of the phone's. */
+  readonly skew: number;
+  readonly rounds: readonly Round[];
+}
+
+/** A visit, or the id of one that is taken back. */
+export type Deed = { readonly visit: Schema<'NewVisit'> } | { readonly withdraws: string };
+
+export type Tap = Deed & {
+  /** Given by the database, in the order of the taps. */
+  readonly key: number;
+  /** Only this account sends it. */
+  readonly account: string;
+  readonly community: string;
+  readonly poll: string;
+  /** The flat in words, for when it is no longer among the doors. */
+  readonly flat: string;
+  /** Why the service did not take it. It stays until a person has read that. */
+  readonly refusal?: string;
+};
+
+interface Stores extends DBSchema {
+  snapshot: { key: 'own'; value: Snapshot };
+  taps: { key: number; value: Tap };
+  /** By the key of their tap: an old phone cannot hold an evening's photos in memory. */
+  photos: { key: number; value: string };
+}
+
+/** Opens the database for each use: phones cut the connections of a page in the background. */
+async function use<T>(work: (database: IDBPDatabase<Stores>) => Promise<T>): Promise<T> {
+  const database = await openDB<Stores>('yepiao.doors', 1, {
+    upgrade(fresh) {
+      fresh.createObjectStore('snapshot');
+      fresh.createObjectStore('taps', { keyPath: 'key', autoIncrement: true });
+      fresh.createObjectStore('photos');
+    },
+  });
+  return work(database).finally(() => database.close());
+}
+
+export const readAll = (): Promise<[Snapshot | undefined, Tap[]]> =>
+  use((database) => {
+    const both = database.transaction(['snapshot', 'taps']);
+    return Promise.all([both.objectStore('snapshot').get('own'), both.objectStore('taps').getAll()]);
+  });
+
+export const readPhoto = ({ key }: Tap): Promise<string | undefined> => use((database) => database.get('photos', key));
+export const saveSnapshot = (snapshot: Snapshot): Promise<unknown> => use((database) => database.put('snapshot', snapshot, 'own'));
+export const forgetSnapshot = (): Promise<void> => use((database) => database.clear('snapshot'));
+export const markTap = (tap: Tap, refusal: string): Promise<unknown> => use((database) => database.put('taps', { ...tap, refusal }));
+
+/** Resolves when the tap is on the disk. */
+export const addTap = (tap: Deed & Omit<Tap, 'key'>, photo?: string): Promise<unknown> =>
+  use((database) => {
+    const both = database.transaction(['taps', 'photos'], 'readwrite', { durability: 'strict' });
+    const added = both.objectStore('taps').add(tap as Tap);
+    return Promise.all([added.then((key) => (photo ? both.objectStore('photos').put(photo, key) : key)), both.done]);
+  });
+
+/** Removes a tap. The door that the service answered with takes its place in the same step, so that the phone never shows neither. */
+export const removeTap = ({ key, poll }: Tap, answer?: Schema<'Door'>): Promise<unknown> =>
+  use((database) => {
+    const all = database.transaction(['snapshot', 'taps', 'photos'], 'readwrite');
+    const store = all.objectStore('snapshot');
+    const update = (round: Round): Round => (round.poll === poll ? { ...round, doors: round.doors.map((door) => (door.number === answer?.number ? answer : door)) } : round);
+    const updated = store.get('own').then((old) => old && store.put({ ...old, rounds: old.rounds.map(update) }, 'own'));
+    return Promise.all([updated, all.objectStore('taps').delete(key), all.objectStore('photos').delete(key), all.done]);
+  });

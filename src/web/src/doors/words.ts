@@ -1,0 +1,79 @@
+import { said, type Said } from '../audit/said.ts';
+import type { Outcome, Status } from './doors.ts';
+
+export const T = {
+  heading: said('我的楼栋', 'My stairs'),
+  none: said('现在没有要送的票单。票单做好、组长给您分了楼栋以后，这里就有了。', 'No doors yet. They appear when the slips are made and the chair has given you buildings.'),
+  back: said('返回', 'Back'),
+  care: said('要再去的', 'To see to'),
+  sent: said('都已上传', 'All sent'),
+  noSignal: said('现在连不上，可以照常记。', 'No connection; carry on as usual.'),
+  refresh: said('上传并刷新', 'Send and refresh'),
+  signIn: said('要上传，请再登录一次', 'Sign in again to send'),
+  signOut: said('退出登录', 'Sign out'),
+  others: said('这部手机里还有别人没上传的记录，请他在这里登录一次。', 'This phone holds unsent notes of somebody else. Ask them to sign in here once.'),
+  ready: said('没有信号也能打开这一页。', 'This page opens without signal too.'),
+  keepOpen: said('没有信号时请不要关掉这一页。记下的不会丢。', 'Keep this page open while there is no signal. What you noted is safe.'),
+  noStorage: said('手机存不下，这一条没有记上。请清理手机空间，不要用无痕模式；先记在纸上。', 'The phone cannot store this, so it is not noted. Free some space and leave private mode; use paper meanwhile.'),
+  refused: said('这一条系统没有收', 'The service did not take this'),
+  retry: said('再传一次', 'Send again'),
+  discard: said('知道了，删掉', 'Delete it'),
+  undo: said('撤销', 'Undo'),
+
+  scan: said('扫存根', 'Scan a stub'),
+  aim: said('对准存根上的小码。', 'Aim at the small code on the stub.'),
+  secret: said('这不是存根上的码。大码是业主投票用的，请不要扫。', 'This is not a stub. The large code is for the owner to vote with; do not scan it.'),
+  unknown: said('没找到这张票单：不是您楼栋的、已经作废，或者是补发的。补发的请返回，点房号。', 'This slip is not of your stairs, is void, or is a replacement. For a replacement, go back and tap the door.'),
+  noCamera: said('打不开相机。请允许使用相机；或者返回，直接点房号。', 'The camera does not start. Allow it, or go back and tap the door.'),
+
+  quick: said('交给本人，已签存根', 'To the owner, stub signed'),
+  other: said('代收、信箱、手机签字', 'Family, letterbox, sign here'),
+  noSlip: said('这一户现在没有能送的票单，请组长补发。', 'There is no slip for this door; ask the chair for a new one.'),
+  conflict: said('两条记录对不上。请问清楚，由记错的人或组长撤销一条。', 'Two notes disagree. Find out which is wrong; its author or the chair undoes it.'),
+  history: said('上门记录', 'Visits'),
+  deliverer: said('送达人', 'Delivered by'),
+  whom: said('交给了谁', 'To whom'),
+  relation: said('是业主的', 'The owner’s'),
+  name: said('代收人姓名（可以不填）', 'Their name (optional)'),
+  signed: said('签字', 'Signature'),
+  signHere: said('请用手指在框里签名', 'Sign in the box with a finger'),
+  signAgain: said('擦掉重签', 'Clear'),
+  photo: said('拍一张照片', 'Take a photo'),
+  photoHint: said('拍门牌和存根。不要拍人脸，不要拍票单上的大码。', 'Show door number and stub; no faces, and not the large code.'),
+  photoNeeded: said('这样送达，按规定要拍一张照片。', 'The rules want a photo of such a delivery.'),
+  photoBad: said('这张照片用不了，请重拍。', 'This photo cannot be used; take another.'),
+  save: said('记下', 'Note it'),
+  day: said('哪一天', 'Which day'),
+  hour: said('什么时候', 'When'),
+  today: said('今天', 'Today'),
+} satisfies Record<string, Said>;
+
+export const OUTCOMES: Readonly<Record<Outcome, Said>> = {
+  in_person: said('交给本人', 'To the owner'),
+  household: said('家人代收', 'To the household'),
+  letterbox: said('放进信箱', 'Into the letterbox'),
+  nobody_home: said('没人在家', 'Nobody home'),
+  refused: said('拒收', 'Refused'),
+  come_back: said('改天再来', 'Come back'),
+  wants_paper: said('要纸质票', 'Wants paper'),
+  wants_help: said('要人帮忙', 'Wants help'),
+  wants_reminder: said('要短信提醒', 'Wants a reminder'),
+  wish_met: said('要求已办好', 'Wish met'),
+};
+
+export const STATUSES: Readonly<Record<Status, Said>> = {
+  ...OUTCOMES,
+  conflict: said('待核对', 'Conflict'),
+  delivered: said('✓ 已送', '✓ Delivered'),
+  sent: said('已发短信', 'Sent by SMS'),
+  no_slip: said('没有票单', 'No slip'),
+  waiting: said('待送', 'To deliver'),
+};
+
+export const SIGNATURES = { stub: said('签在存根上', 'On the stub'), glass: said('签在手机上', 'On this phone'), none: said('没有签', 'None') };
+export const RELATIONS = [said('配偶', 'spouse'), said('成年子女', 'adult child'), said('父母', 'parent'), said('其他同住人', 'housemate')];
+/** By the hour that is noted. */
+export const HOURS = { 10: said('上午', 'Morning'), 15: said('下午', 'Afternoon'), 19: said('晚上', 'Evening') };
+
+export const unsent = (taps: number): Said => said(`${taps} 条存在手机里，待上传`, `${taps} kept in the phone, to be sent`);
+export const toDeliver = (doors: number): Said => (doors === 0 ? said('✓ 没有待送的', '✓ none left') : said(`还有 ${doors} 户`, `${doors} left`));

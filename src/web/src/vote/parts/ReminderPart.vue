@@ -1,0 +1,31 @@
+<script setup lang="ts">
+/** An owner who wants to think it over asks for an SMS before the end. */
+import { ref } from 'vue';
+import { said } from '../../audit/said.ts';
+import { json, Refused } from '../../base/api.ts';
+import type { Schema } from '../../base/asked.ts';
+import { say } from '../../base/lang.ts';
+import { timeSaid } from '../format.ts';
+import { state } from '../voting.ts';
+
+const [at, problem] = [ref(0), ref('')];
+async function request(): Promise<void> {
+  const [poll, session] = [state.poll?.id ?? '', state.session?.session];
+  try {
+    at.value = Date.parse((await json<Schema<'VoterReminder'>>(`polls/${poll}/cast-sessions/reminder`, { body: { session } })).at);
+  } catch (reason) {
+    if (!(reason instanceof Refused)) throw reason;
+    problem.value = reason.message;
+  }
+}
+const ASK = said('晚点再投，到时提醒我', 'Remind me later');
+const PLANNED = said('请收好票单。还没有投的话，会发短信提醒您：', 'Keep your slip. Unless you have voted, you get an SMS: ');
+</script>
+
+<template>
+  <p v-if="at" class="panel" role="status">{{ say(PLANNED) }}{{ timeSaid(at) }}</p>
+  <template v-else>
+    <button type="button" class="quiet" @click="request">{{ say(ASK) }}</button>
+    <p v-if="problem" class="panel bad" role="alert">{{ problem }}</p>
+  </template>
+</template>

@@ -1,0 +1,258 @@
+/** From the printer to the register: 200 doors, two phones, no signal. Each test goes on from the last. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { RowOf, Schema } from '../../src/base/asked.ts';
+import { readCodes } from './copier.ts';
+import { inspect, open, sitDown, violations, type Clerk } from './desk.ts';
+import { enterStair, openDoor, PHONE, signIn, spendEveningOffline, takePhone, tap, TO_THE_OWNER, visit, waitUntilKept, waitUntilSent } from './doors.ts';
+import { Program, type Person } from './program.ts';
+import { launch, launchWithDisk, shoot, tooSmall } from './site.ts';
+import { idNumber, Stage } from './stage.ts';
+import { Stopwatch } from './stopwatch.ts';
+import { PHOTO, Voting } from './voting.ts';
+
+/** Building 5 has five stairs of these. */
+const ROOMS = Array.from({ length: 40 }, (_, at) => `${Math.floor(at / 4) + 1}0${(at % 4) + 1}`);
+const STAIRS = [1, 2, 3, 4, 5];
+const folder = mkdtempSync(join(tmpdir(), 'yepiao-doors-'));
+/** What the phone's camera sees. */
+const STUB = join(folder, 'stub.mjpeg');
+
+let browser: Browser;
+let program: Program;
+let stage: Stage;
+let voting: Voting;
+let canvasser: Person;
+let phone: Clerk;
+const clerks: Clerk[] = [];
+
+beforeAll(async () => {
+  [browser, program] = await Promise.all([launch(), Program.start()]);
+  stage = await Stage.new(program);
+  stage.moreFlats = STAIRS.flatMap((stair) => ROOMS.map((room, at) => `5,${stair},${room},70.00,陈秀兰,${idNumber(stair * 100 + at)},\n`)).join('');
+  await stage.toAnnouncement();
+  voting = new Voting(stage);
+  await voting.prepare();
+  canvasser = await stage.chair.brings(stage.community, 'canvasser');
+  await stage.chair.ok('PUT', `/api/v1/communities/${stage.community}/staff/${canvasser.id}/roles/canvasser/buildings`, { body: { buildings: ['3', '5'] }, headers: { 'If-Match': '"1"' } });
+});
+afterAll(async () => {
+  await Promise.all(clerks.map((clerk) => clerk.close()));
+  await browser.close();
+  voting.close();
+  program.stop();
+  rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+});
+
+function track(clerk: Clerk): Clerk {
+  clerks.push(clerk);
+  clerk.page.setDefaultTimeout(60_000);
+  return clerk;
+}
+const chairAt = async (screen: string): Promise<Page> => track(await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}/${screen}`)).page;
+const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name, exact: true }).last().click();
+const switchOn = (offline: boolean) =>
+  launchWithDisk(join(folder, 'phone'), { ...PHONE, offline }, ['--use-fake-ui-for-media-stream', '--use-fake-device-for-media-stream', `--use-file-for-fake-video-capture=${STUB}`]);
+
+async function look(page: Page, name: string): Promise<void> {
+  await shoot(page, `doors-${name}`);
+  expect([await violations(page), await tooSmall(page)], name).toEqual([[], []]);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth), name).toBe(PHONE.viewport.width);
+}
+
+/** Prints the sheet that is shown, and counts its pages. */
+async function print(page: Page, name: string): Promise<number> {
+  await page.getByText('请先看一遍').waitFor();
+  await shoot(page, `sheet-${name}`);
+  return (await page.pdf({ preferCSSPageSize: true })).toString('latin1').match(/\/Type \/Page\b/g)?.length ?? 0;
+}
+
+it('the chair prints a test page, and two slips again without the rest', async () => {
+  const page = await chairAt('opening/slips');
+  await press(page, '打印机测试页');
+  expect(await print(page, 'test')).toBe(1);
+  expect(await readCodes(page.locator('.sheet-paper .page'), 'test', 'print')).toEqual([expect.stringContaining(stage.page)]);
+  await press(page, '关闭');
+  await press(page, '补印几张 3栋2单元');
+  for (const room of [/^102 /, /^201 /]) await page.getByLabel(room).check();
+  await inspect(page, 'reprint');
+  await press(page, '打印');
+  expect(await print(page, 'again')).toBe(1);
+  const codes = [2, 3].flatMap((number) => [voting.slip(number), voting.slip(number).replace(/.*(.{4})(.{4})$/, '$1-$2')]);
+  expect(await readCodes(page.locator('.sheet-paper .page'), 'again', 'print')).toEqual(codes);
+  const { x = 0, y = 0 } = (await page.locator('.stub').first().boundingBox()) ?? {};
+  await page.screenshot({ path: STUB, type: 'jpeg', clip: { x: Math.round(x) - 80, y: Math.round(y), width: 320, height: 240 } });
+});
+
+it('200 visits are noted without signal, and outlive the phone being killed', async () => {
+  const [context, watch] = [await switchOn(false), new Stopwatch()];
+  await watch.watch(context);
+  let { page } = track(await takePhone(browser, program, canvasser, context));
+  await context.setOffline(true);
+  const slow = await context.newCDPSession(page);
+  await slow.send('Emulation.setCPUThrottlingRate', { rate: Number(process.env['YEPIAO_SLOWER'] ?? 1) });
+  await watch.at('40 doors', async () => {
+    await enterStair(page, '5栋1单元');
+    for (const room of ROOMS) await visit(page, room, room.endsWith('4') ? '没人在家' : TO_THE_OWNER);
+  });
+  await slow.send('Emulation.setCPUThrottlingRate', { rate: 1 });
+  console.log(watch.toString());
+  await look(page, 'stair');
+  for (const stair of STAIRS.slice(1)) {
+    // The page is closed between stairs.
+    await page.close();
+    ({ page } = track(await open(browser, program, '/doors', context)));
+    await enterStair(page, `5栋${stair}单元`);
+    await page.locator('.floor').first().waitFor();
+    // From within the page, which takes a fraction of the time. It presses again and again while a tap is being stored.
+    await page.evaluate(async () => {
+      while (!document.querySelector('.floor') || document.querySelector('.waiting')) {
+        document.querySelector<HTMLElement>('.waiting, .button.main')?.click();
+        await new Promise((resolve) => setTimeout(resolve, 5));
+      }
+    });
+  }
+  await waitUntilKept(page, 200);
+
+  const { processInfo } = await (await (context.browser() as Browser).newBrowserCDPSession()).send('SystemInfo.getProcessInfo');
+  const dead = context.waitForEvent('close');
+  for (const { id } of processInfo.filter(({ type }) => type === 'browser')) process.kill(id, 'SIGKILL');
+  await dead;
+  phone = track(await open(browser, program, '/doors', await switchOn(true)));
+  await waitUntilKept(phone.page, 200);
+  await phone.page.getByRole('button', { name: '5栋1单元 还有 10 户' }).waitFor();
+  expect((await stage.chair.ok<Schema<'DoorList'>>('GET', `${stage.path}/doors`)).doors.flatMap(({ visits }) => visits)).toEqual([]);
+});
+
+it('next morning each delivery arrives once, although an answer is lost and a second phone was on the stair', async () => {
+  track(await spendEveningOffline(browser, program, stage.members[0] as Person, '5栋1单元', { delivered: ['101', '104'], nobodyHome: ['204'] }));
+  await program.wait(13 * 3600);
+  await stage.chair.signIn();
+  const { page } = phone;
+  await page.evaluate(() => {
+    const send = window.fetch.bind(window);
+    let visits = 0;
+    window.fetch = async (request, options) => {
+      const answer = await send(request, options);
+      if (!answer.url.endsWith('/visits') || (visits += 1) !== 7) return answer;
+      throw new TypeError('the signal went');
+    };
+  });
+  await page.context().setOffline(false);
+  await page.getByText('要上传，请再登录一次').tap();
+  await look(page, 'sign-in');
+  await signIn(page, canvasser);
+  await page.getByText('现在连不上').waitFor();
+  await tap(page, '上传并刷新');
+  await waitUntilSent(page);
+
+  const { doors } = await stage.chair.ok<Schema<'DoorList'>>('GET', `${stage.path}/doors`);
+  expect(doors.flatMap(({ visits }) => visits)).toHaveLength(203);
+  type Row = RowOf<'/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list'>;
+  const { items } = await stage.chair.ok<{ items: Row[] }>('GET', `${stage.path}/slips/deliveries/list?building=5&limit=200`);
+  expect(items.map(({ deliveries }) => deliveries.length)).toEqual(STAIRS.flatMap((stair) => ROOMS.map((room) => Number(stair > 1 || room === '104' || !room.endsWith('4')))));
+  expect(await page.getByRole('button', { name: /待核对/ }).count()).toBe(1);
+  await look(page, 'home');
+  await tap(page, /101 待核对/);
+  await page.getByText('两条记录对不上').waitFor();
+  await look(page, 'conflict');
+  await tap(page, '返回');
+});
+
+it('a stub is scanned, a wife signs on the glass, a letterbox is photographed, and a refused tap is shown', async () => {
+  const desk = await chairAt('deliveries');
+  await desk.getByLabel(/送达时拍照/).selectOption('unsigned');
+  await desk.getByText('已保存。').waitFor();
+  const { page } = phone;
+  await tap(page, '上传并刷新');
+  await page.getByRole('button', { name: '上传并刷新', disabled: false }).waitFor();
+  await page.context().setOffline(true);
+  await stage.chair.ok('POST', `${stage.path}/voters/8/slip`, { body: { because: 'damaged' } });
+
+  await tap(page, '扫存根');
+  await page.getByRole('heading', { name: /3栋2单元102/ }).waitFor();
+  await look(page, 'door');
+  await tap(page, /^代收/);
+  for (const choice of ['家人代收', '配偶', '签在手机上']) await page.getByLabel(choice).check();
+  await page.getByLabel(/代收人姓名/).fill('钱多多');
+  await page.locator('.pad').hover({ position: { x: 30, y: 30 } });
+  await page.mouse.down();
+  await page.locator('.pad').hover({ position: { x: 200, y: 120 } });
+  await page.mouse.up();
+  await look(page, 'hand-over');
+  await tap(page, '记下');
+  await page.getByText('对准存根').waitFor();
+  await tap(page, '返回');
+
+  await enterStair(page, '3栋2单元');
+  await openDoor(page, '201');
+  await tap(page, /^代收/);
+  await page.getByLabel('放进信箱').check();
+  await tap(page, '记下');
+  await page.getByText('按规定要拍一张照片').waitFor();
+  await page.getByLabel('拍一张照片').setInputFiles({ name: 'door.png', mimeType: 'image/png', buffer: Buffer.from(PHOTO, 'base64') });
+  await page.locator('img').waitFor();
+  await tap(page, '记下');
+  await openDoor(page, '202');
+  await tap(page, '改天再来');
+  await look(page, 'appointment');
+  await tap(page, /周六/);
+  await visit(page, '402', TO_THE_OWNER);
+  await visit(page, '301', '要纸质票');
+  await visit(page, '302', TO_THE_OWNER);
+  await tap(page, '撤销');
+  await waitUntilKept(page, 7);
+  await page.context().setOffline(false);
+  await waitUntilKept(page, 1);
+  expect(await page.getByRole('alert').innerText()).toContain('402');
+  await look(page, 'refused');
+  await tap(page, '知道了，删掉');
+  await waitUntilSent(page);
+  expect((await page.locator('.floor button').allTextContents()).map((text) => text.trim())).toEqual(
+    ['101 待送', '102 ✓ 已送', '201 ✓ 已送', '202 改天再来', '301 要纸质票', '302 待送', '401 待送', '402 待送'],
+  );
+  await tap(page, '返回');
+  await tap(page, /退出登录/);
+  await page.getByLabel('登录名').waitFor();
+  expect(await page.getByText('3栋2单元').count()).toBe(0);
+});
+
+it('the chair settles the conflict, prints list and register, and drafts the public notice', async () => {
+  const page = await chairAt('deliveries');
+  await page.getByText('有 9 户没能送到').waitFor();
+  await shoot(page, 'desk-doors');
+  await press(page, '这条记错了');
+  await page.getByText('待核对').waitFor({ state: 'detached' });
+  await page.getByLabel('查看和打印哪个单元').selectOption({ label: '3栋2单元' });
+  await inspect(page, 'doors-stair');
+  const [photo] = await Promise.all([page.waitForEvent('download'), press(page, '照片')]);
+  expect(await photo.failure()).toBeNull();
+  await press(page, '上门名单');
+  expect(await print(page, 'list')).toBe(1);
+  await press(page, '关闭');
+  await press(page, '送达登记表');
+  expect(await print(page, 'register')).toBe(1);
+  expect(await page.getByRole('row', { name: /家人代收.*钱多多 配偶/ }).locator('path').getAttribute('d')).toMatch(/^M\d+ \d+(?:L\d+ \d+){2}$/);
+  await press(page, '关闭');
+  await press(page, '起草送达公告');
+  await page.getByRole('heading', { level: 1, name: '送达公告' }).waitFor();
+  await shoot(page, 'desk-doors-notice');
+});
+
+it('an owner asks for a reminder, and the chair reminds a stair', async () => {
+  await voting.opens();
+  const link = new URL(voting.slip(1));
+  const owner = track(await open(browser, program, link.pathname + link.hash)).page;
+  await press(owner, '晚点再投，到时提醒我');
+  await owner.getByText('会发短信提醒您').waitFor();
+  const page = await chairAt('turnout');
+  await page.getByText('1 位业主要了提醒').waitFor();
+  await page.getByRole('row', { name: /3栋2单元/ }).getByRole('button').click();
+  await press(page, '发送');
+  await page.getByRole('row', { name: /3栋2单元.*08:00/ }).waitFor();
+  await shoot(page, 'desk-reminders');
+  expect(clerks.flatMap(({ complaints, outside }) => [...complaints, ...outside])).toEqual([]);
+});

@@ -1,0 +1,26 @@
+import { readFileSync } from 'node:fs';
+import vue from '@vitejs/plugin-vue';
+import { defineConfig, type Plugin } from 'vite';
+
+/** The service worker, with the names of all files of the page. They hold digests, so every change of the page changes the worker. */
+const worker = (): Plugin => ({
+  name: 'doors-worker',
+  enforce: 'post',
+  generateBundle(_, bundle) {
+    const assets = Object.keys(bundle).filter((name) => name.startsWith('assets/')).map((name) => `/${name}`).sort();
+    const written = readFileSync(new URL('src/doors/worker.js', import.meta.url), 'utf8');
+    this.emitFile({ type: 'asset', fileName: 'doors-worker.js', source: `const ASSETS = ${JSON.stringify(assets)};\n${written}` });
+  },
+});
+
+// The page for the work at doors, built by itself: a phone keeps all its files, and none of any other page.
+export default defineConfig({
+  plugins: [vue({ features: { optionsAPI: false } }), worker()],
+  build: {
+    target: 'es2020',
+    emptyOutDir: false,
+    modulePreload: { polyfill: false },
+    assetsInlineLimit: 0,
+    rolldownOptions: { input: { doors: 'doors.html' }, output: { chunkFileNames: 'assets/doors-[name]-[hash].js' } },
+  },
+});
