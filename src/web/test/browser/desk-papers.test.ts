@@ -25,7 +25,7 @@ beforeAll(async () => {
   [browser, program] = await Promise.all([launch(), Program.start()]);
   stage = await Stage.new(program);
   await stage.toAnnouncement();
-  voting = new Voting(stage);
+  voting = new Voting(stage, browser);
   const { meeting } = await stage.chair.ok<Schema<'Poll'>>('GET', stage.path);
   latest = new Date(Date.parse(meeting?.closes ?? '') + 3 * 86_400_000).toISOString();
   await voting.prepare({ extend_until: latest });

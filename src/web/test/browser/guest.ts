@@ -102,6 +102,15 @@ export class Guest {
     await this.openKey();
   }
 
+  /** The only trustee comes back after the voting, and has nobody to compare digits with. */
+  async countAlone(): Promise<void> {
+    await this.openTab();
+    await this.openKey();
+    for (const button of ['开始核对', '签名', '开票']) await this.press(button);
+    await this.sees('钥匙用完了');
+    await this.leave();
+  }
+
   async readDigits(): Promise<string> {
     await this.page.locator('.digits').waitFor({ state: 'attached' });
     return (await this.page.locator('.digits li').allTextContents()).join(' ');
