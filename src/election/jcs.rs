@@ -195,6 +195,19 @@ fn shape(reason: String) -> JsonFault {
     JsonFault::Shape { path: ".".into(), reason }
 }
 
+/// Reads a file with one document on each line, each ended by a line feed. Stops at the first fault.
+pub(super) fn parse_lines<T>(bytes: &[u8], parse: impl Fn(&[u8]) -> Result<T, JsonFault>) -> Result<Vec<T>, JsonFault> {
+    let read = |(number, text): (usize, &[u8])| {
+        let at = |path: &str| if path == "." { format!("line {number}") } else { format!("line {number}.{path}") };
+        let text = text.strip_suffix(b"\n").ok_or_else(|| JsonFault::Shape { path: at("."), reason: "no line feed".into() })?;
+        parse(text).map_err(|fault| match fault {
+            JsonFault::Shape { path, reason } => JsonFault::Shape { path: at(&path), reason },
+            JsonFault::NotCanonical { .. } => JsonFault::Shape { path: at("."), reason: fault.to_string() },
+        })
+    };
+    (1..).zip(bytes.split_inclusive(|byte| *byte == b'\n')).map(read).collect()
+}
+
 #[cfg(test)]
 mod tests {
     use proptest::prelude::*;

@@ -45,6 +45,7 @@ pub mod certificate;
 pub mod channels;
 pub mod count;
 pub mod credential;
+pub mod envelope;
 pub mod jcs;
 pub mod json;
 pub mod jws;

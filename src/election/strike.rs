@@ -9,7 +9,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::jcs::{from_jcs, to_jcs};
+use super::jcs::{from_jcs, parse_lines, to_jcs};
 use super::json::JsonFault;
 use super::text::check_line;
 use crate::crypto::hash::Digest;
@@ -98,15 +98,7 @@ impl Strike {
 
 /// Reads `strikes.jsonl`: a line for each strike, each ended by a line feed. Stops at the first fault.
 pub fn parse(bytes: &[u8]) -> Result<Vec<Strike>, JsonFault> {
-    let read = |(number, text): (usize, &[u8])| {
-        let at = |path: &str| if path == "." { format!("line {number}") } else { format!("line {number}.{path}") };
-        let text = text.strip_suffix(b"\n").ok_or_else(|| JsonFault::Shape { path: at("."), reason: "no line feed".into() })?;
-        Strike::parse(text).map_err(|fault| match fault {
-            JsonFault::Shape { path, reason } => JsonFault::Shape { path: at(&path), reason },
-            JsonFault::NotCanonical { .. } => JsonFault::Shape { path: at("."), reason: fault.to_string() },
-        })
-    };
-    (1..).zip(bytes.split_inclusive(|byte| *byte == b'\n')).map(read).collect()
+    parse_lines(bytes, Strike::parse)
 }
 
 /// The bytes of `strikes.jsonl`.

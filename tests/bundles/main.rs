@@ -12,6 +12,7 @@
 mod cli;
 mod container;
 mod count;
+mod envelopes;
 mod honest;
 #[path = "../support/keep.rs"]
 mod keep;

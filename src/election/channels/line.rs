@@ -98,6 +98,11 @@ pub enum LineProblem {
     Attestors,
 }
 
+/// Whether a witness can be named so.
+pub(in super::super) fn is_plain_name(name: &str) -> bool {
+    !name.trim().is_empty() && name.chars().nth(MAX_NAME).is_none() && !name.chars().any(char::is_control)
+}
+
 impl Line {
     fn check(&self) -> Result<(), LineProblem> {
         if minute(self.time) != self.time {
@@ -108,11 +113,8 @@ impl Line {
         if attested && names.is_empty() {
             return Err(LineProblem::NotAttested);
         }
-        let plain = |name: &String| {
-            !name.trim().is_empty() && name.chars().nth(MAX_NAME).is_none() && !name.chars().any(char::is_control)
-        };
         let once = |(at, name): (usize, &String)| !names.iter().take(at).any(|other| other == name);
-        if names.len() > MAX_ATTESTORS || !names.iter().all(plain) || !names.iter().enumerate().all(once) {
+        if names.len() > MAX_ATTESTORS || !names.iter().all(|name| is_plain_name(name)) || !names.iter().enumerate().all(once) {
             return Err(LineProblem::Attestors);
         }
         Ok(())

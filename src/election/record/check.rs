@@ -29,7 +29,7 @@ pub enum RecordCheck {
     Threshold,
     /// The log begins with this opening and election, keeps the rules, names nobody who is not entitled, was closed and has
     /// exactly one sheet of the paper ballots (protocol.md Part I, 5). It has the digest of every strike of a candidate
-    /// (`strikes.jsonl`) before that sheet.
+    /// (`strikes.jsonl`) before that sheet, and of every note on an envelope (`envelopes.jsonl`), which keeps the rule set.
     ///
     /// Decision: a poll that was cancelled has no result, and its record shows just that: what was fixed before, the whole log
     /// with who cancelled it and why, every ballot still sealed, and who had taken part. A signature of the trustees, a share or

@@ -31,6 +31,8 @@ pub const AREA: &str = "area.bel";
 pub const PAPER: &str = "paper.json";
 /// The candidates struck off, [`crate::election::strike`]; only if there are any.
 pub const STRIKES: &str = "strikes.jsonl";
+/// Notes on envelopes that did not come the usual way, [`crate::election::envelope`]; only if there are any.
+pub const ENVELOPES: &str = "envelopes.jsonl";
 /// Who took part, [`crate::election::channels::turnout`].
 pub const TURNOUT: &str = "turnout.json";
 /// The closing statement with the trustees' signatures, [`crate::election::log::closing`].
@@ -74,7 +76,7 @@ pub fn limit(name: &str) -> Option<u64> {
         OPENING | CLOSING | TURNOUT | RULES | STRIKES => MIB,
         PAPER | CERTIFICATE => 8 * MIB,
         PACKAGE => 4 * MIB,
-        ROLL | CHANNELS | LOST_RECEIPTS => 32 * MIB,
+        ROLL | CHANNELS | LOST_RECEIPTS | ENVELOPES => 32 * MIB,
         LOG => 128 * MIB,
         CAST | PEOPLE | AREA => 4 * GIB,
         _ => strong_owner(name).map(|_| 4 * KIB)?,

@@ -13,6 +13,7 @@
 //! | `people.bel`, `area.bel` | the archives, [`crate::election::archive`] | always, up to their stage |
 //! | `paper.json` | the sheet of the paper ballots, [`crate::election::paper`] | always, but if cancelled before the count |
 //! | `strikes.jsonl` | candidates struck off after the announcement, [`crate::election::strike`] | only if there are any |
+//! | `envelopes.jsonl` | proxies, guardians, help and later entries, [`crate::election::envelope`] | only if there are any |
 //! | `turnout.json` | how many took part, by channel, [`crate::election::channels::turnout`] | always |
 //! | `losses.json` | what the log lost when the service was restored from a backup, [`crate::election::log::loss`] | only where it did |
 //! | `lost-receipts.json` | receipts that voters handed in for lost ballots | only where there are any |

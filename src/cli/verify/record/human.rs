@@ -9,8 +9,10 @@ use crate::cli::text::{
 };
 use crate::election::audit::{Report, Status};
 use crate::election::certificate::{Certificate, ItemResult, OptionTotals, Sentence, TurnoutByChannel};
-use crate::election::log::loss::{Loss, LostVotes};
-use crate::election::record::{ContinuedLog, RecordCheck, RecordCheckResult, RecordComparison, RecordReport, Side};
+use crate::election::envelope::EnvelopeCounts;
+use crate::election::record::{
+    AuditedRecord, ContinuedLog, RecordCheck, RecordCheckResult, RecordComparison, RecordReport, Side,
+};
 use crate::election::weight::{SquareMetres, Weight};
 
 /// Columns of an answer beside its numbers.
@@ -34,7 +36,7 @@ pub(super) fn report(given: &Given<'_>, checked: &Checked, lang: Lang) -> String
     if let Some(outcome) = &report.outcome {
         text.push_str(&page.outcome(outcome));
     }
-    text.push_str(&page.remarks(&checked.record.losses, checked.record.lost_votes));
+    text.push_str(&page.remarks(&checked.record));
     text.push_str(&page.not_proven());
     text.push_str(&page.last_sentence(checked));
     text
@@ -325,15 +327,16 @@ impl RecordPage<'_> {
     }
 
     /// The second tally, and what has to be said beside the numbers.
-    fn remarks(&self, losses: &[Loss], lost_votes: Option<LostVotes>) -> String {
+    fn remarks(&self, record: &AuditedRecord) -> String {
         let mut text = String::new();
         if let Some(second) = &self.report.remarks.second {
             text.push_str(&self.heading("另计，不是结果", "Second tally, not the result"));
             text.push_str(&self.warning());
             text.push_str(&remarks::second(second, self.lang));
         }
-        let mut said: String = losses.iter().map(|loss| hanging("  · ", &ballots::loss(loss, self.lang))).collect();
-        said.extend(lost_votes.map(|votes| hanging("  · ", &ballots::lost_votes(votes, self.lang))));
+        let mut said: String = record.losses.iter().map(|loss| hanging("  · ", &ballots::loss(loss, self.lang))).collect();
+        said.extend(record.lost_votes.map(|votes| hanging("  · ", &ballots::lost_votes(votes, self.lang))));
+        said.extend(EnvelopeCounts::of(&record.envelopes).map(|counts| hanging("  · ", &remarks::envelopes(counts, self.lang))));
         said.push_str(&remarks::remarks(self.report, self.lang));
         if !said.is_empty() {
             text.push_str(&self.heading("还应该知道", "To be known besides"));

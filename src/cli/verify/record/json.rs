@@ -14,6 +14,7 @@ use crate::cli::text::{RECORD_LIMITS, record_stage_code};
 use crate::crypto::hash::Digest;
 use crate::election::audit::{Report, Status};
 use crate::election::certificate::ItemResult;
+use crate::election::envelope::EnvelopeCounts;
 use crate::election::log::leaf::State;
 use crate::election::log::loss::{Loss, LostVotes};
 use crate::election::log::replay::{Fate, LoggedVoid};
@@ -33,7 +34,8 @@ pub(in super::super) const DESCRIPTION: &str = r#"JSON (--json) for a record, fo
                 [{index, kept, root, size}], entries kept to size - 1 were
                 signed and lost, and the entry index says so; where receipts
                 were handed in, lost_votes: {receipts, uncounted: {people,
-                area}}
+                area}}. Only where papers came so: envelopes: {proxy, guardian,
+                help, afterwards}, how many
   participation {entitled, took_part, electronic, paper, assisted}, each
                 {people, area}, area in 0.01 m2; or null
   items         null, or what follows for each item, as in the certificate:
@@ -111,6 +113,8 @@ struct Log<'r> {
     losses: &'r [Loss],
     #[serde(skip_serializing_if = "Option::is_none")]
     lost_votes: Option<LostVotes>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    envelopes: Option<EnvelopeCounts>,
 }
 
 #[derive(Serialize)]
@@ -219,6 +223,7 @@ pub(super) fn object(given: &Given<'_>, checked: &Checked) -> String {
             }),
             losses: &checked.record.losses,
             lost_votes: checked.record.lost_votes,
+            envelopes: EnvelopeCounts::of(&checked.record.envelopes),
         },
         participation: report.participation.as_ref().and_then(|participation| serde_json::to_value(participation).ok()),
         items: report.outcome.as_ref().map(|outcome| outcome.items.as_slice()),

@@ -4,6 +4,7 @@ use super::super::human::TEXT;
 use crate::cli::lang::Lang;
 use crate::cli::terminal::{hanging, printable};
 use crate::election::certificate::{Certificate, ItemResult};
+use crate::election::envelope::EnvelopeCounts;
 use crate::election::log::opening::Maker;
 use crate::election::record::{ChosenBy, ExposedChoice, RecordReport, SecondTally, TallyPart};
 use crate::election::rules::Identification;
@@ -33,6 +34,18 @@ pub(super) fn remarks(report: &RecordReport, lang: Lang) -> String {
         }));
     }
     said.iter().map(|line| hanging("  · ", line)).collect()
+}
+
+/// The envelopes that did not come the usual way.
+pub(super) fn envelopes(EnvelopeCounts { proxy, guardian, help, afterwards }: EnvelopeCounts, lang: Lang) -> String {
+    match lang {
+        Lang::Zh => {
+            format!("纸质票里，委托代投 {proxy} 张，监护人代投 {guardian} 张，上门帮扶 {help} 张；两人事后补录 {afterwards} 张。")
+        }
+        Lang::En => format!(
+            "Of the papers, {proxy} came by proxy, {guardian} by guardian, {help} with help; {afterwards} entered afterwards by two."
+        ),
+    }
 }
 
 const fn maker(maker: Maker, lang: Lang) -> &'static str {

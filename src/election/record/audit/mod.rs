@@ -6,6 +6,7 @@
 //! ([`crate::election::audit`]) some 400 bytes a ballot are kept.
 
 mod count;
+mod envelopes;
 mod lost;
 mod rebuild;
 mod setup;
@@ -27,6 +28,7 @@ use super::report::{LogCounts, RecordFindings, RecordReport, RecordStage};
 use crate::crypto::elgamal::Ciphertext;
 use crate::crypto::hash::Digest;
 use crate::election::audit::{AuditedArchive, Progress, Stage, audit_pair};
+use crate::election::envelope::EnvelopeNote;
 use crate::election::log::closing::{Closing, Statement};
 use crate::election::log::leaf::State;
 use crate::election::log::loss::{Loss, LostVotes};
@@ -56,6 +58,8 @@ pub struct AuditedRecord {
     pub ballots: Vec<LoggedBallot>,
     /// The candidates struck off after the announcement.
     pub strikes: Vec<Strike>,
+    /// The envelopes that did not come the usual way.
+    pub envelopes: Vec<EnvelopeNote>,
     /// What the log says that it lost when the service was restored from a backup.
     pub losses: Vec<Loss>,
     /// The lost ballots whose receipts were handed in.
@@ -302,6 +306,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         let closing = self.closing(statement.as_ref(), &sides);
         self.strong(&sides);
         let strikes = self.strikes(&setup, history.as_ref());
+        let envelopes = self.envelopes(&setup, history.as_ref());
         let outcome = self.outcome(&setup, history.as_ref(), &sides, paper.as_ref(), participation, &strikes);
         let cosigned = self.checkpoint(&setup, history.as_ref());
         let remarks = match (&history, &setup.rules) {
@@ -374,6 +379,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             losses: self.losses,
             lost_votes: None,
             strikes,
+            envelopes,
         }
     }
 }

@@ -97,6 +97,7 @@ export function recordObject(file: string, report: RecordReport): object {
       cancelled: report.cancelled ?? null,
       ...(report.losses.length > 0 && { losses: report.losses }),
       ...(report.lostVotes && { lost_votes: { receipts: report.lostVotes.receipts, uncounted: writeWeight(report.lostVotes.uncounted) } }),
+      ...(report.envelopes && { envelopes: report.envelopes }),
     },
     participation: report.participation ? writeParticipation(report.participation) : null,
     items: report.items ? report.items.map(itemJson) : null,

@@ -23,6 +23,7 @@ export function remarksOf(report: RecordView): Said[] {
   return [
     ...report.losses.map(lossSaid),
     ...(report.lostVotes ? [lostVotesSaid(report.lostVotes)] : []),
+    ...envelopes(report),
     ...window(report),
     ...parking(report),
     ...uncosigned(report),
@@ -152,6 +153,17 @@ function unique({ participation, remarks }: RecordView): Said[] {
     said(
       `${entitled} 位业主中有 ${own} 位（${percent}%）的面积与别人都不同：从公开记录看得出他们投没投、什么时候投的，看不出选了什么。`,
       `${own} of ${entitled} owners (${percent}%) have an area unlike all others: the log shows whether and when they voted, never what they chose.`,
+    ),
+  ];
+}
+
+function envelopes(report: RecordView): Said[] {
+  if (!report.envelopes) return [];
+  const { proxy, guardian, help, afterwards } = report.envelopes;
+  return [
+    said(
+      `纸质票里，委托代投 ${proxy} 张，监护人代投 ${guardian} 张，上门帮扶 ${help} 张；两人事后补录 ${afterwards} 张。`,
+      `Of the papers, ${proxy} came by proxy, ${guardian} by guardian, ${help} with help; ${afterwards} entered afterwards by two.`,
     ),
   ];
 }

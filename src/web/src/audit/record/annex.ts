@@ -33,9 +33,9 @@ export interface Line {
 const MINUTE = 60_000;
 const MAX_LINE = 4096;
 const MAX_ATTESTORS = 8;
-const MAX_NAME = 64;
+export const MAX_NAME = 64;
 
-const minute = (time: number): number => time - (time % MINUTE);
+export const minute = (time: number): number => time - (time % MINUTE);
 
 function line(reader: Reader): Line {
   const fields = reader.fields(['index', 'channel', 'level', 'time', 'serial_digest'], ['attested_by']);

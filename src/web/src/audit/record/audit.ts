@@ -36,6 +36,7 @@ import { isStageAtLeast, type RecordReport, type RecordStage } from './report.ts
 import type { MaskedRoll } from './roll.ts';
 import type { Rules } from './rules.ts';
 import { checkOpening, readSetup } from './setup.ts';
+import { checkEnvelopes } from './envelopes.ts';
 import { checkStrikes } from './strikes.ts';
 import { checkAnnex, checkCheckpoint, checkListed, checkPair, checkPaper, readLog } from './votes.ts';
 
@@ -225,6 +226,7 @@ function close(work: Work, setup: Setup, history: History | undefined, sides: Si
   const signed = checkClosing(work, statement, sides);
   checkStrong(work, sides);
   const strikes = checkStrikes(work, setup, history);
+  const envelopes = checkEnvelopes(work, setup, history);
   const items = checkOutcome(work, setup, history, sides, sheet, participation, strikes);
   const cosigned = checkCheckpoint(work, setup, history);
   const { opening, rules, roll } = setup;
@@ -268,6 +270,7 @@ function close(work: Work, setup: Setup, history: History | undefined, sides: Si
     end: history?.end,
     ballots: history?.ballots ?? [],
     losses: work.losses,
+    envelopes,
     election: people.facts.election && people.facts.setup.election,
   };
 }

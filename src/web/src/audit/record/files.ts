@@ -23,6 +23,8 @@ export const AREA = 'area.bel';
 export const PAPER = 'paper.json';
 /** The candidates struck off after the announcement; only if there are any. */
 export const STRIKES = 'strikes.jsonl';
+/** Notes on envelopes that did not come the usual way; only if there are any. */
+export const ENVELOPES = 'envelopes.jsonl';
 /** Who took part. */
 export const TURNOUT = 'turnout.json';
 /** What the trustees signed: from `signed` on. */
@@ -85,6 +87,7 @@ const LIMITS = new Map([
   [ROLL, 32 * MIB],
   [ANNEX, 32 * MIB],
   [LOST_RECEIPTS, 32 * MIB],
+  [ENVELOPES, 32 * MIB],
   [LOG, 128 * MIB],
   [CAST, 4 * GIB],
   [PEOPLE, 4 * GIB],

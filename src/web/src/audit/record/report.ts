@@ -10,6 +10,7 @@ import type { Participation } from './annex.ts';
 import type { RecordCheck } from './checks.ts';
 import type { ItemResult } from './decide.ts';
 import type { Cancellation, LogEnd, LoggedBallot, LoggedVoid } from './log.ts';
+import type { EnvelopeCounts } from './envelopes.ts';
 import type { Loss } from './losses.ts';
 import type { LostVotes } from './lost.ts';
 import type { Opening } from './opening.ts';
@@ -80,6 +81,7 @@ export interface RecordReport {
   readonly losses: readonly Loss[];
   /** The lost ballots whose receipts were handed in. */
   readonly lostVotes?: LostVotes;
+  readonly envelopes: EnvelopeCounts | undefined;
   /** The election's exact bytes, to check a sealed ballot against; none if they cannot be found. */
   readonly election: Uint8Array | undefined;
 }

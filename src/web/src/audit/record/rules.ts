@@ -40,6 +40,7 @@ export interface Rules {
   readonly revote: 'no' | 'once' | 'until_close';
   /** Where electronic votes are cast. */
   readonly channel: 'electronic_and_paper' | 'official_only';
+  readonly proxyCap: number;
   readonly nonResponse: 'not_participating' | 'follows_majority';
   readonly identityLevel: readonly Identification[];
   /** The keys whose values are only assumed: to be shown as that, never as law. */
@@ -290,6 +291,7 @@ function read(document: unknown): { readonly values: Rules; readonly faults: rea
       revote,
       channel,
       nonResponse,
+      proxyCap: cap,
       identityLevel,
       assumed,
     },

@@ -2,14 +2,12 @@
  * Candidates who were struck off after the announcement, `strikes.jsonl`. They stay on the ballot and get no seat: the next by rank
  * follow. The log has the digest of each strike before the sheet of the paper ballots.
  */
-import { hex } from '../../crypto/bytes.ts';
-import { digest } from '../../crypto/hash.ts';
 import type { Reader } from '../../crypto/json.ts';
-import { attempt } from '../faults.ts';
-import { oneOf, readCanonical, wholeNumber, type DigestText } from '../json.ts';
+import { oneOf, wholeNumber, type DigestText } from '../json.ts';
 import { nth, said, type Said } from '../said.ts';
 import type { Setup, Work } from './audit.ts';
 import { STRIKES } from './files.ts';
+import { inLine, readLines } from './lines.ts';
 import type { History } from './log.ts';
 import { labelsOf } from './package.ts';
 import { lineFault } from './text.ts';
@@ -46,30 +44,11 @@ function strike(reader: Reader): Omit<Strike, 'digest'> {
   };
 }
 
-const inLine = (number: number, { zh, en }: Said): Said => said(`第 ${number} 行：${zh}`, `line ${number}: ${en}`);
-
-/** Reads `strikes.jsonl`. The first fault ends it. */
-function readStrikes(bytes: Uint8Array): { readonly value: readonly Strike[] } | { readonly fault: Said } {
-  const strikes: Strike[] = [];
-  for (let from = 0; from < bytes.length; ) {
-    const number = nth(strikes.length);
-    const feed = bytes.indexOf(0x0a, from);
-    if (feed < 0) return { fault: inLine(number, said('没有换行结尾', 'no line feed')) };
-    const text = bytes.subarray(from, feed);
-    const read = attempt(() => readCanonical(text, strike));
-    if (read.fault) return { fault: inLine(number, read.fault) };
-    const { reason, authority } = read.value;
-    const unfit = (reason !== undefined && lineFault(reason, REASON)) || lineFault(authority, AUTHORITY);
-    if (unfit) return { fault: inLine(number, unfit) };
-    strikes.push({ ...read.value, digest: hex(digest(text)) });
-    from = feed + 1;
-  }
-  return { value: strikes };
-}
+const findUnfitText = ({ reason, authority }: Omit<Strike, 'digest'>): Said | undefined => (reason !== undefined && lineFault(reason, REASON)) || lineFault(authority, AUTHORITY);
 
 /** Checks the strikes of the record against what was announced and logged, and returns them. */
 export function checkStrikes(work: Work, { opening, package: announced }: Setup, history: History | undefined): readonly Strike[] {
-  const strikes = work.take('log', STRIKES, readStrikes);
+  const strikes = work.take('log', STRIKES, (bytes) => readLines(bytes, strike, findUnfitText));
   if (!strikes) return [];
   work.trays.examine('log', strikes.length);
   if (!opening || !announced || !history) return strikes;

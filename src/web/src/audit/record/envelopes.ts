@@ -1,0 +1,77 @@
+/** `envelopes.jsonl`: proxies, guardians, help, and envelopes that were entered afterwards (protocol.md Part I section 19). */
+import type { Reader } from '../../crypto/json.ts';
+import { digestText, wholeNumber, type DigestText } from '../json.ts';
+import { nth, said, type Said } from '../said.ts';
+import { MAX_NAME, minute } from './annex.ts';
+import type { Setup, Work } from './audit.ts';
+import { ENVELOPES } from './files.ts';
+import { inLine, readLines } from './lines.ts';
+import type { History } from './log.ts';
+import { isPlainName } from './text.ts';
+
+/** How many envelopes came in each unusual way. */
+export type EnvelopeCounts = Readonly<Record<'proxy' | 'guardian' | 'help' | 'afterwards', number>>;
+
+const readNames = (reader: Reader): readonly string[] => reader.list((own) => own.text());
+
+function readAgent(reader: Reader) {
+  const { agent, items, scans } = reader.fields(['agent', 'items', 'scans']);
+  return { agent: digestText(agent), items: items.list(wholeNumber), scans: scans.list(digestText) };
+}
+
+function readNote(reader: Reader) {
+  const fields = reader.fields(['index'], ['afterwards', 'guardian', 'help', 'proxy']);
+  const [help, afterwards] = [fields.help?.fields(['scans', 'witnesses']), fields.afterwards?.fields(['received', 'tellers'])];
+  return {
+    index: wholeNumber(fields.index),
+    proxy: fields.proxy && readAgent(fields.proxy),
+    guardian: fields.guardian && readAgent(fields.guardian),
+    help: help && { scans: help.scans.list(digestText), witnesses: readNames(help.witnesses) },
+    afterwards: afterwards && { received: wholeNumber(afterwards.received), tellers: readNames(afterwards.tellers) },
+  };
+}
+
+const areTwo = (names: readonly string[]): boolean => names.length === 2 && names[0] !== names[1] && names.every((name) => isPlainName(name, MAX_NAME));
+
+/** The first fault of a note by itself. `logged`: the time of its paper. */
+function findFault({ proxy, guardian, help, afterwards }: ReturnType<typeof readNote>, logged: number | undefined, items: number, [from, end]: readonly [number, number]): Said | undefined {
+  if (logged === undefined) return said('公开记录的这一条不是纸质票', 'the log has no paper there');
+  const ways = [proxy, guardian, help].filter(Boolean).length;
+  if (ways > 1 || (ways === 0 && !afterwards)) return said('没有写清是哪一种情况', 'not one way in which it came');
+  const agent = proxy ?? guardian;
+  if (agent && (agent.scans.length === 0 || agent.items.length === 0 || agent.items.some((item, at) => item >= (agent.items[at + 1] ?? items)))) {
+    return said('代理没有扫描件，或者事项不对', 'an agent without a scan or without items of this poll');
+  }
+  if (help && (help.scans.length === 0 || !areTwo(help.witnesses))) return said('帮扶没有扫描件，或者不是两人见证', 'help without a scan or without two witnesses');
+  if (!afterwards) return undefined;
+  if (!areTwo(afterwards.tellers)) return said('不是两名计票人补录的', 'not entered by two tellers');
+  const { received } = afterwards;
+  return received < from || received >= end || received > logged ? said('不是在投票期间、补录以前收到的', 'not received during the voting and before its entry') : undefined;
+}
+
+/** Checks the notes against log and rule set, and counts them. Nothing if the record has none. */
+export function checkEnvelopes(work: Work, { opening, package: announced, rules }: Setup, history: History | undefined): EnvelopeCounts | undefined {
+  const notes = work.take('log', ENVELOPES, (bytes) => readLines(bytes, readNote));
+  if (!notes?.length) return undefined;
+  work.trays.examine('log', notes.length);
+  if (opening && announced && rules && history) {
+    const voting = [minute(history.opened ?? 0), history.extended ?? opening.closing.at] as const;
+    const times = new Map(history.papers.map(({ index, time }) => [index, time]));
+    const principals = new Map<DigestText, number>();
+    notes.forEach((note, at) => {
+      const represented = note.proxy ? (principals.get(note.proxy.agent) ?? 0) + 1 : 0;
+      if (note.proxy) principals.set(note.proxy.agent, represented);
+      const fault =
+        (notes[at - 1]?.index ?? -1) >= note.index
+          ? said('序号没有大于前一行', 'not above the entry before')
+          : history.notices.get(note.digest) !== note.index + 1
+            ? said('公开记录里，没有紧跟在这张纸质票后面', 'not in the log right after its paper')
+            : represented > rules.proxyCap
+              ? said('一个人代理的户数超过规则的上限', 'one proxy for more voters than the rule set allows')
+              : findFault(note, times.get(note.index), announced.items.length, voting);
+      if (fault) work.fail('log', ENVELOPES, inLine(nth(at), fault));
+    });
+  }
+  const count = (way: keyof EnvelopeCounts): number => notes.filter((note) => note[way]).length;
+  return { proxy: count('proxy'), guardian: count('guardian'), help: count('help'), afterwards: count('afterwards') };
+}
