@@ -1812,6 +1812,210 @@ paths:
             application/problem+json:
               schema:
                 $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/documents/{folder}:
+    get:
+      tags:
+      - filing
+      summary: List the documents of a folder.
+      description: For those who may see what the folder belongs to.
+      operationId: filing_list_documents
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: folder
+        in: path
+        description: '`boxes`, `offline`, `answer`, or the `folder` of a mandate or of a line of the checklist.'
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: Oldest first
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PollFolder'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+    post:
+      tags:
+      - filing
+      summary: Add a document to a folder.
+      description: JPEG, PNG, WebP or PDF, at most 10 MiB, and 40 in a folder. For those who record what the folder belongs to.
+      operationId: filing_add_document
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: folder
+        in: path
+        description: '`boxes`, `offline`, `answer`, or the `folder` of a mandate or of a line of the checklist.'
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        description: The scan or photo
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+        required: true
+      responses:
+        '201':
+          description: Kept
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PollDocument'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}:
+    get:
+      tags:
+      - filing
+      summary: Download a document.
+      description: The look is recorded in the audit log.
+      operationId: filing_download_document
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: folder
+        in: path
+        description: The folder.
+        required: true
+        schema:
+          type: string
+      - name: file
+        in: path
+        description: The document's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The file
+          content:
+            image/jpeg:
+              schema:
+                type: string
+                format: binary
+            application/pdf:
+              schema:
+                type: string
+                format: binary
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+    delete:
+      tags:
+      - filing
+      summary: Delete a document.
+      description: Not once a vote, the count or the filing rests on it.
+      operationId: filing_remove_document
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: folder
+        in: path
+        description: The folder.
+        required: true
+        schema:
+          type: string
+      - name: file
+        in: path
+        description: The document's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '204':
+          description: Deleted
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
   /api/v1/communities/{community}/polls/{poll}/doors:
     get:
       tags:
@@ -2166,6 +2370,212 @@ paths:
             application/problem+json:
               schema:
                 $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/filing:
+    get:
+      tags:
+      - filing
+      summary: See how far the filing is.
+      description: For chair, members and supervisor.
+      operationId: filing_show_filing
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The filing
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Filing'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/filing/bundle:
+    get:
+      tags:
+      - filing
+      summary: Download everything for the office as `filing.zip`.
+      description: Once the poll is counted. It has personal data, so the download is recorded in the audit log. For chair, members and supervisor.
+      operationId: filing_download_bundle
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: A zip
+          content:
+            application/zip:
+              schema:
+                type: string
+                format: binary
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/filing/dealings:
+    post:
+      tags:
+      - filing
+      summary: Record what was handed to the office, or what it said.
+      description: This does not move the poll; `…/file` does. For chair and members.
+      operationId: filing_record_dealing
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewDealing'
+        required: true
+      responses:
+        '204':
+          description: Recorded
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/filing/dealings/{dealing}:
+    delete:
+      tags:
+      - filing
+      summary: Delete a dealing that was recorded by mistake.
+      description: With what was uploaded for it. Not once the result is filed. For chair and members.
+      operationId: filing_remove_dealing
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: dealing
+        in: path
+        description: The dealing's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '204':
+          description: Deleted
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/filing/minutes:
+    put:
+      tags:
+      - filing
+      summary: Write the minutes.
+      description: 'The service adds dates, figures and decisions: `…/sheets/minutes`. For chair and members.'
+      operationId: filing_write_minutes
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/Minutes'
+        required: true
+      responses:
+        '204':
+          description: Kept
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
   /api/v1/communities/{community}/polls/{poll}/go-back:
     post:
       tags:
@@ -2283,6 +2693,244 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Poll'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/mandates:
+    get:
+      tags:
+      - papers
+      summary: List proxies, guardians and help.
+      description: Canvassers see only their buildings. Not for auditors.
+      operationId: papers_list_mandates
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: q
+        in: query
+        description: 'Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number.'
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+      - name: state
+        in: query
+        description: 'Only rows in this state: `open`, `scan_missing`, `in_force`, `expired`, `used`, `withdrawn`, `all`.'
+        required: false
+        schema:
+          type: string
+      - name: order
+        in: query
+        description: 'The order: `oldest`, `voter`; by default `oldest`.'
+        required: false
+        schema:
+          type: string
+      - name: count
+        in: query
+        description: Whether the answer has the number of all rows that fit.
+        required: false
+        schema:
+          type: boolean
+      - name: cursor
+        in: query
+        description: '`next` of the previous page, with the same filter and order; omitted for the first page.'
+        required: false
+        schema:
+          type: string
+          maxLength: 4000
+      - name: limit
+        in: query
+        description: 'Most items on the page: 1 to 200, by default 50.'
+        required: false
+        schema:
+          type: integer
+          format: int64
+          maximum: 200
+          minimum: 1
+      responses:
+        '200':
+          description: A page, oldest first; or all rows that fit as `.xlsx`, if `Accept` asks for it
+          content:
+            application/json:
+              schema:
+                type: object
+                description: A page of a list of the staff.
+                required:
+                - items
+                properties:
+                  count:
+                    type: integer
+                    description: The number of all rows that fit, if `count=true` asked for it.
+                    minimum: 0
+                  items:
+                    type: array
+                    items:
+                      type: object
+                      description: A mandate. Names are masked; its scans have the full ones.
+                      required:
+                      - id
+                      - kind
+                      - state
+                      - number
+                      - room
+                      - owner
+                      - area
+                      - names
+                      - folder
+                      - recorded_at
+                      properties:
+                        area:
+                          type: integer
+                          format: int64
+                          description: The voter's area in 0.01 m².
+                          minimum: 0
+                        authority:
+                          $ref: '#/components/schemas/ProxyAuthority'
+                        folder:
+                          type: string
+                          description: Its scans are in `…/documents/{folder}`.
+                        id:
+                          type: string
+                        kind:
+                          type: string
+                          description: '`proxy`, `guardian` or `help`.'
+                        names:
+                          type: string
+                          description: The agent, or the witnesses.
+                        number:
+                          type: integer
+                          format: int64
+                          description: The voter's number on the roll.
+                        owner:
+                          type: string
+                        recorded_at:
+                          type: string
+                          format: date-time
+                        room:
+                          type: string
+                        state:
+                          type: string
+                          description: '`scan_missing`, `in_force`, `expired`, `used` or `withdrawn`.'
+                    description: The items, in the order asked for.
+                  next:
+                    type: string
+                    description: '`cursor` for the next page, with the same filter and order; missing on the last page.'
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
+              schema:
+                type: string
+                format: binary
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+    post:
+      tags:
+      - papers
+      summary: Record a proxy, a guardian or help.
+      description: |-
+        Within the cap and the ban of the rule set, until the voting ends. Its envelope is taken once a scan is uploaded. For tellers
+        and canvassers of the poll.
+      operationId: papers_record_mandate
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewMandate'
+        required: true
+      responses:
+        '201':
+          description: Recorded
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/MandateShown'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/mandates/{mandate}:
+    delete:
+      tags:
+      - papers
+      summary: Withdraw a proxy, a guardian or help.
+      description: Until a vote has come by it. It stays in the list. For tellers and canvassers of the poll.
+      operationId: papers_withdraw_mandate
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: mandate
+        in: path
+        description: The mandate's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '204':
+          description: Withdrawn
         default:
           description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
           headers:
@@ -4115,6 +4763,92 @@ paths:
             application/problem+json:
               schema:
                 $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/papers/boxes:
+    get:
+      tags:
+      - papers
+      summary: See when and before whom the boxes were opened.
+      description: Not for canvassers.
+      operationId: papers_show_boxes
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The openings
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Boxes'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+    post:
+      tags:
+      - papers
+      summary: Record an opening of boxes.
+      description: After the voting. It cannot be changed, and no envelope can be entered afterwards. For tellers of the poll.
+      operationId: papers_record_box_opening
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/BoxOpening'
+        required: true
+      responses:
+        '204':
+          description: Recorded
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
   /api/v1/communities/{community}/polls/{poll}/papers/forms:
     post:
       tags:
@@ -4386,6 +5120,183 @@ paths:
               schema:
                 type: string
                 format: binary
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/papers/offline:
+    get:
+      tags:
+      - papers
+      summary: See which envelopes wait for a second entry.
+      description: For tellers of the poll.
+      operationId: papers_show_offline
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The state
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/OfflineState'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+    put:
+      tags:
+      - papers
+      summary: Prepare for a failure of the network.
+      description: |-
+        Before the voting ends; the form is `…/sheets/offline_form`. Envelopes can then be entered after the end as well, until the
+        boxes are opened or for 48 hours. So long the count waits, and the log shows only hashes. For tellers of the poll.
+      operationId: papers_prepare_offline
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '204':
+          description: Prepared
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/papers/offline/discard:
+    post:
+      tags:
+      - papers
+      summary: Discard the waiting entries about an envelope.
+      description: For tellers of the poll.
+      operationId: papers_discard_entries
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ThePaper'
+        required: true
+      responses:
+        '204':
+          description: Discarded
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/papers/offline/entries:
+    post:
+      tags:
+      - papers
+      summary: Enter an envelope afterwards.
+      description: |-
+        From the signed form, which has to be in `…/documents/offline`. It is taken in when two tellers have entered the same. For
+        tellers of the poll.
+      operationId: papers_enter_envelope
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewEnvelopeEntry'
+        required: true
+      responses:
+        '200':
+          description: Entered
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/EnvelopeEntered'
         default:
           description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
           headers:
@@ -5290,6 +6201,64 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Poll'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/sheets/{sheet}:
+    get:
+      tags:
+      - filing
+      summary: Get a sheet as a printable page.
+      description: |-
+        The forms are not for auditors, `boxes` and `summary` (汇总表) not for canvassers; the others are for chair, members and
+        supervisor. `details` (明细表) says who took part, so it is recorded in the audit log.
+      operationId: filing_print_sheet
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: sheet
+        in: path
+        description: Which sheet.
+        required: true
+        schema:
+          type: string
+          description: 'A sheet: a blank form (`…_form`), or one of those in `filing.zip`.'
+          enum:
+          - proxy_form
+          - help_form
+          - offline_form
+          - boxes
+          - summary
+          - details
+          - members
+          - minutes
+          - whereabouts
+          - checklist
+      responses:
+        '200':
+          description: HTML
+          content:
+            text/html:
+              schema:
+                type: string
         default:
           description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
           headers:
@@ -13130,6 +14099,54 @@ components:
           description: When it ends by itself.
         words:
           $ref: '#/components/schemas/Words'
+    BoxOpening:
+      type: object
+      description: An opening of boxes. Its photos are in `…/documents/boxes`.
+      required:
+      - opened_at
+      - place
+      - boxes
+      - witnesses
+      - seals_intact
+      - remark
+      properties:
+        boxes:
+          type: string
+          description: Which boxes.
+          maxLength: 200
+        opened_at:
+          type: string
+          format: date-time
+        place:
+          type: string
+          maxLength: 100
+        remark:
+          type: string
+          description: May be empty if the seals were intact.
+          maxLength: 1000
+        seals_intact:
+          type: boolean
+        witnesses:
+          type: array
+          items:
+            type: string
+          maxItems: 20
+          minItems: 2
+      additionalProperties: false
+    Boxes:
+      type: object
+      description: The boxes of a poll.
+      required:
+      - openings
+      - takes_entries
+      properties:
+        openings:
+          type: array
+          items:
+            $ref: '#/components/schemas/BoxOpening'
+        takes_entries:
+          type: boolean
+          description: Whether envelopes can still be entered after the voting, which the first opening ends.
     Building:
       type: object
       description: A building with its number of units.
@@ -14069,6 +15086,31 @@ components:
           type: string
           format: date
           description: The last day, until 24:00.
+    DealingShown:
+      type: object
+      description: A dealing with the office.
+      required:
+      - id
+      - event
+      - at
+      - office
+      - text
+      - recorded_by
+      properties:
+        at:
+          type: string
+          format: date-time
+        event:
+          type: string
+        id:
+          type: string
+        office:
+          type: string
+        recorded_by:
+          type: string
+          description: The name of who recorded it.
+        text:
+          type: string
     DecisionKept:
       type: object
       description: A stored decision.
@@ -14351,11 +15393,45 @@ components:
         ends:
           type: string
           format: date-time
+    EnvelopeEntered:
+      oneOf:
+      - type: object
+        description: Another teller has to enter it.
+        required:
+        - state
+        properties:
+          state:
+            type: string
+            enum:
+            - waiting
+      - type: object
+        description: Another teller has entered something else; whoever erred enters it again.
+        required:
+        - state
+        properties:
+          state:
+            type: string
+            enum:
+            - differing
+      - type: object
+        description: Two agree.
+        required:
+        - received
+        - state
+        properties:
+          received:
+            $ref: '#/components/schemas/PaperReceived'
+          state:
+            type: string
+            enum:
+            - decided
+      description: What became of an entry.
     EnvelopeSeen:
       type: string
       description: |-
         The teller's judgement: `sound`; `unsigned`; `not_the_voter`: returned by somebody not entitled to do so; `torn`: opened;
-        `spoiled`: the voter wants another paper; or `other`.
+        `spoiled`: the voter wants another paper; or `other`. Where the voter has a proxy or guardian, a sound envelope is `by_voter`
+        or `by_agent`, by who signed it.
       enum:
       - sound
       - unsigned
@@ -14363,6 +15439,22 @@ components:
       - torn
       - spoiled
       - other
+      - by_voter
+      - by_agent
+    EnvelopeWaiting:
+      type: object
+      description: An envelope on which no two tellers agree yet.
+      required:
+      - serial
+      - tellers
+      properties:
+        serial:
+          type: string
+        tellers:
+          type: array
+          items:
+            type: string
+          description: Who has entered it; if they are several, their entries differ.
     FieldProblem:
       type: object
       description: A field that is refused.
@@ -14379,6 +15471,49 @@ components:
         pointer:
           type: string
           description: JSON pointer (RFC 6901) into the request's body.
+    Filing:
+      type: object
+      description: How far the filing is.
+      required:
+      - checklist
+      - gaps
+      - minutes
+      - dealings
+      properties:
+        checklist:
+          type: array
+          items:
+            $ref: '#/components/schemas/FilingLine'
+          description: What has to be uploaded; each `key` is a folder of `…/documents`.
+        dealings:
+          type: array
+          items:
+            $ref: '#/components/schemas/DealingShown'
+          description: In the order in which they were recorded.
+        gaps:
+          type: array
+          items:
+            $ref: '#/components/schemas/FilingLine'
+          description: 'What else is missing: `not_final`, `result_not_posted`, `objections`, `boxes`.'
+        minutes:
+          $ref: '#/components/schemas/Minutes'
+    FilingLine:
+      type: object
+      description: Something that the office expects, in Chinese and English.
+      required:
+      - key
+      - zh
+      - en
+      - missing
+      properties:
+        en:
+          type: string
+        key:
+          type: string
+        missing:
+          type: boolean
+        zh:
+          type: string
     FlatCard:
       type: object
       description: A flat, what it counts, and what its owner has in the polls that go on.
@@ -15072,6 +16207,53 @@ components:
           items:
             $ref: '#/components/schemas/Lot'
           description: Oldest first.
+    MandateShown:
+      type: object
+      description: A mandate. Names are masked; its scans have the full ones.
+      required:
+      - id
+      - kind
+      - state
+      - number
+      - room
+      - owner
+      - area
+      - names
+      - folder
+      - recorded_at
+      properties:
+        area:
+          type: integer
+          format: int64
+          description: The voter's area in 0.01 m².
+          minimum: 0
+        authority:
+          $ref: '#/components/schemas/ProxyAuthority'
+        folder:
+          type: string
+          description: Its scans are in `…/documents/{folder}`.
+        id:
+          type: string
+        kind:
+          type: string
+          description: '`proxy`, `guardian` or `help`.'
+        names:
+          type: string
+          description: The agent, or the witnesses.
+        number:
+          type: integer
+          format: int64
+          description: The voter's number on the roll.
+        owner:
+          type: string
+        recorded_at:
+          type: string
+          format: date-time
+        room:
+          type: string
+        state:
+          type: string
+          description: '`scan_missing`, `in_force`, `expired`, `used` or `withdrawn`.'
     MatterDecided:
       type: object
       description: The decision on a matter.
@@ -15222,6 +16404,32 @@ components:
           description: |-
             The template: `code`, `trial`, `slip_sent`, `slip_voided`, `ballot_received`, `ballot_voided`, `paper_received`,
             `vote_reminder`.
+    Minutes:
+      type: object
+      description: What the minutes say besides what the service knows.
+      required:
+      - host
+      - recorder
+      - guests
+      - remarks
+      properties:
+        guests:
+          type: string
+          description: Who attended besides the owners; may be empty.
+          maxLength: 500
+        host:
+          type: string
+          description: Who chaired.
+          maxLength: 40
+        recorder:
+          type: string
+          description: Who wrote them.
+          maxLength: 40
+        remarks:
+          type: string
+          description: May be empty.
+          maxLength: 4000
+      additionalProperties: false
     Missing:
       type: object
       description: A reason why a draft cannot be frozen yet.
@@ -15381,6 +16589,31 @@ components:
           maxLength: 200
           minLength: 1
       additionalProperties: false
+    NewDealing:
+      type: object
+      description: What happened at the office.
+      required:
+      - event
+      - at
+      - office
+      - text
+      properties:
+        at:
+          type: string
+          format: date-time
+          description: A moment of the day.
+        event:
+          type: string
+          description: '`asked`: it wants a further paper, which joins the checklist; `handed_in`; `returned` to be completed; `accepted`; `refused`.'
+          example: handed_in
+        office:
+          type: string
+          maxLength: 100
+        text:
+          type: string
+          description: The paper that it wants (60 characters), or its reason; otherwise the number of its receipt, or empty.
+          maxLength: 1000
+      additionalProperties: false
     NewDecision:
       type: object
       description: A decision about a row.
@@ -15457,6 +16690,25 @@ components:
           type: string
           format: date-time
           maxLength: 40
+      additionalProperties: false
+    NewEnvelopeEntry:
+      type: object
+      description: A line of the form.
+      required:
+      - serial
+      - envelope
+      - received_at
+      properties:
+        envelope:
+          $ref: '#/components/schemas/EnvelopeSeen'
+        received_at:
+          type: string
+          format: date-time
+          description: When the envelope came.
+        serial:
+          type: string
+          example: K7P4-92XD
+          maxLength: 64
       additionalProperties: false
     NewInvitation:
       type: object
@@ -15594,6 +16846,96 @@ components:
           maxLength: 200
           minLength: 1
       additionalProperties: false
+    NewMandate:
+      oneOf:
+      - type: object
+        description: Somebody whom the owner has authorised in writing.
+        required:
+        - number
+        - agent
+        - id_number
+        - property_staff
+        - items
+        - instructed
+        - until
+        - kind
+        properties:
+          agent:
+            type: string
+            maxLength: 40
+          id_number:
+            type: string
+            maxLength: 40
+          instructed:
+            type: boolean
+            description: Whether the agent has to vote as the owner has said, or may decide.
+          items:
+            type: array
+            items:
+              type: integer
+              minimum: 0
+            description: The items on which the agent may vote, by position from 0. The others count as blank.
+          kind:
+            type: string
+            enum:
+            - proxy
+          number:
+            type: integer
+            format: int64
+          property_staff:
+            type: boolean
+            description: Whether the agent works for the property company.
+          until:
+            type: string
+            format: date-time
+            description: 'The end of the term: the envelope has to come before.'
+      - type: object
+        description: The guardian of an owner without full capacity.
+        required:
+        - number
+        - agent
+        - id_number
+        - kind
+        properties:
+          agent:
+            type: string
+            maxLength: 40
+          id_number:
+            type: string
+            maxLength: 40
+          kind:
+            type: string
+            enum:
+            - guardian
+          number:
+            type: integer
+            format: int64
+      - type: object
+        description: The owner votes at home, on paper or electronically, before two witnesses.
+        required:
+        - number
+        - witnesses
+        - property_staff
+        - kind
+        properties:
+          kind:
+            type: string
+            enum:
+            - help
+          number:
+            type: integer
+            format: int64
+          property_staff:
+            type: boolean
+            description: Whether one of them works for the property company.
+          witnesses:
+            type: array
+            items:
+              type: string
+            description: Their names, which the public record will have.
+            maxItems: 2
+            minItems: 2
+      description: Who acts for the voter with this `number` on the roll. Of an ID number only a keyed digest is kept.
     NewNomination:
       type: object
       description: A nomination on paper.
@@ -16391,6 +17733,24 @@ components:
         sha256:
           type: string
           description: SHA-256 of the file, hexadecimal.
+    OfflineState:
+      type: object
+      description: How far the entering of envelopes is.
+      required:
+      - prepared
+      - waiting
+      properties:
+        prepared:
+          type: boolean
+          description: Whether the tellers keep the form at hand.
+        until:
+          type: string
+          format: date-time
+          description: 'After the voting and until the boxes are opened: the latest time for entries.'
+        waiting:
+          type: array
+          items:
+            $ref: '#/components/schemas/EnvelopeWaiting'
     OnRoll:
       type: object
       description: A right holder of the unit on the roll.
@@ -17219,6 +18579,46 @@ components:
           maxLength: 40
           minLength: 1
       additionalProperties: false
+    PollDocument:
+      type: object
+      description: A scan or photo.
+      required:
+      - id
+      - media
+      - bytes
+      - digest
+      - added_at
+      properties:
+        added_at:
+          type: string
+          format: date-time
+        bytes:
+          type: integer
+          format: int64
+        digest:
+          type: string
+          description: SHA-256.
+        id:
+          type: string
+        media:
+          type: string
+          description: '`image/jpeg` or `application/pdf`.'
+    PollFolder:
+      type: object
+      description: A folder, and what the caller may do in it now.
+      required:
+      - documents
+      - may_add
+      - may_remove
+      properties:
+        documents:
+          type: array
+          items:
+            $ref: '#/components/schemas/PollDocument'
+        may_add:
+          type: boolean
+        may_remove:
+          type: boolean
     PollItem:
       oneOf:
       - type: object
@@ -17593,6 +18993,25 @@ components:
           type: array
           items:
             type: string
+    ProxyAuthority:
+      type: object
+      description: What a proxy may do, and until when.
+      required:
+      - items
+      - instructed
+      - until
+      properties:
+        instructed:
+          type: boolean
+        items:
+          type: array
+          items:
+            type: integer
+            minimum: 0
+          description: Positions of items, from 0.
+        until:
+          type: string
+          format: date-time
     PublicNotice:
       type: object
       description: A frozen notice in its public form.
@@ -19983,6 +21402,8 @@ tags:
   description: Slips 票单
 - name: papers
   description: 'Paper ballots 纸质票: issued, returned, counted by two tellers'
+- name: filing
+  description: 'Filing 备案: sheets to print, scans, the bundle, and what the office said'
 - name: objections
   description: Objections 异议 to what a poll publishes
 - name: public

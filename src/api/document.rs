@@ -43,6 +43,7 @@ use super::problem::{FieldProblem, ProblemBody};
         (name = "opening", description = "The opening, which binds everything decided before the voting"),
         (name = "slips", description = "Slips 票单"),
         (name = "papers", description = "Paper ballots 纸质票: issued, returned, counted by two tellers"),
+        (name = "filing", description = "Filing 备案: sheets to print, scans, the bundle, and what the office said"),
         (name = "objections", description = "Objections 异议 to what a poll publishes"),
         (name = "public", description = "Public information about communities and polls"),
         (name = "imports", description = "Imports of files into the owner roll 业主名册"),

@@ -12,9 +12,12 @@
 //! | [`nomination`] | nomination forms, reviews, the order on the ballot |
 //! | [`notice`] | texts and periods of public notices 公告 |
 //! | [`message`] | texts and quiet hours of SMS |
+//! | `filing` | what an office asks for when a result is filed |
 //! | [`role`] | roles of the staff |
 
 pub mod course;
+#[cfg(feature = "service")]
+pub(crate) mod filing;
 pub mod message;
 pub mod nomination;
 pub mod notice;

@@ -218,6 +218,32 @@ pub(crate) enum Action {
     PaperSheetSealed,
     /// A count of the papers on which two tellers had agreed was begun anew.
     PapersBegunAnew,
+    /// Recorded a proxy, guardian or help.
+    MandateRecorded,
+    /// Withdrew a proxy, guardian or help.
+    MandateWithdrawn,
+    /// Prepared the form for a network failure.
+    OfflinePrepared,
+    /// Entered an envelope afterwards.
+    EnvelopeEntered,
+    /// Discarded an unconfirmed entry.
+    EnvelopeEntryDiscarded,
+    /// Recorded the opening of the boxes.
+    BoxesOpened,
+    /// Uploaded a document.
+    DocumentAdded,
+    /// Deleted a document.
+    DocumentRemoved,
+    /// Looked at a document.
+    LookedAtDocument,
+    /// Wrote the minutes.
+    MinutesWritten,
+    /// Recorded a dealing with the office.
+    DealingRecorded,
+    /// Deleted a dealing with the office.
+    DealingRemoved,
+    /// Downloaded the filing bundle.
+    FilingExported,
     /// A candidate was struck off after the announcement.
     CandidateStruck,
     /// Somebody looked at the scan of the count sheet.
@@ -332,6 +358,19 @@ impl Action {
             Self::PaperSheetScanned => "papers.sheet_scanned",
             Self::PaperSheetSealed => "papers.sheet_sealed",
             Self::PapersBegunAnew => "papers.begun_anew",
+            Self::MandateRecorded => "mandate.recorded",
+            Self::MandateWithdrawn => "mandate.withdrawn",
+            Self::OfflinePrepared => "papers.offline_prepared",
+            Self::EnvelopeEntered => "papers.entered_afterwards",
+            Self::EnvelopeEntryDiscarded => "papers.entry_discarded",
+            Self::BoxesOpened => "papers.boxes_opened",
+            Self::DocumentAdded => "document.added",
+            Self::DocumentRemoved => "document.removed",
+            Self::LookedAtDocument => "document.looked",
+            Self::MinutesWritten => "filing.minutes_written",
+            Self::DealingRecorded => "filing.dealing_recorded",
+            Self::DealingRemoved => "filing.dealing_removed",
+            Self::FilingExported => "filing.exported",
             Self::CandidateStruck => "candidates.struck",
             Self::LookedAtPaperSheet => "looked.paper_sheet",
             Self::ObjectionRaised => "objection.raised",

@@ -1,8 +1,13 @@
 //! Validates texts in requests: their length, and that they have no characters that could disguise a text on the screen.
 
+use std::collections::HashSet;
+
 use super::{Error, FieldFault, Refusal, Unfit};
 use crate::election::text::{TextFault, check_text};
 use crate::store::Millis;
+
+/// Characters of a person's name, at most.
+pub(super) const NAME: usize = 40;
 
 const fn fault(field: &'static str, why: FieldFault) -> Refusal {
     Refusal::Field { field, why }
@@ -68,6 +73,32 @@ pub(crate) fn text(field: &'static str, text: &str, most: usize) -> Result<Strin
         _ => fault(field, FieldFault::Characters),
     })?;
     Ok(text.to_owned())
+}
+
+/// Like [`text`], but it may be empty.
+pub(super) fn text_or_none(field: &'static str, typed: &str, most: usize) -> Result<String, Refusal> {
+    if typed.trim().is_empty() && typed.len() <= most { Ok(String::new()) } else { text(field, typed, most) }
+}
+
+/// Refuses a field with words of its own, in Chinese and English.
+pub(super) fn unfit(field: &str, code: &'static str, words: [&str; 2]) -> Error {
+    Error::Unfit(vec![Unfit { pointer: format!("/{field}"), code, words: words.map(str::to_owned) }])
+}
+
+/// Validates the names of two to `most` witnesses.
+pub(super) fn witnesses(names: &[String], most: usize) -> Result<Vec<String>, Error> {
+    if names.len() > most {
+        return Err(fault("witnesses", FieldFault::Long).into());
+    }
+    let names: Vec<String> = names.iter().map(|name| line("witnesses", name, NAME)).collect::<Result<_, _>>()?;
+    if names.len() < 2 || names.iter().collect::<HashSet<_>>().len() < names.len() {
+        return Err(unfit(
+            "witnesses",
+            "too_short",
+            ["要有两位见证人，名字不能重复", "Two witnesses are needed, and no name twice"],
+        ));
+    }
+    Ok(names)
 }
 
 /// Requires a time in the future.

@@ -355,6 +355,34 @@ pub(crate) enum Refusal {
     PaperNotIssued,
     /// The paper was not recorded as handed over.
     PaperNotHandedOver,
+    /// This voter has a proxy, guardian or help already.
+    MandateExists,
+    /// It was used or withdrawn, or the count is over.
+    MandateEnded,
+    /// No proxy or guardian is in force for this voter.
+    MandateMissing,
+    /// The signed paper of this proxy, guardian or help is not uploaded.
+    MandateScanMissing,
+    /// This voter has a proxy or guardian.
+    SignerUnknown,
+    /// By the rules, staff of the property company may be neither proxy nor witness.
+    ProxyBanned,
+    /// This person is proxy for as many owners as the rules allow.
+    ProxyCapReached,
+    /// The signed form is not uploaded.
+    OfflineFormMissing,
+    /// Nothing can be entered now.
+    EntriesEnded,
+    /// Some envelopes lack two equal entries.
+    EntriesWaiting,
+    /// The voting has ended.
+    EnterByTwo,
+    /// The opening of the boxes is not recorded.
+    BoxesNotOpened,
+    /// These documents are evidence now.
+    DocumentsFixed,
+    /// There are 200 such entries.
+    MemosFull,
     /// The paper was returned already.
     PaperReturned,
     /// Two different people have to do this.

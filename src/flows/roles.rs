@@ -56,6 +56,10 @@ pub(crate) enum Right {
     HandOverPapers,
     /// See how many paper ballots are where and how far they are counted.
     SeePapers,
+    /// See proxies, guardians and help, with masked names. Canvassers only in their buildings.
+    SeeMandates,
+    /// See what is filed with the office, and download it. Each download is logged.
+    SeeFiling,
     /// See whether messages were delivered, without numbers and texts.
     SeeMessages,
     /// Send a test message to the own phone.
@@ -137,6 +141,8 @@ impl Role {
             Right::SeeTurnout => !matches!(self, Self::Auditor),
             Right::Attest | Right::HandOverPapers => handles_votes(self),
             Right::HandlePapers => matches!(self, Self::Teller),
+            Right::SeeMandates => !matches!(self, Self::Auditor),
+            Right::SeeFiling => matches!(self, Self::Chair | Self::Member | Self::Supervisor),
             Right::SeePapers => !matches!(self, Self::Canvasser),
             Right::ReadAudit => matches!(self, Self::Chair | Self::Supervisor | Self::Auditor),
         }

@@ -45,6 +45,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (32, "roll-words", include_str!("../../migrations/0032-roll-words.sql")),
     (33, "lost-receipts", include_str!("../../migrations/0033-lost-receipts.sql")),
     (34, "doors", include_str!("../../migrations/0034-doors.sql")),
+    (35, "filing", include_str!("../../migrations/0035-filing.sql")),
 ];
 
 /// A lock number that no other user of the same PostgreSQL server is likely to use: "yepiao" in ASCII.

@@ -140,6 +140,11 @@ pub(crate) fn of_voter(connection: &mut Connection, poll: &str, number: i64) -> 
     Ok(rows.order((papers::issued_at, papers::id)).select(Paper::as_select()).load(connection)?)
 }
 
+/// Finds a paper by its id.
+pub(crate) fn by_id(connection: &mut Connection, id: &str) -> Result<Option<Paper>, StoreError> {
+    Ok(papers::table.find(id).select(Paper::as_select()).first(connection).optional()?)
+}
+
 /// Finds it by the digest of its serial.
 pub(crate) fn by_digest(connection: &mut Connection, poll: &str, digest: &str) -> Result<Option<Paper>, StoreError> {
     let row = papers::table.filter(papers::poll_id.eq(poll)).filter(papers::digest.eq(digest));

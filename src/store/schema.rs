@@ -88,6 +88,52 @@ diesel::table! {
 }
 
 diesel::table! {
+    mandates (id) {
+        id -> Text,
+        poll_id -> Text,
+        number -> BigInt,
+        kind -> Text,
+        agent -> Nullable<Text>,
+        terms -> Text,
+        recorded_by -> Text,
+        recorded_at -> BigInt,
+        used_at -> Nullable<BigInt>,
+        withdrawn_at -> Nullable<BigInt>,
+    }
+}
+
+diesel::table! {
+    envelope_entries (paper_id, account_id) {
+        paper_id -> Text,
+        account_id -> Text,
+        poll_id -> Text,
+        name -> Text,
+        envelope -> Text,
+        received_at -> BigInt,
+    }
+}
+
+diesel::table! {
+    envelope_notes (poll_id, log_idx) {
+        poll_id -> Text,
+        log_idx -> BigInt,
+        document -> Text,
+    }
+}
+
+diesel::table! {
+    memos (id) {
+        id -> Text,
+        poll_id -> Text,
+        kind -> Text,
+        place -> BigInt,
+        content -> Text,
+        recorded_by -> Text,
+        recorded_at -> BigInt,
+    }
+}
+
+diesel::table! {
     tie_lots (poll_id) {
         poll_id -> Text,
         announcement -> Text,

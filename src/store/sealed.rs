@@ -3,8 +3,8 @@
 use diesel::prelude::*;
 
 use super::schema::{
-    accounts, claims, door_photos, door_visits, file_contents, messages, nominations, objections, papers, poll_keys, poll_voters,
-    roll_contacts, roll_imports, roll_overlaps, roll_units, rolls, slips,
+    accounts, claims, door_photos, door_visits, file_contents, mandates, memos, messages, nominations, objections, papers,
+    poll_keys, poll_voters, roll_contacts, roll_imports, roll_overlaps, roll_units, rolls, slips,
 };
 use super::{Connection, StoreError};
 
@@ -74,6 +74,8 @@ pub(crate) const COLUMNS: &[Column] = &[
     column!(door_visits.recipient, is_not_null),
     column!(2, door_photos.sealed),
     column!(papers.serial),
+    column!(mandates.terms),
+    column!(memos.content),
     column!(2, file_contents.sealed),
     column!(claims.person, is_not_null),
     column!(nominations.content, is_not_null),

@@ -26,6 +26,7 @@ mod desk;
 mod document;
 mod durability;
 mod election;
+mod filing;
 mod frame;
 mod gateway;
 mod holidays;

@@ -29,8 +29,12 @@ pub(crate) struct Desk<'s> {
 }
 
 impl<'s> Desk<'s> {
-    fn new(server: &'s Server, voters: u32, rules: &[Value], stock: u32) -> Self {
-        let open = Open::ruled(server, voters, &matter(), rules);
+    pub(crate) fn new(server: &'s Server, voters: u32, rules: &[Value], stock: u32) -> Self {
+        Self::asking(server, voters, &matter(), rules, stock)
+    }
+
+    pub(crate) fn asking(server: &'s Server, voters: u32, items: &Value, rules: &[Value], stock: u32) -> Self {
+        let open = Open::ruled(server, voters, items, rules);
         let tellers = [0, 1].map(|_| open.poll.chair.brings(&open.poll.community, "teller"));
         let desk = Self { server, open, tellers };
         for teller in &desk.tellers {
@@ -58,14 +62,14 @@ impl<'s> Desk<'s> {
 
     /// The first teller gives a voter the next paper of the stock; its serial.
     #[track_caller]
-    fn gives(&self, voter: usize) -> String {
+    pub(crate) fn gives(&self, voter: usize) -> String {
         let voters = json!([{ "number": self.open.voters[voter].number }]);
         let issued = self.does(0, "issue", &json!({ "voters": voters, "handed": true })).ok(200);
         issued["papers"][0]["serial"].as_str().unwrap().to_owned()
     }
 
     /// The second one takes it in.
-    fn takes(&self, serial: &str, envelope: &str) -> Answer {
+    pub(crate) fn takes(&self, serial: &str, envelope: &str) -> Answer {
         self.does(1, "return", &json!({ "serial": serial, "envelope": envelope }))
     }
 
@@ -92,7 +96,11 @@ impl<'s> Desk<'s> {
 
     /// The voting ends, and everybody signs in again.
     pub(crate) fn closes(&mut self) {
-        self.open.poll.wait(self.server, 12 * 24 * 3600);
+        self.closes_in(12 * 24 * 3600);
+    }
+
+    pub(crate) fn closes_in(&mut self, seconds: u32) {
+        self.open.poll.wait(self.server, seconds);
         self.open.poll.comes_to("closed");
         self.tellers = self.tellers.each_ref().map(|teller| self.server.signs_in(&teller.login, PASSWORD));
     }

@@ -6,6 +6,7 @@ mod casting;
 mod claims;
 mod counting;
 mod doors;
+mod filing;
 mod lengths;
 mod messages;
 mod nominations;
@@ -219,6 +220,10 @@ impl<'s> World<'s> {
             .replace("{version}", &self.version)
             .replace("{unit}", &self.unit)
             .replace("{candidate}", "0")
+            .replace("{mandate}", "none")
+            .replace("{dealing}", "none")
+            .replace("{folder}", "application")
+            .replace("{sheet}", "checklist")
             .replace("{pair}", &self.pair)
             .replace("{notice}", &self.notices[notice])
             .replace("{posting}", &self.posting)
@@ -282,6 +287,7 @@ fn table() -> impl Iterator<Item = &'static Known> {
         polls::TABLE,
         nominations::TABLE,
         papers::TABLE,
+        filing::TABLE,
         people::TABLE,
         rolls::TABLE,
         people::AFTERWARDS,
@@ -473,6 +479,7 @@ stories! {
                         let expected = match (versioned, takes_file) {
                             (true, _) => (428, "version_required"),
                             (false, true) if known.path.ends_with("/postings") || known.path.ends_with("/scan") => (415, "file_kind"),
+                            (false, true) if known.path.ends_with("{folder}") => (415, "file_kind"),
                             (false, true) if known.path.ends_with("/points") => (400, "bad_body"),
                             (false, true) => (422, "roll_file_no_columns"),
                             (false, false) => (400, "bad_body"),

@@ -11,15 +11,14 @@ use actix_web::body::{BodySize, MessageBody};
 use actix_web::rt::task::{JoinHandle, spawn_blocking};
 use actix_web::web::Bytes;
 
-use super::{RecordFiles, Which};
+use super::CachedFile;
 
 /// Bytes per piece.
 const PIECE: usize = 1 << 16;
 
 /// A file being sent.
 pub(in super::super) struct Body {
-    made: Arc<RecordFiles>,
-    which: Which,
+    file: Arc<CachedFile>,
     at: u64,
     end: u64,
     reading: Option<JoinHandle<io::Result<Vec<u8>>>>,
@@ -27,8 +26,8 @@ pub(in super::super) struct Body {
 
 impl Body {
     /// Sends this range of the file.
-    pub(in super::super) const fn new(made: Arc<RecordFiles>, which: Which, part: Range<u64>) -> Self {
-        Self { made, which, at: part.start, end: part.end, reading: None }
+    pub(in super::super) const fn new(file: Arc<CachedFile>, part: Range<u64>) -> Self {
+        Self { file, at: part.start, end: part.end, reading: None }
     }
 }
 
@@ -44,9 +43,9 @@ impl MessageBody for Body {
         if left == 0 {
             return Poll::Ready(None);
         }
-        let (made, which, at) = (self.made.clone(), self.which, self.at);
+        let (file, at) = (self.file.clone(), self.at);
         let most = usize::try_from(left).unwrap_or(PIECE).min(PIECE);
-        let reading = self.reading.get_or_insert_with(|| spawn_blocking(move || made.file(which).read(at, most)));
+        let reading = self.reading.get_or_insert_with(|| spawn_blocking(move || file.read(at, most)));
         let read = match Pin::new(reading).poll(context) {
             Poll::Pending => return Poll::Pending,
             Poll::Ready(Ok(Ok(piece))) if piece.is_empty() => Err(io::ErrorKind::UnexpectedEof.into()),

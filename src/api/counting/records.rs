@@ -41,7 +41,8 @@ pub(in super::super) struct CachedFile {
 }
 
 impl CachedFile {
-    fn new(mut file: File) -> io::Result<Self> {
+    /// Reads a file once, for its digest and length.
+    pub(in super::super) fn new(mut file: File) -> io::Result<Self> {
         file.rewind()?;
         let (mut hasher, mut length) = (Hasher::default(), 0_u64);
         let mut piece = vec![0; PIECE];
@@ -52,6 +53,16 @@ impl CachedFile {
             length = length.saturating_add(u64::try_from(count).unwrap_or(u64::MAX));
         }
         Ok(Self { file, digest: hasher.finish(), length })
+    }
+
+    /// Writes the whole file. Can be called by several threads at once.
+    pub(in super::super) fn copy_to(&self, out: &mut impl io::Write) -> io::Result<()> {
+        for at in (0..self.length).step_by(PIECE) {
+            let mut piece = vec![0; usize::try_from(self.length.saturating_sub(at)).map_or(PIECE, |left| left.min(PIECE))];
+            self.file.read_exact_at(&mut piece, at)?;
+            out.write_all(&piece)?;
+        }
+        Ok(())
     }
 
     /// Reads at most `most` bytes from position `at`. Can be called by several threads at once.
@@ -67,18 +78,19 @@ impl CachedFile {
 pub(in super::super) struct RecordFiles {
     /// The edition to which they belong.
     pub(in super::super) edition: Edition,
-    files: Files<CachedFile>,
+    files: Files<Arc<CachedFile>>,
 }
 
 impl RecordFiles {
     pub(super) fn new(edition: Edition, files: Files<File>) -> io::Result<Self> {
         let Files { people, area, record } = files;
-        let files = Files { people: CachedFile::new(people)?, area: CachedFile::new(area)?, record: CachedFile::new(record)? };
+        let cache = |file| CachedFile::new(file).map(Arc::new);
+        let files = Files { people: cache(people)?, area: cache(area)?, record: cache(record)? };
         Ok(Self { edition, files })
     }
 
     /// One of the files.
-    pub(in super::super) const fn file(&self, which: Which) -> &CachedFile {
+    pub(in super::super) const fn file(&self, which: Which) -> &Arc<CachedFile> {
         match which {
             Which::People => &self.files.people,
             Which::Area => &self.files.area,

@@ -10,6 +10,7 @@ mod workbook;
 
 pub(super) use query::ListQuery;
 pub(super) use read::{Chosen, Reader};
+pub(super) use workbook::write_table;
 
 use actix_web::HttpResponse;
 use serde::Serialize;
@@ -111,7 +112,7 @@ pub(super) fn sortable(number: impl TryInto<u64>) -> String {
 pub(super) struct Column<R>(pub(super) Words, pub(super) fn(&R) -> Cell);
 
 /// A cell of a spreadsheet.
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Cell {
     /// Nothing.
     Empty,

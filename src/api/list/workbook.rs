@@ -59,24 +59,36 @@ fn write_cell(
 
 /// The bytes of a workbook with one sheet. `offset` is the UTC offset of its times in minutes.
 pub(super) fn write<R: Listed>(rows: Vec<R>, is_english: bool, offset: i32) -> Result<Vec<u8>, XlsxError> {
+    let headings: Vec<&str> = R::COLUMNS.iter().map(|Column(heading, _)| say(*heading, is_english)).collect();
+    let rows = rows.into_iter().map(|row| R::COLUMNS.iter().map(|Column(_, cell)| cell(&row)).collect());
+    write_table(say(R::TITLE, is_english), &headings, rows, is_english, offset)
+}
+
+/// The same for a table that is no list of the staff.
+pub(in super::super) fn write_table(
+    title: &str,
+    headings: &[&str],
+    rows: impl IntoIterator<Item = Vec<Cell>>,
+    is_english: bool,
+    offset: i32,
+) -> Result<Vec<u8>, XlsxError> {
     let mut workbook = Workbook::new();
     let sheet = workbook.add_worksheet();
-    sheet.set_name(say(R::TITLE, is_english))?;
+    sheet.set_name(title)?;
     let formats = Formats {
         heading: Format::new().set_bold(),
         text: Format::new().set_num_format("@"),
         area: Format::new().set_num_format("#,##0.00"),
         time: Format::new().set_num_format("yyyy-mm-dd hh:mm"),
     };
-    let mut widths = Vec::with_capacity(R::COLUMNS.len());
-    for (column, Column(heading, _)) in (0_u16..).zip(R::COLUMNS) {
-        let heading = say(*heading, is_english);
+    let mut widths = Vec::with_capacity(headings.len());
+    for (column, &heading) in (0_u16..).zip(headings) {
         sheet.write_string_with_format(0, column, heading, &formats.heading)?;
         widths.push(width(heading));
     }
     for (line, row) in (1_u32..).zip(rows) {
-        for ((column, Column(_, cell)), widest) in (0_u16..).zip(R::COLUMNS).zip(&mut widths) {
-            *widest = write_cell(sheet, (line, column), cell(&row), (&formats, is_english, offset))?.max(*widest);
+        for ((column, cell), widest) in (0_u16..).zip(row).zip(&mut widths) {
+            *widest = write_cell(sheet, (line, column), cell, (&formats, is_english, offset))?.max(*widest);
         }
     }
     for (column, widest) in (0_u16..).zip(widths) {

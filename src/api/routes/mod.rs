@@ -10,8 +10,10 @@ mod communities;
 mod counting;
 mod demo;
 mod doors;
+mod filing;
 mod health;
 mod invitations;
+mod mandates;
 mod me;
 mod messages;
 mod nominations;
@@ -67,6 +69,8 @@ fn all(config: &mut ServiceConfig<'_>) {
     opening::routes(config);
     doors::routes(config);
     papers::routes(config);
+    mandates::routes(config);
+    filing::routes(config);
     rolls::routes(config);
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use super::super::{Context, Error, Fault, Refusal, log};
+use super::super::{Context, Error, Fault, Refusal, log, mandates};
 use super::{Ready, tell_voters};
 use crate::assembly::message::kind::Kind;
 use crate::crypto::group::Encoding;
@@ -14,7 +14,7 @@ use crate::election::log::receipt::Receipt;
 use crate::election::rules::Identification;
 use crate::store::cast_session::{self, CastSession};
 use crate::store::voter::{self, Voter};
-use crate::store::{ballot, poll, slip};
+use crate::store::{ballot, mandate, poll, slip};
 
 /// A ballot submitted with a token.
 pub(crate) struct Incoming {
@@ -59,7 +59,7 @@ pub(crate) fn commit(work: &mut Context<'_>, ready: &Ready, batch: &[&Incoming])
             },
         });
     }
-    let mut taken = writer.cast(work, &casts)?.into_iter();
+    let mut taken = cast_with_help(work, &mut writer, ready.poll(), &mut casts)?.into_iter();
     writer.finish(work)?;
     let mut done = Vec::with_capacity(batch.len());
     for (incoming, refused) in batch.iter().zip(refused) {
@@ -69,6 +69,31 @@ pub(crate) fn commit(work: &mut Context<'_>, ready: &Ready, batch: &[&Incoming])
         });
     }
     Ok(done)
+}
+
+/// Appends ballots; those of voters who are helped (帮扶) as such, with their witnesses.
+fn cast_with_help(
+    work: &mut Context<'_>,
+    writer: &mut log::Writer,
+    poll: &str,
+    casts: &mut [log::Cast<'_>],
+) -> Result<Vec<Result<Leaf, Refusal>>, Error> {
+    let credentials: Vec<String> = casts.iter().map(|cast| cast.credential.to_string()).collect();
+    let helped = mandates::find_helped(work, poll, &credentials)?;
+    for (cast, credential) in casts.iter_mut().zip(&credentials) {
+        if let Some((_, witnesses)) = helped.get(credential) {
+            cast.channel = Channel::Assisted;
+            cast.attested_by.retain(|name| !witnesses.contains(name));
+            cast.attested_by.extend_from_slice(witnesses);
+        }
+    }
+    let taken = writer.cast(work, casts)?;
+    for (leaf, credential) in taken.iter().zip(&credentials) {
+        if let (Ok(_), Some((id, _))) = (leaf, helped.get(credential)) {
+            mandate::mark_used(work.conn, id, work.now)?;
+        }
+    }
+    Ok(taken)
 }
 
 /// Combines a ballot with its session's data.

@@ -42,7 +42,7 @@ impl Turnout {
 }
 
 /// Credentials of the voters who took part.
-pub(super) fn voted(work: &mut Context<'_>, poll: &str) -> Result<HashSet<String>, Error> {
+pub(in super::super) fn voted(work: &mut Context<'_>, poll: &str) -> Result<HashSet<String>, Error> {
     Ok(log::voted(work.conn, poll)?.into_iter().collect())
 }
 

@@ -4,7 +4,7 @@
 use super::super::access::CommunityAccess;
 use super::super::audit::{self, Action};
 use super::super::polls::Poll;
-use super::super::{Context, Error, Fault, Refusal, fields, log};
+use super::super::{Context, Error, Fault, Refusal, fields, log, paper};
 use super::tell_voters;
 use crate::assembly::message::kind::Kind;
 use crate::election::log::leaf::Entry;
@@ -29,6 +29,10 @@ pub(crate) fn void(
     // Lock the log first, so that the ballot found is still the one that counts when it is voided.
     let mut writer = log::Writer::lock(work, id)?;
     let voided = log::counting(work, id, &point)?.ok_or(Refusal::NothingToVoid)?;
+    // The log would still take it, but the voter could not vote again.
+    if paper::offline::waits_until(work, poll)?.is_some() {
+        return Err(Refusal::VotingEnded.into());
+    }
     let appended = writer.append(work, Entry::Void { voided, reason, authority: format!("筹备组组长 {name}") })?;
     writer.finish(work)?;
     // Tell the voter while they can still vote again. The service does it, not the person who voided the ballot.

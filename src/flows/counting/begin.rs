@@ -35,7 +35,11 @@ pub(crate) fn due(work: &mut Context<'_>) -> Result<Vec<Due>, Error> {
         let step = match count::of(work.conn, &id)? {
             None => {
                 let poll = polls::unattended(work, &id)?;
-                paper::is_ready(work, &poll)?.then_some(Step::Begin)
+                let is_due = match paper::offline::waits_until(work, &poll)? {
+                    Some(until) => work.now >= until,
+                    None => paper::is_ready(work, &poll)?,
+                };
+                is_due.then_some(Step::Begin)
             }
             Some(row) if row.statement.is_none() => Some(Step::Tally),
             Some(row) if row.complete_at.is_some() => Some(Step::Open),
@@ -56,7 +60,10 @@ pub(super) fn closed(work: &mut Context<'_>, id: &str) -> Result<Option<Poll>, E
 /// Returns whether the count was started.
 pub(crate) fn begin(work: &mut Context<'_>, id: &str) -> Result<bool, Error> {
     let poll = polls::lock_unattended(work, id)?;
-    if poll.phase() != Phase::Closed || count::of(work.conn, id)?.is_some() || !paper::is_ready(work, &poll)? {
+    if poll.phase() != Phase::Closed || count::of(work.conn, id)?.is_some() {
+        return Ok(false);
+    }
+    if !paper::offline::close_if_due(work, &poll)? || !paper::is_ready(work, &poll)? {
         return Ok(false);
     }
     let bytes = paper::sheet(work, &poll)?;

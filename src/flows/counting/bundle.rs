@@ -29,7 +29,7 @@ use crate::election::record::{README_EN, README_ZH, RecordWriter, counted_items,
 use crate::election::strike::{self, Strike};
 use crate::election::tally::ElectionResult;
 use crate::store::count::{self, Count, Outcome};
-use crate::store::{log as rows, opening};
+use crate::store::{envelope, log as rows, opening};
 
 /// Empty files to write to.
 #[derive(Debug)]
@@ -194,6 +194,10 @@ pub(super) fn write<F: Read + Write + Seek>(
     let strikes = material.strikes();
     if !strikes.is_empty() {
         writer.file(files::STRIKES, &strike::to_bytes(&strikes).map_err(|_| Fault::Json("candidate_strikes.document"))?)?;
+    }
+    let notes: String = envelope::notes(work.conn, material.id())?.iter().flat_map(|note| [note, "\n"]).collect();
+    if !notes.is_empty() {
+        writer.file(files::ENVELOPES, notes.as_bytes())?;
     }
     let participation = Participation::of(&material.history, &lines, &opened.area);
     let participation = participation.map_err(|_| Fault::Impossible("a log from which no turnout follows"))?;

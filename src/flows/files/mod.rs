@@ -36,6 +36,8 @@ pub(crate) enum Kind {
     Posting,
     /// The count sheet of the paper ballots, signed by hand. It belongs to the poll.
     PaperSheet,
+    /// A scan or photo in one of a poll's folders ([`super::documents`]).
+    Document,
 }
 
 /// The object that a file belongs to: its kind and id.
@@ -49,7 +51,8 @@ impl Kind {
             Self::Claim => "claim",
             Self::Nomination => "nomination",
             Self::Posting => "posting",
-            Self::PaperSheet => "paper_sheet",
+            // SQLite cannot widen the column's CHECK. The owners differ: a poll, or a folder of it.
+            Self::PaperSheet | Self::Document => "paper_sheet",
         }
     }
 
@@ -61,18 +64,19 @@ impl Kind {
             Self::Nomination => 2,
             Self::Posting => 12,
             Self::PaperSheet => 1,
+            Self::Document => 40,
         }
     }
 
     /// Whether PDF files are accepted as well as pictures.
     const fn takes_papers(self) -> bool {
-        matches!(self, Self::Claim | Self::PaperSheet)
+        matches!(self, Self::Claim | Self::PaperSheet | Self::Document)
     }
 
     /// Longer side of a stored picture in pixels: enough to read a deed, or to recognise a face.
     const fn longest(self) -> u32 {
         match self {
-            Self::Claim | Self::Posting | Self::PaperSheet => 2400,
+            Self::Claim | Self::Posting | Self::PaperSheet | Self::Document => 2400,
             Self::Nomination => 1200,
         }
     }

@@ -5,6 +5,7 @@
 
 use super::super::access::CommunityAccess;
 use super::super::log;
+use super::super::paper::offline;
 use super::super::polls::{self, Poll, Reasons};
 use super::super::{Context, Error, Fault, Refusal, nominations};
 use super::prepare;
@@ -99,10 +100,13 @@ fn begin_log(work: &mut Context<'_>, poll: &Poll, row: &opening::Opening) -> Res
     Ok(timer::set(work.conn, &id, "close", ends)?)
 }
 
-/// 截止: closes the poll. The log records the close before the poll's state changes.
+/// 截止: closes the poll. The log records the close before the poll's state changes, unless it waits for envelopes
+/// ([`offline`]).
 fn close(work: &mut Context<'_>, poll: &mut Poll) -> Result<(), Error> {
     nominations::strike_all_withdrawn(work, poll)?;
-    log::append(work, &poll.row.id, Entry::Close)?;
+    if !offline::is_prepared(work, poll)? {
+        log::append(work, &poll.row.id, Entry::Close)?;
+    }
     polls::apply_unattended(work, poll, Action::Close)
 }
 

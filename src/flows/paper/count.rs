@@ -7,13 +7,14 @@ use super::super::access::CommunityAccess;
 use super::super::audit::{self, Action};
 use super::super::files::{self, Kind, Owner};
 use super::super::polls::Poll;
-use super::super::{Context, Error, Fault, Refusal, Unfit, fields, opening};
+use super::super::{Context, Error, Fault, Refusal, Unfit, fields, mandates, opening};
 use super::state::{State, serials, state};
-use super::{teller, wrong_phase};
+use super::{offline, teller, wrong_phase};
 use crate::assembly::course::Phase;
 use crate::election::package::{CommitteeVote, Item};
 use crate::election::paper::check::{PaperFault, counted};
 use crate::election::paper::{Pile, QuestionTotals, differences};
+use crate::election::weight::{SquareMetres, Weight};
 use crate::store::paper::{self, Count};
 use crate::store::{Millis, voter};
 
@@ -90,6 +91,9 @@ pub(crate) fn enter(work: &mut Context<'_>, within: &CommunityAccess, poll: &Pol
     if poll.phase() != Phase::Closed {
         return Err(wrong_phase(poll));
     }
+    if !offline::close_if_due(work, poll)? {
+        return Err(Refusal::BoxesNotOpened.into());
+    }
     let id = poll.row.id.as_str();
     let recorded = serials(work, id)?;
     if recorded.returned == 0 {
@@ -110,9 +114,7 @@ pub(crate) fn enter(work: &mut Context<'_>, within: &CommunityAccess, poll: &Pol
     if !faults.is_empty() {
         return Err(Error::Unfit(faults));
     }
-    // If both tellers have the same name, the sheet has to tell them apart.
-    let same = others.iter().any(|other| other.name == hand.name);
-    let name = if same { format!("{}（二）", hand.name) } else { hand.name };
+    let name = hand.name_beside(others.first().map_or("", |other| &other.name));
     let row = paper::Tally {
         poll_id: id.to_owned(),
         round: count.round,
@@ -169,6 +171,7 @@ fn implausible(work: &mut Context<'_>, poll: &Poll, questions: &[QuestionTotals]
     let asked = &opened.election.parameters().questions;
     let mut faults: Vec<Unfit> = counted(questions, asked, &areas).iter().map(unfit).collect();
     faults.extend(uneven(&poll.items, questions));
+    faults.extend(unauthorised(&poll.items, &mandates::uncovered(work, poll)?, questions));
     Ok(faults)
 }
 
@@ -207,10 +210,7 @@ fn uneven(items: &[Item], questions: &[QuestionTotals]) -> Vec<Unfit> {
     let mut faults = Vec::new();
     let mut next = 0_usize;
     for item in items {
-        let count = match item {
-            Item::Committee(item) if item.vote == CommitteeVote::Each => item.candidates.len(),
-            Item::Committee(_) | Item::Matter(_) => 1,
-        };
+        let count = count_questions(item);
         let first = next;
         next = next.saturating_add(count);
         let Some(same) = questions.get(first) else { break };
@@ -225,4 +225,26 @@ fn uneven(items: &[Item], questions: &[QuestionTotals]) -> Vec<Unfit> {
         }
     }
     faults
+}
+
+fn count_questions(item: &Item) -> usize {
+    match item {
+        Item::Committee(item) if item.vote == CommitteeVote::Each => item.candidates.len(),
+        Item::Committee(_) | Item::Matter(_) => 1,
+    }
+}
+
+/// A proxy's paper chooses nothing in items that the mandate leaves out. `uncovered`: those papers, for each item.
+fn unauthorised(items: &[Item], uncovered: &[Weight], questions: &[QuestionTotals]) -> Vec<Unfit> {
+    let least = items.iter().zip(uncovered).flat_map(|(item, least)| std::iter::repeat_n(*least, count_questions(item)));
+    let fault = |(at, (least, counted)): (usize, (Weight, &QuestionTotals))| {
+        let (people, area) = (least.people, SquareMetres(least.area));
+        let words = [
+            format!("有 {people} 张代投的票（共 {area} ㎡）没有这一项的授权，应计为空白"),
+            format!("{people} papers of proxies ({area} m²) have no authority for this item and count as blank"),
+        ];
+        let fits = counted.blank.plus(counted.invalid).is_some_and(|empty| least.within(empty));
+        (!fits).then(|| Unfit { pointer: format!("/questions/{at}/blank"), code: "unauthorised", words })
+    };
+    least.zip(questions).enumerate().filter_map(fault).collect()
 }

@@ -12,9 +12,11 @@
 //! If a voter votes on paper and electronically, the rule set decides which vote counts. The log applies it when the envelope is
 //! returned ([`crate::election::log::stage`]).
 
+pub(crate) mod boxes;
 mod count;
 mod form;
 mod hand_out;
+pub(crate) mod offline;
 mod receive;
 mod sheet;
 mod state;
@@ -43,16 +45,23 @@ use crate::store::{account, poll_staff};
 const SERIAL: &str = "papers.serial";
 
 /// A staff member who serves in a poll.
-struct Hand {
+pub(super) struct Hand {
     /// The account's id.
     account: String,
     /// The name, as in the published list of tellers.
     name: String,
 }
 
+impl Hand {
+    /// The name as it stands beside another teller's: if both are the same, a record has to tell them apart.
+    fn name_beside(&self, other: &str) -> String {
+        if self.name == other { format!("{other}（二）") } else { self.name.clone() }
+    }
+}
+
 /// Checks that the caller was appointed for this poll to one of these offices and is still eligible: a conflict of interest may
 /// have arisen since.
-fn serving(work: &mut Context<'_>, within: &CommunityAccess, poll: &Poll, offices: &[Role]) -> Result<Hand, Error> {
+pub(super) fn serving(work: &mut Context<'_>, within: &CommunityAccess, poll: &Poll, offices: &[Role]) -> Result<Hand, Error> {
     let account = within.who().account.clone();
     let served = poll_staff::of(work.conn, &poll.row.id, &account)?;
     if !served.iter().any(|serving| offices.iter().any(|office| office.word() == serving.role)) {
@@ -66,7 +75,7 @@ fn serving(work: &mut Context<'_>, within: &CommunityAccess, poll: &Poll, office
 }
 
 /// Checks that the caller is a teller of this poll.
-fn teller(work: &mut Context<'_>, within: &CommunityAccess, poll: &Poll) -> Result<Hand, Error> {
+pub(super) fn teller(work: &mut Context<'_>, within: &CommunityAccess, poll: &Poll) -> Result<Hand, Error> {
     serving(work, within, poll, &[Role::Teller])
 }
 
@@ -75,7 +84,7 @@ fn wrong_phase(poll: &Poll) -> Error {
 }
 
 /// Papers can be printed and handed out from the announcement until the voting ends.
-fn given_out(poll: &Poll) -> Result<(), Error> {
+pub(super) fn given_out(poll: &Poll) -> Result<(), Error> {
     if matches!(poll.phase(), Phase::Announced | Phase::Open) { Ok(()) } else { Err(wrong_phase(poll)) }
 }
 

@@ -3,19 +3,27 @@
 use super::super::access::CommunityAccess;
 use super::super::audit::{self, Action};
 use super::super::polls::Poll;
-use super::super::{Context, Error, Fault, Refusal, casting, log, opening};
-use super::{find, teller, wrong_phase};
+use super::super::{Context, Error, Fault, Refusal, casting, log, mandates, opening};
+use super::{Hand, find, offline, teller, wrong_phase};
 use crate::assembly::course::Phase;
 use crate::assembly::message::kind::Kind;
+use crate::crypto::hash::Digest;
+use crate::election::envelope::{EnvelopeNote, LaterEntry};
+use crate::election::jcs::to_jcs;
 use crate::election::log::leaf::Entry;
+use crate::election::serial::Serial;
 use crate::store::paper::{self, Return};
-use crate::store::{log as logs, voter};
+use crate::store::{Millis, envelope as envelopes, log as logs, voter};
 
 /// The teller's judgement of an envelope before it goes into the box.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Envelope {
     /// Closed, signed, and returned by somebody entitled to do so.
     Sound,
+    /// Sound, and signed by the voter although there is an agent.
+    ByVoter,
+    /// Sound, and signed by a proxy or guardian.
+    ByAgent,
     /// 未签名: not signed.
     Unsigned,
     /// 不是本人或代理人交的: not returned by the voter or a proxy.
@@ -29,17 +37,39 @@ pub(crate) enum Envelope {
 }
 
 impl Envelope {
-    /// The fault's name in the database; `None` if there is none.
-    const fn fault(self) -> Option<&'static str> {
+    /// The word used in the database.
+    pub(super) const fn word(self) -> &'static str {
         match self {
-            Self::Sound => None,
-            Self::Unsigned => Some("unsigned"),
-            Self::NotTheVoter => Some("not_the_voter"),
-            Self::Torn => Some("torn"),
-            Self::Spoiled => Some("spoiled"),
-            Self::Other => Some("other"),
+            Self::Sound => "sound",
+            Self::ByVoter => "by_voter",
+            Self::ByAgent => "by_agent",
+            Self::Unsigned => "unsigned",
+            Self::NotTheVoter => "not_the_voter",
+            Self::Torn => "torn",
+            Self::Spoiled => "spoiled",
+            Self::Other => "other",
         }
     }
+
+    /// Why it is void; `None` if it is in order.
+    const fn fault(self) -> Option<&'static str> {
+        if matches!(self, Self::Sound | Self::ByVoter | Self::ByAgent) { None } else { Some(self.word()) }
+    }
+}
+
+/// A paper that was issued and has not come back.
+pub(super) struct Outstanding {
+    pub(super) row: paper::Paper,
+    serial: Serial,
+    /// The voter's number.
+    pub(super) number: i64,
+}
+
+/// Finds it by its typed serial.
+pub(super) fn find_outstanding(work: &mut Context<'_>, poll: &Poll, typed: &str) -> Result<Outstanding, Error> {
+    let (row, serial) = find(work, poll, typed)?;
+    let number = row.number.ok_or(Refusal::PaperNotIssued)?;
+    if row.returned_at.is_some() { Err(Refusal::PaperReturned.into()) } else { Ok(Outstanding { row, serial, number }) }
 }
 
 /// The result for a returned envelope.
@@ -73,20 +103,39 @@ pub(crate) fn receive(
     if !matches!(poll.phase(), Phase::Open | Phase::Closed) {
         return Err(wrong_phase(poll));
     }
-    let id = poll.row.id.as_str();
-    if paper::counting(work.conn, id)?.is_some() {
+    if paper::counting(work.conn, &poll.row.id)?.is_some() {
         return Err(Refusal::PapersCounted.into());
     }
-    let (row, serial) = find(work, poll, typed)?;
-    let number = row.number.ok_or(Refusal::PaperNotIssued)?;
-    if row.returned_at.is_some() {
-        return Err(Refusal::PaperReturned.into());
+    let found = find_outstanding(work, poll, typed)?;
+    // A scan that waited for the network must not void an envelope that came in time.
+    let is_closing = poll.phase() == Phase::Open && is_late(poll, work.now) && offline::is_prepared(work, poll)?;
+    if is_closing || offline::waits_until(work, poll)?.is_some() {
+        return Err(Refusal::EnterByTwo.into());
     }
-    if row.handed_by.as_ref().or(row.issued_by.as_ref()) == Some(&hand.account) {
+    if found.row.handed_by.as_ref().or(found.row.issued_by.as_ref()) == Some(&hand.account) {
         return Err(Refusal::PaperSameHand.into());
     }
+    decide(work, within, poll, (hand, found), envelope, None)
+}
+
+fn is_late(poll: &Poll, at: Millis) -> bool {
+    poll.course.ends().is_none_or(|ends| at >= ends)
+}
+
+/// Decides and records whether an envelope counts. `afterwards`: two tellers say when it came; they vouch for its hand-over too,
+/// which nobody can record without a network.
+pub(super) fn decide(
+    work: &mut Context<'_>,
+    within: &CommunityAccess,
+    poll: &Poll,
+    (hand, Outstanding { row, serial, number }): (Hand, Outstanding),
+    envelope: Envelope,
+    afterwards: Option<LaterEntry>,
+) -> Result<ReceivedPaper, Error> {
+    let id = poll.row.id.as_str();
     let home = voter::by_number(work.conn, id, number)?.ok_or(Fault::Impossible("a paper of nobody"))?;
-    let late = poll.phase() != Phase::Open || poll.course.ends().is_none_or(|ends| work.now >= ends);
+    let came = afterwards.as_ref().map_or(work.now, |entry| entry.received.cast_signed());
+    let late = is_late(poll, came) || afterwards.is_none() && poll.phase() != Phase::Open;
     let newest = paper::of_voter(work.conn, id, number)?.last().is_some_and(|last| last.id == row.id);
     let mut received =
         ReceivedPaper { number, room: opening::room(&home), fate: "void", because: envelope.fault(), replaces_ballot: false };
@@ -101,9 +150,10 @@ pub(crate) fn receive(
     }
     let mut logged = None;
     if received.because.is_none() {
-        if row.handed_at.is_none() {
+        if row.handed_at.is_none() && afterwards.is_none() {
             return Err(Refusal::PaperNotHandedOver.into());
         }
+        let mandate = mandates::find_for_envelope(work, poll, number, envelope, came)?;
         let point = home.point.clone().ok_or(Fault::Impossible("an open poll with a voter without a credential"))?;
         let credential = point.parse().map_err(|_| Fault::Impossible("a credential that is no point"))?;
         // Lock the log first, so that a simultaneous electronic ballot is logged completely before or after this.
@@ -111,6 +161,15 @@ pub(crate) fn receive(
         let before = logs::participation(work.conn, id, &point)?;
         match writer.append(work, Entry::Paper { credential }) {
             Ok(appended) => {
+                if mandate.is_some() || afterwards.is_some() {
+                    let mut note =
+                        EnvelopeNote { index: appended.leaf.index, proxy: None, guardian: None, help: None, afterwards };
+                    if let Some(mandate) = mandate {
+                        mandate.use_for(work, poll, &mut note)?;
+                    }
+                    let sha256 = keep_note(work, id, &note)?;
+                    writer.append(work, Entry::Notice { sha256 })?;
+                }
                 writer.finish(work)?;
                 received.fate = "valid";
                 received.replaces_ballot = before.is_some_and(|before| before.ballots > 0);
@@ -129,7 +188,7 @@ pub(crate) fn receive(
     let (log_idx, serial_digest) = logged.unzip();
     let change = Return {
         returned_by: hand.account,
-        returned_at: work.now,
+        returned_at: came,
         fate: received.fate.to_owned(),
         because: received.because.map(str::to_owned),
         attested_by: log_idx.is_some().then_some(hand.name),
@@ -139,6 +198,7 @@ pub(crate) fn receive(
     if !paper::take_in(work.conn, &row.id, &change)? {
         return Err(Refusal::PaperReturned.into());
     }
+    envelopes::remove_entries(work.conn, &row.id)?;
     if received.fate == "valid" {
         casting::tell_voters(work, within.community(), &[&home], Kind::PaperReceived)?;
     }
@@ -146,4 +206,11 @@ pub(crate) fn receive(
         [("voter", number.into()), ("fate", received.fate.into()), ("because", received.because.unwrap_or_default().into())];
     audit::note_within(work, within, Action::PaperReturned, id, &details)?;
     Ok(received)
+}
+
+/// Stores a note for the record. Returns its digest for the log.
+fn keep_note(work: &mut Context<'_>, poll: &str, note: &EnvelopeNote) -> Result<Digest, Error> {
+    let text = to_jcs(note).ok().and_then(|bytes| String::from_utf8(bytes).ok()).ok_or(Fault::Json("envelope_notes.document"))?;
+    envelopes::add_note(work.conn, poll, note.index.cast_signed(), &text)?;
+    Ok(Digest::of(text.as_bytes()))
 }

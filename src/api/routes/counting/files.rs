@@ -108,5 +108,5 @@ async fn file(call: Call, poll: String, which: Which) -> Answer {
         }
         Part::Whole | Part::Beyond => 0..length,
     };
-    Ok(response.body(Body::new(made, which, part)))
+    Ok(response.body(Body::new(made.file(which).clone(), part)))
 }

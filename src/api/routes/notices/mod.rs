@@ -18,7 +18,7 @@
 //! ```
 
 mod postings;
-mod print;
+pub(super) mod print;
 mod public;
 mod shown;
 

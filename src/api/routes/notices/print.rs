@@ -76,7 +76,7 @@ fn qr(text: &str) -> String {
 }
 
 /// The notice as an HTML page.
-pub(super) fn page(notice: &Notice, service: &Service) -> String {
+pub(in super::super) fn page(notice: &Notice, service: &Service) -> String {
     let part = |wanted| {
         let found = notice.text.parts.iter().find(|part| part.part == wanted);
         found.map(|part| escaped(&part.text)).unwrap_or_default()

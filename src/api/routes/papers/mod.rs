@@ -4,10 +4,16 @@
 //! GET    /communities/{community}/polls/{poll}/papers            count::show_papers
 //! POST   /communities/{community}/polls/{poll}/papers            create_papers
 //! POST   /communities/{community}/polls/{poll}/papers/begin-anew count::begin_anew
+//! GET    /communities/{community}/polls/{poll}/papers/boxes      boxes::show_boxes
+//! POST   /communities/{community}/polls/{poll}/papers/boxes      boxes::record_box_opening
 //! POST   /communities/{community}/polls/{poll}/papers/forms      form::print_forms
 //! POST   /communities/{community}/polls/{poll}/papers/hand-over  record_handover
 //! POST   /communities/{community}/polls/{poll}/papers/issue      issue_papers
 //! GET    /communities/{community}/polls/{poll}/papers/list       list_papers
+//! GET    /communities/{community}/polls/{poll}/papers/offline    offline::show_offline
+//! PUT    /communities/{community}/polls/{poll}/papers/offline    offline::prepare_offline
+//! POST   /communities/{community}/polls/{poll}/papers/offline/discard offline::discard_entries
+//! POST   /communities/{community}/polls/{poll}/papers/offline/entries offline::enter_envelope
 //! POST   /communities/{community}/polls/{poll}/papers/return     receive_paper
 //! GET    /communities/{community}/polls/{poll}/papers/scan       count::show_scan
 //! PUT    /communities/{community}/polls/{poll}/papers/scan       count::upload_scan
@@ -17,8 +23,10 @@
 //! GET    /communities/{community}/polls/{poll}/papers/totals     count::show_totals
 //! ```
 
+mod boxes;
 mod count;
 mod form;
+mod offline;
 mod words;
 
 use actix_web::{get, post};
@@ -136,7 +144,8 @@ struct PaperBack {
 }
 
 /// The teller's judgement: `sound`; `unsigned`; `not_the_voter`: returned by somebody not entitled to do so; `torn`: opened;
-/// `spoiled`: the voter wants another paper; or `other`.
+/// `spoiled`: the voter wants another paper; or `other`. Where the voter has a proxy or guardian, a sound envelope is `by_voter`
+/// or `by_agent`, by who signed it.
 #[derive(Clone, Copy, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 enum EnvelopeSeen {
@@ -146,12 +155,16 @@ enum EnvelopeSeen {
     Torn,
     Spoiled,
     Other,
+    ByVoter,
+    ByAgent,
 }
 
 impl From<EnvelopeSeen> for Envelope {
     fn from(seen: EnvelopeSeen) -> Self {
         match seen {
             EnvelopeSeen::Sound => Self::Sound,
+            EnvelopeSeen::ByVoter => Self::ByVoter,
+            EnvelopeSeen::ByAgent => Self::ByAgent,
             EnvelopeSeen::Unsigned => Self::Unsigned,
             EnvelopeSeen::NotTheVoter => Self::NotTheVoter,
             EnvelopeSeen::Torn => Self::Torn,
@@ -268,6 +281,8 @@ impl Listed for PaperSummary {
 pub(super) fn routes(config: &mut ServiceConfig<'_>) {
     config.service(list_papers).service(create_papers).service(issue_papers).service(record_handover).service(receive_paper);
     form::routes(config);
+    boxes::routes(config);
+    offline::routes(config);
     count::routes(config);
 }
 

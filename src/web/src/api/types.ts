@@ -487,6 +487,54 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/communities/{community}/polls/{poll}/documents/{folder}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the documents of a folder.
+         * @description For those who may see what the folder belongs to.
+         */
+        get: operations["filing_list_documents"];
+        put?: never;
+        /**
+         * Add a document to a folder.
+         * @description JPEG, PNG, WebP or PDF, at most 10 MiB, and 40 in a folder. For those who record what the folder belongs to.
+         */
+        post: operations["filing_add_document"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download a document.
+         * @description The look is recorded in the audit log.
+         */
+        get: operations["filing_download_document"];
+        put?: never;
+        post?: never;
+        /**
+         * Delete a document.
+         * @description Not once a vote, the count or the filing rests on it.
+         */
+        delete: operations["filing_remove_document"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/communities/{community}/polls/{poll}/doors": {
         parameters: {
             query?: never;
@@ -629,6 +677,106 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/communities/{community}/polls/{poll}/filing": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * See how far the filing is.
+         * @description For chair, members and supervisor.
+         */
+        get: operations["filing_show_filing"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/filing/bundle": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download everything for the office as `filing.zip`.
+         * @description Once the poll is counted. It has personal data, so the download is recorded in the audit log. For chair, members and supervisor.
+         */
+        get: operations["filing_download_bundle"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/filing/dealings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Record what was handed to the office, or what it said.
+         * @description This does not move the poll; `…/file` does. For chair and members.
+         */
+        post: operations["filing_record_dealing"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/filing/dealings/{dealing}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Delete a dealing that was recorded by mistake.
+         * @description With what was uploaded for it. Not once the result is filed. For chair and members.
+         */
+        delete: operations["filing_remove_dealing"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/filing/minutes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Write the minutes.
+         * @description The service adds dates, figures and decisions: `…/sheets/minutes`. For chair and members.
+         */
+        put: operations["filing_write_minutes"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/communities/{community}/polls/{poll}/go-back": {
         parameters: {
             query?: never;
@@ -665,6 +813,51 @@ export interface paths {
          */
         post: operations["polls_make_final"];
         delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/mandates": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List proxies, guardians and help.
+         * @description Canvassers see only their buildings. Not for auditors.
+         */
+        get: operations["papers_list_mandates"];
+        put?: never;
+        /**
+         * Record a proxy, a guardian or help.
+         * @description Within the cap and the ban of the rule set, until the voting ends. Its envelope is taken once a scan is uploaded. For tellers
+         *     and canvassers of the poll.
+         */
+        post: operations["papers_record_mandate"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/mandates/{mandate}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Withdraw a proxy, a guardian or help.
+         * @description Until a vote has come by it. It stays in the list. For tellers and canvassers of the poll.
+         */
+        delete: operations["papers_withdraw_mandate"];
         options?: never;
         head?: never;
         patch?: never;
@@ -1116,6 +1309,30 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/communities/{community}/polls/{poll}/papers/boxes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * See when and before whom the boxes were opened.
+         * @description Not for canvassers.
+         */
+        get: operations["papers_show_boxes"];
+        put?: never;
+        /**
+         * Record an opening of boxes.
+         * @description After the voting. It cannot be changed, and no envelope can be entered afterwards. For tellers of the poll.
+         */
+        post: operations["papers_record_box_opening"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/communities/{community}/polls/{poll}/papers/forms": {
         parameters: {
             query?: never;
@@ -1192,6 +1409,72 @@ export interface paths {
         get: operations["papers_list"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/papers/offline": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * See which envelopes wait for a second entry.
+         * @description For tellers of the poll.
+         */
+        get: operations["papers_show_offline"];
+        /**
+         * Prepare for a failure of the network.
+         * @description Before the voting ends; the form is `…/sheets/offline_form`. Envelopes can then be entered after the end as well, until the
+         *     boxes are opened or for 48 hours. So long the count waits, and the log shows only hashes. For tellers of the poll.
+         */
+        put: operations["papers_prepare_offline"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/papers/offline/discard": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Discard the waiting entries about an envelope.
+         * @description For tellers of the poll.
+         */
+        post: operations["papers_discard_entries"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/papers/offline/entries": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Enter an envelope afterwards.
+         * @description From the signed form, which has to be in `…/documents/offline`. It is taken in when two tellers have entered the same. For
+         *     tellers of the poll.
+         */
+        post: operations["papers_enter_envelope"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1499,6 +1782,27 @@ export interface paths {
          * @description Possible until the roll is published, except for rules fixed by statute. For the chair.
          */
         put: operations["polls_choose_rules"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/sheets/{sheet}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get a sheet as a printable page.
+         * @description The forms are not for auditors, `boxes` and `summary` (汇总表) not for canvassers; the others are for chair, members and
+         *     supervisor. `details` (明细表) says who took part, so it is recorded in the audit log.
+         */
+        get: operations["filing_print_sheet"];
+        put?: never;
         post?: never;
         delete?: never;
         options?: never;
@@ -4363,6 +4667,24 @@ export interface components {
             until?: string;
             words: components["schemas"]["Words"];
         };
+        /** @description An opening of boxes. Its photos are in `…/documents/boxes`. */
+        BoxOpening: {
+            /** @description Which boxes. */
+            boxes: string;
+            /** Format: date-time */
+            opened_at: string;
+            place: string;
+            /** @description May be empty if the seals were intact. */
+            remark: string;
+            seals_intact: boolean;
+            witnesses: string[];
+        };
+        /** @description The boxes of a poll. */
+        Boxes: {
+            openings: components["schemas"]["BoxOpening"][];
+            /** @description Whether envelopes can still be entered after the voting, which the first opening ends. */
+            takes_entries: boolean;
+        };
         /** @description A building with its number of units. */
         Building: {
             name: string;
@@ -4872,6 +5194,17 @@ export interface components {
              */
             until: string;
         };
+        /** @description A dealing with the office. */
+        DealingShown: {
+            /** Format: date-time */
+            at: string;
+            event: string;
+            id: string;
+            office: string;
+            /** @description The name of who recorded it. */
+            recorded_by: string;
+            text: string;
+        };
         /** @description A stored decision. */
         DecisionKept: {
             /** @description Its id, with which it can be undone. */
@@ -5026,12 +5359,31 @@ export interface components {
             /** Format: date-time */
             ends: string;
         };
+        /** @description What became of an entry. */
+        EnvelopeEntered: {
+            /** @enum {string} */
+            state: "waiting";
+        } | {
+            /** @enum {string} */
+            state: "differing";
+        } | {
+            received: components["schemas"]["PaperReceived"];
+            /** @enum {string} */
+            state: "decided";
+        };
         /**
          * @description The teller's judgement: `sound`; `unsigned`; `not_the_voter`: returned by somebody not entitled to do so; `torn`: opened;
-         *     `spoiled`: the voter wants another paper; or `other`.
+         *     `spoiled`: the voter wants another paper; or `other`. Where the voter has a proxy or guardian, a sound envelope is `by_voter`
+         *     or `by_agent`, by who signed it.
          * @enum {string}
          */
-        EnvelopeSeen: "sound" | "unsigned" | "not_the_voter" | "torn" | "spoiled" | "other";
+        EnvelopeSeen: "sound" | "unsigned" | "not_the_voter" | "torn" | "spoiled" | "other" | "by_voter" | "by_agent";
+        /** @description An envelope on which no two tellers agree yet. */
+        EnvelopeWaiting: {
+            serial: string;
+            /** @description Who has entered it; if they are several, their entries differ. */
+            tellers: string[];
+        };
         /** @description A field that is refused. */
         FieldProblem: {
             /** @description Stable code, for programs. */
@@ -5040,6 +5392,23 @@ export interface components {
             detail?: string;
             /** @description JSON pointer (RFC 6901) into the request's body. */
             pointer: string;
+        };
+        /** @description How far the filing is. */
+        Filing: {
+            /** @description What has to be uploaded; each `key` is a folder of `…/documents`. */
+            checklist: components["schemas"]["FilingLine"][];
+            /** @description In the order in which they were recorded. */
+            dealings: components["schemas"]["DealingShown"][];
+            /** @description What else is missing: `not_final`, `result_not_posted`, `objections`, `boxes`. */
+            gaps: components["schemas"]["FilingLine"][];
+            minutes: components["schemas"]["Minutes"];
+        };
+        /** @description Something that the office expects, in Chinese and English. */
+        FilingLine: {
+            en: string;
+            key: string;
+            missing: boolean;
+            zh: string;
         };
         /** @description A flat, what it counts, and what its owner has in the polls that go on. */
         FlatCard: {
@@ -5397,6 +5766,33 @@ export interface components {
             /** @description Oldest first. */
             items: components["schemas"]["Lot"][];
         };
+        /** @description A mandate. Names are masked; its scans have the full ones. */
+        MandateShown: {
+            /**
+             * Format: int64
+             * @description The voter's area in 0.01 m².
+             */
+            area: number;
+            authority?: components["schemas"]["ProxyAuthority"];
+            /** @description Its scans are in `…/documents/{folder}`. */
+            folder: string;
+            id: string;
+            /** @description `proxy`, `guardian` or `help`. */
+            kind: string;
+            /** @description The agent, or the witnesses. */
+            names: string;
+            /**
+             * Format: int64
+             * @description The voter's number on the roll.
+             */
+            number: number;
+            owner: string;
+            /** Format: date-time */
+            recorded_at: string;
+            room: string;
+            /** @description `scan_missing`, `in_force`, `expired`, `used` or `withdrawn`. */
+            state: string;
+        };
         /** @description The decision on a matter. */
         MatterDecided: {
             /** @description `ordinary`: more than half; `special`: at least three quarters. */
@@ -5478,6 +5874,17 @@ export interface components {
              *     `vote_reminder`.
              */
             template: string;
+        };
+        /** @description What the minutes say besides what the service knows. */
+        Minutes: {
+            /** @description Who attended besides the owners; may be empty. */
+            guests: string;
+            /** @description Who chaired. */
+            host: string;
+            /** @description Who wrote them. */
+            recorder: string;
+            /** @description May be empty. */
+            remarks: string;
         };
         /** @description A reason why a draft cannot be frozen yet. */
         Missing: {
@@ -5566,6 +5973,22 @@ export interface components {
              */
             name: string;
         };
+        /** @description What happened at the office. */
+        NewDealing: {
+            /**
+             * Format: date-time
+             * @description A moment of the day.
+             */
+            at: string;
+            /**
+             * @description `asked`: it wants a further paper, which joins the checklist; `handed_in`; `returned` to be completed; `accepted`; `refused`.
+             * @example handed_in
+             */
+            event: string;
+            office: string;
+            /** @description The paper that it wants (60 characters), or its reason; otherwise the number of its receipt, or empty. */
+            text: string;
+        };
         /** @description A decision about a row. */
         NewDecision: {
             /**
@@ -5611,6 +6034,17 @@ export interface components {
         NewEnd: {
             /** Format: date-time */
             until: string;
+        };
+        /** @description A line of the form. */
+        NewEnvelopeEntry: {
+            envelope: components["schemas"]["EnvelopeSeen"];
+            /**
+             * Format: date-time
+             * @description When the envelope came.
+             */
+            received_at: string;
+            /** @example K7P4-92XD */
+            serial: string;
         };
         /** @description An invitation to a role. */
         NewInvitation: {
@@ -5688,6 +6122,42 @@ export interface components {
              * @example 2026-03-25 双色球开奖号码，格式：03 08 11 19 25 31 + 07
              */
             source: string;
+        };
+        /** @description Who acts for the voter with this `number` on the roll. Of an ID number only a keyed digest is kept. */
+        NewMandate: {
+            agent: string;
+            id_number: string;
+            /** @description Whether the agent has to vote as the owner has said, or may decide. */
+            instructed: boolean;
+            /** @description The items on which the agent may vote, by position from 0. The others count as blank. */
+            items: number[];
+            /** @enum {string} */
+            kind: "proxy";
+            /** Format: int64 */
+            number: number;
+            /** @description Whether the agent works for the property company. */
+            property_staff: boolean;
+            /**
+             * Format: date-time
+             * @description The end of the term: the envelope has to come before.
+             */
+            until: string;
+        } | {
+            agent: string;
+            id_number: string;
+            /** @enum {string} */
+            kind: "guardian";
+            /** Format: int64 */
+            number: number;
+        } | {
+            /** @enum {string} */
+            kind: "help";
+            /** Format: int64 */
+            number: number;
+            /** @description Whether one of them works for the property company. */
+            property_staff: boolean;
+            /** @description Their names, which the public record will have. */
+            witnesses: string[];
         };
         /** @description A nomination on paper. */
         NewNomination: {
@@ -6104,6 +6574,17 @@ export interface components {
             name: string;
             /** @description SHA-256 of the file, hexadecimal. */
             sha256: string;
+        };
+        /** @description How far the entering of envelopes is. */
+        OfflineState: {
+            /** @description Whether the tellers keep the form at hand. */
+            prepared: boolean;
+            /**
+             * Format: date-time
+             * @description After the voting and until the boxes are opened: the latest time for entries.
+             */
+            until?: string;
+            waiting: components["schemas"]["EnvelopeWaiting"][];
         };
         /** @description A right holder of the unit on the roll. */
         OnRoll: {
@@ -6561,6 +7042,24 @@ export interface components {
              */
             place: string;
         };
+        /** @description A scan or photo. */
+        PollDocument: {
+            /** Format: date-time */
+            added_at: string;
+            /** Format: int64 */
+            bytes: number;
+            /** @description SHA-256. */
+            digest: string;
+            id: string;
+            /** @description `image/jpeg` or `application/pdf`. */
+            media: string;
+        };
+        /** @description A folder, and what the caller may do in it now. */
+        PollFolder: {
+            documents: components["schemas"]["PollDocument"][];
+            may_add: boolean;
+            may_remove: boolean;
+        };
         /** @description A question of a poll. */
         PollItem: {
             /**
@@ -6754,6 +7253,14 @@ export interface components {
             /** @description Hash of the entry; only in proofs of inclusion. */
             leaf?: string;
             proof: string[];
+        };
+        /** @description What a proxy may do, and until when. */
+        ProxyAuthority: {
+            instructed: boolean;
+            /** @description Positions of items, from 0. */
+            items: number[];
+            /** Format: date-time */
+            until: string;
         };
         /** @description A frozen notice in its public form. */
         PublicNotice: {
@@ -9390,6 +9897,169 @@ export interface operations {
             };
         };
     };
+    filing_list_documents: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+                /** @description `boxes`, `offline`, `answer`, or the `folder` of a mandate or of a line of the checklist. */
+                folder: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Oldest first */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PollFolder"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    filing_add_document: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+                /** @description `boxes`, `offline`, `answer`, or the `folder` of a mandate or of a line of the checklist. */
+                folder: string;
+            };
+            cookie?: never;
+        };
+        /** @description The scan or photo */
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description Kept */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PollDocument"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    filing_download_document: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+                /** @description The folder. */
+                folder: string;
+                /** @description The document's id. */
+                file: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The file */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/jpeg": string;
+                    "application/pdf": string;
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    filing_remove_document: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+                /** @description The folder. */
+                folder: string;
+                /** @description The document's id. */
+                file: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Deleted */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     slips_list_doors: {
         parameters: {
             query?: never;
@@ -9675,6 +10345,193 @@ export interface operations {
             };
         };
     };
+    filing_show_filing: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The filing */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Filing"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    filing_download_bundle: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A zip */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/zip": string;
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    filing_record_dealing: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewDealing"];
+            };
+        };
+        responses: {
+            /** @description Recorded */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    filing_remove_dealing: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+                /** @description The dealing's id. */
+                dealing: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Deleted */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    filing_write_minutes: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Minutes"];
+            };
+        };
+        responses: {
+            /** @description Kept */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     polls_go_back: {
         parameters: {
             query?: never;
@@ -9753,6 +10610,167 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["Poll"];
                 };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    papers_list_mandates: {
+        parameters: {
+            query?: {
+                /** @description Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
+                q?: string;
+                /** @description Only rows in this state: `open`, `scan_missing`, `in_force`, `expired`, `used`, `withdrawn`, `all`. */
+                state?: string;
+                /** @description The order: `oldest`, `voter`; by default `oldest`. */
+                order?: string;
+                /** @description Whether the answer has the number of all rows that fit. */
+                count?: boolean;
+                /** @description `next` of the previous page, with the same filter and order; omitted for the first page. */
+                cursor?: string;
+                /** @description Most items on the page: 1 to 200, by default 50. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page, oldest first; or all rows that fit as `.xlsx`, if `Accept` asks for it */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description The number of all rows that fit, if `count=true` asked for it. */
+                        count?: number;
+                        /** @description The items, in the order asked for. */
+                        items: {
+                            /**
+                             * Format: int64
+                             * @description The voter's area in 0.01 m².
+                             */
+                            area: number;
+                            authority?: components["schemas"]["ProxyAuthority"];
+                            /** @description Its scans are in `…/documents/{folder}`. */
+                            folder: string;
+                            id: string;
+                            /** @description `proxy`, `guardian` or `help`. */
+                            kind: string;
+                            /** @description The agent, or the witnesses. */
+                            names: string;
+                            /**
+                             * Format: int64
+                             * @description The voter's number on the roll.
+                             */
+                            number: number;
+                            owner: string;
+                            /** Format: date-time */
+                            recorded_at: string;
+                            room: string;
+                            /** @description `scan_missing`, `in_force`, `expired`, `used` or `withdrawn`. */
+                            state: string;
+                        }[];
+                        /** @description `cursor` for the next page, with the same filter and order; missing on the last page. */
+                        next?: string;
+                    };
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    papers_record_mandate: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewMandate"];
+            };
+        };
+        responses: {
+            /** @description Recorded */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MandateShown"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    papers_withdraw_mandate: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+                /** @description The mandate's id. */
+                mandate: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Withdrawn */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
             default: {
@@ -11070,6 +12088,83 @@ export interface operations {
             };
         };
     };
+    papers_show_boxes: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The openings */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Boxes"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    papers_record_box_opening: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BoxOpening"];
+            };
+        };
+        responses: {
+            /** @description Recorded */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     papers_forms: {
         parameters: {
             query?: never;
@@ -11254,6 +12349,160 @@ export interface operations {
                         next?: string;
                     };
                     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    papers_show_offline: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The state */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OfflineState"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    papers_prepare_offline: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Prepared */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    papers_discard_entries: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ThePaper"];
+            };
+        };
+        responses: {
+            /** @description Discarded */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    papers_enter_envelope: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewEnvelopeEntry"];
+            };
+        };
+        responses: {
+            /** @description Entered */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EnvelopeEntered"];
                 };
             };
             /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
@@ -11993,6 +13242,44 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Poll"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    filing_print_sheet: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+                /** @description Which sheet. */
+                sheet: "proxy_form" | "help_form" | "offline_form" | "boxes" | "summary" | "details" | "members" | "minutes" | "whereabouts" | "checklist";
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description HTML */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": string;
                 };
             };
             /** @description A problem: 401 without a session, 403 or 404 if the account has no access */

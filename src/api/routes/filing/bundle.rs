@@ -1,0 +1,156 @@
+//! `filing.zip`: everything that an office or a court may ask for. It is written to a temporary file, one scan at a time.
+
+use std::fs::File;
+use std::io::Write as _;
+use std::sync::Arc;
+
+use actix_web::get;
+use utoipa_actix_web::service_config::ServiceConfig;
+use zip::write::SimpleFileOptions;
+use zip::{CompressionMethod, ZipWriter};
+
+use super::super::super::call::{Answer, Call};
+use super::super::super::counting::{Body, CachedFile, Which};
+use super::super::super::failure::Failure;
+use super::super::super::page::PathParams;
+use super::super::super::service::Service;
+use super::super::super::{paper_form, reply, transaction};
+use super::super::notices::print;
+use super::super::polls::OfPoll;
+use super::documents::extension;
+use super::sheets::{self, Source};
+use crate::crypto::hash::Digest;
+use crate::flows::audit::{self, Action};
+use crate::flows::files::{self, Kind, Owner};
+use crate::flows::paper::{self, IssuedPaper};
+use crate::flows::polls::{self, Poll};
+use crate::flows::roles::Right;
+use crate::flows::{Context, Error, Fault, access, counting, documents, filing, mandates, notices};
+
+pub(super) fn routes(config: &mut ServiceConfig<'_>) {
+    config.service(download_bundle);
+}
+
+/// Download everything for the office as `filing.zip`.
+///
+/// Once the poll is counted. It has personal data, so the download is recorded in the audit log. For chair, members and supervisor.
+#[utoipa::path(tag = "filing", params(OfPoll),
+    responses((status = 200, description = "A zip", body = Vec<u8>, content_type = "application/zip")))]
+#[get("/api/v1/communities/{community}/polls/{poll}/filing/bundle")]
+async fn download_bundle(call: Call, path: PathParams<OfPoll>) -> Answer {
+    let allowed = call.change_signed_in_value(move |work, who| {
+        let within = access::enter(work, who, &path.community, Right::SeeFiling)?;
+        let poll = polls::load(work, &within, &path.poll)?;
+        counting::certified(work, &path.poll)?;
+        audit::note_within(work, &within, Action::FilingExported, &path.poll, &[])?;
+        Ok((within, poll))
+    });
+    let ((within, poll), service) = (allowed.await?, call.shared());
+    let packed = call.computing(move || -> Result<CachedFile, Failure> {
+        let record = service.records().of(&service, &poll.row.id)?;
+        let mut bundle = transaction::read(&service, |work| {
+            let source = Source::new(work, &service, &within, &poll)?;
+            pack(work, &service, &source)
+        })?;
+        bundle.add_record(record.file(Which::Record))?;
+        Ok(bundle.finish()?)
+    });
+    let file = packed.await?.map_err(|failure| call.problem(failure))?;
+    let whole = 0..file.length;
+    Ok(reply::file("application/zip", "filing.zip", &[]).set_body(Body::new(Arc::new(file), whole)).map_into_boxed_body())
+}
+
+/// Writes all but the record. Names are the service's own words and numbers, never what somebody typed.
+fn pack(work: &mut Context<'_>, service: &Service, source: &Source<'_>) -> Result<Bundle, Error> {
+    let (mut bundle, poll) = (Bundle::new()?, source.poll);
+    for (number, write) in sheets::FILED.iter().enumerate() {
+        let sheet = write(work, source)?;
+        let name = format!("{number:02}-{}", sheet.title);
+        bundle.add(&format!("{name}.html"), sheet.to_html(source).as_bytes())?;
+        if let Some(workbook) = sheet.into_workbook(source) {
+            bundle.add(&format!("{name}.xlsx"), &workbook.map_err(unwritten)?)?;
+        }
+    }
+    for (number, demand) in (1_u32..).zip(filing::list_demands(work, poll)?) {
+        bundle.add_folder(work, poll, &demand.folder, &format!("签字材料/{number:02}"))?;
+    }
+    for (number, mandate) in (1_u32..).zip(mandates::list(work, source.within, poll, "", i64::MAX)?) {
+        bundle.add_folder(work, poll, &mandate.folder, &format!("委托与帮扶/{number:02}"))?;
+    }
+    for (folder, name) in
+        [(documents::BOXES, "计票/开箱照片"), (documents::OFFLINE, "计票/断网登记表"), (filing::ANSWER, "答复/答复")]
+    {
+        bundle.add_folder(work, poll, folder, name)?;
+    }
+    if paper::state(work, poll)?.scan.is_some() {
+        let (media, bytes) = paper::scan(work, poll)?;
+        bundle.add(&format!("计票/纸质票计票单.{}", extension(&media)), &bytes)?;
+    }
+    bundle.add("计票/表决票样张.html", print_sample(work, source)?.as_bytes())?;
+    for (number, notice) in (1_u32..).zip(notices::public_page(work, &poll.row.id, "", i64::MAX)?) {
+        let name = format!("公告/{number:02}-{}", notice.text.kind.names()[0]);
+        bundle.add(&format!("{name}.html"), print::page(&notice, service).as_bytes())?;
+        for (photo, posting) in (1_u32..).zip(notices::postings(work, &notice, "", i64::MAX)?) {
+            let (_, bytes) = files::open(work, Owner(Kind::Posting, &posting.id), &posting.photo_id)?;
+            bundle.add(&format!("{name}-{photo}.jpg"), &bytes)?;
+        }
+    }
+    bundle.add("certificate.jws", counting::certified(work, &poll.row.id)?.certificate.as_bytes())?;
+    Ok(bundle)
+}
+
+/// The paper ballot, made out to nobody.
+fn print_sample(work: &mut Context<'_>, source: &Source<'_>) -> Result<String, Error> {
+    let until = polls::end_in_words(source.poll).unwrap_or_default();
+    let head = paper_form::Head { community: &source.community, title: &source.title, until: &until };
+    let nobody =
+        IssuedPaper { number: 0, room: "样张".into(), name: "不能用于投票".into(), area: 0, serial: "SAMPLE".into() };
+    let page = paper_form::html(&head, &polls::package(work, source.poll)?, &[nobody]);
+    Ok(page.ok_or(Fault::Impossible("a serial too long for a code"))?)
+}
+
+fn unwritten(error: impl std::fmt::Display) -> Error {
+    Fault::Record(error.to_string()).into()
+}
+
+/// A zip being written, and the digests of its files as `sha256sum` prints them.
+struct Bundle {
+    zip: ZipWriter<File>,
+    sums: String,
+}
+
+impl Bundle {
+    fn new() -> Result<Self, Error> {
+        Ok(Self { zip: ZipWriter::new(tempfile::tempfile().map_err(unwritten)?), sums: String::new() })
+    }
+
+    fn begin_file(&mut self, name: &str, digest: Digest) -> Result<(), Error> {
+        self.sums.push_str(&format!("{digest}  {name}\n"));
+        // Nearly all bytes are photos and the record, which are compressed already.
+        self.zip.start_file(name, SimpleFileOptions::default().compression_method(CompressionMethod::Stored)).map_err(unwritten)
+    }
+
+    fn add(&mut self, name: &str, bytes: &[u8]) -> Result<(), Error> {
+        self.begin_file(name, Digest::of(bytes))?;
+        self.zip.write_all(bytes).map_err(unwritten)
+    }
+
+    fn add_folder(&mut self, work: &mut Context<'_>, poll: &Poll, folder: &str, name: &str) -> Result<(), Error> {
+        for (page, file) in (1_u32..).zip(documents::list(work, poll, folder)?) {
+            let (_, bytes) = documents::open(work, poll, folder, &file.id)?;
+            self.add(&format!("{name}-{page}.{}", extension(&file.media)), &bytes)?;
+        }
+        Ok(())
+    }
+
+    fn add_record(&mut self, record: &CachedFile) -> Result<(), Error> {
+        self.begin_file("record.zip", record.digest)?;
+        record.copy_to(&mut self.zip).map_err(unwritten)
+    }
+
+    fn finish(mut self) -> Result<CachedFile, Error> {
+        let sums = std::mem::take(&mut self.sums);
+        self.add("SHA256SUMS", sums.as_bytes())?;
+        CachedFile::new(self.zip.finish().map_err(unwritten)?).map_err(unwritten)
+    }
+}

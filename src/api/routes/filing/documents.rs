@@ -1,0 +1,158 @@
+//! Scans and photos in the folders of a poll.
+
+use actix_web::web::{Bytes, Payload};
+use actix_web::{delete, get, post};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use utoipa_actix_web::service_config::ServiceConfig;
+
+use super::super::super::call::{Answer, Call, NO_BODY};
+use super::super::super::clock::rfc3339;
+use super::super::super::page::PathParams;
+use super::super::super::reply;
+use crate::flows::audit::{self, Action};
+use crate::flows::documents::{self, Use};
+use crate::flows::roles::Right;
+use crate::flows::{Error, access, files, polls};
+use crate::store::file::File;
+
+pub(super) fn routes(config: &mut ServiceConfig<'_>) {
+    config.service(list_documents).service(add_document).service(download_document).service(remove_document);
+}
+
+/// Names a folder.
+#[derive(Clone, Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Path)]
+struct OfFolder {
+    /// The community's id.
+    community: String,
+    /// The poll's id.
+    poll: String,
+    /// `boxes`, `offline`, `answer`, or the `folder` of a mandate or of a line of the checklist.
+    folder: String,
+}
+
+/// Names a document.
+#[derive(Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Path)]
+struct OfDocument {
+    /// The community's id.
+    community: String,
+    /// The poll's id.
+    poll: String,
+    /// The folder.
+    folder: String,
+    /// The document's id.
+    file: String,
+}
+
+/// A scan or photo.
+#[derive(Serialize, ToSchema)]
+struct PollDocument {
+    id: String,
+    /// `image/jpeg` or `application/pdf`.
+    media: String,
+    bytes: i64,
+    /// SHA-256.
+    digest: String,
+    #[schema(format = DateTime)]
+    added_at: String,
+}
+
+impl From<File> for PollDocument {
+    fn from(File { id, media, bytes, digest, created_at, .. }: File) -> Self {
+        Self { id, media, bytes, digest, added_at: rfc3339(created_at) }
+    }
+}
+
+/// A folder, and what the caller may do in it now.
+#[derive(Serialize, ToSchema)]
+struct PollFolder {
+    documents: Vec<PollDocument>,
+    may_add: bool,
+    may_remove: bool,
+}
+
+/// The end of a stored file's name.
+pub(super) fn extension(media: &str) -> &'static str {
+    if media == "application/pdf" { "pdf" } else { "jpg" }
+}
+
+/// List the documents of a folder.
+///
+/// For those who may see what the folder belongs to.
+#[utoipa::path(tag = "filing", params(OfFolder), responses((status = 200, description = "Oldest first", body = PollFolder)))]
+#[get("/api/v1/communities/{community}/polls/{poll}/documents/{folder}")]
+async fn list_documents(call: Call, path: PathParams<OfFolder>) -> Answer {
+    call.query_signed_in(move |work, who| {
+        let within = access::enter(work, who, &path.community, Right::See)?;
+        let poll = polls::load(work, &within, &path.poll)?;
+        documents::check_use(work, &within, &poll, &path.folder, Use::See)?;
+        let documents = documents::list(work, &poll, &path.folder)?.into_iter().map(PollDocument::from).collect();
+        let mut may = |how| match documents::check_use(work, &within, &poll, &path.folder, how) {
+            Err(Error::Refused(_)) => Ok(false),
+            checked => checked.map(|()| true),
+        };
+        reply::json(200, &PollFolder { documents, may_add: may(Use::Add)?, may_remove: may(Use::Remove)? })
+    })
+    .await
+}
+
+/// Add a document to a folder.
+///
+/// JPEG, PNG, WebP or PDF, at most 10 MiB, and 40 in a folder. For those who record what the folder belongs to.
+#[utoipa::path(tag = "filing", params(OfFolder),
+    request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The scan or photo"),
+    responses((status = 201, description = "Kept", body = PollDocument)))]
+#[post("/api/v1/communities/{community}/polls/{poll}/documents/{folder}")]
+async fn add_document(call: Call, path: PathParams<OfFolder>, payload: Payload) -> Answer {
+    let first = path.clone();
+    call.query_signed_in_value(move |work, who| {
+        let within = access::enter(work, who, &first.community, Right::See)?;
+        let poll = polls::load(work, &within, &first.poll)?;
+        Ok(documents::check_use(work, &within, &poll, &first.folder, Use::Add)?)
+    })
+    .await?;
+    let clean = call.receive(payload, files::Kind::Document).await?;
+    call.change_signed_in(Bytes::from(clean.digest()), move |work, who| {
+        let within = access::enter(work, who, &path.community, Right::See)?;
+        let poll = polls::lock(work, &within, &path.poll)?;
+        reply::json(201, &PollDocument::from(documents::add(work, &within, &poll, &path.folder, &clean)?))
+    })
+    .await
+}
+
+/// Download a document.
+///
+/// The look is recorded in the audit log.
+#[utoipa::path(tag = "filing", params(OfDocument),
+    responses((status = 200, description = "The file", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")))))]
+#[get("/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}")]
+async fn download_document(call: Call, path: PathParams<OfDocument>) -> Answer {
+    let found = call.change_signed_in_value(move |work, who| {
+        let within = access::enter(work, who, &path.community, Right::See)?;
+        let poll = polls::load(work, &within, &path.poll)?;
+        documents::check_use(work, &within, &poll, &path.folder, Use::See)?;
+        let found = documents::open(work, &poll, &path.folder, &path.file)?;
+        let details = [("folder", path.folder.as_str().into()), ("file", path.file.as_str().into())];
+        audit::note_within(work, &within, Action::LookedAtDocument, &path.poll, &details)?;
+        Ok(found)
+    });
+    let (file, bytes) = found.await?;
+    Ok(reply::file(&file.media, &format!("document.{}", extension(&file.media)), &bytes))
+}
+
+/// Delete a document.
+///
+/// Not once a vote, the count or the filing rests on it.
+#[utoipa::path(tag = "filing", params(OfDocument), responses((status = 204, description = "Deleted")))]
+#[delete("/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}")]
+async fn remove_document(call: Call, path: PathParams<OfDocument>) -> Answer {
+    call.change_signed_in(NO_BODY, move |work, who| {
+        let within = access::enter(work, who, &path.community, Right::See)?;
+        let poll = polls::lock(work, &within, &path.poll)?;
+        documents::remove(work, &within, &poll, &path.folder, &path.file)?;
+        Ok(reply::nothing())
+    })
+    .await
+}

@@ -1,0 +1,202 @@
+//! Filing a result (备案), and the sheets and scans of which it consists.
+//!
+//! ```text
+//! GET    /communities/{community}/polls/{poll}/documents/{folder}        documents::list_documents
+//! POST   /communities/{community}/polls/{poll}/documents/{folder}        documents::add_document
+//! GET    /communities/{community}/polls/{poll}/documents/{folder}/{file} documents::download_document
+//! DELETE /communities/{community}/polls/{poll}/documents/{folder}/{file} documents::remove_document
+//! GET    /communities/{community}/polls/{poll}/filing                    show_filing
+//! GET    /communities/{community}/polls/{poll}/filing/bundle             bundle::download_bundle
+//! POST   /communities/{community}/polls/{poll}/filing/dealings           record_dealing
+//! DELETE /communities/{community}/polls/{poll}/filing/dealings/{dealing} remove_dealing
+//! PUT    /communities/{community}/polls/{poll}/filing/minutes            write_minutes
+//! GET    /communities/{community}/polls/{poll}/sheets/{sheet}            sheets::print_sheet
+//! ```
+
+mod bundle;
+mod documents;
+mod sheets;
+
+use actix_web::{delete, get, post, put};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use utoipa_actix_web::service_config::ServiceConfig;
+
+use super::super::body::Body;
+use super::super::call::{Answer, Call, NO_BODY};
+use super::super::clock::{rfc3339, written};
+use super::super::page::PathParams;
+use super::super::reply;
+use super::polls::OfPoll;
+use crate::flows::filing::{self, Dealing, Demand, Event};
+use crate::flows::memos::Memo;
+use crate::flows::roles::Right;
+use crate::flows::{FieldFault, Refusal, access, polls};
+
+pub(super) fn routes(config: &mut ServiceConfig<'_>) {
+    config.service(show_filing).service(write_minutes).service(record_dealing).service(remove_dealing);
+    bundle::routes(config);
+    documents::routes(config);
+    sheets::routes(config);
+}
+
+/// Names a dealing with the office.
+#[derive(Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Path)]
+struct OfDealing {
+    /// The community's id.
+    community: String,
+    /// The poll's id.
+    poll: String,
+    /// The dealing's id.
+    dealing: String,
+}
+
+/// How far the filing is.
+#[derive(Serialize, ToSchema)]
+struct Filing {
+    /// What has to be uploaded; each `key` is a folder of `…/documents`.
+    checklist: Vec<FilingLine>,
+    /// What else is missing: `not_final`, `result_not_posted`, `objections`, `boxes`.
+    gaps: Vec<FilingLine>,
+    minutes: Minutes,
+    /// In the order in which they were recorded.
+    dealings: Vec<DealingShown>,
+}
+
+/// Something that the office expects, in Chinese and English.
+#[derive(Serialize, ToSchema)]
+struct FilingLine {
+    key: String,
+    zh: String,
+    en: String,
+    missing: bool,
+}
+
+/// What the minutes say besides what the service knows.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct Minutes {
+    /// Who chaired.
+    #[schema(max_length = 40)]
+    host: String,
+    /// Who wrote them.
+    #[schema(max_length = 40)]
+    recorder: String,
+    /// Who attended besides the owners; may be empty.
+    #[schema(max_length = 500)]
+    guests: String,
+    /// May be empty.
+    #[schema(max_length = 4000)]
+    remarks: String,
+}
+
+/// What happened at the office.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewDealing {
+    /// `asked`: it wants a further paper, which joins the checklist; `handed_in`; `returned` to be completed; `accepted`; `refused`.
+    #[schema(example = "handed_in")]
+    event: String,
+    /// A moment of the day.
+    #[schema(format = DateTime)]
+    at: String,
+    #[schema(max_length = 100)]
+    office: String,
+    /// The paper that it wants (60 characters), or its reason; otherwise the number of its receipt, or empty.
+    #[schema(max_length = 1000)]
+    text: String,
+}
+
+/// A dealing with the office.
+#[derive(Serialize, ToSchema)]
+struct DealingShown {
+    id: String,
+    #[schema(value_type = String)]
+    event: Event,
+    #[schema(format = DateTime)]
+    at: String,
+    office: String,
+    text: String,
+    /// The name of who recorded it.
+    recorded_by: String,
+}
+
+impl From<Memo<Dealing>> for DealingShown {
+    fn from(Memo { id, by, content: Dealing { event, at, office, text }, .. }: Memo<Dealing>) -> Self {
+        Self { id, event, at: rfc3339(at), office, text, recorded_by: by }
+    }
+}
+
+/// See how far the filing is.
+///
+/// For chair, members and supervisor.
+#[utoipa::path(tag = "filing", params(OfPoll), responses((status = 200, description = "The filing", body = Filing)))]
+#[get("/api/v1/communities/{community}/polls/{poll}/filing")]
+async fn show_filing(call: Call, path: PathParams<OfPoll>) -> Answer {
+    call.query_signed_in(move |work, who| {
+        let within = access::enter(work, who, &path.community, Right::SeeFiling)?;
+        let poll = polls::load(work, &within, &path.poll)?;
+        let mut checklist = Vec::new();
+        for Demand { folder, name: [zh, en] } in filing::list_demands(work, &poll)? {
+            let missing = crate::flows::documents::list(work, &poll, &folder)?.is_empty();
+            checklist.push(FilingLine { key: folder, zh, en, missing });
+        }
+        let gaps = filing::list_gaps(work, &poll)?.into_iter();
+        let gaps =
+            gaps.map(|(key, [zh, en])| FilingLine { key: key.into(), zh: zh.into(), en: en.into(), missing: true }).collect();
+        let filing::Minutes { host, recorder, guests, remarks } = filing::read_minutes(work, &poll)?;
+        let dealings = filing::list_dealings(work, &poll)?.into_iter().map(DealingShown::from).collect();
+        reply::json(200, &Filing { checklist, gaps, minutes: Minutes { host, recorder, guests, remarks }, dealings })
+    })
+    .await
+}
+
+/// Write the minutes.
+///
+/// The service adds dates, figures and decisions: `…/sheets/minutes`. For chair and members.
+#[utoipa::path(tag = "filing", params(OfPoll), request_body = Minutes, responses((status = 204, description = "Kept")))]
+#[put("/api/v1/communities/{community}/polls/{poll}/filing/minutes")]
+async fn write_minutes(call: Call, path: PathParams<OfPoll>, body: Body<Minutes>) -> Answer {
+    call.change_signed_in(body.raw(), move |work, who| {
+        let within = access::enter(work, who, &path.community, Right::Prepare)?;
+        let poll = polls::lock(work, &within, &path.poll)?;
+        let Minutes { host, recorder, guests, remarks } = body.read()?;
+        filing::write_minutes(work, &within, &poll, &filing::Minutes { host, recorder, guests, remarks })?;
+        Ok(reply::nothing())
+    })
+    .await
+}
+
+/// Record what was handed to the office, or what it said.
+///
+/// This does not move the poll; `…/file` does. For chair and members.
+#[utoipa::path(tag = "filing", params(OfPoll), request_body = NewDealing, responses((status = 204, description = "Recorded")))]
+#[post("/api/v1/communities/{community}/polls/{poll}/filing/dealings")]
+async fn record_dealing(call: Call, path: PathParams<OfPoll>, body: Body<NewDealing>) -> Answer {
+    call.change_signed_in(body.raw(), move |work, who| {
+        let within = access::enter(work, who, &path.community, Right::Prepare)?;
+        let poll = polls::lock(work, &within, &path.poll)?;
+        let NewDealing { event, at, office, text } = body.read()?;
+        let event =
+            serde_json::from_value(event.into()).map_err(|_| Refusal::Field { field: "event", why: FieldFault::Unknown })?;
+        filing::record_dealing(work, &within, &poll, &Dealing { event, at: written("at", &at)?, office, text })?;
+        Ok(reply::nothing())
+    })
+    .await
+}
+
+/// Delete a dealing that was recorded by mistake.
+///
+/// With what was uploaded for it. Not once the result is filed. For chair and members.
+#[utoipa::path(tag = "filing", params(OfDealing), responses((status = 204, description = "Deleted")))]
+#[delete("/api/v1/communities/{community}/polls/{poll}/filing/dealings/{dealing}")]
+async fn remove_dealing(call: Call, path: PathParams<OfDealing>) -> Answer {
+    call.change_signed_in(NO_BODY, move |work, who| {
+        let within = access::enter(work, who, &path.community, Right::Prepare)?;
+        let poll = polls::lock(work, &within, &path.poll)?;
+        filing::remove_dealing(work, &within, &poll, &path.dealing)?;
+        Ok(reply::nothing())
+    })
+    .await
+}

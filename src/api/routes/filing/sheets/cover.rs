@@ -1,0 +1,86 @@
+//! What the clerk at the office reads first: the list of contents, and the answer to "where are the ballots?".
+
+use super::result::say_weight;
+use super::{Sheet, Source};
+use crate::api::list::Cell;
+use crate::assembly::course::LegalPeriod;
+use crate::flows::filing::{self, Dealing, Demand, Event, figures};
+use crate::flows::{Context, Error, Fault, counting, documents};
+
+/// The checklist, which also says what is missing.
+pub(super) fn write_checklist(work: &mut Context<'_>, source: &Source<'_>) -> Result<Sheet, Error> {
+    let (mut sheet, poll) = (Sheet::new("备案材料清单"), source.poll);
+    sheet.add_text(format!("整理时间：{}。适用规则：{}。", source.say_time(work.now), poll.rules.rules().name));
+    if let Some(end) = poll.period_end(LegalPeriod::Filing) {
+        sheet.add_text(format!("备案期限：{}（{}）。", source.say_time(end), poll.rules.rules().filing_days.source));
+    }
+    for (_, [gap, _]) in filing::list_gaps(work, poll)? {
+        sheet.add_text(format!("【注意】{gap}。"));
+    }
+    sheet.add_heading("一、签字材料");
+    let mut rows = Vec::new();
+    for (number, Demand { folder, name: [name, _] }) in (1..).zip(filing::list_demands(work, poll)?) {
+        let found = match documents::list(work, poll, &folder)?.len() {
+            0 => "【缺】".to_owned(),
+            files => format!("签字材料/{number:02}，{files} 个文件"),
+        };
+        rows.push(vec![Cell::Number(number), Cell::Text(name), Cell::Text(found), Cell::text("□")]);
+    }
+    sheet.add_table(&["序号", "材料", "在备案包里", "核收"], rows);
+    sheet.add_heading("二、备案包里还有");
+    sheet.add_text(
+        "带编号的表：选票在哪里、会议记录、汇总表、明细表、当选名单和各项登记表。用浏览器或 Excel 打开。\n\
+         “公告”：每份公告和张贴照片。“计票”：表决票样张；有纸质票的，还有签字的计票单和开箱照片。\n\
+         “委托与帮扶”：有登记的，按登记表的序号存放扫描件。\n\
+         record.zip：选举档案。certificate.jws：结果证书。SHA256SUMS：每个文件的防改码。\n\
+         备案包里有个人信息，只交受理单位，不要张贴或转发。",
+    );
+    sheet.add_heading("三、办理经过");
+    let rows = filing::list_dealings(work, poll)?.into_iter().map(|memo| {
+        let Dealing { event, at, office, text } = memo.content;
+        let event = match event {
+            Event::Asked => "要求另交材料",
+            Event::HandedIn => "已递交",
+            Event::Returned => "退回补正",
+            Event::Accepted => "准予备案",
+            Event::Refused => "不予备案",
+        };
+        [source.say_day(at), office, event.to_owned(), text].map(Cell::Text).into()
+    });
+    sheet.add_table(&["日期", "单位", "情况", "内容"], rows.collect());
+    Ok(sheet.signed_by(&["递交人", "接收人"]))
+}
+
+/// 选票在哪里: for somebody who expects a box of signed papers.
+pub(super) fn write_whereabouts(work: &mut Context<'_>, source: &Source<'_>) -> Result<Sheet, Error> {
+    let (mut sheet, figures) = (Sheet::new("选票在哪里"), figures::read(work, source.poll)?);
+    let of = figures.participation;
+    let electronic = of.electronic.plus(of.assisted).ok_or(Fault::Impossible("more area than a roll can have"))?;
+    sheet.add_text(format!("参加表决的业主共 {}。他们的票在两个地方。", say_weight(of.took_part)));
+    sheet.add_heading(format!("一、纸质票：{}", say_weight(of.paper)));
+    sheet.add_text(if of.paper.people == 0 {
+        "本次没有计入的纸质票。"
+    } else {
+        "选票和签了名的信封是原件，可以当面重新清点。两名计票人签字的计票单，在备案包的“计票”里。\n\n\
+         原件保管人：＿＿＿＿＿＿＿＿　存放地点：＿＿＿＿＿＿＿＿＿＿＿＿＿＿"
+    });
+    sheet.add_heading(format!("二、网上的票：{}", say_weight(electronic)));
+    let trustees = counting::progress(work, &source.poll.row.id)?.trustees.into_iter();
+    let trustees: Vec<String> = trustees.filter(|own| own.shared_at.is_some()).map(|own| own.name).collect();
+    sheet.add_text(format!(
+        "每一张都在备案包的 record.zip 里，这个文件就是票箱。票在业主的手机上加了密，好比封了口的信封。\
+         计票时不拆单张，先加在一起，再由受托人（{}）解开合计。所以打印不出“哪一户选了什么”；哪一户参加了，见《表决明细表》。",
+        trustees.join("、")
+    ));
+    sheet.add_heading("三、怎样自己重新计票");
+    sheet.add_text(format!(
+        "1. 用浏览器打开 {}/verify，选 record.zip。文件不会上传。\n2. 页面逐张验票、重新加总；票被改动或合计不符，就会报错。\n\
+         3. 把页面上的数字同《表决结果汇总表》对一遍。\n\
+         不想依靠本系统，可以请技术人员用别人编写的 belenios-tool 核验网上的票，做法见 record.zip 里的 README.zh.txt。",
+        source.url
+    ));
+    sheet.add_heading("四、这个文件不能证明什么");
+    sheet.add_text("它不能证明投票的一定是业主本人，也不能证明名册和纸质票的清点没有错。有疑问，可以按明细表抽几户回访，核对名册，或者重新清点纸质票。");
+    sheet.add_text(format!("record.zip 的 SHA-256：\n{}", figures.record));
+    Ok(sheet)
+}

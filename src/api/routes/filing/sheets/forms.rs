@@ -1,0 +1,70 @@
+//! Blank forms that people fill in by hand.
+
+use super::{Sheet, Source};
+use crate::api::list::Cell;
+use crate::election::package::Item;
+use crate::election::rules::ProxyBan;
+
+/// Lines of the tellers' form that fit on one page.
+const LINES: i64 = 18;
+
+fn say_end(source: &Source<'_>) -> String {
+    source.poll.course.ends().map_or_else(|| "＿＿＿＿＿＿＿＿".to_owned(), |ends| source.say_time(ends))
+}
+
+/// 授权委托书, with what 民法典 165 demands: agent, matters, scope, term and the principal's signature.
+pub(super) fn write_proxy(source: &Source<'_>) -> Sheet {
+    let (mut sheet, rules) = (Sheet::new("授权委托书"), source.poll.rules.rules());
+    sheet.add_text("\n委托人（业主）：＿＿＿＿＿＿＿＿　房号：＿＿＿＿＿＿＿＿＿＿\n\n代理人：＿＿＿＿＿＿＿＿　证件号码：＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿");
+    sheet.add_heading("一、代理事项");
+    sheet.add_text("我委托代理人领取、填写、交回本次会议的纸质表决票，对下面打勾的事项表决。没有打勾的事项，计为空白。");
+    for (number, item) in (1_u32..).zip(&source.poll.items) {
+        let title = match item {
+            Item::Committee(item) => &item.title,
+            Item::Matter(item) => &item.title,
+        };
+        sheet.add_text(format!("□ {number}. {title}"));
+    }
+    sheet.add_heading("二、权限");
+    sheet.add_text("□ 由代理人决定怎么选\n□ 按我另行告诉代理人的意见选（不要把意见写在这张纸上）\n代理人不得转委托。");
+    sheet.add_heading("三、期限");
+    sheet.add_text(format!(
+        "从签字之日起，到　□ {}　□ ＿＿＿年＿＿月＿＿日　为止。表决票交回以前，我可以撤回委托。",
+        say_end(source)
+    ));
+    sheet.add_heading("四、代理人声明");
+    let ban = if rules.proxy_ban.value == ProxyBan::PropertyStaff { "我不是物业服务企业的人员。" } else { "" };
+    sheet.add_text(format!("{ban}本次会议，我代理的业主不超过 {} 户。", rules.proxy_cap.value));
+    sheet.add_text("本委托书随备案材料存档。公开的选举档案会写明这张票是代投的，不写代理人的姓名和证件号码。");
+    sheet.signed_by(&["委托人签名", "代理人签名"])
+}
+
+/// 上门帮扶记录.
+pub(super) fn write_help() -> Sheet {
+    let mut sheet = Sheet::new("上门帮扶记录");
+    sheet.add_text(
+        "\n业主：＿＿＿＿＿＿＿＿　房号：＿＿＿＿＿＿＿＿＿＿\n\n时间：＿＿＿年＿＿月＿＿日＿＿时　　投票方式：□ 纸质票　□ 手机",
+    );
+    sheet.add_heading("两位见证人确认");
+    sheet.add_text(
+        "□ 是业主本人请人帮忙，业主能清楚表达自己的意思。\n□ 我们两人都在场，每个事项、每位候选人都念给业主听。\n\
+         □ 怎么选由业主自己决定，没有人劝说或暗示。\n□ 我们不把业主的选择告诉任何人。",
+    );
+    sheet.add_text("不要在这张纸上写业主的选择或病情。公开的选举档案会写明这张票有人帮扶，并写两位见证人的姓名。");
+    sheet.signed_by(&["业主签名或按手印", "见证人", "见证人"])
+}
+
+/// 断网登记表.
+pub(super) fn write_offline(source: &Source<'_>) -> Sheet {
+    let mut sheet = Sheet::new("断网登记表");
+    sheet.add_text(format!(
+        "不能上网时，两名计票人一起收票，一个信封写一行。信封不拆，单独装袋。{} 以前收到的才算数（延期的，以公告为准）。\n\
+         能上网以后，在“断网补录”上传本表，两人各录一遍。要在开箱以前、截止后 48 小时以内录完。",
+        say_end(source)
+    ));
+    let ticks = Cell::text("□完好 □代签 □未签名 □破损");
+    let line =
+        |number| vec![Cell::Number(number), Cell::Empty, Cell::Empty, Cell::text("　　月　　日　　时　　分"), ticks.clone()];
+    sheet.add_table(&["序号", "信封编号（八位）", "楼栋、房号", "收到时间", "信封"], (1..=LINES).map(line).collect());
+    sheet.signed_by(&["计票人", "计票人"])
+}

@@ -1,0 +1,147 @@
+//! Sheets that people print, sign and hand in. They are in Chinese, as offices take them.
+
+mod cover;
+mod forms;
+mod layout;
+mod proceedings;
+mod result;
+
+use actix_web::get;
+use serde::Deserialize;
+use utoipa::ToSchema;
+use utoipa_actix_web::service_config::ServiceConfig;
+
+use crate::api::call::{Answer, Call};
+use crate::api::page::PathParams;
+use crate::api::reply;
+use crate::api::service::Service;
+use crate::flows::access::{self, CommunityAccess};
+use crate::flows::audit::{self, Action};
+use crate::flows::polls::{self, Poll};
+use crate::flows::roles::Right;
+use crate::flows::{Context, Error, communities};
+use crate::store::Millis;
+use layout::Sheet;
+
+pub(super) fn routes(config: &mut ServiceConfig<'_>) {
+    config.service(print_sheet);
+}
+
+/// Writes a sheet.
+type Writer = fn(&mut Context<'_>, &Source<'_>) -> Result<Sheet, Error>;
+
+/// The sheets of `filing.zip`, in its order.
+pub(super) const FILED: &[Writer] = &[
+    cover::write_checklist,
+    cover::write_whereabouts,
+    proceedings::write_minutes,
+    result::write_summary,
+    result::write_details,
+    result::write_members,
+    proceedings::write_boxes,
+    proceedings::write_mandates,
+    proceedings::write_postings,
+    proceedings::write_objections,
+];
+
+/// The poll that a sheet is about, and who asks for it.
+pub(super) struct Source<'s> {
+    pub(super) within: &'s CommunityAccess,
+    pub(super) poll: &'s Poll,
+    /// The community's name.
+    pub(super) community: String,
+    /// The poll's title, marked in the demo.
+    pub(super) title: String,
+    /// The service's address.
+    url: String,
+}
+
+impl<'s> Source<'s> {
+    pub(super) fn new(
+        work: &mut Context<'_>,
+        service: &Service,
+        within: &'s CommunityAccess,
+        poll: &'s Poll,
+    ) -> Result<Self, Error> {
+        let (community, title) = (communities::see(work, within)?.name, service.titled(&poll.row.title));
+        Ok(Self { within, poll, community, title, url: service.public_url().to_owned() })
+    }
+
+    /// A local time: `2027年3月27日 24:00`.
+    fn say_time(&self, at: Millis) -> String {
+        self.poll.rules.rules().calendar.value.end_in_words(at).map(|[zh, _]| zh).unwrap_or_default()
+    }
+
+    /// The local day of a time: `2027年3月27日`.
+    fn say_day(&self, at: Millis) -> String {
+        let day = self.poll.rules.rules().calendar.value.date_at(at);
+        day.map(|day| format!("{}年{}月{}日", day.year(), day.month(), day.day())).unwrap_or_default()
+    }
+}
+
+/// A sheet: a blank form (`…_form`), or one of those in `filing.zip`.
+#[derive(Clone, Copy, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+enum SheetName {
+    ProxyForm,
+    HelpForm,
+    OfflineForm,
+    Boxes,
+    Summary,
+    Details,
+    Members,
+    Minutes,
+    Whereabouts,
+    Checklist,
+}
+
+/// Names a sheet.
+#[derive(Clone, Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Path)]
+struct OfSheet {
+    /// The community's id.
+    community: String,
+    /// The poll's id.
+    poll: String,
+    /// Which sheet.
+    #[param(inline)]
+    sheet: SheetName,
+}
+
+/// Get a sheet as a printable page.
+///
+/// The forms are not for auditors, `boxes` and `summary` (汇总表) not for canvassers; the others are for chair, members and
+/// supervisor. `details` (明细表) says who took part, so it is recorded in the audit log.
+#[utoipa::path(tag = "filing", params(OfSheet),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
+#[get("/api/v1/communities/{community}/polls/{poll}/sheets/{sheet}")]
+async fn print_sheet(call: Call, path: PathParams<OfSheet>) -> Answer {
+    let (right, write): (Right, Writer) = match path.sheet {
+        SheetName::ProxyForm => (Right::SeeMandates, |_, source| Ok(forms::write_proxy(source))),
+        SheetName::HelpForm => (Right::SeeMandates, |_, _| Ok(forms::write_help())),
+        SheetName::OfflineForm => (Right::SeeMandates, |_, source| Ok(forms::write_offline(source))),
+        SheetName::Boxes => (Right::SeePapers, proceedings::write_boxes),
+        SheetName::Summary => (Right::SeePapers, result::write_summary),
+        SheetName::Details => (Right::SeeFiling, result::write_details),
+        SheetName::Members => (Right::SeeFiling, result::write_members),
+        SheetName::Minutes => (Right::SeeFiling, proceedings::write_minutes),
+        SheetName::Whereabouts => (Right::SeeFiling, cover::write_whereabouts),
+        SheetName::Checklist => (Right::SeeFiling, cover::write_checklist),
+    };
+    let (service, own) = (call.shared(), path.clone());
+    let written = call.query_signed_in_value(move |work, who| {
+        let within = access::enter(work, who, &own.community, right)?;
+        let poll = polls::load(work, &within, &own.poll)?;
+        let source = Source::new(work, &service, &within, &poll)?;
+        Ok((write(work, &source)?.to_html(&source), within))
+    });
+    let (html, within) = written.await?;
+    if matches!(path.sheet, SheetName::Details) {
+        let details = [("list", "participants".into())];
+        call.change_signed_in_value(move |work, _| {
+            Ok(audit::note_within(work, &within, Action::ListExported, &path.poll, &details)?)
+        })
+        .await?;
+    }
+    call.answer(Ok(reply::page(&html)))
+}

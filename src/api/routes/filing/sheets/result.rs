@@ -1,0 +1,158 @@
+//! The tables of the result: 汇总表, 明细表, and who was elected.
+
+use super::{Sheet, Source};
+use crate::api::list::{Cell, Words, word};
+use crate::election::outcome::few_paper_ballots_show_choices;
+use crate::election::weight::{SquareMetres, Weight};
+use crate::flows::filing::figures::{self, Channels, ItemFigures, VoterLine};
+use crate::flows::polls::{self, TieResult};
+use crate::flows::{Context, Error};
+
+const ANSWERS: &[(&str, Words)] =
+    &[("favour", ["同意", "For"]), ("against", ["反对", "Against"]), ("abstain", ["弃权", "Abstention"])];
+/// The spreadsheet's columns. On paper the item is a heading.
+const SUMMARY: [&str; 10] =
+    ["事项", "项目", "人数", "人数占比", "面积㎡", "面积占比", "网上人数", "网上面积㎡", "纸质人数", "纸质面积㎡"];
+
+/// `520 人、46000.00 ㎡`.
+pub(super) fn say_weight(weight: Weight) -> String {
+    format!("{} 人、{} ㎡", weight.people, SquareMetres(weight.area))
+}
+
+const fn weight_cells(weight: Weight) -> [Cell; 2] {
+    [Cell::Number(weight.people.cast_signed()), Cell::Area(weight.area)]
+}
+
+/// Rounded down, so that a share which misses a threshold never looks as if it reached it.
+fn share_cell(part: u64, whole: u64) -> Cell {
+    let hundredths = u128::from(part).saturating_mul(10_000).checked_div(whole.into());
+    Cell::maybe(hundredths, |share| Cell::Text(format!("{}.{:02}%", share.div_euclid(100), share.rem_euclid(100))))
+}
+
+fn list_rows(item: &ItemFigures, entitled: Weight) -> Vec<Vec<Cell>> {
+    let row = |name: Cell, votes: Weight, whole: Weight, channels: Option<[Weight; 2]>| {
+        let [people, area] = weight_cells(votes);
+        let mut cells = vec![name, people, share_cell(votes.people, whole.people), area, share_cell(votes.area, whole.area)];
+        cells.extend(channels.map_or_else(|| vec![Cell::Empty; 4], |channels| channels.map(weight_cells).concat()));
+        cells
+    };
+    let took_part = item.readings.by_rule.took_part;
+    let mut rows =
+        vec![row(Cell::text("全体业主"), entitled, Weight::ZERO, None), row(Cell::text("参与表决"), took_part, entitled, None)];
+    for answer in &item.options {
+        let name = if item.kind == "matter" { word(ANSWERS, &answer.name) } else { Cell::text(&answer.name) };
+        rows.push(row(name, answer.votes.both, took_part, Some([answer.votes.electronic, answer.votes.paper])));
+    }
+    let Channels { electronic, paper, both } = &item.turnout;
+    rows.push(row(Cell::text("空白票"), both.blank, Weight::ZERO, Some([electronic.blank, paper.blank])));
+    rows.push(row(Cell::text("无效票"), both.invalid, Weight::ZERO, Some([electronic.invalid, paper.invalid])));
+    rows
+}
+
+/// The sentences of an item: those of the result, and those of the other reading of blank and invalid ballots.
+pub(super) fn split_sentences(item: &ItemFigures) -> (Vec<&str>, Vec<&str>) {
+    item.sentences.iter().map(|sentence| sentence.zh.as_str()).partition(|sentence| !sentence.starts_with("对照"))
+}
+
+/// What a lot decided between candidates with equal votes, and a sentence about it. Nothing before it is drawn.
+pub(super) fn read_lot(work: &mut Context<'_>, source: &Source<'_>) -> Result<Option<(Vec<TieResult>, String)>, Error> {
+    let lot = match polls::tie_lot_of(work, &source.poll.row.id) {
+        Err(Error::Missing) => return Ok(None),
+        found => found?,
+    };
+    Ok(lot.decided.zip(lot.row.seed).map(|((order, ties), seed)| {
+        (ties, format!("得票相同的，以抽签定先后：{}。抽签依据：{}；号码：{seed}。", order.join("、"), lot.announced.source))
+    }))
+}
+
+/// 汇总表.
+pub(super) fn write_summary(work: &mut Context<'_>, source: &Source<'_>) -> Result<Sheet, Error> {
+    let (mut sheet, figures) = (Sheet::new("表决结果汇总表"), figures::read(work, source.poll)?);
+    let [_, printed @ ..] = &SUMMARY;
+    let (mut all, mut annex) = (Vec::new(), Vec::new());
+    for (number, item) in (1_u32..).zip(&figures.items) {
+        let (rows, (own, compared)) = (list_rows(item, figures.participation.entitled), split_sentences(item));
+        all.extend(rows.iter().map(|row| [&[Cell::text(&item.title)], row.as_slice()].concat()));
+        sheet.add_heading(format!("{number}. {}", item.title));
+        sheet.add_table(printed, rows);
+        sheet.add_text(own.join("\n"));
+        if !compared.is_empty() {
+            annex.push(format!("{number}. {}\n{}", item.title, compared.join("\n")));
+        }
+    }
+    sheet.add_heading("说明");
+    if let Some((_, sentence)) = read_lot(work, source)? {
+        sheet.add_text(sentence);
+    }
+    sheet.add_text("参与表决的占比，按全体业主计算；各选项的占比，按参与表决的计算。百分数舍去两位小数以后的部分。");
+    sheet.add_text(format!("人数和面积取自结果证书，它的 SHA-256：\n{}", figures.certificate));
+    sheet.set_spreadsheet(&SUMMARY, all);
+    // Below the signatures, so that nobody takes it for the result.
+    let mut sheet = sheet.signed_by(&["计票人", "监票人", "筹备组（盖章）"]);
+    if !annex.is_empty() {
+        sheet.add_heading("附：另一种算法，只作对照，不是结果");
+        sheet.add_text(annex.join("\n\n"));
+    }
+    Ok(sheet)
+}
+
+/// 明细表: who took part, never what they chose.
+pub(super) fn write_details(work: &mut Context<'_>, source: &Source<'_>) -> Result<Sheet, Error> {
+    const COLUMNS: &[&str] = &["序号", "房号", "业主", "面积㎡", "是否参加", "渠道"];
+    let (mut sheet, certified) = (Sheet::new("表决明细表"), figures::read(work, source.poll)?.participation);
+    sheet.add_text("本表不列各户的选择：网上的票只解密合计，纸质票也只录入合计。一人有几套房的，合为一行。");
+    let hides_channel = few_paper_ballots_show_choices(certified.paper.people);
+    if hides_channel {
+        sheet.add_text("用纸质票的不到 10 人，写明渠道就可能看出他们的选择，所以不写。");
+    }
+    sheet.add_text(format!("全体业主 {}；参加 {}。", say_weight(certified.entitled), say_weight(certified.took_part)));
+    let row = |VoterLine { number, room, name, area, took_part, on_paper }| {
+        let channel = (took_part && !hides_channel).then_some(if on_paper { "纸质" } else { "网上" });
+        let took_part = Cell::text(if took_part { "已参加" } else { "未参加" });
+        vec![
+            Cell::Number(number),
+            Cell::Text(room),
+            Cell::Text(name),
+            Cell::Area(area),
+            took_part,
+            Cell::maybe(channel, Cell::text),
+        ]
+    };
+    let rows: Vec<_> = figures::list_voters(work, source.poll, &certified)?.into_iter().map(row).collect();
+    sheet.add_table(COLUMNS, rows.clone());
+    sheet.set_spreadsheet(COLUMNS, rows);
+    Ok(sheet.signed_by(&["制表人", "筹备组（盖章）"]))
+}
+
+/// Members and alternates, with a column for the duties that the committee gives them.
+pub(super) fn write_members(work: &mut Context<'_>, source: &Source<'_>) -> Result<Sheet, Error> {
+    let (mut sheet, figures) = (Sheet::new("当选名单"), figures::read(work, source.poll)?);
+    let Some((election, item)) = source.poll.election().zip(figures.items.iter().find(|item| item.kind == "committee")) else {
+        sheet.add_text("本次会议没有选举。");
+        return Ok(sheet);
+    };
+    let (ties, lot) = read_lot(work, source)?.unwrap_or_default();
+    let find_drawn = |of: fn(&TieResult) -> &Vec<String>| -> Vec<usize> {
+        ties.iter().flat_map(of).filter_map(|name| item.options.iter().position(|answer| answer.name == *name)).collect()
+    };
+    let reading = &item.readings.by_rule;
+    let groups = [
+        ("委员", &reading.elected),
+        ("委员（抽签）", &find_drawn(|tie| &tie.seats)),
+        ("候补委员", &reading.alternates),
+        ("候补委员（抽签）", &find_drawn(|tie| &tie.alternates)),
+    ];
+    let mut rows = Vec::new();
+    for (seat, positions) in groups {
+        for (person, answer) in positions.iter().filter_map(|at| election.candidates.get(*at).zip(item.options.get(*at))) {
+            let [status, occupation] =
+                [&person.political_status, &person.occupation].map(|text| text.as_deref().unwrap_or_default());
+            let texts = [seat, &person.name, &person.building, &person.age_band, status, occupation].map(Cell::text);
+            rows.push(texts.into_iter().chain(weight_cells(answer.votes.both)).chain([Cell::Empty]).collect());
+        }
+    }
+    // The first two say whether enough took part and whether there is a committee at all.
+    sheet.add_text(split_sentences(item).0.into_iter().take(2).chain([lot.as_str()]).collect::<Vec<_>>().join("\n"));
+    sheet.add_table(&["当选", "姓名", "楼栋", "年龄段", "政治面貌", "职业", "得票人数", "得票面积㎡", "分工（手填）"], rows);
+    Ok(sheet.signed_by(&["业主委员会主任", "筹备组（盖章）"]))
+}

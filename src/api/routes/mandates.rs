@@ -1,0 +1,236 @@
+//! Proxies (委托), guardians (监护) and help at home (帮扶).
+
+use actix_web::{delete, get, post};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use utoipa_actix_web::service_config::ServiceConfig;
+use zeroize::Zeroizing;
+
+use super::super::body::Body;
+use super::super::call::{Answer, Call, NO_BODY};
+use super::super::clock::{rfc3339, written};
+use super::super::list::{Cell, Column, ListPage, ListQuery, Listed, Order, Words, sortable, word};
+use super::super::page::{PathParams, QueryParams};
+use super::super::reply;
+use super::polls::OfPoll;
+use crate::assembly::search::Search;
+use crate::election::roll::masked_name;
+use crate::flows::mandates::{self, Mandate, Terms};
+use crate::flows::roles::Right;
+use crate::flows::{Context, Error, Refusal, access, polls};
+
+/// What the kinds are called.
+pub(super) const KINDS: &[(&str, Words)] =
+    &[("proxy", ["委托", "Proxy"]), ("guardian", ["监护", "Guardian"]), ("help", ["帮扶", "Help"])];
+
+pub(super) fn routes(config: &mut ServiceConfig<'_>) {
+    config.service(list_mandates).service(record_mandate).service(withdraw_mandate);
+}
+
+/// Names a mandate.
+#[derive(Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Path)]
+struct OfMandate {
+    /// The community's id.
+    community: String,
+    /// The poll's id.
+    poll: String,
+    /// The mandate's id.
+    mandate: String,
+}
+
+/// Who acts for the voter with this `number` on the roll. Of an ID number only a keyed digest is kept.
+#[derive(Deserialize, ToSchema)]
+#[serde(tag = "kind", rename_all = "snake_case", deny_unknown_fields)]
+enum NewMandate {
+    /// Somebody whom the owner has authorised in writing.
+    Proxy {
+        number: i64,
+        #[schema(max_length = 40)]
+        agent: String,
+        #[schema(max_length = 40)]
+        id_number: String,
+        /// Whether the agent works for the property company.
+        property_staff: bool,
+        /// The items on which the agent may vote, by position from 0. The others count as blank.
+        items: Vec<usize>,
+        /// Whether the agent has to vote as the owner has said, or may decide.
+        instructed: bool,
+        /// The end of the term: the envelope has to come before.
+        #[schema(format = DateTime)]
+        until: String,
+    },
+    /// The guardian of an owner without full capacity.
+    Guardian {
+        number: i64,
+        #[schema(max_length = 40)]
+        agent: String,
+        #[schema(max_length = 40)]
+        id_number: String,
+    },
+    /// The owner votes at home, on paper or electronically, before two witnesses.
+    Help {
+        number: i64,
+        /// Their names, which the public record will have.
+        #[schema(min_items = 2, max_items = 2)]
+        witnesses: Vec<String>,
+        /// Whether one of them works for the property company.
+        property_staff: bool,
+    },
+}
+
+impl TryFrom<NewMandate> for mandates::NewMandate {
+    type Error = Refusal;
+
+    fn try_from(new: NewMandate) -> Result<Self, Refusal> {
+        Ok(match new {
+            NewMandate::Proxy { number, agent, id_number, property_staff, items, instructed, until } => {
+                let terms = Terms::Proxy { agent, items, instructed, until: written("until", &until)? };
+                Self { number, terms, id_number, property_staff }
+            }
+            NewMandate::Guardian { number, agent, id_number } => {
+                Self { number, terms: Terms::Guardian { agent }, id_number, property_staff: false }
+            }
+            NewMandate::Help { number, witnesses, property_staff } => {
+                Self { number, terms: Terms::Help { witnesses }, id_number: String::new(), property_staff }
+            }
+        })
+    }
+}
+
+/// A mandate. Names are masked; its scans have the full ones.
+#[derive(Serialize, ToSchema)]
+struct MandateShown {
+    id: String,
+    /// `proxy`, `guardian` or `help`.
+    kind: String,
+    /// `scan_missing`, `in_force`, `expired`, `used` or `withdrawn`.
+    state: &'static str,
+    /// The voter's number on the roll.
+    number: i64,
+    room: String,
+    owner: String,
+    /// The voter's area in 0.01 m².
+    area: u64,
+    /// The agent, or the witnesses.
+    names: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    authority: Option<ProxyAuthority>,
+    /// Its scans are in `…/documents/{folder}`.
+    folder: String,
+    #[schema(format = DateTime)]
+    recorded_at: String,
+}
+
+/// What a proxy may do, and until when.
+#[derive(Serialize, ToSchema)]
+struct ProxyAuthority {
+    /// Positions of items, from 0.
+    items: Vec<usize>,
+    instructed: bool,
+    #[schema(format = DateTime)]
+    until: String,
+}
+
+fn mask_names(mandate: &Mandate) -> String {
+    mandate.terms.names().iter().map(|name| masked_name(name, None)).collect::<Vec<_>>().join("、")
+}
+
+impl From<Mandate> for MandateShown {
+    fn from(mandate: Mandate) -> Self {
+        let names = mask_names(&mandate);
+        let Mandate { row, terms, unit, owner, area, folder, state, .. } = mandate;
+        let authority = match terms {
+            Terms::Proxy { items, instructed, until, .. } => Some(ProxyAuthority { items, instructed, until: rfc3339(until) }),
+            Terms::Guardian { .. } | Terms::Help { .. } => None,
+        };
+        let (room, recorded_at) = (unit.to_string(), rfc3339(row.recorded_at));
+        Self { id: row.id, kind: row.kind, state, number: row.number, room, owner, area, names, authority, folder, recorded_at }
+    }
+}
+
+impl Listed for Mandate {
+    const NAME: &'static str = "mandates";
+    const TITLE: Words = ["委托与帮扶", "Proxies and help"];
+    const STATES: &'static [(&'static str, Words)] = &[
+        ("scan_missing", ["缺扫描件", "Scan missing"]),
+        ("in_force", ["有效", "In force"]),
+        ("expired", ["已过期", "Expired"]),
+        ("used", ["已投票", "Voted"]),
+        ("withdrawn", ["已撤回", "Withdrawn"]),
+    ];
+    const OPEN: &'static [&'static str] = &["scan_missing"];
+    const ORDERS: &'static [Order<Self>] = &[Order::Usual("oldest"), Order::Up("voter", |own| sortable(own.row.number))];
+    const COLUMNS: &'static [Column<Self>] = &[
+        Column(["房号", "Room"], |own| Cell::Text(own.unit.to_string())),
+        Column(["业主", "Owner"], |own| Cell::text(&own.owner)),
+        Column(["面积（㎡）", "Area (m²)"], |own| Cell::Area(own.area)),
+        Column(["类别", "Kind"], |own| word(KINDS, &own.row.kind)),
+        Column(["代理人或见证人", "Agent or witnesses"], |own| Cell::Text(mask_names(own))),
+        Column(["情况", "State"], Self::state_cell),
+        Column(["登记时间", "Recorded"], |own| Cell::Time(own.row.recorded_at)),
+    ];
+
+    fn key(&self) -> Vec<String> {
+        vec![self.row.id.clone()]
+    }
+
+    fn state(&self) -> &str {
+        self.state
+    }
+
+    fn is_found(&self, search: &Search) -> bool {
+        search.is_unit(&self.unit)
+    }
+
+    fn names(&self, _: &Context<'_>) -> Result<Vec<Zeroizing<String>>, Error> {
+        Ok(self.terms.names().iter().cloned().map(Zeroizing::new).collect())
+    }
+}
+
+/// List proxies, guardians and help.
+///
+/// Canvassers see only their buildings. Not for auditors.
+#[utoipa::path(tag = "papers", params(OfPoll, ListQuery<Mandate>),
+    responses((status = 200, description = "A page, oldest first", body = inline(ListPage<MandateShown>))))]
+#[get("/api/v1/communities/{community}/polls/{poll}/mandates")]
+async fn list_mandates(call: Call, path: PathParams<OfPoll>, query: QueryParams<ListQuery<Mandate>>) -> Answer {
+    call.list(query.into_inner(), MandateShown::from, move |work, who, list| {
+        let within = access::enter(work, who, &path.community, Right::SeeMandates)?;
+        let poll = polls::load(work, &within, &path.poll)?;
+        list.read(work, within, |work, within, [after], rows| Ok(mandates::list(work, within, &poll, &after, rows)?))
+    })
+    .await
+}
+
+/// Record a proxy, a guardian or help.
+///
+/// Within the cap and the ban of the rule set, until the voting ends. Its envelope is taken once a scan is uploaded. For tellers
+/// and canvassers of the poll.
+#[utoipa::path(tag = "papers", params(OfPoll), request_body = NewMandate,
+    responses((status = 201, description = "Recorded", body = MandateShown)))]
+#[post("/api/v1/communities/{community}/polls/{poll}/mandates")]
+async fn record_mandate(call: Call, path: PathParams<OfPoll>, body: Body<NewMandate>) -> Answer {
+    call.change_signed_in(body.raw(), move |work, who| {
+        let within = access::enter(work, who, &path.community, Right::HandOverPapers)?;
+        let poll = polls::lock(work, &within, &path.poll)?;
+        reply::json(201, &MandateShown::from(mandates::record(work, &within, &poll, body.read()?.try_into()?)?))
+    })
+    .await
+}
+
+/// Withdraw a proxy, a guardian or help.
+///
+/// Until a vote has come by it. It stays in the list. For tellers and canvassers of the poll.
+#[utoipa::path(tag = "papers", params(OfMandate), responses((status = 204, description = "Withdrawn")))]
+#[delete("/api/v1/communities/{community}/polls/{poll}/mandates/{mandate}")]
+async fn withdraw_mandate(call: Call, path: PathParams<OfMandate>) -> Answer {
+    call.change_signed_in(NO_BODY, move |work, who| {
+        let within = access::enter(work, who, &path.community, Right::HandOverPapers)?;
+        let poll = polls::lock(work, &within, &path.poll)?;
+        mandates::withdraw(work, &within, &poll, &path.mandate)?;
+        Ok(reply::nothing())
+    })
+    .await
+}

@@ -1,0 +1,139 @@
+//! Envelopes that came while the network was down (补录).
+
+use actix_web::{get, post, put};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use utoipa_actix_web::service_config::ServiceConfig;
+
+use super::super::super::body::Body;
+use super::super::super::call::{Answer, Call, NO_BODY};
+use super::super::super::clock::{rfc3339, written};
+use super::super::super::page::PathParams;
+use super::super::super::reply;
+use super::super::polls::OfPoll;
+use super::{EnvelopeSeen, PaperReceived, ThePaper};
+use crate::flows::paper::offline::{self, Progress};
+use crate::flows::roles::Right;
+use crate::flows::{access, polls};
+
+pub(super) fn routes(config: &mut ServiceConfig<'_>) {
+    config.service(show_offline).service(prepare_offline).service(enter_envelope).service(discard_entries);
+}
+
+/// How far the entering of envelopes is.
+#[derive(Serialize, ToSchema)]
+struct OfflineState {
+    /// Whether the tellers keep the form at hand.
+    prepared: bool,
+    /// After the voting and until the boxes are opened: the latest time for entries.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
+    until: Option<String>,
+    waiting: Vec<EnvelopeWaiting>,
+}
+
+/// An envelope on which no two tellers agree yet.
+#[derive(Serialize, ToSchema)]
+struct EnvelopeWaiting {
+    serial: String,
+    /// Who has entered it; if they are several, their entries differ.
+    tellers: Vec<String>,
+}
+
+/// A line of the form.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewEnvelopeEntry {
+    #[schema(max_length = 64, example = "K7P4-92XD")]
+    serial: String,
+    envelope: EnvelopeSeen,
+    /// When the envelope came.
+    #[schema(format = DateTime)]
+    received_at: String,
+}
+
+/// What became of an entry.
+#[derive(Serialize, ToSchema)]
+#[serde(tag = "state", rename_all = "snake_case")]
+enum EnvelopeEntered {
+    /// Another teller has to enter it.
+    Waiting,
+    /// Another teller has entered something else; whoever erred enters it again.
+    Differing,
+    /// Two agree.
+    Decided { received: PaperReceived },
+}
+
+/// See which envelopes wait for a second entry.
+///
+/// For tellers of the poll.
+#[utoipa::path(tag = "papers", params(OfPoll), responses((status = 200, description = "The state", body = OfflineState)))]
+#[get("/api/v1/communities/{community}/polls/{poll}/papers/offline")]
+async fn show_offline(call: Call, path: PathParams<OfPoll>) -> Answer {
+    call.query_signed_in(move |work, who| {
+        let within = access::enter(work, who, &path.community, Right::HandlePapers)?;
+        let poll = polls::load(work, &within, &path.poll)?;
+        let waiting = offline::list_waiting(work, &within, &poll)?.into_iter();
+        let state = OfflineState {
+            prepared: offline::is_prepared(work, &poll)?,
+            until: offline::waits_until(work, &poll)?.map(rfc3339),
+            waiting: waiting.map(|(serial, tellers)| EnvelopeWaiting { serial, tellers }).collect(),
+        };
+        reply::json(200, &state)
+    })
+    .await
+}
+
+/// Prepare for a failure of the network.
+///
+/// Before the voting ends; the form is `…/sheets/offline_form`. Envelopes can then be entered after the end as well, until the
+/// boxes are opened or for 48 hours. So long the count waits, and the log shows only hashes. For tellers of the poll.
+#[utoipa::path(tag = "papers", params(OfPoll), responses((status = 204, description = "Prepared")))]
+#[put("/api/v1/communities/{community}/polls/{poll}/papers/offline")]
+async fn prepare_offline(call: Call, path: PathParams<OfPoll>) -> Answer {
+    call.change_signed_in(NO_BODY, move |work, who| {
+        let within = access::enter(work, who, &path.community, Right::HandlePapers)?;
+        let poll = polls::lock(work, &within, &path.poll)?;
+        offline::prepare(work, &within, &poll)?;
+        Ok(reply::nothing())
+    })
+    .await
+}
+
+/// Enter an envelope afterwards.
+///
+/// From the signed form, which has to be in `…/documents/offline`. It is taken in when two tellers have entered the same. For
+/// tellers of the poll.
+#[utoipa::path(tag = "papers", params(OfPoll), request_body = NewEnvelopeEntry,
+    responses((status = 200, description = "Entered", body = EnvelopeEntered)))]
+#[post("/api/v1/communities/{community}/polls/{poll}/papers/offline/entries")]
+async fn enter_envelope(call: Call, path: PathParams<OfPoll>, body: Body<NewEnvelopeEntry>) -> Answer {
+    call.change_signed_in(body.raw(), move |work, who| {
+        let within = access::enter(work, who, &path.community, Right::HandlePapers)?;
+        let poll = polls::lock(work, &within, &path.poll)?;
+        let NewEnvelopeEntry { serial, envelope, received_at } = body.read()?;
+        let line = (envelope.into(), written("received_at", &received_at)?);
+        let entered = match offline::enter(work, &within, &poll, &serial, line)? {
+            Progress::Waiting => EnvelopeEntered::Waiting,
+            Progress::Differing => EnvelopeEntered::Differing,
+            Progress::Decided(received) => EnvelopeEntered::Decided { received: received.into() },
+        };
+        reply::json(200, &entered)
+    })
+    .await
+}
+
+/// Discard the waiting entries about an envelope.
+///
+/// For tellers of the poll.
+#[utoipa::path(tag = "papers", params(OfPoll), request_body = ThePaper, responses((status = 204, description = "Discarded")))]
+#[post("/api/v1/communities/{community}/polls/{poll}/papers/offline/discard")]
+async fn discard_entries(call: Call, path: PathParams<OfPoll>, body: Body<ThePaper>) -> Answer {
+    call.change_signed_in(body.raw(), move |work, who| {
+        let within = access::enter(work, who, &path.community, Right::HandlePapers)?;
+        let poll = polls::lock(work, &within, &path.poll)?;
+        offline::discard(work, &within, &poll, &body.read()?.serial)?;
+        Ok(reply::nothing())
+    })
+    .await
+}

@@ -1,0 +1,43 @@
+//! What an office asks for when a result is filed (备案), by what was voted on and under which rules.
+//!
+//! 物业管理条例 16 demands the filing and names no papers. This is what local offices commonly ask for; the staff add what theirs
+//! wants besides.
+
+use crate::election::outcome::Subject;
+use crate::election::package::Item;
+use crate::election::rules::{Channel, NonResponse, Rules};
+
+/// A paper that people have to sign or get, and upload.
+pub(crate) struct Paper {
+    /// The name of its folder.
+    pub(crate) key: &'static str,
+    /// What it is called in Chinese and English.
+    pub(crate) name: [&'static str; 2],
+}
+
+/// The papers for a poll with these items and rules.
+pub(crate) fn list_papers(items: &[Item], rules: &Rules) -> Vec<Paper> {
+    let elects = items.iter().any(|item| matches!(item, Item::Committee(_)));
+    let decides = |subject| items.iter().any(|item| matches!(item, Item::Matter(matter) if matter.subject == subject));
+    let counts_silence = rules.non_response.value == NonResponse::FollowsMajority;
+    let is_official = rules.channel.value == Channel::OfficialOnly;
+    [
+        (true, "application", ["备案申请表（用受理单位的表格）", "Application, on the office's own form"]),
+        (true, "minutes", ["会议记录和决定（签字）", "Minutes and decisions, signed"]),
+        (true, "summary", ["表决结果汇总表（签字）", "Summary of the result, signed"]),
+        (elects || decides(Subject::RulesOfProcedure), "procedure", ["业主大会议事规则", "Rules of procedure"]),
+        (elects || decides(Subject::ManagementRules), "covenant", ["管理规约", "Management rules"]),
+        (elects, "members", ["委员名单、基本情况及分工", "Members, their details and duties"]),
+        (elects, "pledges", ["委员书面承诺", "Written pledges of the members"]),
+        (decides(Subject::PropertyCompany), "contract", ["物业服务合同或其草案", "Property service contract, or its draft"]),
+        (
+            counts_silence,
+            "silence",
+            ["不表决计入多数的依据和告知证明", "Basis and warning for counting silence with the majority"],
+        ),
+        (is_official, "platform", ["政府平台的电子表决结果", "Result from the official platform"]),
+    ]
+    .into_iter()
+    .filter_map(|(applies, key, name)| applies.then_some(Paper { key, name }))
+    .collect()
+}

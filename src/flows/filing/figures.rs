@@ -1,0 +1,124 @@
+//! The figures of the tables that are filed. They are read from the signed certificate and never counted again.
+
+use std::collections::HashSet;
+
+use serde::Deserialize;
+
+use super::super::casting::turnout::voted;
+use super::super::polls::Poll;
+use super::super::{Context, Error, Fault, counting, opening};
+use crate::election::channels::turnout::Participation;
+use crate::election::weight::Weight;
+use crate::store::{paper, voter};
+
+/// What the tables need of a certificate.
+#[derive(Deserialize)]
+pub(crate) struct Figures {
+    pub(crate) participation: Participation,
+    pub(crate) items: Vec<ItemFigures>,
+    /// SHA-256 of the certificate.
+    #[serde(skip)]
+    pub(crate) certificate: String,
+    /// SHA-256 of the record.
+    #[serde(skip)]
+    pub(crate) record: String,
+}
+
+/// An election or a matter.
+#[derive(Deserialize)]
+pub(crate) struct ItemFigures {
+    /// `committee` or `matter`.
+    #[serde(rename = "type")]
+    pub(crate) kind: String,
+    pub(crate) title: String,
+    pub(crate) turnout: Channels<Ballots>,
+    pub(crate) options: Vec<Answer>,
+    pub(crate) readings: Readings,
+    pub(crate) sentences: Vec<Sentence>,
+}
+
+/// Electronic and paper ballots, and their sum.
+#[derive(Deserialize)]
+pub(crate) struct Channels<T> {
+    pub(crate) electronic: T,
+    pub(crate) paper: T,
+    pub(crate) both: T,
+}
+
+/// The ballots that chose nothing.
+#[derive(Deserialize)]
+pub(crate) struct Ballots {
+    pub(crate) blank: Weight,
+    pub(crate) invalid: Weight,
+}
+
+/// The votes for a candidate, or for `favour`, `against` or `abstain`.
+#[derive(Deserialize)]
+pub(crate) struct Answer {
+    pub(crate) name: String,
+    #[serde(flatten)]
+    pub(crate) votes: Channels<Weight>,
+}
+
+#[derive(Deserialize)]
+pub(crate) struct Readings {
+    pub(crate) by_rule: Reading,
+}
+
+/// The outcome; candidates are positions in the published order.
+#[derive(Deserialize)]
+pub(crate) struct Reading {
+    pub(crate) took_part: Weight,
+    #[serde(default)]
+    pub(crate) elected: Vec<usize>,
+    #[serde(default)]
+    pub(crate) alternates: Vec<usize>,
+}
+
+#[derive(Deserialize)]
+pub(crate) struct Sentence {
+    pub(crate) zh: String,
+}
+
+/// Reads the certificate of a counted poll.
+pub(crate) fn read(work: &mut Context<'_>, poll: &Poll) -> Result<Figures, Error> {
+    let certified = counting::certified(work, &poll.row.id)?;
+    let figures = serde_json::from_value(certified.payload).map_err(|_| Fault::Json("results.certificate"))?;
+    Ok(Figures { certificate: certified.digest.to_string(), record: certified.record, ..figures })
+}
+
+/// A line of the 明细表.
+pub(crate) struct VoterLine {
+    pub(crate) number: i64,
+    pub(crate) room: String,
+    /// The masked name.
+    pub(crate) name: String,
+    /// In 0.01 m².
+    pub(crate) area: u64,
+    pub(crate) took_part: bool,
+    pub(crate) on_paper: bool,
+}
+
+/// Every voter, and whether they took part. Fails rather than return a list that does not add up to the certificate.
+pub(crate) fn list_voters(work: &mut Context<'_>, poll: &Poll, certified: &Participation) -> Result<Vec<VoterLine>, Error> {
+    let id = poll.row.id.as_str();
+    let voted = voted(work, id)?;
+    let on_paper: HashSet<i64> = paper::all(work.conn, id)?.iter().filter_map(|row| row.log_idx.and(row.number)).collect();
+    let line = |home: voter::Voter| VoterLine {
+        number: home.number,
+        room: opening::room(&home),
+        area: home.area.unsigned_abs(),
+        took_part: home.point.is_some_and(|point| voted.contains(&point)),
+        on_paper: on_paper.contains(&home.number),
+        name: home.masked_name,
+    };
+    let lines: Vec<VoterLine> = voter::all(work.conn, id)?.into_iter().map(line).collect();
+    let sum = |is: fn(&&VoterLine) -> bool| {
+        lines.iter().filter(is).try_fold(Weight::ZERO, |sum, line| sum.plus(Weight { people: 1, area: line.area }))
+    };
+    let sums = [sum(|_| true), sum(|line| line.took_part), sum(|line| line.on_paper)];
+    if sums != [certified.entitled, certified.took_part, certified.paper].map(Some) {
+        return Err(Fault::Impossible("voters that do not add up to the certificate").into());
+    }
+    Ok(lines)
+}

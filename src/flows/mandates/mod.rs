@@ -1,0 +1,127 @@
+//! Mandates: a proxy (委托, 民法典 165) or a guardian (监护, 民法典 23) votes for an owner, or an owner votes at home before two
+//! witnesses (帮扶).
+//!
+//! Agents vote on paper, because nobody else may hold a voter's key. Somebody who is helped votes on paper or electronically. A
+//! voter has one mandate at a time, and can withdraw it until a vote has come by it.
+
+mod record;
+mod votes;
+
+pub(crate) use record::{NewMandate, record, withdraw};
+pub(super) use votes::{find_for_envelope, find_helped, uncovered};
+
+use serde::{Deserialize, Serialize};
+
+use super::access::CommunityAccess;
+use super::polls::Poll;
+use super::roles::Role;
+use super::vault::Place;
+use super::{Context, Error, Fault, Refusal, documents, paper};
+use crate::election::roll::UnitAddress;
+use crate::store::file::File;
+use crate::store::mandate::{self, Mandate as Row};
+use crate::store::{Millis, voter};
+
+/// Column in which the terms are sealed.
+const TERMS: &str = "mandates.terms";
+/// What stands before a mandate's id in the name of the folder with its scans.
+pub(super) const FOLDER: &str = "mandate-";
+
+/// What a mandate says.
+#[derive(Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Terms {
+    Proxy {
+        /// The agent's name.
+        agent: String,
+        /// Positions of the items on which the agent may vote, ascending.
+        items: Vec<usize>,
+        /// Whether the owner has told the agent how to vote. How is kept nowhere.
+        instructed: bool,
+        /// The end of the term.
+        until: Millis,
+    },
+    Guardian {
+        agent: String,
+    },
+    Help {
+        witnesses: Vec<String>,
+    },
+}
+
+impl Terms {
+    fn open(work: &Context<'_>, row: &Row) -> Result<Self, Error> {
+        Ok(serde_json::from_slice(&work.vault.open(Place(TERMS, &row.id), &row.terms)?).map_err(|_| Fault::Json(TERMS))?)
+    }
+
+    /// The agent, or the witnesses.
+    pub(crate) fn names(&self) -> &[String] {
+        match self {
+            Self::Proxy { agent, .. } | Self::Guardian { agent } => std::slice::from_ref(agent),
+            Self::Help { witnesses } => witnesses,
+        }
+    }
+}
+
+/// A mandate with its voter and scans.
+pub(crate) struct Mandate {
+    pub(crate) row: Row,
+    pub(crate) terms: Terms,
+    pub(crate) unit: UnitAddress,
+    /// The voter's masked name.
+    pub(crate) owner: String,
+    /// The voter's area in 0.01 m².
+    pub(crate) area: u64,
+    /// The folder with its scans.
+    pub(crate) folder: String,
+    pub(crate) scans: Vec<File>,
+    /// `scan_missing`, `in_force`, `expired`, `used` or `withdrawn`.
+    pub(crate) state: &'static str,
+}
+
+impl Mandate {
+    fn read(work: &mut Context<'_>, poll: &Poll, row: Row) -> Result<Self, Error> {
+        let home = voter::by_number(work.conn, &row.poll_id, row.number)?.ok_or(Fault::Impossible("a mandate of nobody"))?;
+        let (terms, folder) = (Terms::open(work, &row)?, format!("{FOLDER}{}", row.id));
+        let scans = documents::list(work, poll, &folder)?;
+        let state = match terms {
+            _ if row.used_at.is_some() => "used",
+            _ if row.withdrawn_at.is_some() => "withdrawn",
+            Terms::Proxy { until, .. } if until <= work.now => "expired",
+            _ if scans.is_empty() => "scan_missing",
+            _ => "in_force",
+        };
+        let unit = UnitAddress { building: home.building, stair: home.stair, room: home.room };
+        Ok(Self { row, terms, unit, owner: home.masked_name, area: home.area.unsigned_abs(), folder, scans, state })
+    }
+
+    /// Whether it is neither used nor withdrawn.
+    pub(super) const fn is_open(&self) -> bool {
+        self.row.used_at.is_none() && self.row.withdrawn_at.is_none()
+    }
+}
+
+/// Checks that the caller is a teller or canvasser of this poll.
+pub(super) fn check_serving(work: &mut Context<'_>, within: &CommunityAccess, poll: &Poll) -> Result<(), Error> {
+    paper::serving(work, within, poll, &[Role::Teller, Role::Canvasser]).map(drop)
+}
+
+/// One mandate; for canvassers only in their buildings.
+pub(super) fn load(work: &mut Context<'_>, within: &CommunityAccess, poll: &Poll, id: &str) -> Result<Mandate, Error> {
+    let row = mandate::by_id(work.conn, &poll.row.id, id)?.ok_or(Error::Missing)?;
+    let mandate = Mandate::read(work, poll, row)?;
+    if within.works_in(&mandate.unit.building) { Ok(mandate) } else { Err(Refusal::OtherBuilding.into()) }
+}
+
+/// A page of a poll's mandates, oldest first; for canvassers those of their buildings.
+pub(crate) fn list(
+    work: &mut Context<'_>,
+    within: &CommunityAccess,
+    poll: &Poll,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<Mandate>, Error> {
+    let all = mandate::list(work.conn, &poll.row.id, after)?.into_iter().map(|row| Mandate::read(work, poll, row));
+    let own = all.filter(|read| !read.as_ref().is_ok_and(|mandate| !within.works_in(&mandate.unit.building)));
+    own.take(usize::try_from(limit).unwrap_or(usize::MAX)).collect()
+}

@@ -1,0 +1,115 @@
+//! Records and withdraws mandates, within the cap and the ban of the rule set.
+
+use super::super::audit::{self, Action};
+use super::super::{FieldFault, fields};
+use super::{
+    CommunityAccess, Context, Error, Fault, Mandate, Place, Poll, Refusal, Row, TERMS, Terms, check_serving, load, paper,
+};
+use crate::assembly::course::Phase;
+use crate::assembly::roll_import::typed;
+use crate::election::rules::ProxyBan;
+use crate::store::{mandate, membership, voter};
+
+/// A mandate as it was typed.
+pub(crate) struct NewMandate {
+    /// The voter's number.
+    pub(crate) number: i64,
+    pub(crate) terms: Terms,
+    /// The agent's ID number; empty for help.
+    pub(crate) id_number: String,
+    /// Whether the proxy or a witness says that they work for the property company.
+    pub(crate) property_staff: bool,
+}
+
+/// Records a mandate. The caller must have locked the poll, which keeps two requests from passing the cap together.
+pub(crate) fn record(work: &mut Context<'_>, within: &CommunityAccess, poll: &Poll, new: NewMandate) -> Result<Mandate, Error> {
+    check_serving(work, within, poll)?;
+    paper::given_out(poll)?;
+    let id = poll.row.id.as_str();
+    voter::list(work.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
+    let home =
+        voter::by_number(work.conn, id, new.number)?.ok_or(Refusal::Field { field: "number", why: FieldFault::Unknown })?;
+    if !within.works_in(&home.building) {
+        return Err(Refusal::OtherBuilding.into());
+    }
+    let terms = check_terms(work, poll, new.terms)?;
+    let (kind, agent) = match terms {
+        Terms::Proxy { .. } => ("proxy", Some(identify_agent(work, poll, &new.id_number)?)),
+        Terms::Guardian { .. } => ("guardian", Some(identify_agent(work, poll, &new.id_number)?)),
+        Terms::Help { .. } => ("help", None),
+    };
+    if mandate::of_voter(work.conn, id, new.number)?.is_some() {
+        return Err(Refusal::MandateExists.into());
+    }
+    // A guardian acts by law and was not chosen, so neither ban nor cap applies.
+    let rules = poll.rules.rules();
+    let bans = rules.proxy_ban.value == ProxyBan::PropertyStaff && kind != "guardian";
+    if bans && (new.property_staff || names_property_staff(work, within, terms.names())?) {
+        return Err(Refusal::ProxyBanned.into());
+    }
+    if kind == "proxy" {
+        let held = mandate::of_kind(work.conn, id, kind)?.iter().filter(|other| other.agent == agent).count();
+        if held >= usize::from(rules.proxy_cap.value) {
+            return Err(Refusal::ProxyCapReached.into());
+        }
+    }
+    let (own, bytes) = (work.id(), serde_json::to_vec(&terms).map_err(|_| Fault::Json(TERMS))?);
+    let row = Row {
+        terms: work.vault.seal(work.rng, Place(TERMS, &own), &bytes)?,
+        id: own,
+        poll_id: id.to_owned(),
+        number: new.number,
+        kind: kind.to_owned(),
+        agent,
+        recorded_by: within.who().account.clone(),
+        recorded_at: work.now,
+        used_at: None,
+        withdrawn_at: None,
+    };
+    mandate::add(work.conn, &row)?;
+    audit::note_within(work, within, Action::MandateRecorded, id, &[("voter", new.number.into()), ("kind", kind.into())])?;
+    Mandate::read(work, poll, row)
+}
+
+fn check_terms(work: &Context<'_>, poll: &Poll, terms: Terms) -> Result<Terms, Error> {
+    Ok(match terms {
+        Terms::Proxy { agent, mut items, instructed, until } => {
+            items.sort_unstable();
+            items.dedup();
+            let fault =
+                items.last().map_or(Some(FieldFault::Empty), |last| (*last >= poll.items.len()).then_some(FieldFault::Unknown));
+            let agent = fields::line("agent", &agent, fields::NAME);
+            let items = fault.map_or(Ok(items), |why| Err(Refusal::Field { field: "items", why }));
+            let until = fields::ahead("until", until, work.now).map(|()| until);
+            fields::accept_all!(agent, items, until);
+            Terms::Proxy { agent, items, instructed, until }
+        }
+        Terms::Guardian { agent } => Terms::Guardian { agent: fields::line("agent", &agent, fields::NAME)? },
+        Terms::Help { witnesses } => Terms::Help { witnesses: fields::witnesses(&witnesses, 2)? },
+    })
+}
+
+/// A digest by which one agent is recognised within a poll, however the name is written.
+fn identify_agent(work: &Context<'_>, poll: &Poll, id_number: &str) -> Result<String, Error> {
+    let words = ["证件号码不对，请照证件再输一遍", "This is no valid ID number; type it again from the document"];
+    let identity =
+        typed::number(&fields::line("id_number", id_number, 40)?).ok_or_else(|| fields::unfit("id_number", "unknown", words))?;
+    Ok(work.vault.keyed("agent", &[&poll.row.id, &identity.number]))
+}
+
+/// Whether one of the names is that of a colleague who is known to work for the property company.
+fn names_property_staff(work: &mut Context<'_>, within: &CommunityAccess, names: &[String]) -> Result<bool, Error> {
+    let names: Vec<String> = names.iter().map(|name| typed::name(name)).collect();
+    let staff = membership::page(work.conn, within.community(), ("", ""), i64::MAX)?;
+    Ok(staff.iter().any(|one| one.membership.property_staff && names.contains(&typed::name(&one.name))))
+}
+
+/// Withdraws a mandate by which no vote has come. It stays in the list.
+pub(crate) fn withdraw(work: &mut Context<'_>, within: &CommunityAccess, poll: &Poll, id: &str) -> Result<(), Error> {
+    check_serving(work, within, poll)?;
+    let found = load(work, within, poll, id)?;
+    if poll.phase() > Phase::Closed || !mandate::withdraw(work.conn, id, work.now)? {
+        return Err(Refusal::MandateEnded.into());
+    }
+    audit::note_within(work, within, Action::MandateWithdrawn, &poll.row.id, &[("voter", found.row.number.into())])
+}

@@ -1,0 +1,76 @@
+//! What mandates mean for votes: whether an agent's envelope is taken, and what the record says of it.
+
+use std::collections::HashMap;
+
+use super::super::paper::Envelope;
+use super::{Context, Error, Fault, Mandate, Poll, Refusal, Terms};
+use crate::crypto::hash::Digest;
+use crate::election::envelope::{EnvelopeNote, Help, Representation};
+use crate::election::weight::Weight;
+use crate::store::{Millis, mandate, voter};
+
+/// The mandate by which a sound envelope came at `received`, if any. Where the voter has an agent, the teller has to say who signed.
+pub(in super::super) fn find_for_envelope(
+    work: &mut Context<'_>,
+    poll: &Poll,
+    number: i64,
+    envelope: Envelope,
+    received: Millis,
+) -> Result<Option<Mandate>, Error> {
+    let found = mandate::of_voter(work.conn, &poll.row.id, number)?.map(|row| Mandate::read(work, poll, row)).transpose()?;
+    match (found.as_ref().map(|mandate| &mandate.terms), envelope) {
+        (None | Some(Terms::Help { .. }), Envelope::ByAgent) => Err(Refusal::MandateMissing.into()),
+        (Some(Terms::Proxy { until, .. }), Envelope::ByAgent) if received >= *until => Err(Refusal::MandateMissing.into()),
+        (Some(Terms::Proxy { .. } | Terms::Guardian { .. }), Envelope::Sound) => Err(Refusal::SignerUnknown.into()),
+        (Some(Terms::Proxy { .. } | Terms::Guardian { .. }), Envelope::ByVoter) => Ok(None),
+        _ if found.as_ref().is_some_and(|mandate| mandate.scans.is_empty()) => Err(Refusal::MandateScanMissing.into()),
+        _ => Ok(found),
+    }
+}
+
+impl Mandate {
+    /// Marks the mandate as used, and writes it into the note on its envelope.
+    pub(in super::super) fn use_for(self, work: &mut Context<'_>, poll: &Poll, note: &mut EnvelopeNote) -> Result<(), Error> {
+        let parse = |text: &str| text.parse::<Digest>().map_err(|_| Fault::Impossible("a digest that is none"));
+        let scans = self.scans.iter().map(|scan| parse(&scan.digest)).collect::<Result<_, _>>()?;
+        let agent = || parse(self.row.agent.as_deref().unwrap_or_default());
+        match self.terms {
+            Terms::Proxy { items, .. } => note.proxy = Some(Representation { agent: agent()?, items, scans }),
+            Terms::Guardian { .. } => {
+                note.guardian = Some(Representation { agent: agent()?, items: (0..poll.items.len()).collect(), scans });
+            }
+            Terms::Help { witnesses } => note.help = Some(Help { witnesses, scans }),
+        }
+        Ok(mandate::mark_used(work.conn, &self.row.id, work.now)?)
+    }
+}
+
+/// Those of these credentials whose voters are helped, each with the mandate's id and the witnesses.
+pub(in super::super) fn find_helped(
+    work: &mut Context<'_>,
+    poll: &str,
+    credentials: &[String],
+) -> Result<HashMap<String, (String, Vec<String>)>, Error> {
+    let (rows, mut helped) = (mandate::of_kind(work.conn, poll, "help")?, HashMap::new());
+    if rows.is_empty() {
+        return Ok(helped);
+    }
+    for home in voter::by_points(work.conn, poll, credentials)? {
+        if let (Some(point), Some(row)) = (home.point, rows.iter().find(|row| row.number == home.number)) {
+            helped.insert(point, (row.id.clone(), Terms::open(work, row)?.names().to_vec()));
+        }
+    }
+    Ok(helped)
+}
+
+/// For each item, the voters whose proxy handed in a paper and had no authority for that item.
+pub(in super::super) fn uncovered(work: &mut Context<'_>, poll: &Poll) -> Result<Vec<Weight>, Error> {
+    let mut sums = vec![Weight::ZERO; poll.items.len()];
+    for row in mandate::of_kind(work.conn, &poll.row.id, "proxy")?.into_iter().filter(|row| row.used_at.is_some()) {
+        let Mandate { terms: Terms::Proxy { items, .. }, area, .. } = Mandate::read(work, poll, row)? else { continue };
+        for (_, sum) in sums.iter_mut().enumerate().filter(|(item, _)| !items.contains(item)) {
+            *sum = sum.plus(Weight { people: 1, area }).ok_or(Fault::Impossible("more area than a roll can have"))?;
+        }
+    }
+    Ok(sums)
+}

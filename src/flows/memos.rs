@@ -1,0 +1,65 @@
+//! Keeps what the staff write down about a poll. Memos are sealed, because they name people.
+
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+use super::access::CommunityAccess;
+use super::audit::{self, Action};
+use super::polls::Poll;
+use super::vault::Place;
+use super::{Context, Error, Fault, Refusal};
+use crate::store::{Millis, account, memo};
+
+/// Column in which a memo is sealed.
+const MEMO: &str = "memos.content";
+/// Most memos of one kind in a poll.
+const MOST: usize = 200;
+
+/// A kind of memo.
+pub(super) trait Content: Serialize + DeserializeOwned {
+    /// The word used in the database.
+    const KIND: &'static str;
+    /// What the audit log calls writing one.
+    const ACTION: Action;
+}
+
+/// A memo, with who wrote it and when.
+pub(crate) struct Memo<T> {
+    pub(crate) id: String,
+    /// The writer's name.
+    pub(crate) by: String,
+    pub(crate) at: Millis,
+    pub(crate) content: T,
+}
+
+/// Stores a memo. The caller must have locked the poll.
+pub(super) fn add<T: Content>(work: &mut Context<'_>, within: &CommunityAccess, poll: &Poll, content: &T) -> Result<(), Error> {
+    let earlier = memo::of(work.conn, &poll.row.id, T::KIND)?;
+    if earlier.len() >= MOST {
+        return Err(Refusal::MemosFull.into());
+    }
+    let (id, bytes) = (work.id(), serde_json::to_vec(content).map_err(|_| Fault::Json(MEMO))?);
+    let row = memo::Memo {
+        content: work.vault.seal(work.rng, Place(MEMO, &id), &bytes)?,
+        id,
+        poll_id: poll.row.id.clone(),
+        kind: T::KIND.to_owned(),
+        place: earlier.last().map_or(0, |last| last.place.saturating_add(1)),
+        recorded_by: within.who().account.clone(),
+        recorded_at: work.now,
+    };
+    memo::add(work.conn, &row)?;
+    audit::note_within(work, within, T::ACTION, &poll.row.id, &[("memo", row.id.into())])
+}
+
+/// A poll's memos of a kind, oldest first.
+pub(super) fn list<T: Content>(work: &mut Context<'_>, poll: &Poll) -> Result<Vec<Memo<T>>, Error> {
+    let rows = memo::of(work.conn, &poll.row.id, T::KIND)?;
+    let open = |row: memo::Memo| {
+        let bytes = work.vault.open(Place(MEMO, &row.id), &row.content)?;
+        let content = serde_json::from_slice(&bytes).map_err(|_| Fault::Json(MEMO))?;
+        let by = account::by_id(work.conn, &row.recorded_by)?.ok_or(Fault::Impossible("a memo of nobody"))?.name;
+        Ok(Memo { id: row.id, by, at: row.recorded_at, content })
+    };
+    rows.into_iter().map(open).collect()
+}

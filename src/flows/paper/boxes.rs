@@ -1,0 +1,60 @@
+//! The opening of the ballot boxes (开箱): when, where, before whom, and whether the seals were whole.
+
+use serde::{Deserialize, Serialize};
+
+use super::super::access::CommunityAccess;
+use super::super::audit::Action;
+use super::super::memos::{self, Content, Memo};
+use super::super::polls::Poll;
+use super::super::{Context, Error, Refusal, fields, log};
+use super::{offline, teller, wrong_phase};
+use crate::assembly::course::Phase;
+use crate::election::log::leaf::Entry;
+use crate::store::{Millis, envelope};
+
+/// One opening. It is never changed: boxes opened elsewhere, and corrections, are further ones.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct BoxOpening {
+    pub(crate) opened_at: Millis,
+    pub(crate) place: String,
+    /// Which boxes.
+    pub(crate) boxes: String,
+    pub(crate) witnesses: Vec<String>,
+    pub(crate) seals_intact: bool,
+    /// Needed if a seal was broken.
+    pub(crate) remark: String,
+}
+
+impl Content for BoxOpening {
+    const KIND: &'static str = "boxes";
+    const ACTION: Action = Action::BoxesOpened;
+}
+
+/// Records an opening. It ends the time for entering envelopes, because choices are seen from now on.
+pub(crate) fn record(work: &mut Context<'_>, within: &CommunityAccess, poll: &Poll, new: &BoxOpening) -> Result<(), Error> {
+    teller(work, within, poll)?;
+    if !(Phase::Closed..Phase::Filed).contains(&poll.phase()) {
+        return Err(wrong_phase(poll));
+    }
+    let (place, boxes) = (fields::line("place", &new.place, 100), fields::line("boxes", &new.boxes, 200));
+    let check_remark = if new.seals_intact { fields::text_or_none } else { fields::text };
+    let remark = check_remark("remark", &new.remark, 1_000);
+    fields::accept_all!(place, boxes, remark);
+    let witnesses = fields::witnesses(&new.witnesses, 20)?;
+    if new.opened_at > work.now || poll.course.ends().is_some_and(|ends| new.opened_at < ends) {
+        let words = ["开箱时间应在投票截止以后，现在以前", "This must be after the end of the voting, and not in the future"];
+        return Err(fields::unfit("opened_at", "unknown", words));
+    }
+    if !offline::close_if_due(work, poll)? {
+        if !envelope::entries(work.conn, &poll.row.id)?.is_empty() {
+            return Err(Refusal::EntriesWaiting.into());
+        }
+        log::append(work, &poll.row.id, Entry::Close)?;
+    }
+    memos::add(work, within, poll, &BoxOpening { place, boxes, witnesses, remark, ..*new })
+}
+
+/// The openings of a poll, in the order in which they were recorded.
+pub(crate) fn list(work: &mut Context<'_>, poll: &Poll) -> Result<Vec<Memo<BoxOpening>>, Error> {
+    memos::list(work, poll)
+}

@@ -1,0 +1,50 @@
+//! Envelopes that wait for a second teller's entry, and the record's notes on envelopes.
+
+use diesel::prelude::*;
+
+use super::schema::{envelope_entries as entries, envelope_notes as notes};
+use super::{Connection, Millis, StoreError};
+
+/// A line of the tellers' form as one of them entered it.
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = entries)]
+pub(crate) struct Entry {
+    pub(crate) paper_id: String,
+    pub(crate) account_id: String,
+    pub(crate) poll_id: String,
+    /// The teller's name.
+    pub(crate) name: String,
+    /// The teller's judgement.
+    pub(crate) envelope: String,
+    pub(crate) received_at: Millis,
+}
+
+/// Stores an entry in place of the same teller's earlier one.
+pub(crate) fn keep_entry(connection: &mut Connection, entry: &Entry) -> Result<(), StoreError> {
+    diesel::delete(entries::table.find((&entry.paper_id, &entry.account_id))).execute(connection)?;
+    diesel::insert_into(entries::table).values(entry).execute(connection)?;
+    Ok(())
+}
+
+/// All entries that wait in a poll.
+pub(crate) fn entries(connection: &mut Connection, poll: &str) -> Result<Vec<Entry>, StoreError> {
+    let rows = entries::table.filter(entries::poll_id.eq(poll)).order((entries::paper_id, entries::account_id));
+    Ok(rows.select(Entry::as_select()).load(connection)?)
+}
+
+/// Deletes the entries about a paper. Returns whether there were any.
+pub(crate) fn remove_entries(connection: &mut Connection, paper: &str) -> Result<bool, StoreError> {
+    Ok(diesel::delete(entries::table.filter(entries::paper_id.eq(paper))).execute(connection)? > 0)
+}
+
+/// Inserts the note on the paper of a leaf.
+pub(crate) fn add_note(connection: &mut Connection, poll: &str, idx: i64, document: &str) -> Result<(), StoreError> {
+    let row = (notes::poll_id.eq(poll), notes::log_idx.eq(idx), notes::document.eq(document));
+    diesel::insert_into(notes::table).values(row).execute(connection)?;
+    Ok(())
+}
+
+/// A poll's notes in the order of the log.
+pub(crate) fn notes(connection: &mut Connection, poll: &str) -> Result<Vec<String>, StoreError> {
+    Ok(notes::table.filter(notes::poll_id.eq(poll)).order(notes::log_idx).select(notes::document).load(connection)?)
+}

@@ -1,0 +1,70 @@
+//! Proxies, guardians and help.
+
+use diesel::prelude::*;
+
+use super::schema::mandates;
+use super::{Connection, Millis, StoreError};
+
+/// Somebody votes for a voter, or helps.
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = mandates)]
+pub(crate) struct Mandate {
+    /// UUIDv7.
+    pub(crate) id: String,
+    pub(crate) poll_id: String,
+    /// The voter's number.
+    pub(crate) number: i64,
+    /// `proxy`, `guardian` or `help`.
+    pub(crate) kind: String,
+    /// Keyed digest of the agent's ID number.
+    pub(crate) agent: Option<String>,
+    /// Sealed JSON.
+    pub(crate) terms: String,
+    pub(crate) recorded_by: String,
+    pub(crate) recorded_at: Millis,
+    /// When a vote came by it.
+    pub(crate) used_at: Option<Millis>,
+    pub(crate) withdrawn_at: Option<Millis>,
+}
+
+/// Inserts a mandate.
+pub(crate) fn add(connection: &mut Connection, mandate: &Mandate) -> Result<(), StoreError> {
+    diesel::insert_into(mandates::table).values(mandate).execute(connection)?;
+    Ok(())
+}
+
+/// A poll's mandates after an id.
+pub(crate) fn list(connection: &mut Connection, poll: &str, after: &str) -> Result<Vec<Mandate>, StoreError> {
+    let rows = mandates::table.filter(mandates::poll_id.eq(poll)).filter(mandates::id.gt(after));
+    Ok(rows.order(mandates::id).select(Mandate::as_select()).load(connection)?)
+}
+
+/// One mandate of a poll.
+pub(crate) fn by_id(connection: &mut Connection, poll: &str, id: &str) -> Result<Option<Mandate>, StoreError> {
+    let row = mandates::table.find(id).filter(mandates::poll_id.eq(poll));
+    Ok(row.select(Mandate::as_select()).first(connection).optional()?)
+}
+
+/// A voter's mandate that is not withdrawn.
+pub(crate) fn of_voter(connection: &mut Connection, poll: &str, number: i64) -> Result<Option<Mandate>, StoreError> {
+    let row = mandates::table.filter(mandates::poll_id.eq(poll)).filter(mandates::number.eq(number));
+    Ok(row.filter(mandates::withdrawn_at.is_null()).select(Mandate::as_select()).first(connection).optional()?)
+}
+
+/// The mandates of a kind that are not withdrawn.
+pub(crate) fn of_kind(connection: &mut Connection, poll: &str, kind: &str) -> Result<Vec<Mandate>, StoreError> {
+    let rows = mandates::table.filter(mandates::poll_id.eq(poll)).filter(mandates::kind.eq(kind));
+    Ok(rows.filter(mandates::withdrawn_at.is_null()).select(Mandate::as_select()).load(connection)?)
+}
+
+/// Records that a vote came by a mandate.
+pub(crate) fn mark_used(connection: &mut Connection, id: &str, now: Millis) -> Result<(), StoreError> {
+    diesel::update(mandates::table.find(id)).set(mandates::used_at.eq(now)).execute(connection)?;
+    Ok(())
+}
+
+/// Withdraws a mandate. Returns false if it was used or withdrawn.
+pub(crate) fn withdraw(connection: &mut Connection, id: &str, now: Millis) -> Result<bool, StoreError> {
+    let row = mandates::table.find(id).filter(mandates::used_at.is_null()).filter(mandates::withdrawn_at.is_null());
+    Ok(diesel::update(row).set(mandates::withdrawn_at.eq(now)).execute(connection)? == 1)
+}

@@ -1,0 +1,40 @@
+//! What the staff wrote down about a poll.
+
+use diesel::prelude::*;
+
+use super::schema::memos;
+use super::{Connection, Millis, StoreError};
+
+/// One memo.
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = memos)]
+pub(crate) struct Memo {
+    /// UUIDv7.
+    pub(crate) id: String,
+    pub(crate) poll_id: String,
+    pub(crate) kind: String,
+    /// From 0 within a kind.
+    pub(crate) place: i64,
+    /// Sealed JSON.
+    pub(crate) content: String,
+    pub(crate) recorded_by: String,
+    pub(crate) recorded_at: Millis,
+}
+
+/// Inserts a memo.
+pub(crate) fn add(connection: &mut Connection, memo: &Memo) -> Result<(), StoreError> {
+    diesel::insert_into(memos::table).values(memo).execute(connection)?;
+    Ok(())
+}
+
+/// A poll's memos of a kind, oldest first.
+pub(crate) fn of(connection: &mut Connection, poll: &str, kind: &str) -> Result<Vec<Memo>, StoreError> {
+    let rows = memos::table.filter(memos::poll_id.eq(poll)).filter(memos::kind.eq(kind));
+    Ok(rows.order(memos::place).select(Memo::as_select()).load(connection)?)
+}
+
+/// Deletes a memo.
+pub(crate) fn remove(connection: &mut Connection, id: &str) -> Result<(), StoreError> {
+    diesel::delete(memos::table.find(id)).execute(connection)?;
+    Ok(())
+}

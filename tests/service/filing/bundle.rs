@@ -1,0 +1,89 @@
+//! `filing.zip`, the checklist, and the office's answer.
+
+use std::collections::BTreeMap;
+use std::io::{Cursor, Read as _};
+
+use calamine::{Data, Reader as _, Xlsx};
+use serde_json::{Value, json};
+use yepiao::crypto::hash::Digest;
+use yepiao::election::weight::SquareMetres;
+
+use super::refused_at;
+use crate::paper::{Desk, tally, weight};
+use crate::pictures::PAPER;
+use crate::stories;
+
+fn unzip(bytes: Vec<u8>) -> BTreeMap<String, Vec<u8>> {
+    let mut zip = zip::ZipArchive::new(Cursor::new(bytes)).unwrap();
+    let read = |at| {
+        let (mut file, mut bytes) = (zip.by_index(at).ok()?, Vec::new());
+        file.read_to_end(&mut bytes).unwrap();
+        Some((String::from_utf8(file.name_raw().to_vec()).unwrap(), bytes))
+    };
+    (0..).map_while(read).collect()
+}
+
+/// The rows of a spreadsheet below its headings.
+fn read_rows(bytes: &[u8]) -> Vec<Vec<Data>> {
+    Xlsx::new(Cursor::new(bytes)).unwrap().worksheet_range_at(0).unwrap().unwrap().rows().skip(1).map(<[Data]>::to_vec).collect()
+}
+
+fn as_cells(weight: &Value) -> [Data; 2] {
+    [weight["people"].to_string(), SquareMetres(weight["area"].as_u64().unwrap()).to_string()]
+        .map(|text| Data::Float(text.parse().unwrap()))
+}
+
+stories! {
+    fn the_bundle_has_the_figures_of_the_certificate_and_says_what_is_missing(server) {
+        let mut desk = Desk::new(server, 12, &[], 10);
+        let on_paper: Vec<usize> = (0..10).collect();
+        for voter in &on_paper {
+            desk.votes(*voter);
+        }
+        desk.open.votes(&desk.tellers[0], 10, 2, 1);
+        let counted = tally([0, 10, 0, 0], &weight(7, desk.area(&on_paper[..7])), &weight(10, desk.area(&on_paper)));
+        desk.closes();
+        desk.tellers[0].request("PUT", &desk.at("papers/offline")).send().problem(409, "wrong_state");
+        desk.does(0, "boxes", &desk.box_opening()).ok(204);
+        let result = desk.counts(&counted);
+
+        let chair = &desk.open.poll.chair;
+        let deals = |event: &str, text: &str| {
+            chair.post(&desk.at("filing/dealings"), &json!({ "event": event, "at": server.now().to_string(), "office": "南湖街道", "text": text }))
+        };
+        refused_at(&deals("returned", ""), "/text");
+        deals("asked", "../用房证明").ok(204);
+        let filing = chair.get(&desk.at("filing")).ok(200);
+        let keys = |list: &str| filing[list].as_array().unwrap().iter().map(|line| line["key"].as_str().unwrap()).collect::<Vec<_>>();
+        let asked = filing["dealings"][0]["id"].as_str().unwrap();
+        assert_eq!(keys("checklist"), ["application", "minutes", "summary", "contract", asked]);
+        assert_eq!(keys("gaps"), ["not_final", "result_not_posted", "boxes"]);
+        desk.uploads(chair, "pledges").problem(404, "not_found");
+        assert_eq!(desk.uploads(chair, asked).ok(201), desk.uploads(chair, asked).ok(201));
+
+        let files = unzip(chair.get(&desk.at("filing/bundle")).bytes);
+        let text = |name: &str| std::str::from_utf8(&files[name]).unwrap();
+        for (name, bytes) in files.iter().filter(|(name, _)| *name != "SHA256SUMS") {
+            assert!(text("SHA256SUMS").contains(&format!("{}  {name}\n", Digest::of(bytes))), "{name}");
+        }
+        assert_eq!(Digest::of(&files["record.zip"]).to_string(), result["record_digest"]);
+        assert_eq!((text("签字材料/05-1.pdf"), text("计票/纸质票计票单.pdf")), (PAPER, PAPER));
+        assert_eq!(text("00-备案材料清单.html").matches("【缺】").count(), 4);
+        assert!(text("02-会议记录和决定.html").contains("在&lt;b&gt;活动室开箱"));
+
+        let (summary, certified) = (read_rows(&files["03-表决结果汇总表.xlsx"]), &result["certified"]);
+        let figures = |row: usize, columns: [usize; 2]| columns.map(|column| summary[row][column].clone());
+        assert_eq!([0, 1].map(|row| figures(row, [2, 4])), ["entitled", "took_part"].map(|of| as_cells(&certified["participation"][of])));
+        for (channel, columns) in [("both", [2, 4]), ("electronic", [6, 7]), ("paper", [8, 9])] {
+            for answer in 0..3 {
+                assert_eq!(figures(2 + answer, columns), as_cells(&certified["items"][0]["options"][answer][channel]));
+            }
+        }
+        assert_eq!(summary[1][3].to_string(), "91.66%");
+        let details = read_rows(&files["04-表决明细表.xlsx"]);
+        assert_eq!(["纸质", "网上", ""].map(|channel| details.iter().filter(|row| row[5].to_string().as_str() == channel).count()), [10, 1, 1]);
+
+        chair.request("DELETE", &desk.at(&format!("filing/dealings/{asked}"))).send().ok(204);
+        chair.get(&desk.at(&format!("documents/{asked}"))).problem(404, "not_found");
+    }
+}
