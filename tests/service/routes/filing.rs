@@ -120,7 +120,7 @@ pub(super) const TABLE: &[Known] = &[
         path: "/api/v1/communities/{community}/polls/{poll}/filing/bundle",
         who: Roles(SEE),
         body: none,
-        done: 409,
+        done: 404,
     },
     Known {
         method: "PUT",

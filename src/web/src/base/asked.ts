@@ -63,6 +63,16 @@ export function asRefused(reason: unknown): Refused {
   return new Refused('page', '这一页出错了 · This page failed');
 }
 
+/** The answer, or `null` if the service has no such thing. */
+export async function orNone<T>(asked: Promise<T>): Promise<T | null> {
+  try {
+    return await asked;
+  } catch (reason) {
+    if (reason instanceof Refused && reason.status === 404) return null;
+    throw reason;
+  }
+}
+
 /** `?a=1&b=2`, without what is empty. */
 export function query(fields: Readonly<Record<string, string | number | undefined>>): string {
   const given = Object.entries(fields).filter(([, value]) => value !== undefined && value !== '');

@@ -1,7 +1,9 @@
 /** All screens of the desk, in the order of the menu. */
 import { SCREENS as claims } from './claims/screens.ts';
+import { SCREENS as filing } from './filing/screens.ts';
 import { SCREENS as imports } from './import/screens.ts';
 import { SCREENS as items } from './items/screens.ts';
+import { SCREENS as mandates } from './mandates/screens.ts';
 import { SCREENS as nominations } from './nominations/screens.ts';
 import { SCREENS as notices } from './notices/screens.ts';
 import { SCREENS as objections } from './objections/screens.ts';
@@ -23,11 +25,14 @@ export const SCREENS: readonly Screen[] = [
   ...objections,
   ...opening,
   ...voting,
+  ...mandates,
   ...papers,
   ...result,
+  ...filing.filter(({ of }) => of === 'poll'),
   ...imports,
   ...roll,
   ...claims,
   ...people,
+  ...filing.filter(({ of }) => of === 'community'),
   ...office,
 ];

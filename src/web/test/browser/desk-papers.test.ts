@@ -1,11 +1,14 @@
-/** From the open vote to its summary at the desk: two tellers with a scanner and the number keys, and the chair. Each test goes on from the last. */
+/** From the announced vote to the filed one at the desk: two tellers with a scanner and the number keys, and the chair. Each test goes on from the last. */
+import { readFileSync } from 'node:fs';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
+import { expectCertifiedFigures, expectToolToAgree, fileOf, hasIndependentTool, unzip, verifyRecord, type Files } from './bundle.ts';
 import { inspect, open, sitDown, type Clerk } from './desk.ts';
 import { Program, type Person } from './program.ts';
 import { launch, shoot } from './site.ts';
-import { OWNERS, Stage } from './stage.ts';
+import { idNumber, OWNERS, Stage } from './stage.ts';
+import { appointTellers } from './tellers.ts';
 import { main } from './voter.ts';
 import { PHOTO, Voting } from './voting.ts';
 
@@ -19,6 +22,8 @@ let latest: string;
 /** As printed, in the order of the voters. */
 let serials: string[];
 let areas: string[];
+let bundle: Files;
+const SCAN = { name: 'scan.png', mimeType: 'image/png', buffer: Buffer.from(PHOTO, 'base64') };
 const clerks: Clerk[] = [];
 
 beforeAll(async () => {
@@ -30,12 +35,7 @@ beforeAll(async () => {
   latest = new Date(Date.parse(meeting?.closes ?? '') + 3 * 86_400_000).toISOString();
   await voting.prepare({ extend_until: latest });
   await voting.opens();
-  await stage.chair.signIn();
-  [first, second] = [await stage.chair.brings(stage.community, 'teller'), await stage.chair.brings(stage.community, 'teller')];
-  for (const teller of [first, second]) {
-    const { id } = await teller.ok<{ id: string }>('GET', '/api/v1/me');
-    await stage.chair.ok('PUT', `${stage.path}/staff/${id}/roles/teller`);
-  }
+  [first, second] = await appointTellers(stage);
   await voting.vote(1, [[0, 1, 1, 1, 1, 1, 0], [1, 0, 0], [0, 1, 0]]);
 });
 afterAll(async () => {
@@ -55,6 +55,22 @@ async function goesTo(person: Person, link: string): Promise<Page> {
 /** As a scanner and the number keys do it: wherever the cursor is, without waiting for an answer. */
 const types = (page: Page, texts: readonly string[]): Promise<void> => page.keyboard.type(`${texts.join('\n')}\n`);
 const presses = (page: Page, name: string): Promise<void> => page.getByRole('button', { name, exact: true }).last().click();
+
+async function uploads(page: Page, name: string): Promise<void> {
+  const folder = page.getByRole('group', { name, exact: true });
+  await folder.locator('input').setInputFiles(SCAN);
+  await folder.getByRole('button', { name: '文件 1' }).waitFor();
+}
+
+/** Prints a sheet on A4, and returns the number of its pages. */
+async function prints(page: Page, name: string): Promise<number> {
+  await presses(page, `打印${name}`);
+  await page.locator('.sheet-paper').getByText('湖光示范小区').waitFor();
+  await shoot(page, `sheet-${name}`);
+  const pdf = await page.pdf({ preferCSSPageSize: true });
+  await presses(page, '关闭');
+  return pdf.toString('latin1').match(/\/Type \/Page\b/g)?.length ?? 0;
+}
 
 it('the chair sees what is missing and where, and extends the voting', async () => {
   const page = await goesTo(stage.chair, '投票情况');
@@ -136,14 +152,46 @@ it('a teller prints a stair, one paper again, and hands them out', async () => {
   await page.locator('.verdict', { hasText: serials.at(-1) ?? '' }).getByText('已交给业主').waitFor();
 });
 
+it('a teller records a proxy, a guardian and help at home, but no proxy from the property company', async () => {
+  const page = await goesTo(first, '委托与帮扶');
+  expect([await prints(page, '空白委托书'), await prints(page, '空白帮扶记录')]).toEqual([1, 1]);
+  const fills = async (button: string, room: string, texts: readonly string[], ticks: readonly string[]): Promise<void> => {
+    await presses(page, button);
+    const dialog = page.getByRole('dialog');
+    await dialog.getByLabel('业主的房号').fill(room);
+    await presses(page, '找这一户');
+    await dialog.locator('[type=file]').setInputFiles(SCAN);
+    for (const [at, text] of texts.entries()) await dialog.getByRole('textbox').nth(at).fill(text);
+    for (const tick of ticks) await dialog.getByLabel(tick, { exact: true }).click();
+    await presses(page, '登记');
+  };
+  await fills('登记委托', '3-2-201', ['李小军', idNumber(90)], ['是', '按业主的意见', '是否续筹维修资金']);
+  await page.getByText('物业服务企业的人员不能受托').waitFor();
+  await inspect(page, 'proxy');
+  await page.getByLabel('不是', { exact: true }).check();
+  await presses(page, '登记');
+  await page.getByText('委托 · 李** · 有效').waitFor();
+  await fills('登记监护人', '3-2-202', ['张建华', idNumber(91)], []);
+  await page.getByText('监护 · 张** · 有效').waitFor();
+  await fills('登记上门帮扶', '3-2-301', ['刘楼长', '陈网格'], ['不是']);
+  await page.getByText('帮扶 · 刘**、陈** · 有效').waitFor();
+  await inspect(page, 'mandates');
+});
+
 it('the other takes envelopes in, and a lost answer neither loses nor doubles one', async () => {
   const page = await goesTo(second, '收票台');
   const verdict = page.locator('.verdict strong');
-  await page.getByLabel(/扫信封/).waitFor();
+  expect(await prints(page, '断网登记表')).toBe(1);
   await types(page, serials.slice(0, 1));
   await verdict.getByText('重复').waitFor();
   await page.getByLabel('下一个信封').selectOption('unsigned');
-  await types(page, serials.slice(1, 6));
+  await types(page, serials.slice(1, 3));
+  await page.getByText('请看信封是谁签的').waitFor();
+  for (const serial of serials.slice(2, 4)) {
+    await page.getByLabel('下一个信封').selectOption('by_agent');
+    await types(page, [serial]);
+  }
+  await types(page, serials.slice(4, 6));
   await page.getByText('收回 6 = 有效 4 + 作废 1 + 重复 1').waitFor();
   await page.route('**/papers/return', (route) => route.fetch().then(() => route.abort()), { times: 1 });
   await types(page, serials.slice(6, 7));
@@ -158,17 +206,39 @@ it('the other takes envelopes in, and a lost answer neither loses nor doubles on
   await inspect(page, 'envelopes');
 });
 
-it('two tellers count apart, learn where they differ, and seal the sheet', async () => {
+it('the network was down on the last evening: both enter the envelope afterwards, and then open the boxes', async () => {
   await voting.end(latest);
+  const { periods } = await program.ok<Schema<'Poll'>>('GET', `/api/v1/public/polls/${stage.poll}`);
+  const [one, other] = [await goesTo(first, '断网补录'), await goesTo(second, '断网补录')];
+  await uploads(one, '断网登记表');
+  for (const [page, time, verdict] of [[one, '19:40', '待第二人录入'], [other, '19:04', '两人录的不一样'], [other, '19:40', '已收回']] as const) {
+    await page.getByLabel('收到时间 日期').fill(periods.find(({ period }) => period === 'vote_window')?.last_day ?? '');
+    await page.getByLabel('收到时间 时刻').fill(time);
+    await page.getByLabel(/扫信封/).focus();
+    await types(page, serials.slice(7));
+    await page.locator('.verdict strong').getByText(verdict).waitFor();
+  }
+  await inspect(one, 'offline');
+  await one.getByRole('link', { name: '计票', exact: true }).click();
+  await one.getByLabel('开箱地点').fill('社区服务站');
+  await one.getByLabel(/^见证人/).fill('街道赵书记\n业主孙红梅');
+  await one.getByLabel('封条完好').check();
+  await one.getByLabel(/所有信封都已经/).check();
+  await inspect(one, 'boxes');
+  await presses(one, '登记开箱');
+  await uploads(one, '开箱照片');
+});
+
+it('two tellers count apart, learn where they differ, and seal the sheet', async () => {
   const counts = async (teller: Person, last: string): Promise<Page> => {
     const page = await goesTo(teller, '纸质票等您计票');
-    for (const [pile, number] of Object.entries({ 有效: '5', 作废: '1', 重复: '1' })) await page.getByLabel(pile, { exact: true }).fill(number);
+    for (const [pile, number] of Object.entries({ 有效: '6', 作废: '1', 重复: '1' })) await page.getByLabel(pile, { exact: true }).fill(number);
     await page.getByLabel('面积（㎡）').focus();
     await types(page, [areas[2] ?? '', '123456']);
     await page.getByText('选的人太多').waitFor();
     if (teller === first) await inspect(page, 'count');
-    await types(page, ['-', '1', '0', ...areas.slice(3, 6).flatMap((area) => [area, '12345', '1', '2']), areas[6] ?? '', '1.2.6', last, '3']);
-    await page.getByText('5 张都录完了').waitFor();
+    await types(page, ['-', '1', '0', ...[3, 4, 5, 7].flatMap((voter) => [areas[voter] ?? '', '12345', '1', '2']), areas[6] ?? '', '1.2.6', last, '3']);
+    await page.getByText('6 张都录完了').waitFor();
     await presses(page, '交上我的计票');
     return page;
   };
@@ -178,7 +248,7 @@ it('two tellers count apart, learn where they differ, and seal the sheet', async
   await other.getByText('两个人录的不一样').waitFor();
   expect(await other.locator('.warn li').allInnerTexts()).toEqual(['是否选聘绿园物业服务有限公司 · 同意', '是否选聘绿园物业服务有限公司 · 反对']);
   await other.getByText('已录的票').click();
-  await presses(other, '改 5');
+  await presses(other, '改 6');
   await types(other, ['', '', '2', '']);
   await presses(other, '交上我的计票');
   await other.getByText('待第二人录入').waitFor();
@@ -194,7 +264,7 @@ it('two tellers count apart, learn where they differ, and seal the sheet', async
   await presses(one, '打印计票表');
   await presses(one, '关闭');
   expect(await one.evaluate(() => Object.keys(sessionStorage).filter((key) => key.includes('count/')))).toEqual([]);
-  await one.getByLabel(/上传签好字的/).setInputFiles({ name: 'sheet.png', mimeType: 'image/png', buffer: Buffer.from(PHOTO, 'base64') });
+  await one.getByLabel(/上传签好字的/).setInputFiles(SCAN);
   await one.getByText('已经上传').waitFor();
   await presses(other, '看看好了没有');
   await presses(other, '看上传的计票表');
@@ -210,10 +280,77 @@ it('the summary has the electronic and the paper ballots', async () => {
   await row.waitFor();
   const [people, share, area] = await row.getByRole('cell').allInnerTexts();
   const centi = (text = ''): number => Number(text.replace(/\D/g, ''));
-  expect([people, share, centi(area)]).toEqual(['5', '83.33%', [0, 2, 3, 4, 5].reduce((sum, voter) => sum + centi(areas[voter]), 0)]);
+  expect([people, share, centi(area)]).toEqual(['6', '85.71%', [0, 2, 3, 4, 5, 7].reduce((sum, voter) => sum + centi(areas[voter]), 0)]);
   await inspect(page, 'result');
   await presses(page, '打印汇总表');
-  await page.locator('.sheet-paper').getByText('湖光示范小区').waitFor();
+  await page.locator('.sheet-paper').getByText('对照（空白票').first().waitFor();
   await shoot(page, 'desk-summary');
+});
+
+it('the chair publishes the result, hands the bundle in, completes it for the office, and records the filing', async () => {
+  const takesStep = async (page: Page, name: string, state: string): Promise<void> => {
+    await page.getByRole('button', { name }).click();
+    await page.getByRole('dialog').getByRole('button', { name }).click();
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+    await stage.comesTo(state);
+  };
+  await takesStep(await goesTo(stage.chair, '进度'), '公布结果', 'published');
+  await stage.chair.signIn();
+  await voting.noticeHangs('result');
+  await stage.object('车位算不算面积？', { decision: 'rejected', summary: '车位怎么算', answer: '按本次规则，车位面积不计入。', disputed: { people: 1, area_centi_m2: 8000 } }, 'result');
+  await stage.waitFor('result_comment');
+  await stage.comesTo('final');
+
+  const page = await goesTo(stage.chair, '备案');
+  await page.getByText('还缺 8 项').waitFor();
+  await presses(page, '填写会议记录');
+  await page.getByLabel('主持人').fill('王书记');
+  await page.getByLabel('记录人').fill('<i>小李');
+  await presses(page, '保存');
+  await page.getByText('会议记录已保存').waitFor();
+  for (const name of await page.locator('.checklist strong').allInnerTexts()) await uploads(page, name);
+  await page.getByText('材料齐了').waitFor();
+  const notes = async (event: string, text: string): Promise<void> => {
+    await page.getByLabel(event).check();
+    await page.getByLabel('受理单位', { exact: true }).fill('南湖街道办事处');
+    await page.getByRole('textbox').last().fill(text);
+    await presses(page, '记下来');
+    await page.getByRole('listitem').getByText(event).waitFor();
+  };
+  await notes('已递交', '');
+  await notes('要求另交材料', '办公用房证明');
+  await page.getByText('还缺 1 项').waitFor();
+  await inspect(page, 'filing');
+  await uploads(page, '办公用房证明');
+  await notes('准予备案', '南备字第7号');
+  for (const [name, most] of Object.entries({ 会议记录: 3, 明细表: 1, 当选名单: 1, '“选票在哪里”': 1, 材料清单: 2 })) expect(await prints(page, name), name).toBeLessThanOrEqual(most);
+  await page.getByRole('link', { name: /最后一步/ }).click();
+  await takesStep(page, '记下已经备案', 'filed');
+
+  await page.getByRole('link', { name: '以往的表决' }).click();
+  await page.locator('.card').getByRole('link', { name: '备案', exact: true }).click();
+  const [saved] = await Promise.all([page.waitForEvent('download'), presses(page, '下载备案包')]);
+  bundle = unzip(readFileSync(await saved.path()));
   expect(clerks.flatMap(({ complaints, outside }) => [...complaints, ...outside])).toEqual([]);
 });
+
+it('the bundle is complete, and every figure in it is that of the certificate', async () => {
+  const text = (name: string): string => fileOf(bundle, `${name}.html`).toString();
+  expect(text('备案材料清单')).toContain('南备字第7号');
+  expect(text('备案材料清单')).not.toMatch(/【缺】|【注意】/);
+  expect(text('会议记录和决定')).toMatch(/&lt;i&gt;小李[^]*委托代投 1 户[^]*业主孙红梅[^]*收回 8 = 有效 6 \+ 作废 1 \+ 重复 1[^]*第 2 轮一致/);
+  expect(text('异议和答复')).toContain('车位面积不计入');
+  expect([...bundle.keys()]).toEqual(expect.arrayContaining(['签字材料/09-1.jpg', '委托与帮扶/03-1.jpg', '计票/开箱照片-1.jpg', '计票/断网登记表-1.jpg', '计票/纸质票计票单.jpg', '计票/表决票样张.html']));
+  expect([...bundle.keys()].filter((name) => /^公告.*jpg$/.test(name))).toHaveLength(2);
+  await expectCertifiedFigures(await browser.newPage(), bundle);
+});
+
+it('both verifiers accept its record, and say how the envelopes came', async () => {
+  expect(verifyRecord(bundle)).toMatchObject({ verdict: 'valid', log: { envelopes: { proxy: 1, guardian: 1, help: 1, afterwards: 1 } } });
+  const { page } = await open(browser, program, '/verify');
+  await page.locator('[type=file]').first().setInputFiles({ name: 'record.zip', mimeType: 'application/zip', buffer: fileOf(bundle, 'record.zip') });
+  await page.getByText('委托代投 1 张，监护人代投 1 张，上门帮扶 1 张；两人事后补录 1 张').waitFor({ timeout: 60_000 });
+  expect(await page.locator('main').innerText()).toContain('各项检查都通过');
+});
+
+it.runIf(hasIndependentTool)('the independent tool agrees', () => expectToolToAgree(bundle));

@@ -40,6 +40,12 @@ export const FORM: { readonly [name: string]: Json } = {
   statements: { serves_property_company: false, owes_property_fee: false, owes_maintenance_fund: false, illegal_building: false, dishonest_or_convicted: false },
 };
 
+const ITEMS: Json[] = [
+  { type: 'committee', title: '选举业主委员会委员', scope: 'whole', seats: 5, alternates: 2, text: '任期五年。' },
+  { type: 'matter', subject: 'property_company', title: '是否选聘绿园物业服务有限公司', text: '合同草案见公告栏。' },
+  { type: 'matter', subject: 'raising_of_fund', title: '是否续筹维修资金' },
+];
+
 export class Stage {
   readonly program: Program;
   readonly chair: Person;
@@ -67,16 +73,11 @@ export class Stage {
   }
 
   /** A draft; `changes` of its rules beside the calendar. */
-  static async new(program: Program, changes: readonly Json[] = []): Promise<Stage> {
+  static async new(program: Program, changes: readonly Json[] = [], items: Json[] = ITEMS): Promise<Stage> {
     const operator = await program.operator();
     const founded = await operator.ok('POST', '/api/v1/communities', { body: { name: '湖光示范小区', address: '长春市朝阳区湖光路', rules: 'jilin-changchun' } });
     const chair = await operator.brings(founded.id, 'chair');
     const members = [await chair.brings(founded.id, 'member'), await chair.brings(founded.id, 'member')];
-    const items = [
-      { type: 'committee', title: '选举业主委员会委员', scope: 'whole', seats: 5, alternates: 2, text: '任期五年。' },
-      { type: 'matter', subject: 'property_company', title: '是否选聘绿园物业服务有限公司', text: '合同草案见公告栏。' },
-      { type: 'matter', subject: 'raising_of_fund', title: '是否续筹维修资金' },
-    ];
     const made = await chair.ok('POST', `/api/v1/communities/${founded.id}/polls`, { body: { title: '首次业主大会会议', text: '选出业主委员会，决定由谁管理小区。', items } });
     const stage = new Stage(program, chair, members, founded.id, made.id);
     // A calendar of all years, so that the story can be told on any day.
@@ -90,9 +91,9 @@ export class Stage {
     await this.chair.change('POST', `${this.path}/${step}`, body);
   }
 
-  async publishRoll(): Promise<void> {
+  async publishRoll(roll = ROLL + this.moreFlats): Promise<void> {
     const imports = `/api/v1/communities/${this.community}/roll/imports`;
-    const { id } = await this.chair.ok('POST', imports, { raw: new TextEncoder().encode(ROLL + this.moreFlats) });
+    const { id } = await this.chair.ok('POST', imports, { raw: new TextEncoder().encode(roll) });
     const { version } = await this.chair.ok('POST', `${imports}/${id}/take`, { body: {}, headers: { 'If-Match': '"1"' } });
     await this.step('publish-roll', { roll_version: version.id });
   }
@@ -186,12 +187,12 @@ export class Stage {
     return frozen.digest;
   }
 
-  async object(text: string, answer?: { decision: string; summary: string; answer: string }): Promise<void> {
-    const { number } = await this.program.ok('POST', `/api/v1/public/polls/${this.poll}/objections`, { body: { about: 'roll', name: '王小明', room: '3栋2单元102', contact: '13904317788', text } });
+  async object(text: string, answer?: Json, about = 'roll'): Promise<void> {
+    const { number } = await this.program.ok('POST', `/api/v1/public/polls/${this.poll}/objections`, { body: { about, name: '王小明', room: '3栋2单元102', contact: '13904317788', text } });
     if (answer) await this.answer(number, answer);
   }
 
-  async answer(number: number, answer = { decision: 'rejected', summary: '车位怎么算', answer: '按本次规则，车位面积不计入。' }): Promise<void> {
+  async answer(number: number, answer: Json = { decision: 'rejected', summary: '车位怎么算', answer: '按本次规则，车位面积不计入。' }): Promise<void> {
     await this.chair.signIn();
     await this.chair.ok('PUT', `${this.path}/objections/${number}/answer`, { body: answer, headers: { 'If-Match': '"1"' } });
   }

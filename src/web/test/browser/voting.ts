@@ -80,7 +80,7 @@ export class Voting {
 
   /** The opening of a poll whose slips an authority has printed. */
   async useSlips(links: readonly string[]): Promise<void> {
-    await this.#noticeHangs();
+    await this.noticeHangs('meeting');
     await this.#stage.chair.ok('POST', `${this.#stage.path}/opening`, { body: {} });
     this.#slips = links.map((link, at) => ({ number: at + 1, link }));
   }
@@ -89,7 +89,7 @@ export class Voting {
   async makeSlips(opening: Json = {}): Promise<void> {
     const { chair, path } = this.#stage;
     await chair.ok('POST', `${path}/voters`, { body: { made_by: 'service', because: '业主同意由系统制作' } });
-    await this.#noticeHangs();
+    await this.noticeHangs('meeting');
     await chair.ok('POST', `${path}/opening`, { body: opening });
     this.#slips = (await chair.ok('POST', `${path}/slips/print`, { body: {} })).slips;
   }
@@ -101,11 +101,11 @@ export class Voting {
     return slip.link;
   }
 
-  /** The notice of the meeting is filled in, frozen, and photographed where it hangs: without that the poll does not open. */
-  async #noticeHangs(): Promise<void> {
+  /** A notice is filled in, frozen, and photographed where it hangs. Without that of the meeting the poll does not open. */
+  async noticeHangs(kind: string): Promise<void> {
     const { chair, path } = this.#stage;
     const place = '3栋公告栏';
-    const draft = await chair.ok('POST', `${path}/notices`, { body: { kind: 'meeting' } });
+    const draft = await chair.ok('POST', `${path}/notices`, { body: { kind } });
     const parts = (draft.parts as { text: string }[]).map((part) => ({ ...part, text: part.text.replaceAll('【请填写】', '小区门卫室') }));
     const notice = `${path}/notices/${draft.id}`;
     await chair.change('PUT', notice, { parts, places: [place], ...(draft.window === undefined ? {} : { window: draft.window }) });

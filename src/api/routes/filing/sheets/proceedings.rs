@@ -19,6 +19,10 @@ pub(super) fn write_minutes(work: &mut Context<'_>, source: &Source<'_>) -> Resu
         sheet.add_text(format!("{label}：{}", if text.is_empty() { "＿＿＿＿＿＿＿＿" } else { text }));
     }
     sheet.add_heading("一、经过");
+    // The step that closes the voting is later than its end if the service was down.
+    if let Some(ends) = poll.course.ends() {
+        sheet.add_text(format!("投票到 {} 为止。下表是系统记下各步的时间。", source.say_time(ends)));
+    }
     let steps = polls::steps(work, poll, -1, i64::MAX)?.into_iter().map(|step| {
         let state = Phase::ALL.into_iter().find(|phase| phase.word() == step.state).map(Phase::names);
         let what = match step.action.as_str() {

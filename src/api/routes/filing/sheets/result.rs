@@ -154,5 +154,8 @@ pub(super) fn write_members(work: &mut Context<'_>, source: &Source<'_>) -> Resu
     // The first two say whether enough took part and whether there is a committee at all.
     sheet.add_text(split_sentences(item).0.into_iter().take(2).chain([lot.as_str()]).collect::<Vec<_>>().join("\n"));
     sheet.add_table(&["当选", "姓名", "楼栋", "年龄段", "政治面貌", "职业", "得票人数", "得票面积㎡", "分工（手填）"], rows);
+    if !ties.is_empty() {
+        sheet.add_text("抽签决定的另列在后。名次和递补次序仍按得票，抽签只定得票相同的人之间的先后。");
+    }
     Ok(sheet.signed_by(&["业主委员会主任", "筹备组（盖章）"]))
 }

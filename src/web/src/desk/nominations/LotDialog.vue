@@ -17,7 +17,7 @@ import { W } from '../words.ts';
 import { T } from './list-words.ts';
 import { nextDraw } from './order.ts';
 
-const { community, poll, act } = defineProps<{ community: string; poll: string; act: 'announce' | 'seed' }>();
+const { community, poll, act, tie = false } = defineProps<{ community: string; poll: string; act: 'announce' | 'seed'; /** Whether it decides a tie, not the order on the ballot. */ tie?: boolean }>();
 const emit = defineEmits<{ close: []; done: [] }>();
 const { sending, problem, wrong, key, send } = useForm();
 
@@ -38,12 +38,13 @@ const submit = (): Promise<void> =>
     const found = faults();
     if (found.length > 0) throw new Refused('fields', say(T.fix), 422, 0, '', found);
     const path = { community, poll };
+    const lot = tie ? '/api/v1/communities/{community}/polls/{poll}/tie-lot' : '/api/v1/communities/{community}/polls/{poll}/candidates/lots';
     if (act === 'announce') {
       const body = { source: source.value.trim(), seed_from: from.value };
-      await read(api.POST('/api/v1/communities/{community}/polls/{poll}/candidates/lots', { params: { path, header: key(body) }, body }));
+      await read(api.POST(lot, { params: { path, header: key(body) }, body }));
     } else {
       const body = { seed: seed.value.trim() };
-      await read(api.POST('/api/v1/communities/{community}/polls/{poll}/candidates/lots/seed', { params: { path, header: key(body) }, body }));
+      await read(api.POST(`${lot}/seed`, { params: { path, header: key(body) }, body }));
     }
     emit('done');
   });
@@ -56,7 +57,7 @@ const submit = (): Promise<void> =>
         <TextField v-model="source" :label="say(T.source)" :hint="say(T.sourceHint)" :lines="2" :most="200" :wrong="wrong['source']" />
         <TimeField v-model="from" :label="say(T.from)" :wrong="wrong['seed_from']" />
         <p>{{ say(T.announcePublic) }}</p>
-        <p class="panel warn">{{ say(T.announceFixed) }}</p>
+        <p class="panel warn">{{ say(tie ? T.tieFixed : T.announceFixed) }}</p>
       </template>
       <template v-else>
         <p class="panel warn">{{ say(T.seedFixed) }}</p>

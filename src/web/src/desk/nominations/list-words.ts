@@ -46,6 +46,7 @@ export const T = {
   from: said('什么时候能知道这个号码？', 'When can the number be known?'),
   announcePublic: said('公告马上公开：参加抽签的人、用哪个号码、什么时候知道。', 'Public at once: who takes part, which number decides, and when it will be known.'),
   announceFixed: said('公告以后不能改，也不能重抽；只有多了候选人才再抽一次。', 'It can be neither changed nor drawn again, unless there are new candidates.'),
+  tieFixed: said('公告以后不能改，也不能重抽。', 'It can be neither changed nor drawn again.'),
   announced: said('抽签已经公告。', 'The lot is announced.'),
   which: said('用哪个号码', 'Which number'),
   announcedAt: said('公告时间', 'Announced'),

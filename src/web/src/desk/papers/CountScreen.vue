@@ -1,10 +1,13 @@
 <script setup lang="ts">
 /** 计票: two tellers count apart from each other, and learn only where they differ. */
 import { onBeforeUnmount, watch } from 'vue';
+import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { api, read } from '../client.ts';
 import { loadWork } from '../work.ts';
 import BalancePart from './BalancePart.vue';
+import BoxesPart from './BoxesPart.vue';
 import { useCountDraft } from './count-draft.ts';
 import { usePapers } from './papers.ts';
 import SealPart from './SealPart.vue';
@@ -12,7 +15,9 @@ import TallyForm from './TallyForm.vue';
 import { T } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
-const { asked, isTeller } = usePapers(community, poll);
+const { params, asked, isTeller } = usePapers(community, poll);
+const boxes = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/boxes', { params })));
+const ENDED = ['closed', 'counted', 'published', 'final', 'filed'];
 const draft = useCountDraft(poll);
 // An area beside its choices can show whose paper it is, so the papers go as soon as they are not needed.
 watch(
@@ -27,7 +32,7 @@ window.addEventListener('beforeunload', askBeforeLeaving);
 onBeforeUnmount(() => window.removeEventListener('beforeunload', askBeforeLeaving));
 
 async function refresh(): Promise<void> {
-  await Promise.all([asked.again(), loadWork()]);
+  await Promise.all([asked.again(), boxes.again(), loadWork()]);
   window.scrollTo(0, 0);
 }
 </script>
@@ -36,8 +41,11 @@ async function refresh(): Promise<void> {
   <h1>{{ say(T.count) }}</h1>
   <AskedPart v-slot="{ value: { own, papers } }" :asked="asked">
     <BalancePart :balance="papers.balance" />
+    <AskedPart v-if="ENDED.includes(own.state)" v-slot="{ value }" :asked="boxes">
+      <BoxesPart v-if="papers.balance.issued > 0 || value.takes_entries" :own="own" :boxes="value" :acts="isTeller" @done="refresh" />
+    </AskedPart>
     <SealPart v-if="papers.agreed" :community="community" :poll="poll" :papers="papers" :acts="isTeller" @done="refresh" />
-    <p v-else-if="!['closed', 'counted', 'published', 'final', 'filed'].includes(own.state)" class="panel">{{ say(T.countWhen) }}</p>
+    <p v-else-if="!ENDED.includes(own.state)" class="panel">{{ say(T.countWhen) }}</p>
     <p v-else-if="papers.balance.returned === 0" class="panel">{{ say(T.noPapers) }}</p>
     <template v-else>
       <p v-if="papers.entered[0]" class="panel" role="status">
@@ -45,7 +53,7 @@ async function refresh(): Promise<void> {
         <button type="button" class="small-button apart" @click="refresh">{{ say(T.look) }}</button>
       </p>
       <p v-if="!isTeller">{{ say(T.forTellers) }}</p>
-      <TallyForm v-else-if="draft.fields.round !== papers.round" :community="community" :poll="poll" :items="own.items" :papers="papers" :draft="draft" @done="refresh" />
+      <TallyForm v-else-if="boxes.value?.openings.length && draft.fields.round !== papers.round" :community="community" :poll="poll" :items="own.items" :papers="papers" :draft="draft" @done="refresh" />
     </template>
   </AskedPart>
 </template>

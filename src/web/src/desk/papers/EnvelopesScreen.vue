@@ -1,20 +1,20 @@
 <script setup lang="ts">
 /** 收票台: a scanner types a serial and Enter; the answer is a word and a sound. */
-import { computed, ref, useId, useTemplateRef, watch } from 'vue';
+import { ref, useId, useTemplateRef, watch } from 'vue';
 import type { Schema } from '../../base/asked.ts';
 import { deadline } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import BalancePart from './BalancePart.vue';
-import { usePapers } from './papers.ts';
+import OfflineForm from './OfflineForm.vue';
+import { endOfVoting, usePapers } from './papers.ts';
 import { useScans } from './scans.ts';
+import VerdictLine from './VerdictLine.vue';
 import { ENVELOPES, T } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const { params, asked, isTeller } = usePapers(community, poll);
 const { verdicts, stuck, sendWaiting, add } = useScans(params.path, () => asked.again());
-const last = computed(() => verdicts.value[0]);
-const ends = computed(() => asked.value?.own.periods.find(({ period }) => period === 'vote_window')?.ends);
 
 const id = useId();
 const input = useTemplateRef<HTMLInputElement>('input');
@@ -43,8 +43,8 @@ function record(): void {
     <BalancePart :balance="papers.balance" />
     <p v-if="!['announced', 'open', 'closed'].includes(own.state)" class="panel">{{ say(T.deskWhen) }}</p>
     <form v-else @submit.prevent="record">
-      <p v-if="own.state === 'closed'" class="panel warn">{{ say(T.late) }}</p>
-      <p v-else-if="ends">{{ say(T.recordBefore) }}<strong>{{ say(deadline(ends)) }}</strong></p>
+      <OfflineForm v-bind="params.path" :ended="own.state === 'closed'" @closed="input?.focus()" />
+      <p v-if="own.state === 'open'">{{ say(T.recordBefore) }}<strong>{{ say(deadline(endOfVoting(own))) }}</strong></p>
       <div class="side-by-side">
         <div class="field">
           <label :for="`${id}-job`">{{ say(T.job) }}</label>
@@ -70,12 +70,7 @@ function record(): void {
       {{ say(T.unsent) }}{{ stuck.join(', ') }}
       <button type="button" class="small-button" @click="sendWaiting().then(() => input?.focus())">{{ say(T.retry) }}</button>
     </p>
-    <div role="status">
-      <p v-if="last && stuck.length === 0" class="panel verdict" :class="last.good ? 'good' : 'bad'">
-        <strong>{{ last.good ? '✓' : '✗' }} {{ say(last.word) }}</strong>
-        <span lang="zh-CN">{{ last.room }}</span> {{ last.serial }} {{ last.advice && say(last.advice) }}
-      </p>
-    </div>
+    <VerdictLine :verdict="stuck.length === 0 ? verdicts[0] : undefined" />
     <template v-if="verdicts.length > 1">
       <h2>{{ say(T.before) }}</h2>
       <ul>

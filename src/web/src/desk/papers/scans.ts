@@ -17,7 +17,7 @@ interface Scan {
   readonly key: string;
 }
 
-interface Verdict {
+export interface Verdict {
   readonly good: boolean;
   readonly word: Said;
   readonly room: string;

@@ -24,6 +24,8 @@ export const STATES: Readonly<Record<string, Said>> = {
 
 export const ENVELOPES: Readonly<Record<Schema<'EnvelopeSeen'>, Said>> = {
   sound: said('完好，有签名', 'sealed and signed'),
+  by_agent: said('完好，代理人或监护人签的', 'signed by the proxy or guardian'),
+  by_voter: said('完好，有代理人但是本人签的', 'signed by the owner, who has a proxy'),
   unsigned: said('没有签名', 'not signed'),
   torn: said('拆开或破损', 'open or torn'),
   not_the_voter: said('不是本人或代理人交的', 'brought by somebody else'),
@@ -54,7 +56,6 @@ export const T = {
 
   desk: said('收票台', 'Envelope desk'),
   deskWhen: said('从发布会议公告到开始计票，在这里登记纸质票。', 'Paper ballots are recorded here from the announcement until the count begins.'),
-  late: said('投票已经截止。现在登记的信封，一律作废。', 'The voting has ended. Every envelope that is recorded now is void.'),
   recordBefore: said('票箱里的信封，也要在截止以前登记：', 'Envelopes in the boxes have to be recorded before the end, too: '),
   job: said('现在登记', 'Record'),
   taking: said('收回的信封', 'envelopes that came back'),
@@ -120,3 +121,35 @@ export const paperNumber = (number: number, of: number): Said => said(`第 ${num
 export const allEntered = (of: number): Said => said(`${of} 张都录完了。`, `All ${of} are entered.`);
 export const candidatesHint = (most: number): Said =>
   said(`打了勾的序号，用空格或小数点隔开；最多 ${most} 人`, `The numbers that are ticked, divided by spaces or points; at most ${most}`);
+
+export const OFFLINE = {
+  heading: said('断网补录', 'Enter envelopes afterwards'),
+  form: said('断网登记表', 'form for a network failure'),
+  prepare: said('请现在打印断网登记表备用。打印过，截止前收到的信封在截止后还能由两人补录；没有打印，就只能作废。', 'Print the form for a network failure now. Then two tellers can enter envelopes that came in time even after the end; without it they are void.'),
+  until: said('投票已经截止。还没有登记的信封，请两人在“断网补录”录入。要在开箱以前，最晚到 ', 'The voting has ended. Two tellers can enter the remaining envelopes afterwards, before the boxes are opened and until '),
+  late: said('投票已经截止。现在登记的信封，一律作废。', 'The voting has ended. Every envelope that is recorded now is void.'),
+  upload: said('1. 上传两人签字的登记表', '1. Upload the form that both have signed'),
+  enter: said('2. 两人用自己的账号，照表各录一遍', '2. Each of you enters its lines, under your own account'),
+  received: said('收到时间', 'Received'),
+  waiting: said('待第二人录入', 'waits for a second teller'),
+  differing: said('两人录的不一样，请对表重录', 'the entries differ; enter it again from the form'),
+  open: said('还没有录完的信封', 'Envelopes that are not settled'),
+  discard: said('编号录错了，删除', 'Wrong serial: discard'),
+};
+
+export const BOXES = {
+  heading: said('开箱记录', 'Opening of the boxes'),
+  none: said('计票人还没有登记开箱。', 'The tellers have not recorded it yet.'),
+  time: said('开箱时间', 'Opened'),
+  place: said('开箱地点', 'Place'),
+  which: said('哪几个票箱', 'Which boxes'),
+  witnesses: said('见证人（至少两位，一行一位）', 'Witnesses (at least two, one on each line)'),
+  seals: said('封条怎么样', 'The seals'),
+  intact: said('封条完好', 'seals intact'),
+  broken: said('封条有破损', 'a seal is broken'),
+  remark: said('说明（有破损的必须写）', 'Remark (needed if a seal is broken)'),
+  allEntered: said('所有信封都已经登记或补录。登记开箱以后，不能再补录。', 'All envelopes are recorded or entered. None can be entered after this.'),
+  record: said('登记开箱', 'Record the opening'),
+  photos: said('开箱照片', 'Photos of the opening'),
+  further: said('再记一条：别的票箱，或者更正', 'Add one: other boxes, or a correction'),
+};

@@ -8,7 +8,7 @@ export const T = {
   trustees: said('等受托人签名、开票', 'The trustees sign and open the sums'),
   refresh: said('刷新', 'Refresh'),
   summary: said('表决结果汇总表', 'Summary of the result'),
-  print: said('打印汇总表', 'Print the summary'),
+  sheet: said('汇总表', 'summary'),
   record: said('下载选举档案', 'Download the record'),
   next: said('下一步：公布、生效、备案', 'Next: publish, make final, file'),
   people: said('人数', 'People'),
@@ -19,4 +19,15 @@ export const T = {
   tookPart: said('参与表决（占全体）', 'took part (of all)'),
   shares: said('各选项的占比，按参与表决的人数和面积计算。', 'The shares of answers are of those who took part.'),
   certificate: said('结果证书的 SHA-256：', 'SHA-256 of the certificate: '),
+};
+
+export const TIE = {
+  heading: said('得票相同', 'A tie'),
+  contest: ({ seats, alternates }: { seats: number; alternates: number }) => said(`待定：委员 ${seats} 名，候补 ${alternates} 名。`, `Open seats: ${seats}; open places as alternate: ${alternates}.`),
+  byLot: said('按本次规则抽签决定。公布结果以后，由组长公告抽签。', 'The rules have a lot decide. The chair announces it once the result is published.'),
+  byRevote: said('按本次规则，在这几位之间再次表决。公布结果以后，由组长发起。', 'The rules have the owners vote again between them. The chair begins that once the result is published.'),
+  onlyAlternates: said('只关系到候补，不用再次表决。', 'This concerns only alternates, so there is no further vote.'),
+  revote: said('发起再次表决', 'Begin the further vote'),
+  revoteNote: said('会新建一次表决，候选人只有这几位。名册、候选人和会议公告都要重新公示。', 'This makes a new vote with only these candidates. Roll, candidates and meeting are published again.'),
+  toRevote: said('去再次表决', 'To the further vote'),
 };

@@ -1,0 +1,26 @@
+<script setup lang="ts">
+/** Votes that are filed and so have left the menu. An office or a court may ask for their papers years later. */
+import { ask } from '../../base/asked.ts';
+import { say } from '../../base/lang.ts';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import { linkTo } from '../link.ts';
+import { listPolls } from '../polls.ts';
+import { T } from './words.ts';
+
+const { community } = defineProps<{ community: string }>();
+const asked = ask(async () => (await listPolls(community)).filter(({ state }) => state === 'filed').reverse());
+</script>
+
+<template>
+  <h1>{{ say(T.filed) }}</h1>
+  <AskedPart v-slot="{ value: polls }" :asked="asked">
+    <p v-if="polls.length === 0" class="panel">{{ say(T.noneFiled) }}</p>
+    <section v-for="own in polls" :key="own.id" class="card">
+      <h2 lang="zh-CN">{{ own.title }}</h2>
+      <p class="actions">
+        <RouterLink class="button" :to="linkTo('result', community, own.id)">{{ say(T.result) }}</RouterLink>
+        <RouterLink class="button" :to="linkTo('filing', community, own.id)">{{ say(T.heading) }}</RouterLink>
+      </p>
+    </section>
+  </AskedPart>
+</template>

@@ -1,0 +1,55 @@
+import { said } from '../../audit/said.ts';
+
+/** In the order in which they are printed. */
+export const SHEETS = {
+  minutes: said('会议记录', 'minutes'),
+  summary: said('汇总表', 'summary'),
+  details: said('明细表', 'who took part'),
+  members: said('当选名单', 'the elected'),
+  whereabouts: said('“选票在哪里”', '“Where are the ballots?”'),
+};
+
+/** What can happen at the office, and what is written down with it. */
+export const EVENTS = {
+  asked: { name: said('要求另交材料', 'wants a further paper'), text: said('材料名称（会加进上面的清单）', 'Which paper (it joins the checklist)') },
+  handed_in: { name: said('已递交', 'handed in'), text: said('收件回执的编号（可以不填）', 'Number of the receipt (optional)') },
+  returned: { name: said('退回补正', 'returned to be completed'), text: said('要补正什么', 'What is to be completed') },
+  accepted: { name: said('准予备案', 'accepted'), text: said('备案编号（可以不填）', 'Number of the filing (optional)') },
+  refused: { name: said('不予备案', 'refused'), text: said('理由', 'Reason') },
+};
+export type OfficeEvent = keyof typeof EVENTS;
+
+export const T = {
+  heading: said('备案', 'Filing'),
+  until: said('备案期限：', 'To be filed by '),
+  when: said('计票完成以后，才能打印各表、下载备案包。别的材料现在就可以准备。', 'Sheets and bundle come when the vote is counted. The other papers can be prepared now.'),
+  remedy: said('去处理', 'See to it'),
+  print: said('1. 打印，签字', '1. Print and sign'),
+  minutes: said('填写会议记录', 'Write the minutes'),
+  minutesHint: said('日期、人数、面积和决定由系统写好，这里只填系统不知道的。', 'Dates, figures and decisions are filled in for you.'),
+  host: said('主持人', 'Chaired by'),
+  recorder: said('记录人', 'Written by'),
+  guests: said('列席的单位和人员（可以不填）', 'Also present (optional)'),
+  remarks: said('其他要记的事（可以不填）', 'Anything else (optional)'),
+  saved: said('会议记录已保存。', 'The minutes are saved.'),
+  upload: said('2. 上传签好字的材料', '2. Upload the signed papers'),
+  uploadHint: said('这是按本次的事项和规则列的常见材料。请先问受理单位；它另外要的，记在第 4 步。', 'Offices commonly ask for these, given the items and rules. Ask yours first, and note what else it wants in step 4.'),
+  bundle: said('3. 带上备案包', '3. Take the bundle'),
+  lacks: (count: number) => said(`还缺 ${count} 项。现在也可以下载，清单上会写明缺什么。`, `Still missing: ${count}. You can download it now; its checklist says what is missing.`),
+  complete: said('材料齐了。', 'Everything is there.'),
+  personal: said('里面有个人信息，只交受理单位，不要发到群里。', 'It has personal data: give it to the office only.'),
+  download: said('下载备案包', 'Download the bundle'),
+  checklist: said('材料清单', 'checklist'),
+  office: said('4. 受理单位怎么说', '4. What the office said'),
+  event: said('情况', 'What happened'),
+  which: said('受理单位', 'Office'),
+  day: said('哪一天', 'Day'),
+  record: said('记下来', 'Record it'),
+  remove: said('记错了，删除', 'A mistake: delete'),
+  removeNote: said('这一条和为它上传的材料都会删除，不能恢复。', 'This entry and what was uploaded for it are deleted for good.'),
+  answer: said('回执和书面答复', 'Receipts and written answers'),
+  finish: said('最后一步：公开“已经备案”', 'Last step: make the filing public'),
+  filed: said('以往的表决', 'Past votes'),
+  noneFiled: said('还没有备案完的表决。', 'No vote is filed yet.'),
+  result: said('结果', 'Result'),
+};

@@ -1,0 +1,92 @@
+<script setup lang="ts">
+/** Records a proxy, a guardian or help: first the flat, so that its owner is seen, then what the signed paper says, and its scan. */
+import { computed, reactive, shallowRef, useId, useTemplateRef } from 'vue';
+import { Refused } from '../../base/api.ts';
+import { orNone, type Schema } from '../../base/asked.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import ChoiceField from '../../base/parts/ChoiceField.vue';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import TextField from '../../base/parts/TextField.vue';
+import { api, read } from '../client.ts';
+import { SCANS, uploadDocuments } from '../documents.ts';
+import { endOfVoting } from '../papers/papers.ts';
+import DialogFrame from '../parts/DialogFrame.vue';
+import TimeField from '../parts/TimeField.vue';
+import { tell } from '../told.ts';
+import { labelled } from '../words.ts';
+import { KINDS, T, type Kind } from './words.ts';
+
+const { own, kind } = defineProps<{ own: Schema<'Poll'>; kind: Kind }>();
+const emit = defineEmits<{ close: [] }>();
+const path = { community: own.community, poll: own.id };
+const { sending, problem, wrong, key, send } = useForm();
+// No draft: an ID number is not left in the browser.
+const fields = reactive({ room: '', agent: '', idNumber: '', first: '', second: '', staff: '', scope: '', items: own.items.map((_, at) => at), until: endOfVoting(own) });
+const [voter, recorded] = [shallowRef<Schema<'SlipListed'>>(), shallowRef<Schema<'MandateShown'>>()];
+const [id, scans] = [useId(), useTemplateRef<HTMLInputElement>('files')];
+const answers = computed(() => [{ value: 'no', name: say(T.no) }, { value: 'yes', name: say(T.yes) }]);
+const scopes = computed(() => [{ value: 'free', name: say(T.free) }, { value: 'instructed', name: say(T.instructed) }]);
+
+const find = (): Promise<void> =>
+  send(async () => {
+    const card = await orNone(read(api.GET('/api/v1/communities/{community}/roll/card', { params: { path, query: { unit: fields.room } } })));
+    voter.value = card?.polls.find(({ poll }) => poll === own.id)?.slip;
+    if (!voter.value) throw new Refused('fields', say(T.noVoter), 422, 0, '', [{ pointer: '/unit', detail: say(T.noVoter) }]);
+  });
+
+function makeBody(number: number): Schema<'NewMandate'> {
+  const [agent, staff] = [{ agent: fields.agent, id_number: fields.idNumber }, { property_staff: fields.staff === 'yes' }];
+  if (kind === 'help') return { kind, number, witnesses: [fields.first, fields.second], ...staff };
+  return kind === 'guardian' ? { kind, number, ...agent } : { kind, number, ...agent, ...staff, items: fields.items, instructed: fields.scope === 'instructed', until: fields.until };
+}
+const record = (number: number): Promise<void> =>
+  send(async () => {
+    const body = makeBody(number);
+    recorded.value ??= await read(api.POST('/api/v1/communities/{community}/polls/{poll}/mandates', { params: { path, header: key(body) }, body }));
+    await uploadDocuments({ ...path, folder: recorded.value.folder }, [...(scans.value?.files ?? [])]);
+    tell(labelled(T.recorded, recorded.value.room));
+    emit('close');
+  });
+</script>
+
+<template>
+  <DialogFrame :heading="say(KINDS[kind].record)" @close="$emit('close')">
+    <form v-if="!voter" @submit.prevent="find">
+      <p>{{ say(KINDS[kind].means) }}</p>
+      <TextField v-model="fields.room" :label="say(T.room)" :hint="say(T.roomHint)" :most="60" :wrong="wrong['unit'] ?? problem?.message" />
+      <button type="submit" class="button main" :disabled="sending">{{ say(T.find) }}</button>
+    </form>
+    <form v-else @submit.prevent="record(voter.number)">
+      <p lang="zh-CN"><strong>{{ voter.room }} {{ voter.name }}</strong></p>
+      <template v-if="!recorded">
+        <template v-if="kind === 'help'">
+          <TextField v-model="fields.first" :label="`${say(T.witness)} 1`" :most="40" />
+          <TextField v-model="fields.second" :label="`${say(T.witness)} 2`" :most="40" :wrong="wrong['witnesses']" />
+        </template>
+        <template v-else>
+          <TextField v-model="fields.agent" :label="say(T.agent)" :most="40" :wrong="wrong['agent']" />
+          <TextField v-model="fields.idNumber" :label="say(T.idNumber)" :hint="say(T.idHint)" :most="40" :wrong="wrong['id_number']" />
+        </template>
+        <ChoiceField v-if="kind !== 'guardian'" v-model="fields.staff" class="inline" :label="say(T.staff)" :choices="answers" />
+        <template v-if="kind === 'proxy'">
+          <fieldset class="field" :class="{ wrong: wrong['items'] }">
+            <legend>{{ say(T.items) }}</legend>
+            <label v-for="(item, at) in own.items" :key="at" class="choice"><input v-model="fields.items" type="checkbox" :value="at" /><span lang="zh-CN">{{ item.title }}</span></label>
+            <p v-if="wrong['items']" class="complaint">✗ {{ wrong['items'] }}</p>
+            <p v-else-if="fields.items.length < own.items.length" class="panel warn">{{ say(T.partly) }}</p>
+          </fieldset>
+          <ChoiceField v-model="fields.scope" class="inline" :label="say(T.scope)" :choices="scopes" />
+          <TimeField v-model="fields.until" :label="say(T.until)" ends :wrong="wrong['until']" />
+        </template>
+      </template>
+      <p v-else-if="!sending" class="panel warn">{{ say(T.scanAgain) }}</p>
+      <div class="field">
+        <label :for="id">{{ say(KINDS[kind].paper) }}</label>
+        <input :id="id" ref="files" type="file" multiple required :accept="SCANS" />
+      </div>
+      <FormProblem :problem="problem" />
+      <button type="submit" class="button main" :disabled="sending">{{ say(T.record) }}</button>
+    </form>
+  </DialogFrame>
+</template>

@@ -1,0 +1,66 @@
+<script setup lang="ts">
+/** 开箱: when, where and before whom the boxes were opened, with photos. */
+import { computed, ref } from 'vue';
+import type { Schema } from '../../base/asked.ts';
+import { moment } from '../../base/figures.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import ChoiceField from '../../base/parts/ChoiceField.vue';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import TextField from '../../base/parts/TextField.vue';
+import TickField from '../../base/parts/TickField.vue';
+import { serviceNow } from '../../base/service.ts';
+import { api } from '../client.ts';
+import { useDraft } from '../draft.ts';
+import FolderPart from '../parts/FolderPart.vue';
+import MinuteField from '../parts/MinuteField.vue';
+import SheetButton from '../parts/SheetButton.vue';
+import { BOXES as T } from './words.ts';
+
+const { own, boxes, acts } = defineProps<{ own: Schema<'Poll'>; boxes: Schema<'Boxes'>; /** Whether a teller is looking. */ acts: boolean }>();
+const emit = defineEmits<{ done: [] }>();
+const path = { community: own.community, poll: own.id };
+const { fields, clear } = useDraft(`boxes/${own.id}`, { place: '', boxes: own.contact?.boxes?.join('、') ?? '', witnesses: '', seals: '', remark: '' });
+const [opened, further, entered] = [ref(new Date(Math.floor(serviceNow() / 60_000) * 60_000).toISOString()), ref(false), ref(false)];
+const seals = computed(() => [{ value: 'intact', name: say(T.intact) }, { value: 'broken', name: say(T.broken) }]);
+
+const { sending, problem, wrong, key, send } = useForm();
+const record = (): Promise<void> =>
+  send(async () => {
+    const witnesses = fields.witnesses.split(/[\n,;，；、]/).filter((name) => name.trim());
+    const body = { opened_at: opened.value, place: fields.place, boxes: fields.boxes, witnesses, seals_intact: fields.seals === 'intact', remark: fields.remark };
+    await api.POST('/api/v1/communities/{community}/polls/{poll}/papers/boxes', { params: { path, header: key(body) }, body });
+    clear();
+    further.value = false;
+    emit('done');
+  });
+</script>
+
+<template>
+  <section class="card">
+    <h2>{{ say(T.heading) }}</h2>
+    <p v-for="(one, index) in boxes.openings" :key="index">
+      {{ say(moment(one.opened_at)) }} · {{ say(one.seals_intact ? T.intact : T.broken) }} · <span lang="zh-CN">{{ one.place }} · {{ one.witnesses.join('、') }} {{ one.remark }}</span>
+    </p>
+    <form v-if="acts && (further || boxes.openings.length === 0)" @submit.prevent="record">
+      <MinuteField v-model="opened" :label="say(T.time)" :wrong="wrong['opened_at']" />
+      <TextField v-model="fields.place" :label="say(T.place)" :most="100" :wrong="wrong['place']" />
+      <TextField v-model="fields.boxes" :label="say(T.which)" :wrong="wrong['boxes']" />
+      <TextField v-model="fields.witnesses" :label="say(T.witnesses)" :lines="3" :most="800" :wrong="wrong['witnesses']" />
+      <ChoiceField v-model="fields.seals" class="inline" :label="say(T.seals)" :choices="seals" />
+      <TextField v-model="fields.remark" :label="say(T.remark)" :most="1000" :optional="fields.seals !== 'broken'" :wrong="wrong['remark']" />
+      <TickField v-if="boxes.takes_entries" v-model="entered">{{ say(T.allEntered) }}</TickField>
+      <FormProblem :problem="problem" />
+      <button type="submit" class="button main" :disabled="sending">{{ say(T.record) }}</button>
+    </form>
+    <p v-else-if="boxes.openings.length === 0">{{ say(T.none) }}</p>
+    <template v-else>
+      <h3>{{ say(T.photos) }}</h3>
+      <FolderPart v-bind="path" folder="boxes" :name="say(T.photos)" />
+      <p class="actions">
+        <SheetButton v-bind="path" sheet="boxes" :name="say(T.heading)" />
+        <button v-if="acts" type="button" class="button" @click="further = true">{{ say(T.further) }}</button>
+      </p>
+    </template>
+  </section>
+</template>

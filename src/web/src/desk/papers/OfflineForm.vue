@@ -1,0 +1,26 @@
+<script setup lang="ts">
+/** Prints the form for a failure of the network, and urges tellers to do so while they can. */
+import { ask } from '../../base/asked.ts';
+import { deadline } from '../../base/figures.ts';
+import { say } from '../../base/lang.ts';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import { api, read } from '../client.ts';
+import SheetButton from '../parts/SheetButton.vue';
+import { OFFLINE as T } from './words.ts';
+
+const { community, poll, ended } = defineProps<{ community: string; poll: string; /** Whether the voting has ended. */ ended: boolean }>();
+defineEmits<{ closed: [] }>();
+const params = { path: { community, poll } };
+const asked = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/offline', { params })));
+const prepare = (): Promise<void> => api.PUT('/api/v1/communities/{community}/polls/{poll}/papers/offline', { params }).then(() => asked.again());
+</script>
+
+<template>
+  <AskedPart v-slot="{ value: { prepared, until } }" :asked="asked">
+    <p v-if="ended" class="panel warn">{{ until ? say(T.until) + say(deadline(until)) : say(T.late) }}</p>
+    <div v-else :class="{ 'panel warn': !prepared }">
+      <p v-if="!prepared">{{ say(T.prepare) }}</p>
+      <p class="actions"><SheetButton v-bind="params.path" sheet="offline_form" :name="say(T.form)" :before="prepare" @closed="$emit('closed')" /></p>
+    </div>
+  </AskedPart>
+</template>

@@ -1,0 +1,91 @@
+<script setup lang="ts">
+/** 断网补录: two tellers enter each line of the form that they kept by hand, apart from each other. */
+import { ref, shallowRef, useId, useTemplateRef } from 'vue';
+import { ask, type Schema } from '../../base/asked.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import { api, read } from '../client.ts';
+import FolderPart from '../parts/FolderPart.vue';
+import MinuteField from '../parts/MinuteField.vue';
+import BalancePart from './BalancePart.vue';
+import OfflineForm from './OfflineForm.vue';
+import { usePapers } from './papers.ts';
+import type { Verdict } from './scans.ts';
+import { playVerdict } from './sound.ts';
+import VerdictLine from './VerdictLine.vue';
+import { ENVELOPES, OFFLINE, STATES, T } from './words.ts';
+
+const { community, poll } = defineProps<{ community: string; poll: string }>();
+const { params, asked } = usePapers(community, poll);
+const entries = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/offline', { params })));
+const refresh = (): Promise<unknown> => Promise.all([asked.again(), entries.again()]);
+
+const id = useId();
+const input = useTemplateRef<HTMLInputElement>('input');
+const [serial, received, envelope] = [ref(''), ref(''), ref<Schema<'EnvelopeSeen'>>('sound')];
+const last = shallowRef<Verdict & { serial: string }>();
+const { sending, problem, wrong, key, send } = useForm();
+
+function judge(entered: Schema<'EnvelopeEntered'>): Verdict {
+  if (entered.state !== 'decided') return { good: entered.state === 'waiting', word: OFFLINE[entered.state], room: '' };
+  const { fate, room, said: advice } = entered.received;
+  return { good: fate === 'valid', word: STATES[fate] ?? T.record, room, advice };
+}
+async function enter(): Promise<void> {
+  await send(async () => {
+    last.value = undefined;
+    const body = { serial: serial.value, envelope: envelope.value, received_at: received.value };
+    last.value = { serial: body.serial, ...judge(await read(api.POST('/api/v1/communities/{community}/polls/{poll}/papers/offline/entries', { params: { ...params, header: key(body) }, body }))) };
+    [serial.value, envelope.value] = ['', 'sound'];
+    input.value?.focus();
+  });
+  playVerdict(last.value?.good ?? false);
+  await refresh();
+}
+const discard = (own: string): Promise<void> => send(() => api.POST('/api/v1/communities/{community}/polls/{poll}/papers/offline/discard', { params, body: { serial: own } }).then(() => entries.again()));
+</script>
+
+<template>
+  <h1>{{ say(OFFLINE.heading) }}</h1>
+  <AskedPart v-slot="{ value: { own, papers } }" :asked="asked">
+    <BalancePart :balance="papers.balance" />
+    <OfflineForm v-if="['announced', 'open', 'closed'].includes(own.state)" v-bind="params.path" :ended="own.state === 'closed'" />
+    <p v-else class="panel">{{ say(T.deskWhen) }}</p>
+    <AskedPart v-slot="{ value: { until, waiting } }" :asked="entries">
+      <template v-if="own.state === 'open' || until">
+        <h2>{{ say(OFFLINE.upload) }}</h2>
+        <FolderPart v-bind="params.path" folder="offline" :name="say(OFFLINE.form)" />
+        <h2>{{ say(OFFLINE.enter) }}</h2>
+        <form @submit.prevent="enter">
+          <div class="side-by-side">
+            <MinuteField v-model="received" :label="say(OFFLINE.received)" :wrong="wrong['received_at']" />
+            <div class="field">
+              <label :for="`${id}-envelope`">{{ say(T.envelope) }}</label>
+              <select :id="`${id}-envelope`" v-model="envelope">
+                <option v-for="(name, value) in ENVELOPES" :key="value" :value="value">{{ say(name) }}</option>
+              </select>
+            </div>
+          </div>
+          <div class="field">
+            <label :for="id">{{ say(T.scan) }}</label>
+            <input :id="id" ref="input" v-model="serial" type="text" required maxlength="16" autocomplete="off" autocapitalize="characters" spellcheck="false" />
+          </div>
+          <FormProblem :problem="problem" />
+          <button type="submit" class="button main" :disabled="sending">{{ say(T.record) }}</button>
+        </form>
+        <VerdictLine :verdict="last" />
+      </template>
+      <template v-if="waiting.length > 0">
+        <h2>{{ say(OFFLINE.open) }} <button type="button" class="small-button" @click="refresh">{{ say(T.look) }}</button></h2>
+        <ul class="tasks">
+          <li v-for="one in waiting" :key="one.serial">
+            {{ one.serial }} · {{ say(one.tellers.length > 1 ? OFFLINE.differing : OFFLINE.waiting) }} <small lang="zh-CN">{{ one.tellers.join('、') }}</small>
+            <button type="button" class="small-button apart" :disabled="sending" @click="discard(one.serial)">{{ say(OFFLINE.discard) }}</button>
+          </li>
+        </ul>
+      </template>
+    </AskedPart>
+  </AskedPart>
+</template>

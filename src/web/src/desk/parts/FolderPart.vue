@@ -1,0 +1,51 @@
+<script setup lang="ts">
+/** The scans in one folder of a poll: look at them, add and delete as far as the service allows. */
+import { said } from '../../audit/said.ts';
+import { ask, type Schema } from '../../base/asked.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import { api, download, read } from '../client.ts';
+import { SCANS, uploadDocuments } from '../documents.ts';
+import { saveBytes } from '../file.ts';
+import { tell } from '../told.ts';
+
+const { community, poll, folder, name } = defineProps<{ community: string; poll: string; folder: string; /** What is in it. */ name: string }>();
+const emit = defineEmits<{ changed: [] }>();
+const path = { community, poll, folder };
+const asked = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/documents/{folder}', { params: { path } })));
+const { sending, problem, send } = useForm();
+const T = { upload: said('上传', 'Upload'), file: said('文件', 'File'), remove: said('删除', 'Delete'), removed: said('文件已删除。', 'The file is deleted.'), none: said('还没有上传', 'nothing uploaded') };
+
+const refresh = (): Promise<void> => asked.again().then(() => emit('changed'));
+const fetchFile = (id: string): Promise<Blob> => download(`/api/v1/communities/${community}/polls/${poll}/documents/${folder}/${id}`);
+const look = ({ id, media }: Schema<'PollDocument'>): Promise<void> => send(async () => saveBytes(await fetchFile(id), `${name}.${media.split('/')[1]}`));
+
+async function upload(event: Event): Promise<void> {
+  const input = event.target as HTMLInputElement;
+  await send(() => uploadDocuments(path, [...(input.files ?? [])]).finally(refresh));
+  input.value = '';
+}
+const remove = (file: string): Promise<void> =>
+  send(async () => {
+    // It may be the only copy.
+    const kept = new File([await fetchFile(file)], name);
+    await api.DELETE('/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}', { params: { path: { ...path, file } } });
+    tell(T.removed, () => uploadDocuments(path, [kept]).then(refresh));
+    await refresh();
+  });
+</script>
+
+<template>
+  <AskedPart v-slot="{ value }" :asked="asked">
+    <div class="folder" role="group" :aria-label="name">
+      <label v-if="value.may_add" class="small-button file">{{ say(T.upload) }}<input type="file" multiple :accept="SCANS" :aria-label="`${say(T.upload)} ${name}`" :disabled="sending" @change="upload" /></label>
+      <span v-if="value.documents.length === 0" class="soft">{{ say(T.none) }}</span>
+      <span v-for="(own, index) in value.documents" :key="own.id">
+        <button type="button" class="small-button" :disabled="sending" @click="look(own)">✓ {{ say(T.file) }} {{ index + 1 }}</button>
+        <button v-if="value.may_remove" type="button" class="small-button apart" :aria-label="`${say(T.remove)} ${index + 1}`" :disabled="sending" @click="remove(own.id)">{{ say(T.remove) }}</button>
+      </span>
+    </div>
+  </AskedPart>
+  <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
+</template>

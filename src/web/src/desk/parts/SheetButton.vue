@@ -1,0 +1,42 @@
+<script setup lang="ts">
+/** Fetches one of a poll's sheets and shows it for printing. */
+import { nextTick, shallowRef, useTemplateRef } from 'vue';
+import type { operations } from '../../api/types.ts';
+import { said } from '../../audit/said.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import { api, read } from '../client.ts';
+import SheetView from './SheetView.vue';
+
+const { community, poll, sheet, name, before } = defineProps<{
+  community: string;
+  poll: string;
+  sheet: operations['filing_print_sheet']['parameters']['path']['sheet'];
+  name: string;
+  /** Has to succeed first. */
+  before?: () => Promise<unknown>;
+}>();
+const emit = defineEmits<{ closed: [] }>();
+const button = useTemplateRef<HTMLElement>('button');
+const html = shallowRef<string>();
+const { sending, problem, send } = useForm();
+const show = (): Promise<void> =>
+  send(async () => {
+    await before?.();
+    html.value = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/sheets/{sheet}', { params: { path: { community, poll, sheet } }, parseAs: 'text' }));
+  });
+async function close(): Promise<void> {
+  html.value = undefined;
+  // Nothing can take the focus while the sheet hides the page.
+  await nextTick();
+  button.value?.focus();
+  emit('closed');
+}
+const PRINT = said('打印', 'Print: ');
+</script>
+
+<template>
+  <button ref="button" type="button" class="button" :disabled="sending" @click="show">{{ say(PRINT) }}{{ name }}</button>
+  <span v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</span>
+  <SheetView v-if="html" :html="html" :name="name" @close="close" />
+</template>

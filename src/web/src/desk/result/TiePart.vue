@@ -1,0 +1,68 @@
+<script setup lang="ts">
+/** 得票相同: the lot or the further vote that the rules provide for. */
+import { computed, ref } from 'vue';
+import { useRouter } from 'vue-router';
+import { ask, orNone } from '../../base/asked.ts';
+import { say } from '../../base/lang.ts';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import { serviceNow } from '../../base/service.ts';
+import type { Committee } from '../../public/result/shape.ts';
+import TieLotView from '../../public/result/TieLotView.vue';
+import { api, read } from '../client.ts';
+import { linkTo } from '../link.ts';
+import { T as LOT } from '../nominations/list-words.ts';
+import LotDialog from '../nominations/LotDialog.vue';
+import ReasonDialog from '../roll/ReasonDialog.vue';
+import { listPolls } from '../polls.ts';
+import { loadWork, rolesIn, usePlace } from '../work.ts';
+import { TIE as T } from './words.ts';
+
+const { community, poll, item, published } = defineProps<{ community: string; poll: string; item: Committee; published: boolean }>();
+const params = { path: { community, poll } };
+const asked = ask(async () => {
+  const [{ rules }, lot, polls] = await Promise.all([read(api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params })), orNone(read(api.GET('/api/v1/public/polls/{poll}/tie-lot', { params }))), listPolls(community)]);
+  // The list does not say what a poll is a re-vote of.
+  const later = polls.slice(polls.findIndex(({ id }) => id === poll) + 1).filter(({ state }) => state !== 'cancelled');
+  const whole = await Promise.all(later.map(({ id }) => read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path: { community, poll: id } } }))));
+  return { byLot: rules.some(({ key, value }) => key === 'tie' && value === 'lot'), lot, revote: whole.find((own) => own.revote_of === poll) };
+});
+const { ties } = item.readings.by_rule;
+const place = usePlace();
+const leads = computed(() => rolesIn(place.community.value).includes('chair'));
+const open = ref<'announce' | 'seed' | 'revote'>();
+
+async function showLot(): Promise<void> {
+  await asked.again();
+  open.value = undefined;
+}
+const router = useRouter();
+async function beginRevote(_: string, header: Readonly<Record<string, string>>): Promise<void> {
+  const { id } = await read(api.POST('/api/v1/communities/{community}/polls/{poll}/revote', { params: { ...params, header } }));
+  await loadWork();
+  await router.push(linkTo('', community, id));
+}
+</script>
+
+<template>
+  <section class="card">
+    <h2>{{ say(T.heading) }}</h2>
+    <p v-for="(tie, index) in ties" :key="index"><strong lang="zh-CN">{{ tie.candidates.map((at) => item.options[at]?.name).join('、') }}</strong> {{ say(T.contest(tie)) }}</p>
+    <AskedPart v-slot="{ value: { byLot, lot, revote } }" :asked="asked">
+      <template v-if="lot">
+        <TieLotView :lot="lot" :item="item" />
+        <template v-if="!lot.seed">
+          <button v-if="leads && Date.parse(lot.seed_from) <= serviceNow()" type="button" class="button main" @click="open = 'seed'">{{ say(LOT.enter) }}</button>
+          <p v-else>{{ say(LOT.waits) }}</p>
+        </template>
+      </template>
+      <RouterLink v-else-if="revote" class="button" :to="linkTo('', community, revote.id)">{{ say(T.toRevote) }}</RouterLink>
+      <p v-else-if="!byLot && ties.every(({ seats }) => seats === 0)">{{ say(T.onlyAlternates) }}</p>
+      <template v-else>
+        <p>{{ say(byLot ? T.byLot : T.byRevote) }}</p>
+        <button v-if="leads && published" type="button" class="button main" @click="open = byLot ? 'announce' : 'revote'">{{ say(byLot ? LOT.announce : T.revote) }}</button>
+      </template>
+    </AskedPart>
+    <ReasonDialog v-if="open === 'revote'" :heading="T.revote" :note="T.revoteNote" :reasons="[{ value: 'tie', name: T.heading }]" :name="T.revote" :act="beginRevote" @close="open = undefined" />
+    <LotDialog v-else-if="open" v-bind="params.path" :act="open" tie @close="open = undefined" @done="showLot" />
+  </section>
+</template>

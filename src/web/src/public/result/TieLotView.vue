@@ -1,0 +1,23 @@
+<script setup lang="ts">
+/** The lot that decides equal votes: announced before its number could be known, and drawn again on this device. */
+import type { Schema } from '../../base/asked.ts';
+import { say } from '../../base/lang.ts';
+import LotPart from '../parts/LotPart.vue';
+import { lotHolds } from './lot.ts';
+import type { Committee } from './shape.ts';
+import { TIE_LOT as W } from './words.ts';
+
+defineProps<{ lot: Schema<'TieLot'>; item: Committee }>();
+</script>
+
+<template>
+  <section class="panel" aria-labelledby="tie-lot">
+    <h3 id="tie-lot">{{ say(W.title) }}</h3>
+    <p>{{ say(W.among) }}<span lang="zh-CN">{{ lot.entrants.join('、') }}</span></p>
+    <template v-for="(one, index) in lot.settled ?? []" :key="index">
+      <p v-if="one.seats.length > 0"><b>{{ say(W.seats) }}<span lang="zh-CN">{{ one.seats.join('、') }}</span></b></p>
+      <p v-if="one.alternates.length > 0">{{ say(W.alternates) }}<span lang="zh-CN">{{ one.alternates.join('、') }}</span></p>
+    </template>
+    <LotPart :lot="lot" :same="lotHolds(lot, item)" />
+  </section>
+</template>

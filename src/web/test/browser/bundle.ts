@@ -1,0 +1,115 @@
+/** What an office or a court does with `filing.zip`: unpacks it, has the record verified, and compares the tables with the certificate. */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { inflateRawSync } from 'node:zlib';
+import type { Page } from 'playwright-core';
+import { expect } from 'vitest';
+import type { Schema } from '../../src/base/asked.ts';
+import { percent } from '../../src/base/figures.ts';
+import { programPath, type Json } from './program.ts';
+
+export type Files = ReadonlyMap<string, Buffer>;
+
+/** Of a zip whose local headers have the sizes, as ours do. */
+export function unzip(zip: Buffer): Files {
+  const files = new Map<string, Buffer>();
+  for (let at = 0; zip.readUInt32LE(at) === 0x04034b50; ) {
+    const named = at + 30 + zip.readUInt16LE(at + 26);
+    const from = named + zip.readUInt16LE(at + 28);
+    const bytes = zip.subarray(from, from + zip.readUInt32LE(at + 18));
+    files.set(zip.toString('utf8', at + 30, named), zip.readUInt16LE(at + 8) === 8 ? inflateRawSync(bytes) : bytes);
+    at = from + bytes.length;
+  }
+  return files;
+}
+
+export function fileOf(files: Files, end: string): Buffer {
+  const found = [...files].find(([name]) => name.endsWith(end));
+  if (!found) throw new Error(`no ${end} among ${[...files.keys()].join(', ')}`);
+  return found[1];
+}
+
+const readCertificate = (files: Files): Schema<'Certificate'> => JSON.parse(Buffer.from(fileOf(files, 'certificate.jws').toString().split('.')[1] ?? '', 'base64url').toString()) as Schema<'Certificate'>;
+
+function inFolder<T>(act: (folder: string) => T): T {
+  const folder = mkdtempSync(join(tmpdir(), 'yepiao-bundle-'));
+  try {
+    return act(folder);
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+/** What `yepiao verify --json` says of the record; it throws unless that is valid. */
+export const verifyRecord = (files: Files): Json =>
+  inFolder((cwd): Json => {
+    writeFileSync(join(cwd, 'record.zip'), fileOf(files, 'record.zip'));
+    return JSON.parse(execFileSync(programPath as string, ['--lang', 'en', 'verify', '--json', 'record.zip'], { cwd, encoding: 'utf8' })) as Json;
+  });
+
+const TOOL = process.env['BELENIOS_TOOL_30'] || 'belenios-tool';
+/** CI has to have it. */
+export const hasIndependentTool = Boolean(process.env['CI']) || spawnSync(TOOL, ['--version']).status === 0;
+
+/** `belenios-tool` accepts both archives, whose results are the certificate's electronic votes. */
+export function expectToolToAgree(files: Files): void {
+  const record = unzip(fileOf(files, 'record.zip'));
+  inFolder((cwd) => {
+    for (const side of ['people', 'area'] as const) {
+      mkdirSync(join(cwd, side));
+      writeFileSync(join(cwd, side, `${side}.bel`), fileOf(record, `${side}.bel`));
+      const run = (command: string): string => execFileSync(TOOL, ['election', command, '--dir', side], { cwd, encoding: 'utf8', stdio: 'pipe' });
+      run('verify');
+      const { result } = JSON.parse(run('compute-result')) as { result: number[][] };
+      // A question that may be left blank has that first.
+      readCertificate(files).items.forEach(({ options }, at) => expect(result[at]?.slice(-options.length)).toEqual(options.map(({ electronic }) => electronic[side])));
+    }
+  });
+}
+
+/** Reads each sheet with figures of the result in `page`, and holds them to the certificate in the record. */
+export async function expectCertifiedFigures(page: Page, files: Files): Promise<void> {
+  expect(fileOf(files, 'certificate.jws')).toEqual(fileOf(unzip(fileOf(files, 'record.zip')), 'certificate.jws'));
+  const { items, participation: of } = readCertificate(files);
+  const read = async (name: string) => {
+    await page.setContent(fileOf(files, `${name}.html`).toString());
+    const text = await page.locator('body').innerText();
+    const rows = await page.locator('tbody tr').evaluateAll((all) => all.map((row) => [...row.children].map((cell) => cell.textContent)));
+    return { text, rows, weights: [...text.matchAll(/(\d+) 人、([\d.]+) ㎡/g)].map((found) => found.slice(1)) };
+  };
+  type Votes = Schema<'Votes'>;
+  const cells = (votes?: Votes): string[] => (votes ? [String(votes.people), (votes.area / 100).toFixed(2)] : ['', '']);
+  const row = (votes: Votes, whole?: Votes, electronic?: Votes, paper?: Votes) => [
+    ...(['people', 'area'] as const).flatMap((side, at) => [cells(votes)[at], whole ? percent(votes[side], whole[side]) : '']),
+    ...cells(electronic),
+    ...cells(paper),
+  ];
+
+  const [summary, minutes] = [await read('表决结果汇总表'), await read('会议记录和决定')];
+  expect(summary.rows.map((own) => own.slice(1))).toEqual(
+    items.flatMap(({ options, turnout, readings: { by_rule: reading } }) => [
+      row(of.entitled),
+      row(reading.took_part, of.entitled),
+      ...options.map(({ both, electronic, paper }) => row(both, reading.took_part, electronic, paper)),
+      ...(['blank', 'invalid'] as const).map((kind) => row(turnout.both[kind], undefined, turnout.electronic[kind], turnout.paper[kind])),
+    ]),
+  );
+  for (const { zh } of items.flatMap(({ sentences }) => sentences)) {
+    expect(summary.text).toContain(zh);
+    expect(minutes.text.includes(zh), zh).toBe(!zh.startsWith('对照'));
+  }
+  expect(minutes.weights.slice(0, 5)).toEqual([of.entitled, of.took_part, of.electronic, of.assisted, of.paper].map(cells));
+
+  const details = await read('表决明细表');
+  const sum = (rows: string[][]): Votes => ({ people: rows.length, area: rows.reduce((all, own) => all + Number(own[3]?.replace('.', '')), 0) });
+  expect([sum(details.rows), sum(details.rows.filter((own) => own[4] === '已参加'))]).toEqual([of.entitled, of.took_part]);
+  expect(details.weights).toEqual([of.entitled, of.took_part].map(cells));
+  expect(details.rows.some((own) => own[5] === '纸质')).toBe(of.paper.people >= 10);
+
+  const online = { people: of.took_part.people - of.paper.people, area: of.took_part.area - of.paper.area };
+  expect((await read('选票在哪里')).weights).toEqual([of.took_part, of.paper, online].map(cells));
+  const seated = items.flatMap((item) => (item.type === 'committee' ? [...item.elected, ...item.alternates].map(({ name, position }) => [name, ...cells(item.options[position]?.both)]) : []));
+  expect((await read('当选名单')).rows.map((own) => [own[1], own[6], own[7]])).toEqual(seated);
+}

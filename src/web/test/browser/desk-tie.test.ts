@@ -1,0 +1,70 @@
+/** Two candidates have the same votes for the last seat. The chair settles it at the desk, as the rules say. */
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { inspect, sitDown } from './desk.ts';
+import { Program } from './program.ts';
+import { launch } from './site.ts';
+import { OWNERS, Stage } from './stage.ts';
+import { appointTellers, handOutPapers } from './tellers.ts';
+import { PHOTO, Voting } from './voting.ts';
+
+let browser: Browser;
+beforeAll(async () => {
+  browser = await launch();
+});
+afterAll(() => browser.close());
+
+async function publishTie(rule: string): Promise<Stage> {
+  const program = await Program.start();
+  onTestFinished(() => program.stop());
+  const stage = await Stage.new(program, [{ key: 'tie', value: rule, basis: 'S', source: '议事规则' }], [{ type: 'committee', title: '选举业主委员会委员', scope: 'whole', seats: 5, alternates: 1 }]);
+  await stage.toAnnouncement();
+  const voting = new Voting(stage);
+  onTestFinished(() => voting.close());
+  await voting.open();
+  const [one, other] = await appointTellers(stage);
+  const papers = await handOutPapers(stage, one, OWNERS.length);
+  for (const { serial } of papers) await other.ok('POST', `${stage.path}/papers/return`, { body: { serial, envelope: 'sound' } });
+  await voting.end();
+  const votes = (people: number) => ({ people, area: papers.slice(0, people).reduce((sum, { area }) => sum + area, 0) });
+  const body = { pile: { valid: 8, void: 0, duplicate: 0, unused: 0 }, questions: [{ options: [7, 7, 6, 6, 5, 5].map(votes), valid: votes(8), blank: votes(0), invalid: votes(0) }] };
+  for (const teller of [one, other]) {
+    await teller.signIn();
+    await teller.ok('POST', `${stage.path}/papers/tally`, { body });
+  }
+  await other.ok('POST', `${stage.path}/papers/seal`, { body: await one.ok('PUT', `${stage.path}/papers/scan`, { raw: Buffer.from(PHOTO, 'base64') }) });
+  await voting.count();
+  await stage.step('publish-result', {});
+  return stage;
+}
+
+const showResult = async ({ program, chair, community, poll }: Stage): Promise<Page> => (await sitDown(browser, program, chair, `/c/${community}/p/${poll}/result`)).page;
+const presses = (page: Page, name: string): Promise<void> => page.getByRole('button', { name, exact: true }).last().click();
+
+it('a lot is announced, drawn, and stands in the list of the elected', async () => {
+  const stage = await publishTie('lot');
+  const before = await showResult(stage);
+  await presses(before, '公告抽签');
+  await presses(before, '公告抽签');
+  await before.locator('#tie-lot').waitFor();
+  await stage.program.wait(5 * 86_400);
+  const page = await showResult(stage);
+  await presses(page, '填号码，排出顺序');
+  for (const field of await page.getByRole('dialog').getByRole('textbox').all()) await field.fill('03 08 11 19 25 31 + 07');
+  await presses(page, '填号码，排出顺序');
+  const winner = await page.locator('#tie-lot ~ p b span').innerText();
+  await inspect(page, 'tie');
+  await page.getByRole('link', { name: '备案', exact: true }).click();
+  await presses(page, '打印当选名单');
+  expect(await page.getByRole('row', { name: /^委员（抽签）/ }).innerText()).toContain(winner);
+});
+
+it('a further vote is begun once, and found again', async () => {
+  const page = await showResult(await publishTie('revote'));
+  await presses(page, '发起再次表决');
+  await presses(page, '发起再次表决');
+  await page.getByRole('button', { name: /公布业主名册/ }).waitFor();
+  const { hash } = new URL(page.url());
+  await page.goBack();
+  expect(await page.getByRole('link', { name: '去再次表决' }).getAttribute('href')).toContain(hash);
+});

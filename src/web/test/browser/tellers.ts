@@ -1,0 +1,20 @@
+/** Two tellers of a poll who work through the API, for tests of what comes afterwards. */
+import type { Schema } from '../../src/base/asked.ts';
+import type { Person } from './program.ts';
+import type { Stage } from './stage.ts';
+
+export async function appointTellers({ chair, community, path }: Stage): Promise<readonly [Person, Person]> {
+  await chair.signIn();
+  const tellers = [await chair.brings(community, 'teller'), await chair.brings(community, 'teller')] as const;
+  for (const teller of tellers) {
+    const { id } = await teller.ok<{ id: string }>('GET', '/api/v1/me');
+    await chair.ok('PUT', `${path}/staff/${id}/roles/teller`);
+  }
+  return tellers;
+}
+
+/** Every one of so many owners gets a paper. */
+export async function handOutPapers({ path }: Stage, teller: Person, count: number): Promise<Schema<'PaperIssued'>[]> {
+  await teller.ok('POST', `${path}/papers`, { body: { count } });
+  return (await teller.ok<Schema<'PapersIssued'>>('POST', `${path}/papers/issue`, { body: { building: '3', handed: true } })).papers;
+}
