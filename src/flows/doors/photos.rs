@@ -60,7 +60,12 @@ pub(super) fn seal(work: &mut Context<'_>, visit: &str, photo: &Clean) -> Result
 pub(crate) fn open(work: &mut Context<'_>, within: &CommunityAccess, poll: &Poll, id: &str) -> Result<Zeroizing<Vec<u8>>, Error> {
     let row = visit::by_id(work.conn, id)?.filter(|row| row.poll_id == poll.row.id).ok_or(Error::Missing)?;
     super::load(work, within, poll, row.number)?;
-    let sealed = visit::photo(work.conn, id)?.ok_or(Error::Missing)?;
     audit::note_within(work, within, Action::LookedAtDeliveries, &poll.row.id, &[("voter", row.number.into())])?;
+    unseal(work, id)
+}
+
+/// The same for a caller who has checked the right and logged the look.
+pub(crate) fn unseal(work: &mut Context<'_>, id: &str) -> Result<Zeroizing<Vec<u8>>, Error> {
+    let sealed = visit::photo(work.conn, id)?.ok_or(Error::Missing)?;
     Ok(work.vault.open(Place(DOOR_PHOTO, id), &sealed)?)
 }

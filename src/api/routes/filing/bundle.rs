@@ -14,14 +14,16 @@ use super::super::super::counting::{Body, CachedFile, Which};
 use super::super::super::failure::Failure;
 use super::super::super::page::PathParams;
 use super::super::super::service::Service;
-use super::super::super::{paper_form, reply, transaction};
+use super::super::super::{door_sheets, paper_form, reply, sheet::heading, transaction};
 use super::super::notices::print;
 use super::super::polls::OfPoll;
 use super::documents::extension;
 use super::sheets::{self, Source};
 use crate::crypto::hash::Digest;
 use crate::flows::audit::{self, Action};
+use crate::flows::doors::{photos, register};
 use crate::flows::files::{self, Kind, Owner};
+use crate::flows::opening::deliveries::Filter;
 use crate::flows::paper::{self, IssuedPaper};
 use crate::flows::polls::{self, Poll};
 use crate::flows::roles::Right;
@@ -43,14 +45,16 @@ async fn download_bundle(call: Call, path: PathParams<OfPoll>) -> Answer {
         let poll = polls::load(work, &within, &path.poll)?;
         counting::certified(work, &path.poll)?;
         audit::note_within(work, &within, Action::FilingExported, &path.poll, &[])?;
-        Ok((within, poll))
+        let deliveries = register::read(work, &within, &poll, Filter { building: None, stair: None, waiting: false })?;
+        Ok((within, poll, deliveries))
     });
-    let ((within, poll), service) = (allowed.await?, call.shared());
+    let ((within, poll, deliveries), service) = (allowed.await?, call.shared());
     let packed = call.computing(move || -> Result<CachedFile, Failure> {
         let record = service.records().of(&service, &poll.row.id)?;
         let mut bundle = transaction::read(&service, |work| {
             let source = Source::new(work, &service, &within, &poll)?;
-            pack(work, &service, &source)
+            let mut bundle = pack(work, &service, &source)?;
+            bundle.add_deliveries(work, &source, &deliveries).map(|()| bundle)
         })?;
         bundle.add_record(record.file(Which::Record))?;
         Ok(bundle.finish()?)
@@ -60,7 +64,7 @@ async fn download_bundle(call: Call, path: PathParams<OfPoll>) -> Answer {
     Ok(reply::file("application/zip", "filing.zip", &[]).set_body(Body::new(Arc::new(file), whole)).map_into_boxed_body())
 }
 
-/// Writes all but the record. Names are the service's own words and numbers, never what somebody typed.
+/// Writes all but deliveries and record. Names are the service's own words and numbers, never what somebody typed.
 fn pack(work: &mut Context<'_>, service: &Service, source: &Source<'_>) -> Result<Bundle, Error> {
     let (mut bundle, poll) = (Bundle::new()?, source.poll);
     for (number, write) in sheets::FILED.iter().enumerate() {
@@ -139,6 +143,18 @@ impl Bundle {
         for (page, file) in (1_u32..).zip(documents::list(work, poll, folder)?) {
             let (_, bytes) = documents::open(work, poll, folder, &file.id)?;
             self.add(&format!("{name}-{page}.{}", extension(&file.media)), &bytes)?;
+        }
+        Ok(())
+    }
+
+    /// Adds the 送达登记表, and the photos taken at doors by the voter's number.
+    fn add_deliveries(&mut self, work: &mut Context<'_>, source: &Source<'_>, lines: &[register::Line]) -> Result<(), Error> {
+        let (heading, calendar) = (heading(&source.community, &source.title), &source.poll.rules.rules().calendar.value);
+        self.add("送达/表决票送达登记表.html", door_sheets::register(&heading, calendar, work.now, lines).as_bytes())?;
+        for door in lines.iter().map(|line| &line.door) {
+            for (photo, visit) in (1_u32..).zip(door.visits.iter().filter(|visit| visit.row.has_photo)) {
+                self.add(&format!("送达/{:04}-{photo}.jpg", door.summary.number), &photos::unseal(work, &visit.row.id)?)?;
+            }
         }
         Ok(())
     }

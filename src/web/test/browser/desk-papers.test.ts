@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
 import { expectCertifiedFigures, expectToolToAgree, fileOf, hasIndependentTool, unzip, verifyRecord, type Files } from './bundle.ts';
 import { inspect, open, sitDown, type Clerk } from './desk.ts';
+import { spendEveningOffline } from './doors.ts';
 import { Program, type Person } from './program.ts';
 import { launch, shoot } from './site.ts';
 import { idNumber, OWNERS, Stage } from './stage.ts';
@@ -34,9 +35,6 @@ beforeAll(async () => {
   const { meeting } = await stage.chair.ok<Schema<'Poll'>>('GET', stage.path);
   latest = new Date(Date.parse(meeting?.closes ?? '') + 3 * 86_400_000).toISOString();
   await voting.prepare({ extend_until: latest });
-  await voting.opens();
-  [first, second] = await appointTellers(stage);
-  await voting.vote(1, [[0, 1, 1, 1, 1, 1, 0], [1, 0, 0], [0, 1, 0]]);
 });
 afterAll(async () => {
   await browser.close();
@@ -72,6 +70,16 @@ async function prints(page: Page, name: string): Promise<number> {
   return pdf.toString('latin1').match(/\/Type \/Page\b/g)?.length ?? 0;
 }
 
+it('a canvasser delivers slips on an evening without signal and finds one owner out; then the voting begins', async () => {
+  const canvasser = await stage.chair.brings(stage.community, 'canvasser');
+  await stage.chair.ok('PUT', `/api/v1/communities/${stage.community}/staff/${canvasser.id}/roles/canvasser/buildings`, { body: { buildings: ['3'] }, headers: { 'If-Match': '"1"' } });
+  const phone = await spendEveningOffline(browser, program, canvasser, '3栋2单元', { delivered: ['101', '201'], nobodyHome: ['402'] });
+  await phone.close();
+  await voting.opens();
+  [first, second] = await appointTellers(stage);
+  await voting.vote(1, [[0, 1, 1, 1, 1, 1, 0], [1, 0, 0], [0, 1, 0]]);
+});
+
 it('the chair sees what is missing and where, and extends the voting', async () => {
   const page = await goesTo(stage.chair, '投票情况');
   await page.getByRole('heading', { name: /^还差 5 人、/ }).waitFor();
@@ -86,16 +94,16 @@ it('the chair sees what is missing and where, and extends the voting', async () 
 
 it('a member notes a delivery, finds it in the list, and takes it back', async () => {
   const page = await goesTo(stage.members[0] as Person, '票单送达');
-  await page.getByText('共 8 条').waitFor();
+  await page.getByText('共 6 条').waitFor();
   await page.getByLabel('票单编号').fill(voting.slip(2).slice(-8));
   await presses(page, '记下已送达');
   await page.getByText('票单已送达：3-2-102 王**').waitFor();
-  await page.getByText('共 7 条').waitFor();
+  await page.getByText('共 5 条').waitFor();
   await inspect(page, 'deliveries');
   const [saved] = await Promise.all([page.waitForEvent('download'), presses(page, '存为 Excel')]);
   expect(await saved.failure()).toBeNull();
   await page.getByRole('button', { name: /撤销/ }).click();
-  await page.getByText('共 8 条').waitFor();
+  await page.getByText('共 6 条').waitFor();
 });
 
 it('a candidate who is struck off is named on the road, with what was typed as text', async () => {
@@ -339,6 +347,7 @@ it('the bundle is complete, and every figure in it is that of the certificate', 
   expect(text('备案材料清单')).toContain('南备字第7号');
   expect(text('备案材料清单')).not.toMatch(/【缺】|【注意】/);
   expect(text('会议记录和决定')).toMatch(/&lt;i&gt;小李[^]*委托代投 1 户[^]*业主孙红梅[^]*收回 8 = 有效 6 \+ 作废 1 \+ 重复 1[^]*第 2 轮一致/);
+  expect(text('送达登记表')).toMatch(/交给本人 2 户[^]*>402<[^]*家中无人/);
   expect(text('异议和答复')).toContain('车位面积不计入');
   expect([...bundle.keys()]).toEqual(expect.arrayContaining(['签字材料/09-1.jpg', '委托与帮扶/03-1.jpg', '计票/开箱照片-1.jpg', '计票/断网登记表-1.jpg', '计票/纸质票计票单.jpg', '计票/表决票样张.html']));
   expect([...bundle.keys()].filter((name) => /^公告.*jpg$/.test(name))).toHaveLength(2);
