@@ -44,7 +44,8 @@ export default defineConfig({
       },
     },
   },
-  worker: { format: 'es', plugins: () => [assembly()] },
+  // Hints for bundlers are of no use in a finished worker; licences stay.
+  worker: { format: 'es', plugins: () => [assembly()], rolldownOptions: { output: { comments: { legal: true, annotation: false, jsdoc: false } } } },
   test: {
     include: ['test/**/*.test.ts'],
     exclude: ['test/browser/**'],
