@@ -31,7 +31,7 @@ function checkOwner(key: Key): void {
   const first = me.value?.messages[0];
   if (JSON.stringify(key.place) !== JSON.stringify(ownPlace.value)) throw new Trouble(TROUBLES.otherPlace);
   if (first && !key.wrote(first)) throw otherMessage(1);
-  if (link && !first && key.wasUsed) throw new Trouble(TROUBLES.used);
+  if (!first && (link ? key.wasUsed : state.told?.poll && key.isLocked)) throw new Trouble(TROUBLES.used);
 }
 
 async function advanceCeremony(key: Key): Promise<void> {
@@ -96,6 +96,7 @@ export function chooseKey(name: string, bytes: Uint8Array): void {
   if (state.fresh && !same(bytes, state.fresh)) throw new Trouble(TROUBLES.notFresh);
   closeKey();
   // It may be another trustee's turn at the same computer.
+  if (state.signature) looseSignatures.delete(state.signature);
   state.compared = state.signature = state.lockedFile = undefined;
   state.chosen = { name: shown(name), bytes };
 }

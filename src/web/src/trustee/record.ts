@@ -36,9 +36,13 @@ export function useRecord(poll: () => string) {
     if (audit.state.problem) throw new Trouble(audit.state.problem);
   }
 
-  function check(file: File): Promise<void> {
+  /** Held against every record of this tab, so that checking again does not clear an objection. */
+  const checkpoints: File[] = [];
+
+  async function check(file: File): Promise<void> {
     task.doing = said('正在核对每一张选票，请不要关掉这一页……', 'Checking every ballot; keep this page open…');
-    return finish(audit.open([file]));
+    await finish(audit.open([file]));
+    if (report.value && checkpoints.length > 0) await finish(audit.keep(checkpoints));
   }
 
   return {
@@ -57,6 +61,7 @@ export function useRecord(poll: () => string) {
     },
     hold(files: readonly File[]): Promise<void> {
       if (!report.value) throw new Trouble(said('请先核对档案，再放防改码。', 'Check the record first, then add the checkpoints.'));
+      checkpoints.push(...files);
       return finish(audit.keep(files));
     },
   };

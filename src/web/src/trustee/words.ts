@@ -93,7 +93,7 @@ export const T = {
   goOn: said('核对，继续', 'Compare and go on'),
 
   ready: said('现在可以关掉这一页了。投票结束后组长会通知您，到时要用链接、钥匙文件和口令，请都留好。', 'You can close this page now. The chair will call you after the voting; keep the link, the key file and the passphrase until then.'),
-  readyOffline: said('投票结束后，组长会发来选举档案 record.zip。到时再打开这一页，把它和钥匙文件放进来。', 'After the voting the chair sends you the record, record.zip. Open this page then, and add it together with your key file.'),
+  readyOffline: said('投票结束后，组长会发来选举档案 record.zip（全部加密的选票都在里面）。到时再打开这一页，把它和钥匙文件放进来。', 'After the voting the chair sends you the record, record.zip. Open this page then, and add it together with your key file.'),
   saveMade: said('存下做好的钥匙文件（自己留着）', 'Save the finished key file (for you alone)'),
   counting: said('投票已经结束，正在点纸质票、汇总选票。好了这一页会请您签名。', 'The voting has ended; papers are counted and ballots added up. Then this page asks you to sign.'),
   tryKey: said('试试钥匙还打不打得开', 'Try whether my key still opens'),
@@ -113,6 +113,8 @@ export const T = {
   statement: said('要签的声明原文', 'The statement to be signed, in full'),
   once: said('这把钥匙从此只认这一份档案。这叫上锁；页面会另存一个上了锁的钥匙文件，口令不变。', 'From then on your key is locked to this one record. The page saves a new key file with that lock and the same passphrase.'),
   copy: said('您打开的是签名以前的备份，它没有上锁。请只为这一份档案开票，不要用它签别的。', 'You opened a copy from before you signed; it has no lock. Use it for this one record and nothing else.'),
+  unlocked: said('这个钥匙文件还没有上锁。如果这次表决您已经签过一次名，请停下，告诉监督人。', 'This key file has no lock yet. If you have signed before in this vote, stop and tell the supervisor.'),
+  needBoard: said('这是刚做钥匙时的文件或备份纸。请向组长要一份最新的文件放进来，就能接着做。', 'This is your first key file or the paper copy. Ask the chair for the newest file and add it; then you can go on.'),
   sign: said('签名', 'Sign'),
   compareAndSign: said('核对并签名', 'Compare and sign'),
   needSignatures: said('等组长发来别人的签名，再放进来。', 'Add the signatures of the others when the chair sends them.'),

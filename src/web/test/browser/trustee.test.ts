@@ -222,12 +222,15 @@ it('three sign: one from paper on a new computer, after a reminder', async () =>
   await li.openTab();
   await li.pick('放进收到的文件', [li.key, await fileForLi()]);
   await li.typePassphrase();
-  for (const files of [[at('damaged.zip')], [at('record.zip'), at('false.txt')]]) {
+  for (const files of [[at('damaged.zip')], [at('record.zip'), at('false.txt')], [at('record.zip')]]) {
     await li.pick('放进收到的文件', files);
     await li.sees('不要签名');
     expect(await li.page.getByRole('button', { name: '签名' }).count()).toBe(0);
   }
-  await li.pick('放进收到的文件', at('record.zip'));
+  await li.openTab();
+  await li.pick('放进收到的文件', [li.key, await fileForLi(), at('record.zip')]);
+  await li.typePassphrase();
+  await li.sees('已经签过一次名');
 
   for (const [own, other] of [[wang, li], [li, wang]] as const) {
     await own.hear(await other.readDigits());

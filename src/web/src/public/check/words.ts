@@ -33,7 +33,7 @@ export const W = {
   handInWhy: said('如果这张票是在服务器故障时丢的，请交回凭证，让档案写明您投过票。凭证上看不出您选了什么。', 'If this ballot was lost when the server failed, hand in the receipt, so that the record shows that you voted. It does not show your choices.'),
   handIn: said('交回凭证', 'Hand in the receipt'),
   handedIn: said('凭证已写入公开记录。', 'The public log now names your receipt.'),
-  lostButVoted: said('您家另有一张票算数，不用再投。', 'Another vote of your household counts; you need not vote again.'),
+  lostButVoted: said('您家另有一张票算数，不用再投。如果丢的这张是改票，算数的可能还是改以前的那张。', 'Another vote of your household counts; you need not vote again. If the lost one was a change of mind, the earlier one may be what counts.'),
   lostVoteAgain: said('这一票还不算数：请用原来的票单再投一次，或者用纸质票。', 'This vote does not count yet: vote again with the same slip, or on paper.'),
   lostObject: said('投票已经截止，这一票没有计入。您可以在“异议”里要求重新表决。', 'The voting has ended, and this vote was not counted. Under “Objections” you can ask for a new poll.'),
   another: said('再查一张', 'Check another'),

@@ -7,7 +7,7 @@ import { runTask, task } from '../../guide/task.ts';
 import { confirmCertificates, saveKey } from '../actions.ts';
 import { fileOf } from '../board.ts';
 import { fetchCheckpoint } from '../link.ts';
-import { board, link, me, state, step, unsent } from '../state.ts';
+import { board, isCounting, link, me, state, step, unsent } from '../state.ts';
 import { T } from '../words.ts';
 import DigitsForm from './DigitsForm.vue';
 import KeyOpener from './KeyOpener.vue';
@@ -32,7 +32,7 @@ const saveCheckpoint = (): Promise<void> =>
     <DigitsForm :digest="digest" :action="T.goOn" @same="confirmCertificates" />
   </template>
   <template v-else-if="step === 'rounds'">
-    <p v-if="!task.trouble">{{ say(link ? T.stay : T.exchange) }}</p>
+    <p v-if="!task.trouble">{{ say(link ? T.stay : isCounting ? T.needBoard : T.exchange) }}</p>
     <OwnDigits v-if="digest" :digest="digest" :label="T.asked" open />
   </template>
   <template v-else>

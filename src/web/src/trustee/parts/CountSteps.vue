@@ -44,6 +44,7 @@ const lockedIn = (name: string): Said =>
   <template v-else-if="report">
     <RecordFacts v-if="step !== 'signed'" :report="report" />
     <p v-if="hasSigned && !state.key?.isLocked" class="panel warn">{{ say(T.copy) }}</p>
+    <p v-else-if="!state.key?.isLocked" class="panel warn">{{ say(T.unlocked) }}</p>
     <template v-if="step === 'sign' && !isAlone">
       <h3>{{ say(STEPS.compare[1]) }}</h3>
       <p>{{ say(T.compareRecord) }}</p>
@@ -59,5 +60,5 @@ const lockedIn = (name: string): Said =>
     </template>
     <details><summary>{{ say(T.statement) }}</summary><p><code>{{ state.count?.statement }}</code></p></details>
   </template>
-  <p v-if="state.lockedFile" class="panel">{{ say(lockedIn(state.lockedFile)) }}</p>
+  <p v-if="state.lockedFile && step !== 'done'" class="panel">{{ say(lockedIn(state.lockedFile)) }}</p>
 </template>

@@ -14,13 +14,13 @@ const { report } = defineProps<{ report: RecordView }>();
 const { held } = record;
 
 const facts = computed((): Said[] => {
-  const { participation, log, voids, losses } = report;
+  const { participation, log, voids, losses, lostVotes } = report;
   const [entitled, took] = [participation?.entitled, participation?.tookPart].map((own) => own && `${say(people(Number(own.people)))} · ${say(area(Number(own.area)))}`);
   return [
     said(`有权表决：${entitled}`, `Entitled: ${entitled}`),
     said(`参加表决：${took}`, `Took part: ${took}`),
     said(`电子选票 ${log.counting} 张，纸质票 ${log.papers} 张，被作废的 ${voids.length} 张`, `Ballots: ${log.counting} electronic, ${log.papers} on paper, ${voids.length} declared void`),
-    ...(losses.length > 0 ? [said(`服务器从备份恢复过，丢了记录。${T.lostEntries.zh}`, `The service was restored from a backup and lost entries. ${T.lostEntries.en}`)] : []),
+    ...(losses.length > 0 || lostVotes ? [said(`服务器从备份恢复过，丢了记录。${T.lostEntries.zh}`, `The service was restored from a backup and lost entries. ${T.lostEntries.en}`)] : []),
   ];
 });
 const DOUBT = said('这些数和公示的对不上，就先不要往下做，问问监督人。', 'If these are not the figures that were posted, stop and ask the supervisor.');
