@@ -208,7 +208,7 @@ const fn row(code: Code) -> Row {
             Refusal::MandateScanMissing => Row(409, "mandate_scan_missing", "这一户的委托书、监护证明或帮扶记录还没有上传；请先上传，再收票", "The signed paper of this proxy, guardian or help is not uploaded; do that first"),
             Refusal::SignerUnknown => Row(409, "signer_unknown", "这一户有代理人或监护人；请看信封是谁签的，选好以后再扫一次", "This voter has a proxy or guardian; choose who signed the envelope and scan it again"),
             Refusal::ProxyBanned => Row(409, "proxy_banned", "按本次规则，物业服务企业的人员不能受托，也不能做帮扶见证人；请业主另请一位", "By the rules, staff of the property company may be neither proxy nor witness; ask somebody else"),
-            Refusal::ProxyCapReached => Row(409, "proxy_cap_reached", "这个人代理的户数已经到了规则的上限；请业主另请一位，或者自己投票", "This person is proxy for as many owners as the rules allow; the owner has to ask somebody else or vote in person"),
+            Refusal::ProxyCapReached => Row(409, "proxy_cap_reached", "这个人代理的户数已经到了规则的上限；请先撤销他过期没用的委托，或者请业主另请一位、自己投票", "This person is proxy for as many owners as the rules allow; withdraw those that expired unused, or the owner asks somebody else or votes in person"),
             Refusal::OfflineFormMissing => Row(409, "offline_form_missing", "请先上传两人签字的断网登记表，再补录", "The signed form is not uploaded; do that before entering its lines"),
             Refusal::EntriesEnded => Row(409, "entries_ended", "现在不能补录：补录从投票开始，到开箱为止，最晚截止后 48 小时，并且截止前要打印过断网登记表", "Nothing can be entered now; after the voting it needs a form printed before, and ends with the opening of the boxes or after 48 hours"),
             Refusal::EntriesWaiting => Row(409, "entries_waiting", "还有信封只有一个人补录过，或者两人录的不一样；请先在“断网补录”处理完，再开箱", "Some envelopes lack two equal entries; settle them before the boxes are opened"),

@@ -236,16 +236,27 @@ pub(crate) fn withdraw(work: &mut Context<'_>, within: &CommunityAccess, poll: &
         reminder::cancel(work.conn, id, row.number)?;
     }
     if let Some(delivery) = &row.delivery_id {
-        deliveries::take_back(work, within, poll, delivery, Mistake::Other)?;
-        // Then the other phone's report was the right one.
-        let door = load(work, within, poll, row.number)?;
-        if let Some(other) = door.visits.iter().find(|own| own.conflicts)
-            && let Some(delivery) = deliver_once(work, within, &door, &other.row)?
-        {
-            rows::link_delivery(work.conn, &other.row.id, &delivery)?;
-        }
+        withdraw_delivery(work, within, poll, delivery, Mistake::Other)?;
     }
     load(work, within, poll, row.number)
+}
+
+/// Marks a delivery in a locked poll as wrong. If another phone reported the same slip, that report counts instead.
+pub(crate) fn withdraw_delivery(
+    work: &mut Context<'_>,
+    within: &CommunityAccess,
+    poll: &Poll,
+    delivery: &str,
+    because: Mistake,
+) -> Result<(), Error> {
+    let number = deliveries::take_back(work, within, poll, delivery, because)?;
+    let door = load(work, within, poll, number)?;
+    if let Some(other) = door.visits.iter().find(|own| own.conflicts)
+        && let Some(delivery) = deliver_once(work, within, &door, &other.row)?
+    {
+        rows::link_delivery(work.conn, &other.row.id, &delivery)?;
+    }
+    Ok(())
 }
 
 /// Whether an account carried a voter's slip to the door, by any report, even one that was taken back. A visit in vain counts

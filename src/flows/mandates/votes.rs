@@ -22,7 +22,7 @@ pub(in super::super) fn find_for_envelope(
         (None | Some(Terms::Help { .. }), Envelope::ByAgent) => Err(Refusal::MandateMissing.into()),
         (Some(Terms::Proxy { until, .. }), Envelope::ByAgent) if received >= *until => Err(Refusal::MandateMissing.into()),
         (Some(Terms::Proxy { .. } | Terms::Guardian { .. }), Envelope::Sound) => Err(Refusal::SignerUnknown.into()),
-        (Some(Terms::Proxy { .. } | Terms::Guardian { .. }), Envelope::ByVoter) => Ok(None),
+        (_, Envelope::ByVoter) => Ok(None),
         _ if found.as_ref().is_some_and(|mandate| mandate.scans.is_empty()) => Err(Refusal::MandateScanMissing.into()),
         _ => Ok(found),
     }

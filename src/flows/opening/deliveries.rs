@@ -165,14 +165,14 @@ pub(in super::super) fn add_record(
 }
 
 /// Marks a record as wrong. Allowed for the person who delivered, the person who recorded, and the chair. The record itself
-/// stays.
+/// stays. Returns the voter's number.
 pub(crate) fn take_back(
     work: &mut Context<'_>,
     within: &CommunityAccess,
     poll: &Poll,
     delivery: &str,
     because: Mistake,
-) -> Result<(), Error> {
+) -> Result<i64, Error> {
     recorded(poll)?;
     let id = poll.row.id.as_str();
     let row = rows::by_id(work.conn, id, delivery)?.ok_or(Error::Missing)?;
@@ -196,7 +196,8 @@ pub(crate) fn take_back(
         other => other.into(),
     })?;
     let details = [("voter", row.number.into()), ("delivery", delivery.into()), ("because", because.word().into())];
-    audit::note_within(work, within, Action::SlipDeliveryTakenBack, id, &details)
+    audit::note_within(work, within, Action::SlipDeliveryTakenBack, id, &details)?;
+    Ok(row.number)
 }
 
 /// Deliveries can be recorded from the announcement until the result is counted, because canvassers' paper lists are entered

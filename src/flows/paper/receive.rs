@@ -122,8 +122,8 @@ fn is_late(poll: &Poll, at: Millis) -> bool {
     poll.course.ends().is_none_or(|ends| at >= ends)
 }
 
-/// Decides and records whether an envelope counts. `afterwards`: two tellers say when it came; they vouch for its hand-over too,
-/// which nobody can record without a network.
+/// Decides and records whether an envelope counts. `afterwards`: two tellers say when it came; while the voting runs they vouch
+/// for its hand-over too. After the end they know the turnout, and must not fill it up with papers that never left the office.
 pub(super) fn decide(
     work: &mut Context<'_>,
     within: &CommunityAccess,
@@ -150,7 +150,7 @@ pub(super) fn decide(
     }
     let mut logged = None;
     if received.because.is_none() {
-        if row.handed_at.is_none() && afterwards.is_none() {
+        if row.handed_at.is_none() && (afterwards.is_none() || is_late(poll, work.now)) {
             return Err(Refusal::PaperNotHandedOver.into());
         }
         let mandate = mandates::find_for_envelope(work, poll, number, envelope, came)?;

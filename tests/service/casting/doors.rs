@@ -77,6 +77,13 @@ stories! {
         assert_eq!(listed(&open, voter)["deliveries"][1]["handed_by"], json!(second.id));
         assert_eq!(takes_back(&open, chair, 2).ok(200)["state"], "waiting");
 
+        // The same when the desk takes a delivery back.
+        first.post(&visits, &handed(5)).ok(200);
+        second.post(&visits, &handed(6)).ok(200);
+        let wrong = format!("slips/deliveries/{}/take-back", listed(&open, voter)["deliveries"][2]["id"].as_str().unwrap());
+        chair.post(&path(&open, &wrong), &json!({ "because": "other" })).ok(204);
+        assert_eq!(listed(&open, voter)["deliveries"][3]["handed_by"], json!(second.id));
+
         // A slip that was carried in vain was in hand as well.
         let neighbour = &open.voters[1];
         first.post(&visits, &visit(3, 2, "nobody_home")).ok(200);

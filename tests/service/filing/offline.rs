@@ -65,6 +65,18 @@ stories! {
         assert_eq!(notes[0].afterwards.as_ref().unwrap().received.cast_signed(), end - 1);
     }
 
+    fn a_paper_that_never_left_the_office_is_not_entered_after_the_end(server) {
+        let mut desk = Desk::new(server, 3, &[], 1);
+        let issued = desk.does(0, "issue", &json!({ "voters": [{ "number": 1 }] })).ok(200);
+        let serial = issued["papers"][0]["serial"].as_str().unwrap();
+        desk.prepares().ok(204);
+        let end = desk.has_just_ended();
+        desk.uploads(&desk.tellers[0], "offline").ok(201);
+        desk.does(0, "hand-over", &json!({ "serial": serial })).problem(409, "wrong_state");
+        desk.enters(0, serial, end - 1).ok(200);
+        desk.enters(1, serial, end - 1).problem(409, "paper_not_handed_over");
+    }
+
     fn the_count_waits_two_days_at_most(server) {
         let mut desk = Desk::new(server, 3, &[], 1);
         let serial = desk.gives(0);

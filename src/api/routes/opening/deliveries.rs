@@ -14,6 +14,7 @@ use super::super::super::problem::Code;
 use super::super::super::reply;
 use super::super::polls::OfPoll;
 use crate::assembly::search::Search;
+use crate::flows::doors::visits;
 use crate::flows::opening::deliveries::{self, DeliveryReport, How, Mistake, Record, SlipSummary};
 use crate::flows::opening::room;
 use crate::flows::roles::Right;
@@ -298,8 +299,8 @@ async fn record_delivery(call: Call, path: PathParams<OfPoll>, body: Body<NewDel
 async fn withdraw_delivery(call: Call, path: PathParams<OfDelivery>, body: Body<DeliveryMistake>) -> Answer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::DeliverSlips)?;
-        let poll = polls::load(work, &within, &path.poll)?;
-        deliveries::take_back(work, &within, &poll, &path.delivery, body.read()?.because.into())?;
+        let poll = polls::lock(work, &within, &path.poll)?;
+        visits::withdraw_delivery(work, &within, &poll, &path.delivery, body.read()?.because.into())?;
         Ok(reply::nothing())
     })
     .await
