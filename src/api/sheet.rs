@@ -140,7 +140,7 @@ impl Sheet {
                 let mut piece = String::new();
                 for slip in some {
                     let codes = svg(&slip.link).zip(svg(&slip.serial));
-let (code, stub) = codes.ok_or_else(|| io::Error::other("a link that is too long for a code"))?;
+                    let (code, stub) = codes.ok_or_else(|| io::Error::other("a link that is too long for a code"))?;
                     let (room, name, serial) = (escaped(&slip.room), escaped(&slip.name), escaped(&slip.serial));
                     let _ = write!(
                         piece,
