@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import jsQR from 'jsqr';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { inspect, sitDown } from './desk.ts';
 import { Guest, onDisk, PASSPHRASE } from './guest.ts';
 import { Program, run } from './program.ts';
 import { launch } from './site.ts';
@@ -85,8 +86,13 @@ it('makes credentials only for the address of the notice, and points only from t
   await guest.sees('这不是刚才存的');
   await guest.pick('选择刚存的文件', list);
   await guest.typePassphrase();
-  const raw = readFileSync(await guest.save('存下 points.json'));
-  expect(await stage.chair.ok('POST', `${stage.path}/voters/points`, { raw })).toMatchObject({ voters: OWNERS.length, waiting: 0 });
+  const points = await guest.save('存下 points.json');
+  const { page } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}/opening`);
+  await page.getByRole('button', { name: '导出 voters.json' }).waitFor();
+  await inspect(page, 'points');
+  await page.locator('label', { hasText: 'points.json' }).locator('input').setInputFiles(points);
+  await page.getByText('凭证收齐了').first().waitFor();
+  expect(await stage.chair.ok('GET', `${stage.path}/voters`)).toMatchObject({ voters: OWNERS.length, waiting: 0 });
 });
 
 it('prints the slips that the program takes from the same file, four on a sheet', async () => {

@@ -1,6 +1,7 @@
 /** Owners who are not the usual case: with several flats, a company, abroad, or with a vote that the server lost. */
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { readCodes } from './copier.ts';
 import { inspect, sitDown } from './desk.ts';
 import { Program } from './program.ts';
 import { PHONE, Reader, text } from './reader.ts';
@@ -58,6 +59,7 @@ it('the notice of the meeting calls the days of the voting that, and prints no h
   });
   const page = await browser.newPage();
   await page.goto(`${program.url}/api/v1/public/notices/${digest}/print`);
+  expect(await readCodes(page.locator('body'), 'notice', 'copy')).toEqual([expect.stringContaining(digest)]);
   // Columns break by the rules of pages, and can be measured: on pages of any height a heading stays with its first line.
   const alone = await page.evaluate(() =>
     Array.from({ length: 60 }, (_, step) => {
