@@ -173,6 +173,7 @@ mod tests {
             for file in std::fs::read_dir(&entry).unwrap().map(|file| file.unwrap().path()) {
                 let name = file.file_stem().unwrap().to_str().unwrap();
                 let module = if name == "mod" { String::new() } else { format!("{name}::") };
+                let file = if file.is_dir() { file.join("mod.rs") } else { file };
                 routes_found.extend(routes(&module, &std::fs::read_to_string(&file).unwrap()));
             }
             let head = std::fs::read_to_string(entry.join("mod.rs")).unwrap();

@@ -1,14 +1,14 @@
-//! The work at doors (上门), below `/communities/{community}/polls/{poll}`.
+//! The work at doors (上门).
 //!
 //! ```text
-//! GET  /doors                     list_doors
-//! POST /doors/photo-rule          set_photo_rule
-//! POST /doors/notice              draft_delivery_notice
-//! GET  /doors/lists               sheets::print_lists
-//! GET  /doors/register            sheets::print_register
-//! POST /visits                    visits::record_visit
-//! POST /visits/{visit}/take-back  visits::withdraw_visit
-//! GET  /visits/{visit}/photo      visits::show_visit_photo
+//! GET    /communities/{community}/polls/{poll}/doors                     list_doors
+//! GET    /communities/{community}/polls/{poll}/doors/lists               sheets::print_lists
+//! POST   /communities/{community}/polls/{poll}/doors/notice              draft_delivery_notice
+//! POST   /communities/{community}/polls/{poll}/doors/photo-rule          set_photo_rule
+//! GET    /communities/{community}/polls/{poll}/doors/register            sheets::print_register
+//! POST   /communities/{community}/polls/{poll}/visits                    visits::record_visit
+//! GET    /communities/{community}/polls/{poll}/visits/{visit}/photo      visits::show_visit_photo
+//! POST   /communities/{community}/polls/{poll}/visits/{visit}/take-back  visits::withdraw_visit
 //! ```
 
 mod sheets;
