@@ -83,6 +83,7 @@ stories! {
         let wrong = format!("slips/deliveries/{}/take-back", listed(&open, voter)["deliveries"][2]["id"].as_str().unwrap());
         chair.post(&path(&open, &wrong), &json!({ "because": "other" })).ok(204);
         assert_eq!(listed(&open, voter)["deliveries"][3]["handed_by"], json!(second.id));
+        assert_eq!(takes_back(&open, chair, 6).ok(200)["state"], "waiting");
 
         // A slip that was carried in vain was in hand as well.
         let neighbour = &open.voters[1];
