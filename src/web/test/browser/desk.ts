@@ -43,6 +43,8 @@ export async function sitDown(browser: Browser, program: Program, person: Person
 
 /** What a screen reader or the keyboard would stumble over, by the rules of WCAG 2.2 AA. */
 export async function violations(page: Page): Promise<string[]> {
+  // A screen that is loaded on demand may not be there yet.
+  await page.waitForSelector('h1', { state: 'attached' });
   // The pages' policy refuses a script that is put into the page, but not one that the browser itself runs.
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source);
   return page.evaluate(async () => {

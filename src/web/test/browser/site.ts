@@ -163,6 +163,8 @@ const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.mi
 
 /** What axe-core finds wrong: rule and places. */
 export async function axeViolations(page: Page): Promise<string[]> {
+  // A screen that is loaded on demand may not be there yet.
+  await page.waitForSelector('h1', { state: 'attached' });
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe);
   return page.evaluate(async () => {
     const { violations } = await (window as unknown as { axe: typeof import('axe-core') }).axe.run(document, {

@@ -115,7 +115,9 @@ describe('what the service shows contradicts itself: nobody votes', () => {
     });
     await seeTitle(voter.page, /先不要投票/);
     await isFitForTheOld(voter.page, `vote-differs-${name.length}`);
-    expect(voter.requests.filter((request) => request.method() !== 'GET')).toEqual([]);
+    // Nothing of the slip is sent: only the empty request for a challenge, which goes out with the first ones.
+    const sent = voter.requests.filter((request) => request.method() !== 'GET');
+    expect(sent.map((request) => [request.url().split('/').pop(), request.postData()])).toEqual([['challenges', '{}']]);
     await voter.context.close();
   });
 });
@@ -265,7 +267,8 @@ it('the oldest browser that the pages are built for votes, and reads the log', a
   await recogniseByDigits(voter, lastFour(7));
   await chooseAll(voter);
   await castIt(voter);
-  expect(workers()).toBe(1);
+  // Its code is fetched ahead, and again by the worker: a context with routes has no cache.
+  expect([workers(), page.workers().length]).toEqual([2, 1]);
   const tracker = (await page.locator('main code').innerText()).replace(/\s/g, '');
   await page.goto(`${program.url}${stage.page}#/check/${encodeURIComponent(tracker)}`);
   await page.waitForSelector('text=您的选票已经计入公开记录');
