@@ -58,7 +58,8 @@ it('the notice of the meeting calls the days of the voting that, and prints no h
     expect(await text(page)).not.toContain('公示时间');
   });
   const page = await browser.newPage();
-  await page.goto(`${program.url}/api/v1/public/notices/${digest}/print`);
+  // As a saved file: the copier draws pictures, which the notice's policy forbids.
+  await page.setContent(new TextDecoder().decode(await program.bytes(`/api/v1/public/notices/${digest}/print`)));
   expect(await readCodes(page.locator('body'), 'notice', 'copy')).toEqual([expect.stringContaining(digest)]);
   // Columns break by the rules of pages, and can be measured: on pages of any height a heading stays with its first line.
   const alone = await page.evaluate(() =>
