@@ -231,7 +231,8 @@ async function story(program: Program): Promise<void> {
         if ((await seen.count()) > 0) await seen.click();
         await page.getByLabel('符合，通过', { exact: true }).check();
         await page.getByRole('button', { name: '记下我的意见' }).click();
-        const next = page.getByRole('link', { name: /^下一份/ });
+        // The large one, which comes when the review is saved.
+        const next = page.locator('a.button.main', { hasText: '下一份' });
         if (at + 1 < NOMINEES.length) await next.click();
       }
       await page.getByText(/等另一位同事审查|结论：审查通过/).first().waitFor();
