@@ -137,7 +137,7 @@ export const takeFiles = (files: readonly File[]): Promise<void> =>
       if (own.kind === 'signature') looseSignatures.set(own.text, shown(own.file.name));
       if (own.kind === 'record') await record.check(own.file);
     }
-    const checkpoints = all.filter(({ kind }) => kind === 'checkpoint').map(({ file }) => file);
+    const checkpoints = all.flatMap((own) => (own.kind === 'checkpoint' ? [new File([own.text], own.file.name)] : []));
     if (checkpoints.length > 0) await record.hold(checkpoints);
   });
 
@@ -164,9 +164,11 @@ export function handIn(kind: 'signature' | 'share'): Promise<void> {
 async function follow(): Promise<void> {
   if (!link) return;
   try {
-    const told = task.doing ? state.told : await link.look();
+    const before = state.told;
+    const told = task.doing ? before : await link.look();
     state.unreached = undefined;
-    const isNew = !task.doing && JSON.stringify(told) !== JSON.stringify(state.told);
+    // A slow answer may be older than what a step has learnt meanwhile.
+    const isNew = !task.doing && state.told === before && JSON.stringify(told) !== JSON.stringify(before);
     if (isNew) state.told = told;
     if (isNew && state.key) await runTask(catchUp);
   } catch (error) {

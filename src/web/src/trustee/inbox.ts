@@ -3,19 +3,20 @@ import { attempt } from '../audit/faults.ts';
 import { oneOf, wholeNumber } from '../audit/json.ts';
 import { said, shown } from '../audit/said.ts';
 import { say } from '../base/lang.ts';
-import { textOf } from '../crypto/bytes.ts';
-import { Reader, type Json } from '../crypto/json.ts';
-import { readFile } from '../guide/files.ts';
+import { Reader, writeInOrder } from '../crypto/json.ts';
+import { isZip, readFile } from '../guide/files.ts';
+import { readSavedJson, readSavedText } from '../guide/text.ts';
 import type { Place } from '../participants/custody.ts';
 import { Trouble } from '../participants/trouble.ts';
 import { workOf } from '../participants/vault.ts';
 import { BOARD_FORMAT, type Board, type Colleague } from './board.ts';
+import { damagedMessage } from './words.ts';
 
 type Received =
-  | { readonly kind: 'record' | 'checkpoint' | 'joint' }
+  | { readonly kind: 'record' | 'joint' }
   | { readonly kind: 'key'; readonly bytes: Uint8Array }
   | { readonly kind: 'board'; readonly board: Board }
-  | { readonly kind: 'signature'; readonly text: string }
+  | { readonly kind: 'signature' | 'checkpoint'; readonly text: string }
   | { readonly kind: 'message'; readonly round: number; readonly member: number; readonly text: string };
 
 function readBoard(reader: Reader): Board {
@@ -35,20 +36,23 @@ function readBoard(reader: Reader): Board {
 }
 
 export async function recognizeFile(file: File): Promise<Received> {
-  if ((await file.slice(0, 2).text()) === 'PK') return { kind: 'record' };
+  if (await isZip(file)) return { kind: 'record' };
   const bytes = await readFile(file);
   if (workOf(bytes)) return { kind: 'key', bytes };
-  // A line feed that a mail program put behind a message is no part of it, nor is the number that a browser adds to its name.
-  const text = (textOf(bytes) ?? '').trimEnd();
-  const [, round, member] = /^([123])-(?:certificate|polynomial|key)-(\d+)/.exec(file.name) ?? [];
-  if (round && text) return { kind: 'message', round: Number(round), member: Number(member), text };
-  if (text.startsWith('{"signature"')) return { kind: 'signature', text };
+  const [name, saved] = [shown(file.name), readSavedText(bytes)];
+  const json = readSavedJson(saved);
+  const text = json ? writeInOrder(json) : saved;
+  // Browsers and file managers add to a name at either end.
+  const [, round, member] = /([123])-(?:certificate|polynomial|key)-(\d+)/.exec(file.name) ?? [];
+  if (json && round) return { kind: 'message', round: Number(round), member: Number(member), text };
+  if (json && text.startsWith('{"signature"')) return { kind: 'signature', text };
   if (text.startsWith('["Pedersen"')) return { kind: 'joint' };
-  if (text.startsWith('{"items"') || text.includes('\n— ')) return { kind: 'checkpoint' };
-  const { value: board } = attempt(() => readBoard(new Reader(JSON.parse(text) as Json)));
+  if ((json && text.startsWith('{"items"')) || text.includes('\n— ')) return { kind: 'checkpoint', text };
+  const { value: board } = attempt(() => json && readBoard(new Reader(json)));
   if (board) return { kind: 'board', board };
-  const name = shown(file.name);
-  throw new Trouble(said(`不认识 ${name} 这个文件。请看看是不是选错了；收到的文件不要改名。`, `${name} is no file that this page knows. See whether it is the right one; files that you are sent must keep their names.`));
+  // Most likely spoilt on its way, so no sender is accused.
+  if (round || text.includes(BOARD_FORMAT) || file.name.startsWith('signature-')) throw new Trouble(damagedMessage(name));
+  throw new Trouble(said(`不认识 ${name} 这个文件。请看看是不是选错了；收到的文件不要改名，record.zip 不要解压。`, `${name} is no file that this page knows. See whether it is the right one; files that you are sent must keep their names, and record.zip is not to be unpacked.`));
 }
 
 /** The board of somebody who knows no more than the own key's kind: trustees are called by their numbers. */

@@ -6,8 +6,13 @@ import { toDecrypt } from '../participants/decrypt.ts';
 import { Trouble } from '../participants/trouble.ts';
 import { fetchRecord } from '../verify/service.ts';
 import { useSession } from '../verify/session.ts';
+import { W } from '../verify/words.ts';
 
 const NO_RECORD = said('这不是选举档案 record.zip。', 'This is not the record, record.zip.');
+const OTHER_ZIP = said(
+  '这个压缩包不是选举档案。record.zip 要原样放进来，不要解压再压缩；别的压缩包请先解压，再选里面的文件。',
+  'This zip is not the record. Add record.zip as it came, not unpacked and packed again. Unpack any other zip, and choose the files in it.',
+);
 const CANCELLED = said('这次表决已经取消，不开票。', 'The vote was cancelled; nothing is opened.');
 const OTHER_POLL = said('这是另一次表决的档案。', 'This is the record of another vote.');
 const NOT_FETCHED = said('档案没有下载下来。请检查网络，再试一次。', 'The record did not arrive. Check your connection and try again.');
@@ -31,8 +36,7 @@ export function useRecord(poll: () => string) {
     return said(`${name}：${zh} ${needs}`, `${name}: ${en} ${needs}`);
   });
 
-  async function finish(work: Promise<void>): Promise<void> {
-    await work;
+  function throwProblem(): void {
     if (audit.state.problem) throw new Trouble(audit.state.problem);
   }
 
@@ -41,8 +45,10 @@ export function useRecord(poll: () => string) {
 
   async function check(file: File): Promise<void> {
     task.doing = said('正在核对每一张选票，请不要关掉这一页……', 'Checking every ballot; keep this page open…');
-    await finish(audit.open([file]));
-    if (report.value && checkpoints.length > 0) await finish(audit.keep(checkpoints));
+    await audit.open([file]);
+    if (audit.state.problem?.en === W.noManifest.en) throw new Trouble(OTHER_ZIP);
+    throwProblem();
+    if (report.value && checkpoints.length > 0) await audit.keep(checkpoints).then(throwProblem);
   }
 
   return {
@@ -62,7 +68,7 @@ export function useRecord(poll: () => string) {
     hold(files: readonly File[]): Promise<void> {
       if (!report.value) throw new Trouble(said('请先核对档案，再放防改码。', 'Check the record first, then add the checkpoints.'));
       checkpoints.push(...files);
-      return finish(audit.keep(files));
+      return audit.keep(files).then(throwProblem);
     },
   };
 }

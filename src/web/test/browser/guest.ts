@@ -1,8 +1,10 @@
 /** A trustee or a registrar at a computer of their own, who has only what they were sent and what they saved. */
-import { mkdtempSync } from 'node:fs';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import jsQR from 'jsqr';
 import type { Browser, BrowserContext, Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
+import { openVault, sealVault, workOf } from '../../src/participants/vault.ts';
 import { violations } from './desk.ts';
 import { shoot } from './site.ts';
 
@@ -19,12 +21,13 @@ export async function download(button: Locator, folder: string): Promise<string>
   return path;
 }
 
-/** The link in the words that the desk gives the chair for a trustee. */
+/** The link in the words that the desk gives the chair for a trustee, at the address where the desk is open. */
 export async function invite(desk: Page, name: string): Promise<string> {
   const row = desk.locator('.trustees > li', { hasText: name }).first();
   await row.getByRole('button', { name: '通知、提醒他' }).click();
   if (!(await row.locator('.words').innerText()).includes('http')) await row.getByRole('button', { name: '他没有链接' }).click();
-  return /http\S+/.exec(await row.locator('.words', { hasText: 'http' }).innerText())?.[0] ?? '';
+  const { pathname, hash } = new URL(/http\S+/.exec(await row.locator('.words', { hasText: 'http' }).innerText())?.[0] ?? '');
+  return new URL(pathname + hash, desk.url()).href;
 }
 
 export class Guest {
@@ -69,10 +72,11 @@ export class Guest {
   }
 
   sees = (text: string): Promise<void> => this.page.getByText(text).filter({ visible: true }).first().waitFor();
-  press = (name: string): Promise<void> => this.page.getByRole('button', { name }).click();
+  /** Also waits for the work that the button begins. */
+  press = (name: string): Promise<void> => this.page.getByRole('button', { name }).click().then(this.idle);
   unfold = (text: string): Promise<void> => this.page.locator('summary', { hasText: text }).click();
   save = (name: string): Promise<string> => download(this.page.getByRole('button', { name }), this.#folder);
-  idle = (): Promise<void> => this.page.locator('main[aria-busy=false]').waitFor();
+  idle = (): Promise<void> => this.page.locator('main[aria-busy=false]').waitFor({ state: 'attached' });
 
   async pick(label: string, files: Parameters<Locator['setInputFiles']>[0]): Promise<void> {
     await this.page.getByLabel(label).setInputFiles(files);
@@ -102,9 +106,17 @@ export class Guest {
     await this.openKey();
   }
 
+  /** Makes the key file quick to open. The page gives later versions the cost of the one it opened, which is seconds each time. */
+  async cheapenKey(): Promise<void> {
+    const file = new Uint8Array(readFileSync(this.key));
+    expect(workOf(file)).toBe(18);
+    writeFileSync(this.key, await sealVault(await openVault(file, PASSPHRASE, (plain) => plain.slice()), PASSPHRASE, 8));
+  }
+
   /** The only trustee comes back after the voting, and has nobody to compare digits with. */
   async countAlone(): Promise<void> {
     await this.openTab();
+    await this.sees('请打开您的钥匙');
     await this.openKey();
     for (const button of ['开始核对', '签名', '开票']) await this.press(button);
     await this.sees('钥匙用完了');
@@ -116,10 +128,43 @@ export class Guest {
     return (await this.page.locator('.digits li').allTextContents()).join(' ');
   }
 
-  hear = (digits: string): Promise<void> => this.page.getByLabel('请对方念').fill(digits);
+  hear = (digits: string, speaker = '对方'): Promise<void> => this.page.getByLabel(`请${speaker}念`).fill(digits);
+
+  /** Compares the digits of the certificates with one other member. */
+  async ring(name: string, digits: string): Promise<void> {
+    await this.page.getByRole('radio', { name }).check();
+    await this.hear(digits, name);
+    await this.press('核对，继续');
+  }
+
+  async typeAddress(host: string): Promise<void> {
+    await this.page.getByLabel('公告上的网址').fill(host);
+    await this.press('核对，继续');
+  }
+
+  async fillSlipHead(): Promise<void> {
+    const head = { 小区和表决的名称: '湖光示范小区 首次业主大会会议', 投票截止时间: '2027年3月20日 24:00', 找谁帮忙: '王书记 0431-88880000', 投票箱在哪里: '社区服务站、3栋门厅' };
+    for (const [label, text] of Object.entries(head)) await this.page.getByLabel(label).fill(text);
+  }
+
+  /** What another reader than ours finds in these codes. */
+  async scan(selector: string): Promise<string[]> {
+    await this.page.locator(selector).first().waitFor();
+    const pictures = await this.page.locator(selector).evaluateAll((all) =>
+      all.map((code) => {
+        const side = 3 * (code as SVGSVGElement).viewBox.baseVal.width;
+        const pen = Object.assign(document.createElement('canvas'), { width: side, height: side }).getContext('2d') as CanvasRenderingContext2D;
+        pen.scale(3, 3);
+        pen.fill(new Path2D(code.lastElementChild?.getAttribute('d') ?? ''));
+        return { side, dark: pen.getImageData(0, 0, side, side).data.filter((_, index) => index % 4 === 3) };
+      }),
+    );
+    return pictures.map(({ side, dark }) => jsQR(Uint8ClampedArray.from({ length: 4 * dark.length }, (_, index) => (dark[index >> 2] ? 0 : 255)), side, side)?.data ?? '');
+  }
 
   /** Holds the screen to WCAG and to the width of a phone. */
   async inspect(name: string): Promise<void> {
+    await this.idle();
     for (const width of [360, 1366]) {
       await this.page.setViewportSize({ width, height: 768 });
       await shoot(this.page, `${name}-${width}`);

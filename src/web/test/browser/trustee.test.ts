@@ -11,6 +11,7 @@ import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
 import { fileOf } from '../../src/trustee/board.ts';
+import { readCodes } from '../../src/trustee/paper.ts';
 import { inspect, sitDown, type Clerk } from './desk.ts';
 import { download, Guest, invite, onDisk, PASSPHRASE } from './guest.ts';
 import { Program, run } from './program.ts';
@@ -121,15 +122,20 @@ it('a key counts when its file was loaded once', async () => {
   await wang.inspect('trustee-keep');
   await wang.press('打印备份纸');
   expect(await wang.countSheets('trustee-paper')).toBe(1);
-  // A camera has more pixels than this screen.
-  await wang.page.locator('.paper').evaluate((paper) => paper.style.setProperty('zoom', '2'));
-  for (const code of await wang.page.locator('.paper .code').all()) photos.push({ name: 'photo.jpg', mimeType: 'image/jpeg', buffer: await code.screenshot({ type: 'jpeg' }) });
+  expect(readCodes((await wang.page.locator('.paper code').allTextContents()).join())).toEqual(new Uint8Array(readFileSync(wang.key)));
   expect(await fetchMessages()).toBe(0);
 
+  await wang.cheapenKey();
   await wang.openTab();
   await wang.unfold('我已经存过');
   await wang.openKey();
   await wang.sees('正在等：李师傅、赵书记、孙老师');
+  await wang.unfold('备份和其他');
+  await wang.press('打印备份纸');
+  // A camera has more pixels than this screen.
+  await wang.page.locator('.paper').evaluate((paper) => paper.style.setProperty('zoom', '2'));
+  for (const code of await wang.page.locator('.paper .code').all()) photos.push({ name: 'photo.jpg', mimeType: 'image/jpeg', buffer: await code.screenshot({ type: 'jpeg' }) });
+  await wang.press('返回');
   await othersDo(1);
   li = await Guest.come(browser, onDisk('trustee'), folder);
   await li.inspect('trustee-offline');
@@ -138,9 +144,13 @@ it('a key counts when its file was loaded once', async () => {
   await rowOfLi().locator('input').setInputFiles(li.key);
   await chair.page.getByText('这是他的钥匙文件').waitFor();
   await liSends('1-certificate-2.json');
+  await li.cheapenKey();
+  await li.press('收起钥匙');
+  await li.unfold('我已经存过');
+  await li.openKey();
 });
 
-it('all compare the same digits before they deal', async () => {
+it('each compares the digits with every other before dealing', async () => {
   await wang.sees('打电话，核对数字');
   await wang.openTab();
   await wang.openKey(at('3.key'));
@@ -148,17 +158,16 @@ it('all compare the same digits before they deal', async () => {
   await wang.press('返回');
   await wang.openKey();
   const digits = await li.readDigits();
-  await wang.hear(digits.replace(/\d$/, (last) => String(9 - Number(last))));
-  await wang.press('核对，继续');
+  for (const name of ['孙老师', '李师傅']) await wang.ring(name, digits);
+  expect(await wang.page.locator('.ticked span').allInnerTexts()).toEqual(['李师傅', '孙老师']);
+  expect(await wang.page.getByRole('textbox').inputValue()).toBe('');
+  await wang.ring('赵书记', digits.replace(/\d$/, (last) => String(9 - Number(last))));
   await wang.sees('第 13 组不一样');
   await wang.unfold('轮到我念');
   await wang.inspect('trustee-compare');
   expect(await fetchMessages()).toBe(4);
-  for (const own of [wang, li]) {
-    await own.hear(digits);
-    await own.press('核对，继续');
-    await own.idle();
-  }
+  await wang.ring('赵书记', digits);
+  for (const name of ['王阿姨', '赵书记', '孙老师']) await li.ring(name, digits);
   await wang.openTab();
   await othersDo(2);
   expect(trustee('ceremony', at('3.key'), '--folder', at('table'))).toContain(digits);
@@ -215,6 +224,9 @@ it('three sign: one from paper on a new computer, after a reminder', async () =>
   await wang.pick('放进防改码', checkpoint);
   await wang.sees('就是当时的那些');
   await wang.inspect('trustee-sign');
+  const [posted] = await Promise.all([wang.page.context().waitForEvent('page'), wang.page.getByRole('link', { name: '公示页' }).click()]);
+  for (const page of [wang.page, posted]) await page.getByText('80.56').first().waitFor();
+  await posted.close();
 
   await fetchPublic('record', 'record.zip');
   writeFileSync(at('damaged.zip'), readFileSync(at('record.zip')).fill(0, 5000, 5020));

@@ -1,20 +1,27 @@
 <script setup lang="ts">
 /** From the first message to the finished key, and the time until the count. */
 import { computed } from 'vue';
+import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import { saveFile } from '../../guide/files.ts';
 import { runTask, task } from '../../guide/task.ts';
-import { confirmCertificates, saveKey } from '../actions.ts';
+import { saveKey } from '../actions.ts';
 import { fileOf } from '../board.ts';
 import { fetchCheckpoint } from '../link.ts';
 import { board, isCounting, link, me, state, step, unsent } from '../state.ts';
 import { T } from '../words.ts';
-import DigitsForm from './DigitsForm.vue';
+import KeyCalls from './KeyCalls.vue';
 import KeyOpener from './KeyOpener.vue';
 import OutgoingFiles from './OutgoingFiles.vue';
 import OwnDigits from './OwnDigits.vue';
 
-const files = computed(() => unsent.value.map(({ round, text }) => ({ name: me.value?.member ? fileOf(round, me.value.member) : 'public-key.json', text })));
+const files = computed(() =>
+  unsent.value.map(({ round, text }) =>
+    me.value?.member
+      ? { action: said(`存下第 ${round} 轮的文件`, `Save the file of round ${round}`), name: fileOf(round, me.value.member), text }
+      : { action: T.savePublic, name: 'public-key.json', text },
+  ),
+);
 const digest = computed(() => state.progress?.certificates);
 
 const saveCheckpoint = (): Promise<void> =>
@@ -27,11 +34,9 @@ const saveCheckpoint = (): Promise<void> =>
 
 <template>
   <OutgoingFiles :files="files" />
-  <template v-if="step === 'compare' && digest">
-    <p>{{ say(T.compareKeys) }}</p>
-    <DigitsForm :digest="digest" :action="T.goOn" @same="confirmCertificates" />
-  </template>
+  <KeyCalls v-if="step === 'compare' && digest" :key="digest" :digest="digest" />
   <template v-else-if="step === 'rounds'">
+    <p v-if="!isCounting && me?.member">{{ say(T.joinWhy) }}</p>
     <p v-if="!task.trouble">{{ say(link ? T.stay : isCounting ? T.needBoard : T.exchange) }}</p>
     <OwnDigits v-if="digest" :digest="digest" :label="T.asked" open />
   </template>

@@ -19,8 +19,11 @@ const hasSigned = computed(() => state.count?.signatures.some(({ owner }) => own
 
 const files = computed(() => {
   const [{ signature, share }, place] = [state, me.value?.place];
-  const all = [{ name: `signature-${place}.json`, text: me.value?.signature ? undefined : signature }, { name: `part-${place}.json`, text: share }];
-  return all.flatMap(({ name, text }) => (text ? [{ name, text }] : []));
+  const all = [
+    { action: T.saveSignature, name: `signature-${place}.json`, text: me.value?.signature ? undefined : signature },
+    { action: T.savePart, name: `part-${place}.json`, text: share },
+  ];
+  return all.flatMap(({ text, ...rest }) => (text ? [{ text, ...rest }] : []));
 });
 const lockedIn = (name: string): Said =>
   said(`以后请用刚存下的“${name}”。原来的钥匙文件和备份纸没有上锁，不要再用。`, `From now on use “${name}”, which was just saved. The earlier key file and the paper copy have no lock; use them no more.`);
@@ -38,6 +41,7 @@ const lockedIn = (name: string): Said =>
     <p v-else-if="!report">{{ say(T.needRecord) }}</p>
   </template>
   <template v-else-if="step === 'done'">
+    <p>{{ say(T.resultWhen) }}</p>
     <p>{{ say(T.destroy) }}</p>
     <a v-if="link" class="button" :href="`/p/${board?.poll}`">{{ say(T.result) }}</a>
   </template>
@@ -48,12 +52,12 @@ const lockedIn = (name: string): Said =>
     <template v-if="step === 'sign' && !isAlone">
       <h3>{{ say(STEPS.compare[1]) }}</h3>
       <p>{{ say(T.compareRecord) }}</p>
-      <DigitsForm :digest="digest" :action="T.compareAndSign" @same="handIn('signature')"><p>{{ say(T.once) }}</p></DigitsForm>
+      <DigitsForm :digest="digest" :label="T.heard" :action="T.compareAndSign" @same="handIn('signature')"><p>{{ say(T.signWhy) }} {{ say(T.once) }}</p></DigitsForm>
     </template>
     <template v-else>
       <p v-if="step === 'signed'">{{ say(link ? T.stay : T.needSignatures) }}</p>
       <template v-else>
-        <p>{{ say(T.decryptWhy) }} {{ hasSigned ? '' : say(T.once) }}</p>
+        <p>{{ say(step === 'sign' ? T.signWhy : T.decryptWhy) }} {{ hasSigned ? '' : say(T.once) }}</p>
         <button type="button" class="button main" @click="handIn(step === 'sign' ? 'signature' : 'share')">{{ say(step === 'sign' ? T.sign : T.decrypt) }}</button>
       </template>
       <OwnDigits v-if="!isAlone" :digest="digest" :label="T.asked" :open="step === 'signed'" />

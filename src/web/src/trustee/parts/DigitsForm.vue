@@ -8,11 +8,13 @@ import { spokenGroups, typedGroups } from '../../participants/digits.ts';
 import { T } from '../words.ts';
 import OwnDigits from './OwnDigits.vue';
 
-const { digest } = defineProps<{ digest: string; action: Said }>();
-const emit = defineEmits<{ same: [digest: string] }>();
+const { digest, speaker = 0 } = defineProps<{ digest: string; label: Said; action: Said; /** The number of the member who reads. */ speaker?: number }>();
+const emit = defineEmits<{ same: [] }>();
 const typed = ref('');
 const wrong = ref<Said>();
 watch(typed, () => (wrong.value = undefined));
+// Each trustee's digits are typed afresh.
+watch(() => speaker, () => (typed.value = ''));
 
 const hint = computed(() => {
   const whole = typedGroups(typed.value).filter((group) => group.length === 3).length;
@@ -22,7 +24,7 @@ const hint = computed(() => {
 function compare(): void {
   const [own, heard] = [spokenGroups(digest), typedGroups(typed.value)];
   const group = heard.findIndex((digits, at) => own[at]?.startsWith(digits) === false) + 1;
-  if (own.join() === heard.join()) emit('same', digest);
+  if (own.join() === heard.join()) emit('same');
   else if (group === 0) wrong.value = said('要正好 13 组，39 个数字。', 'Exactly 13 groups are needed, 39 digits.');
   else {
     wrong.value = said(
@@ -36,7 +38,7 @@ function compare(): void {
 <template>
   <OwnDigits :digest="digest" :label="T.mine" />
   <form @submit.prevent="compare">
-    <TextField v-model="typed" :label="say(T.heard)" :hint="say(hint)" :lines="2" inputmode="numeric" />
+    <TextField v-model="typed" :label="say(label)" :hint="say(hint)" :lines="2" inputmode="numeric" />
     <p v-if="wrong" class="panel bad" role="alert">✗ {{ say(wrong) }}</p>
     <slot />
     <button type="submit" class="button main">{{ say(action) }}</button>

@@ -19,6 +19,7 @@ const inWeChat = navigator.userAgent.includes('MicroMessenger');
   </template>
   <template v-else>
     <p>{{ say(T.why) }}</p>
+    <p>{{ say(T.what) }}</p>
     <h3>{{ say(T.promises) }}</h3>
     <ol><li v-for="(promise, index) in PROMISES" :key="index">{{ say(promise) }}</li></ol>
     <button type="button" class="button main" @click="agreed = true">{{ say(T.agree) }}</button>

@@ -7,7 +7,7 @@ import { say } from '../../base/lang.ts';
 import FilePick from '../../verify/parts/FilePick.vue';
 import type { RecordView } from '../../verify/work/messages.ts';
 import { takeFiles } from '../actions.ts';
-import { record } from '../state.ts';
+import { board, link, record } from '../state.ts';
 import { T } from '../words.ts';
 
 const { report } = defineProps<{ report: RecordView }>();
@@ -23,7 +23,10 @@ const facts = computed((): Said[] => {
     ...(losses.length > 0 || lostVotes ? [said(`服务器从备份恢复过，丢了记录。${T.lostEntries.zh}`, `The service was restored from a backup and lost entries. ${T.lostEntries.en}`)] : []),
   ];
 });
-const DOUBT = said('这些数和公示的对不上，就先不要往下做，问问监督人。', 'If these are not the figures that were posted, stop and ask the supervisor.');
+const DOUBT = said(
+  '参加表决的人数和面积，应当和网上公示页“多少人投了票”里的一样。对不上就先不要往下做，问问监督人。',
+  'The people and the area that took part should be those under “How many have voted” on the public page. If not, stop and ask the supervisor.',
+);
 </script>
 
 <template>
@@ -32,7 +35,7 @@ const DOUBT = said('这些数和公示的对不上，就先不要往下做，问
     <div v-for="(fact, at) in facts" :key="at">{{ say(fact) }}</div>
     <div v-for="(own, at) in held" :key="at">{{ own.holds ? '✓' : '✗' }} {{ own.name }} {{ say(own.said) }}</div>
   </div>
-  <p>{{ say(DOUBT) }}</p>
+  <p>{{ say(DOUBT) }} <a v-if="link" :href="`/p/${board?.poll}#/turnout`" target="_blank" rel="noopener">{{ say(T.result) }}</a></p>
   <details>
     <summary>{{ say(T.kept) }}</summary>
     <p v-if="held.length === 0">{{ say(T.noneKept) }}</p>
