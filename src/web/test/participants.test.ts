@@ -8,6 +8,7 @@ import { textOf, utf8 } from '../src/crypto/bytes.ts';
 import { encode, IDENTITY } from '../src/crypto/group.ts';
 import type { ProofText } from '../src/crypto/proof.ts';
 import type { Random } from '../src/crypto/random.ts';
+import { readSavedJson } from '../src/guide/text.ts';
 import { assemble, certify, checkCertificates, checkPolynomials, deal, openShare, proveKey, receive } from '../src/participants/ceremony.ts';
 import { findHolder, firstMessage, makeCustody, readCustody, writeCustody, type Custody, type Seat } from '../src/participants/custody.ts';
 import { addSignature, decryptSums, signStatement, toDecrypt } from '../src/participants/decrypt.ts';
@@ -217,7 +218,7 @@ describe('a key file', () => {
 
 describe('credentials', () => {
   const { authority } = custody;
-  const [voters, list] = [readVoters(utf8(authority.voters)), readPrivateList(utf8(authority.private_list))];
+  const [voters, list] = [readVoters(readSavedJson(authority.voters)), readPrivateList(utf8(authority.private_list))];
 
   it('give the files of the vectors', async () => {
     expect(await writePoints(list, async () => {})).toBe(authority.points);
@@ -236,7 +237,7 @@ describe('credentials', () => {
     ['"people":1', '"people":2', 'voters[0].weight'],
     ['voters/v1', 'voters/v2', 'format'],
   ])('refuse a list where %s became %s', (from, to, place) => {
-    expect(() => readVoters(utf8(authority.voters.replace(from, to)))).toThrow(`(${place}: not`);
+    expect(() => readVoters(readSavedJson(authority.voters.replace(from, to)))).toThrow(`(${place}: not`);
   });
 
   it('take nothing but serials from a newer list', () => {

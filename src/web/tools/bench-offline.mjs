@@ -55,8 +55,8 @@ async function credentials() {
   await measure('from voters.json to points.json', async () => {
     await pick('First time', join(folder, 'voters.json'));
     await page.getByLabel('The address').fill('vote.example');
-    await page.getByLabel('The id').fill(uuid);
     await press('Compare');
+    await press('As on the notice');
     await unlock('Make');
     await pick('Choose the file', await save('credentials.age'));
     await unlock('Open');

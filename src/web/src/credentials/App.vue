@@ -5,17 +5,19 @@ import { said } from '../audit/said.ts';
 import { count } from '../base/figures.ts';
 import { say } from '../base/lang.ts';
 import TextField from '../base/parts/TextField.vue';
+import QrCode from '../base/QrCode.vue';
 import GuideFrame from '../guide/GuideFrame.vue';
 import PassphraseForm from '../guide/PassphraseForm.vue';
 import { runTask } from '../guide/task.ts';
 import FilePick from '../verify/parts/FilePick.vue';
 import PrintStep from './PrintStep.vue';
-import { compareNotice, forgetAll, makeCredentials, openList, saveList, savePoints, state, step, takeFile } from './session.ts';
+import { compareNotice, destination, forgetAll, makeCredentials, openList, saveList, savePoints, state, step, takeFile } from './session.ts';
 import { STAGES, STEPS, T } from './words.ts';
 
 // The browser may keep a page that was left, for its button "back".
 addEventListener('pagehide', forgetAll);
-const [address, id] = [ref(''), ref('')];
+const address = ref('');
+const publicPage = computed(() => `${destination.value?.weborigin}/p/${destination.value?.uuid}`);
 const size = computed(() => {
   const all = (state.list?.slips ?? state.voters?.voters)?.length;
   return all && said(`名单上有 ${count(all)} 位业主`, `Owners on the list: ${count(all)}`);
@@ -27,16 +29,22 @@ const goToPrint = (): boolean => delete state.fresh;
   <GuideFrame :title="T.title" :stages="STAGES" :at="STEPS[step][0]" :heading="STEPS[step][1]">
     <template #about><p v-if="size" class="soft">{{ say(size) }}</p></template>
     <template v-if="step === 'start'">
+      <p>{{ say(T.what) }}</p>
       <p>{{ say(T.why) }}</p>
       <FilePick :label="T.first" main @files="takeFile" />
-      <FilePick :label="T.later" @files="takeFile" />
+      <FilePick :label="T.later" @files="takeFile($event, true)" />
     </template>
-    <form v-else-if="step === 'notice'" @submit.prevent="compareNotice(address, id)">
+    <form v-else-if="step === 'notice'" @submit.prevent="compareNotice(address)">
       <p>{{ say(T.noticeWhy) }}</p>
-      <TextField v-model="address" :label="say(T.address)" />
-      <TextField v-model="id" :label="say(T.id)" :hint="say(T.idHint)" />
+      <TextField v-model="address" :label="say(T.address)" :hint="say(T.addressHint)" />
       <button type="submit" class="button main">{{ say(T.compare) }}</button>
     </form>
+    <template v-else-if="step === 'meeting'">
+      <p>{{ say(T.meetingHow) }}</p>
+      <figure class="meeting"><QrCode :text="publicPage" :label="say(T.publicPage)" /><figcaption class="hint">{{ publicPage }}</figcaption></figure>
+      <button type="button" class="button main" @click="state.isSameMeeting = true">{{ say(T.sameMeeting) }}</button>
+      <p>{{ say(T.otherMeeting) }}</p>
+    </template>
     <template v-else-if="step === 'passphrase'">
       <p class="panel warn">{{ say(T.onlyOnce) }}</p>
       <PassphraseForm fresh :action="T.make" @given="makeCredentials" />
@@ -53,6 +61,7 @@ const goToPrint = (): boolean => delete state.fresh;
     <template v-else-if="step === 'points'">
       <p>{{ say(T.pointsWhy) }}</p>
       <button type="button" class="button" :class="{ main: !state.points }" @click="savePoints">{{ say(T.savePoints) }}</button>
+      <p v-if="state.points" role="status">{{ say(T.sendPoints) }}</p>
       <button v-if="state.points" type="button" class="button main" @click="goToPrint">{{ say(T.toPrint) }}</button>
     </template>
     <template v-else-if="state.list">

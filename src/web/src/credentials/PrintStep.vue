@@ -49,11 +49,12 @@ async function print(pile: Pile): Promise<void> {
   <h3>{{ say(T.head) }}</h3>
   <form ref="form" @submit.prevent>
     <TextField v-model="head.heading" :label="say(T.heading)" :most="80" />
-    <TextField v-model="head.until" :label="say(T.until)" :most="30" />
+    <TextField v-model="head.until" :label="say(T.until)" :hint="say(T.untilHint)" :most="30" />
     <TextField v-model="head.contact" :label="say(T.contact)" :most="60" optional />
     <TextField v-model="head.boxes" :label="say(T.boxes)" :most="80" optional />
   </form>
   <h3>{{ say(T.all) }}</h3>
+  <p>{{ say(T.afterwards) }}</p>
   <PileList :piles="all" @print="print" />
   <details><summary>{{ say(T.byStair) }}</summary><PileList :piles="stairs" @print="print" /></details>
   <details>

@@ -5,6 +5,7 @@ import { same } from '../crypto/bytes.ts';
 import { systemRandom } from '../crypto/random.ts';
 import { readFile, saveFile } from '../guide/files.ts';
 import { pause, runTask, task } from '../guide/task.ts';
+import { readSavedJson, readSavedText } from '../guide/text.ts';
 import { makePrivateList, readPrivateList, readVoters, renewSlips, writePoints, type Destination, type PrivateList, type Slip, type Voters } from '../participants/registrar.ts';
 import { Trouble } from '../participants/trouble.ts';
 import { openVault, sealVault, workOf } from '../participants/vault.ts';
@@ -14,6 +15,8 @@ interface State {
   voters: Voters;
   /** Whether the slips lead where the notice says. */
   isAnnounced: boolean;
+  /** Whether the public page of their poll shows the meeting of the notice, which does not print the poll's id. */
+  isSameMeeting: boolean;
   /** A new private list, encrypted. It counts once it was loaded from the disk. */
   fresh: Uint8Array;
   isSaved: boolean;
@@ -26,9 +29,11 @@ interface State {
 
 export const state = shallowReactive<Partial<State>>({});
 
+export const destination = computed((): Destination | undefined => state.list ?? state.voters);
+
 export const step = computed(() => {
-  const { voters, isAnnounced, fresh, chosen, list } = state;
-  if ((voters ?? list) && !isAnnounced) return 'notice';
+  const { voters, isAnnounced, isSameMeeting, fresh, chosen, list } = state;
+  if (destination.value && !isSameMeeting) return isAnnounced ? 'meeting' : 'notice';
   if (list) return fresh ? 'points' : 'print';
   if (chosen) return 'open';
   if (fresh) return 'keep';
@@ -39,31 +44,31 @@ export function forgetAll(): void {
   for (const name of Object.keys(state)) delete state[name as keyof State];
 }
 
-export const takeFile = ([file]: readonly File[]): Promise<void> =>
+/** With `isMade` a list of voters is refused: it would begin a second set of credentials. */
+export const takeFile = ([file]: readonly File[], isMade = false): Promise<void> =>
   runTask(async () => {
     if (!file) return;
     const bytes = await readFile(file);
-    if (state.list) state.renewed = renewSlips(state.list, readVoters(bytes));
+    const readList = (): Voters => readVoters(readSavedJson(readSavedText(bytes)));
+    if (state.list) state.renewed = renewSlips(state.list, readList());
     else if (state.fresh && !same(bytes, state.fresh)) throw new Trouble(T.notFresh);
     else if (workOf(bytes)) state.chosen = bytes;
-    else state.voters = readVoters(bytes);
+    else if (isMade) throw new Trouble(T.noList);
+    else state.voters = readList();
   });
 
 export const hostOf = ({ weborigin }: Destination): string => weborigin.replace(/^https:\/\//, '');
 
 /** A slip that leads to a stranger's site gives the vote away, and only the notice can tell which site is the right one. */
-export const compareNotice = (address: string, id: string): Promise<void> =>
+export const compareNotice = (address: string): Promise<void> =>
   runTask(() => {
-    const own = state.list ?? state.voters;
-    if (!own) return;
-    const plain = (typed: string): string => typed.normalize('NFKC').replace(/\s/g, '').replace(/\u3002/g, '.');
-    const pairs = [
-      [plain(address).toLowerCase().replace(/^https:\/\/|\/.*$/g, ''), hostOf(own).toLowerCase()],
-      [plain(id).replace(/^.*\/p\/|[/?#].*$/g, ''), own.uuid],
-    ];
-    const [typed, listed] = pairs.find(([a, b]) => a !== b)?.map(shown) ?? [];
-    state.isAnnounced = listed === undefined;
+    if (!destination.value) return;
+    const host = address.normalize('NFKC').toLowerCase().replace(/\s/g, '').replace(/\u3002/g, '.');
+    // On the notice a full stop follows the address.
+    const pair = [host.replace(/^https?:\/\/|\/.*$|\.$/g, ''), hostOf(destination.value).toLowerCase()];
+    state.isAnnounced = pair[0] === pair[1];
     if (state.isAnnounced) return;
+    const [typed, listed] = pair.map(shown);
     throw new Trouble(
       said(`您输的是“${typed}”，文件里却是“${listed}”。如果没有输错，请不要做票单，先告诉监督人。`, `You typed “${typed}”, but the file says “${listed}”. Unless you mistyped, make no slips, and tell the supervisor.`),
     );

@@ -1,10 +1,10 @@
 /** Voters' credentials made outside the service: the files of `yepiao credentials`, byte for byte (protocol.md Part I, 11). */
 import { attempt } from '../audit/faults.ts';
-import { oneOf, readCanonical, readInOrder, wholeNumber } from '../audit/json.ts';
+import { oneOf, readInOrder, wholeNumber } from '../audit/json.ts';
 import { said } from '../audit/said.ts';
 import { utf8 } from '../crypto/bytes.ts';
 import { CREDENTIAL, VotingKey } from '../crypto/credential.ts';
-import { writeInOrder, writeSorted, type Reader } from '../crypto/json.ts';
+import { Reader, writeInOrder, writeSorted, type Json } from '../crypto/json.ts';
 import type { Random } from '../crypto/random.ts';
 import { readSerial } from '../vote/serial.ts';
 import { drawBase58, isBase58 } from './draw.ts';
@@ -72,17 +72,17 @@ function listedVoter(reader: Reader): Voter {
   return wholeNumber(people) === 1 && wholeNumber(area) > 0 ? voter(reader) : weight.refuse('one person and an area');
 }
 
-/** Reads `voters.json`. */
-export function readVoters(bytes: Uint8Array): Voters {
-  const { value, fault } = attempt(() =>
-    readCanonical(bytes, (reader) => {
-      const { format, voters } = reader.fields(['format', 'uuid', 'voters', 'weborigin']);
-      oneOf('yepiao/voters/v1')(format);
-      return { ...destination(reader), voters: distinctList(voters, ['voter', 'serial'], listedVoter) };
-    }),
-  );
+/** Reads the content of `voters.json`; `undefined` for a file that is no JSON. Nothing is signed or hashed of it, so its layout is free. */
+export function readVoters(json: Json | undefined): Voters {
+  const { value, fault } = attempt(() => {
+    const reader = new Reader(json);
+    const { format, voters } = reader.fields(['format', 'uuid', 'voters', 'weborigin']);
+    oneOf('yepiao/voters/v1')(format);
+    return { ...destination(reader), voters: distinctList(voters, ['voter', 'serial'], listedVoter) };
+  });
   if (!fault) return value;
-  throw new Trouble(said(`这不是系统导出的业主名单 voters.json，或者被改动过。请组长重新导出。${fault.zh}`, `This is not voters.json as the service exports it. Ask the chair to export it again. (${fault.en})`));
+  const where = json === undefined ? said('', '') : said(fault.zh, ` (${fault.en})`);
+  throw new Trouble(said(`这不是系统导出的业主名单 voters.json，或者被改动过。请组长重新导出。${where.zh}`, `This is not voters.json as the service exports it. Ask the chair to export it again.${where.en}`));
 }
 
 /** Makes a fresh credential for every voter; returns the secret bytes of the list. */
