@@ -1,11 +1,17 @@
-/** From the announced vote to the filed one at the desk: two tellers with a scanner and the number keys, and the chair. Each test goes on from the last. */
-import { readFileSync } from 'node:fs';
+/**
+ * From the announced vote to the filed one, without a terminal: the chair at the desk, a trustee and a registrar with their pages, and two tellers
+ * with a scanner and the number keys. Each test goes on from the last.
+ */
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
 import { expectCertifiedFigures, expectToolToAgree, fileOf, hasIndependentTool, unzip, verifyRecord, type Files } from './bundle.ts';
-import { inspect, open, sitDown, type Clerk } from './desk.ts';
+import { inspect, open, sitDown, violations, type Clerk } from './desk.ts';
 import { spendEveningOffline } from './doors.ts';
+import { download, Guest, invite, onDisk } from './guest.ts';
 import { Program, type Person } from './program.ts';
 import { launch, shoot } from './site.ts';
 import { idNumber, OWNERS, Stage } from './stage.ts';
@@ -13,10 +19,16 @@ import { appointTellers } from './tellers.ts';
 import { main } from './voter.ts';
 import { PHOTO, Voting } from './voting.ts';
 
+/** Slips of an authority need an address with https. It is only printed, and never asked. */
+const PUBLIC_URL = 'https://vote.example';
+const folder = mkdtempSync(join(tmpdir(), 'yepiao-papers-'));
+
 let browser: Browser;
 let program: Program;
 let stage: Stage;
 let voting: Voting;
+let trustee: Guest;
+let registrar: Guest;
 let first: Person;
 let second: Person;
 let latest: string;
@@ -28,18 +40,24 @@ const SCAN = { name: 'scan.png', mimeType: 'image/png', buffer: Buffer.from(PHOT
 const clerks: Clerk[] = [];
 
 beforeAll(async () => {
-  [browser, program] = await Promise.all([launch(), Program.start()]);
+  [browser, program] = await Promise.all([launch(), Program.start([], '', PUBLIC_URL)]);
   stage = await Stage.new(program);
   await stage.toAnnouncement();
-  voting = new Voting(stage, browser);
+  voting = new Voting(stage);
   const { meeting } = await stage.chair.ok<Schema<'Poll'>>('GET', stage.path);
   latest = new Date(Date.parse(meeting?.closes ?? '') + 3 * 86_400_000).toISOString();
-  await voting.prepare({ extend_until: latest });
+});
+// A desk that stayed open would go on asking, with a session that the next leap of the clock ends.
+afterEach(async () => {
+  const left = clerks.splice(0);
+  for (const { close } of left) await close();
+  expect(left.flatMap(({ complaints, outside }) => [...complaints, ...outside])).toEqual([]);
 });
 afterAll(async () => {
   await browser.close();
   voting.close();
   program.stop();
+  rmSync(folder, { recursive: true, force: true });
 });
 
 /** Somebody signs in and follows a link of the first screen. */
@@ -55,9 +73,9 @@ const types = (page: Page, texts: readonly string[]): Promise<void> => page.keyb
 const presses = (page: Page, name: string): Promise<void> => page.getByRole('button', { name, exact: true }).last().click();
 
 async function uploads(page: Page, name: string): Promise<void> {
-  const folder = page.getByRole('group', { name, exact: true });
-  await folder.locator('input').setInputFiles(SCAN);
-  await folder.getByRole('button', { name: '文件 1' }).waitFor();
+  const group = page.getByRole('group', { name, exact: true });
+  await group.locator('input').setInputFiles(SCAN);
+  await group.getByRole('button', { name: '文件 1' }).waitFor();
 }
 
 /** Prints a sheet on A4, and returns the number of its pages. */
@@ -69,6 +87,94 @@ async function prints(page: Page, name: string): Promise<number> {
   await presses(page, '关闭');
   return pdf.toString('latin1').match(/\/Type \/Page\b/g)?.length ?? 0;
 }
+
+/** A trustee follows the link in what the desk tells the chair to send, and makes a key. */
+async function makesKey(desk: Page, name: string): Promise<Guest> {
+  const guest = await Guest.come(browser, await invite(desk, name), folder);
+  await guest.makeKey();
+  await desk.reload();
+  return guest;
+}
+
+const exportsVoters = (desk: Page): Promise<string> => download(desk.getByRole('button', { name: '导出 voters.json' }), folder);
+
+it('the chair names three trustees, sees who is missing, and then names one alone instead', async () => {
+  const page = await goesTo(stage.chair, '受托人与开票准备');
+  await page.getByRole('heading', { name: '指定计票受托人' }).waitFor();
+  expect(await violations(page)).toEqual([]);
+  await presses(page, '指定受托人');
+  for (const [index, name] of ['街道办', '居委会', '业主代表'].entries()) await page.getByLabel(`受托人 ${index + 1}`, { exact: true }).fill(name);
+  expect(await violations(page)).toEqual([]);
+  await presses(page, '指定这些人');
+  await page.getByText('请打电话给：街道办、居委会、业主代表').waitFor();
+  await (await makesKey(page, '居委会')).leave();
+  await page.getByText('请打电话给：街道办、业主代表').waitFor();
+  expect(await violations(page)).toEqual([]);
+
+  await page.getByRole('button', { name: '重新指定' }).click();
+  await page.getByLabel('受托人 1', { exact: true }).fill('赵书记');
+  await presses(page, '指定这些人');
+  await page.getByText('请打电话给：赵书记').waitFor();
+  // After a reload the desk no longer knows the link, and offers a new one.
+  await page.reload();
+  trustee = await makesKey(page, '赵书记');
+  await trustee.sees('钥匙做好了');
+  await trustee.page.close();
+  await page.getByText('钥匙做好了').waitFor();
+  expect((await stage.chair.ok<{ list: string }>('GET', `${stage.path}/trustees`)).list).toContain('赵书记');
+});
+
+it('a registrar without a network makes the credentials, and the chair fixes the opening', async () => {
+  const page = await goesTo(stage.chair, '受托人与开票准备');
+  await presses(page, '冻结名册');
+  await page.getByLabel(/^独立的凭证机构/).check();
+  await presses(page, '冻结名册');
+  registrar = await Guest.come(browser, onDisk('credentials'), folder);
+  await registrar.pick('第一次', await exportsVoters(page));
+  await inspect(page, 'points');
+
+  // All that the registrar is asked to compare is on the notice.
+  const { parts } = await stage.chair.ok<{ parts: { text: string }[] }>('POST', `${stage.path}/notices`, { body: { kind: 'meeting' } });
+  const notice = parts.map(({ text }) => text).join();
+  expect(notice).toMatch(/湖光示范小区[^]*投票时间：\d/);
+  await registrar.typeAddress(/用手机扫选票上的二维码投票，网址(.*?。)/.exec(notice)?.[1] ?? '');
+  await registrar.press('和公告一样');
+  await registrar.typePassphrase();
+  const list = await registrar.save('credentials.age');
+  await shoot(registrar.page, 'credentials-keep');
+  await registrar.pick('选择刚存的文件', list);
+  await registrar.typePassphrase();
+  await page.locator('label', { hasText: 'points.json' }).locator('input').setInputFiles(await registrar.save('points.json'));
+  await shoot(registrar.page, 'credentials-points');
+  await page.getByText('凭证收齐了').first().waitFor();
+  expect(await stage.chair.ok('GET', `${stage.path}/voters`)).toMatchObject({ made_by: 'authority', voters: OWNERS.length, waiting: 0 });
+
+  await presses(page, '定稿');
+  await page.getByRole('dialog').getByRole('combobox').selectOption('3');
+  expect(await violations(page)).toEqual([]);
+  await presses(page, '定稿');
+  // Nobody has photographed the notice yet.
+  await page.getByText('还有别的事会拦住投票开始').waitFor();
+  expect((await stage.chair.ok<{ due: unknown[] }>('GET', `${stage.path}/opening`)).due).toHaveLength(1);
+  await voting.noticeHangs('meeting');
+});
+
+it('the registrar prints four slips on a sheet, and a lost one again with its new serial', async () => {
+  await registrar.press('去印票单');
+  await registrar.fillSlipHead();
+  await registrar.press('打印 3-2-101 … 3-2-402');
+  expect(await registrar.countSheets('credentials-slips')).toBe(2);
+  const [, ...kept] = await registrar.scan('.link .code');
+  await registrar.press('返回');
+  await stage.chair.ok('POST', `${stage.path}/voters/1/slip`, { body: { because: 'lost' } });
+  await registrar.unfold('补印一张');
+  await registrar.pick('放进新的', await exportsVoters(await goesTo(stage.chair, '受托人与开票准备')));
+  await registrar.sees('有 1 张换了编号');
+  await registrar.inspect('credentials-print');
+  await presses(registrar.page, '打印 3-2-101');
+  voting.useSlips([...(await registrar.scan('.link .code')), ...kept]);
+  await registrar.leave();
+});
 
 it('a canvasser delivers slips on an evening without signal and finds one owner out; then the voting begins', async () => {
   const canvasser = await stage.chair.brings(stage.community, 'canvasser');
@@ -122,12 +228,15 @@ it('an owner in New York is told whose time and language the public page has', a
 });
 
 it('a teller confirms an owner who shows a document', async () => {
-  const link = new URL(voting.slip(OWNERS.length));
-  const owner = await open(browser, program, link.pathname + link.hash);
-  await main(owner.page).click();
-  await owner.page.getByRole('button', { name: /收不到/ }).click();
-  const numbers = owner.page.locator('dd.keep');
-  await numbers.last().waitFor();
+  // The owner's proof names the address on the slip, so the program answers for it. As a proxy it also gets whatever passes the route by.
+  const phone = await browser.newContext({ locale: 'zh-CN', proxy: { server: program.url, bypass: '127.0.0.1' } });
+  await phone.route(`${PUBLIC_URL}/**`, async (route) => route.fulfill({ response: await route.fetch({ url: route.request().url().replace(PUBLIC_URL, program.url), maxRetries: 1 }) }));
+  const owner = await phone.newPage();
+  await owner.goto(voting.slip(OWNERS.length));
+  await main(owner).click();
+  await owner.getByRole('button', { name: /收不到/ }).click();
+  const numbers = owner.locator('dd.keep');
+  await numbers.nth(1).waitFor();
   const [serial = '', pairing = ''] = await numbers.allInnerTexts();
   const page = await goesTo(first, '当面核验');
   await page.getByLabel('票单编号').fill(serial);
@@ -135,8 +244,9 @@ it('a teller confirms an owner who shows a document', async () => {
   await presses(page, '证件看过了，确认是本人');
   await page.getByText('业主的手机会自动继续').waitFor();
   await inspect(page, 'witness');
-  await owner.page.getByText('确认码').waitFor({ state: 'detached', timeout: 30_000 });
-  await owner.close();
+  await owner.getByText('确认码').waitFor({ state: 'detached', timeout: 30_000 });
+  await phone.unrouteAll({ behavior: 'ignoreErrors' });
+  await phone.close();
 });
 
 it('a teller prints a stair, one paper again, and hands them out', async () => {
@@ -282,7 +392,8 @@ it('two tellers count apart, learn where they differ, and seal the sheet', async
 });
 
 it('the summary has the electronic and the paper ballots', async () => {
-  await voting.count();
+  await trustee.countAlone();
+  await stage.comesTo('counted');
   const page = await goesTo(stage.chair, '结果');
   const row = page.getByRole('region', { name: /绿园物业/ }).getByRole('row', { name: /^同意/ });
   await row.waitFor();
@@ -339,7 +450,6 @@ it('the chair publishes the result, hands the bundle in, completes it for the of
   await page.locator('.card').getByRole('link', { name: '备案', exact: true }).click();
   const [saved] = await Promise.all([page.waitForEvent('download'), presses(page, '下载备案包')]);
   bundle = unzip(readFileSync(await saved.path()));
-  expect(clerks.flatMap(({ complaints, outside }) => [...complaints, ...outside])).toEqual([]);
 });
 
 it('the bundle is complete, and every figure in it is that of the certificate', async () => {

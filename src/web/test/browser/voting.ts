@@ -3,8 +3,6 @@ import { spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Browser } from 'playwright-core';
-import { Guest } from './guest.ts';
 import { programPath, type Json, type Program } from './program.ts';
 import { OWNERS, type Stage } from './stage.ts';
 
@@ -23,12 +21,8 @@ export class Voting {
   readonly #folder = mkdtempSync(join(tmpdir(), 'yepiao-voting-'));
   #slips: readonly Pick<Slip, 'number' | 'link'>[] = [];
   #trustee: { readonly secret: string; readonly own: readonly string[] } = { secret: '', own: [] };
-  readonly #browser: Browser | undefined;
-  #guest: Guest | undefined;
 
-  /** With a browser the trustee works at `/trustee`, else with the program. */
-  constructor(stage: Stage, browser?: Browser) {
-    this.#browser = browser;
+  constructor(stage: Stage) {
     this.#stage = stage;
     this.#program = stage.program;
   }
@@ -66,22 +60,14 @@ export class Voting {
   async makeKey(): Promise<void> {
     const { chair, path } = this.#stage;
     const { links } = await chair.ok('POST', `${path}/trustees`, { body: { singles: ['街道赵书记'] } });
-    if (this.#browser) {
-      this.#guest = await Guest.come(this.#browser, links[0].link, this.#folder);
-      await this.#guest.makeKey();
-      await this.#guest.sees('钥匙做好了');
-      return this.#guest.page.close();
-    }
     const [key, passphrase] = [join(this.#folder, 'trustee.key'), this.#file('passphrase', 'sieben mal sieben')];
     this.#trustee = { secret: (links[0].link as string).split('#')[1] ?? '', own: ['--key', key, '--passphrase-file', passphrase] };
     const message = this.#trusteeMakes('keygen', 'half.json', ['--name', '街道赵书记']);
     await this.#program.ok('POST', '/api/v1/public/trustee/messages', { body: { secret: this.#trustee.secret, step: 1, message } });
   }
 
-  /** The opening of a poll whose slips an authority has printed. */
-  async useSlips(links: readonly string[]): Promise<void> {
-    await this.noticeHangs('meeting');
-    await this.#stage.chair.ok('POST', `${this.#stage.path}/opening`, { body: {} });
+  /** The slips that an authority has printed, in the order of the voters. */
+  useSlips(links: readonly string[]): void {
     this.#slips = links.map((link, at) => ({ number: at + 1, link }));
   }
 
@@ -131,10 +117,6 @@ export class Voting {
   async count(): Promise<void> {
     const { secret } = this.#trustee;
     await this.#countComesTo('signing');
-    if (this.#guest) {
-      await this.#guest.countAlone();
-      return this.#stage.comesTo('counted');
-    }
     const signature = this.#trusteeMakes('sign', 'signature.json', ['--not-compared', await this.#record('to-sign.zip')]);
     await this.#program.ok('POST', '/api/v1/public/trustee/signature', { body: { secret, signature } });
     await this.#countComesTo('decrypting');
