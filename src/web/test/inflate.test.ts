@@ -1,12 +1,16 @@
 /** Unpacking: whatever the common compressor packs, piece by piece; and nothing else. */
-import { deflateRawSync, constants } from 'node:zlib';
+import { createHash } from 'node:crypto';
+import { crc32, deflateRawSync, constants } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
+import { sourceOf } from '../src/audit/input.ts';
+import { Crc } from '../src/audit/zip/crc.ts';
+import { EntryStream } from '../src/audit/zip/entry.ts';
 import { Inflate, NotDeflate } from '../src/audit/zip/inflate.ts';
 import { concat } from '../src/crypto/bytes.ts';
 import { namedSource } from './support.ts';
 
 function unpack(packed: Uint8Array): { bytes: Uint8Array; consumed: number } {
-  const inflate = new Inflate(packed);
+  const inflate = new Inflate(sourceOf(packed));
   const parts: Uint8Array[] = [];
   for (let piece = inflate.next(); piece; piece = inflate.next()) parts.push(piece);
   return { bytes: concat(...parts), consumed: inflate.consumed };
@@ -42,13 +46,41 @@ describe.each(CONTENTS)('%s', (_, bytes) => {
   });
 });
 
+it.each([
+  ['packed', 1],
+  ['in stored blocks', 0],
+  ['stored', undefined],
+])('a long file is never fetched as a whole: %s', (_, level) => {
+  const bytes = Buffer.from(createHash('shake256', { outputLength: 4_400_000 }).digest('base64'));
+  const packed = level === undefined ? bytes : deflateRawSync(bytes, { level });
+  const finish = (own: Uint8Array) => {
+    const read = (from: number, length: number): Uint8Array => {
+      expect(length).toBeLessThan(packed.length / 2);
+      return sourceOf(own).read(from, length);
+    };
+    return new EntryStream({ size: own.length, read }, level !== undefined, bytes.length, crc32(bytes)).finish();
+  };
+  expect(finish(packed)).toEqual({ digest: createHash('sha256').update(bytes).digest('hex'), fault: undefined });
+  for (const wrong of [packed.subarray(0, -1), concat(packed, Uint8Array.of(0))]) expect(finish(wrong).fault).toBeDefined();
+});
+
+it('the CRC is that of zlib, wherever the bytes are cut', () => {
+  const bytes = namedSource('crc')(41);
+  for (let cut = 0; cut <= bytes.length; cut += 1) {
+    const crc = new Crc();
+    crc.update(bytes.subarray(0, cut));
+    crc.update(bytes.subarray(cut));
+    expect(crc.sum).toBe(crc32(bytes));
+  }
+});
+
 it('what is cut off or spoilt is refused, after all that came before', () => {
   const bytes = digits(100_000);
   const packed = new Uint8Array(deflateRawSync(bytes));
   for (const length of [0, 1, 10, packed.length / 2, packed.length - 1]) {
     expect(() => unpack(packed.slice(0, length)), String(length)).toThrow(NotDeflate);
   }
-  const inflate = new Inflate(packed.slice(0, packed.length / 2));
+  const inflate = new Inflate(sourceOf(packed.slice(0, packed.length / 2)));
   const first = inflate.next() as Uint8Array;
   expect(first.length).toBeGreaterThan(30_000);
   expect(Buffer.compare(first, bytes.slice(0, first.length))).toBe(0);

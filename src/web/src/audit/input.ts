@@ -12,6 +12,12 @@ export const sourceOf = (bytes: Uint8Array): Source => ({
   read: (from, length) => bytes.subarray(from, from + length),
 });
 
+/** So many bytes of a file from `first` on, as a file by themselves. */
+export const cutSource = (source: Source, first: number, size: number): Source => ({
+  size,
+  read: (from, length) => source.read(first + from, Math.min(length, size - from)),
+});
+
 /** Bytes that come one after another. */
 export interface Input {
   /** The next bytes, at most `length`; fewer only at the end. The memory follows what really comes, not what is asked for. */

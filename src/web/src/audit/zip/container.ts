@@ -11,7 +11,7 @@
  * than those of links and folders.
  */
 import { same } from '../../crypto/bytes.ts';
-import type { Source } from '../input.ts';
+import { cutSource, type Source } from '../input.ts';
 import { at, said, shown, type Said } from '../said.ts';
 import { EntryStream } from './entry.ts';
 
@@ -128,7 +128,7 @@ export class Container {
   /** A file to be read piece by piece. */
   stream(name: string): EntryStream | undefined {
     const file = this.#files.get(name);
-    return file && new EntryStream(this.#source.read(file.data, file.packed), file.deflated, file.size, file.crc);
+    return file && new EntryStream(cutSource(this.#source, file.data, file.packed), file.deflated, file.size, file.crc);
   }
 
   #checkEntries(entries: Central[], directory: number, limitOf: (name: string) => number | undefined): void {

@@ -4,7 +4,7 @@
  */
 import { hex } from '../../crypto/bytes.ts';
 import { Hasher } from '../../crypto/hash.ts';
-import { Pieces, type Input } from '../input.ts';
+import { Pieces, type Input, type Source } from '../input.ts';
 import type { DigestText } from '../json.ts';
 import { said, type Said } from '../said.ts';
 import { Crc } from './crc.ts';
@@ -18,14 +18,14 @@ export interface Finished {
 }
 
 /** Bytes of a stored file that are handed out at once. */
-const PIECE = 1 << 16;
+const PIECE = 1 << 20;
 
 export class EntryStream implements Input {
   readonly #pieces: Pieces;
   readonly #hasher = new Hasher();
   readonly #crc = new Crc();
   readonly #expected: number;
-  readonly #packed: Uint8Array;
+  readonly #packed: Source;
   /** `undefined` for a stored file. */
   readonly #inflate: Inflate | undefined;
   #stored = 0;
@@ -34,7 +34,7 @@ export class EntryStream implements Input {
   #ended = false;
   #fault: Said | undefined;
 
-  constructor(packed: Uint8Array, deflated: boolean, size: number, crc: number) {
+  constructor(packed: Source, deflated: boolean, size: number, crc: number) {
     this.#packed = packed;
     this.#inflate = deflated ? new Inflate(packed) : undefined;
     this.#left = size;
@@ -45,10 +45,11 @@ export class EntryStream implements Input {
   take(length: number): Uint8Array {
     const bytes = this.#pieces.take(length);
     this.#hasher.update(bytes);
+    this.#crc.update(bytes);
     return bytes;
   }
 
-  /** The bytes without their digest, for a file that is read a second time. */
+  /** The bytes without digest and CRC, for a file that another stream checks. */
   get undigested(): Input {
     return this.#pieces;
   }
@@ -61,6 +62,7 @@ export class EntryStream implements Input {
   /** Reads what is left, and gives the digest of the whole and what is wrong with it in the container. */
   finish(): Finished {
     while (this.take(PIECE).length > 0);
+    if (this.#crc.sum !== this.#expected) this.#fault ??= said('内容与校验码不符', 'not the bytes whose CRC-32 the header has');
     return { digest: hex(this.#hasher.finish()), fault: this.#fault };
   }
 
@@ -71,18 +73,16 @@ export class EntryStream implements Input {
       const rest = piece?.subarray(0, this.#left) ?? new Uint8Array();
       const more = (piece?.length ?? 0) > this.#left;
       this.#left -= rest.length;
-      this.#crc.update(rest);
       this.#end(more);
       return rest.length > 0 ? rest : undefined;
     }
     this.#left -= piece.length;
-    this.#crc.update(piece);
     return piece;
   }
 
   #unpack(): Uint8Array | undefined {
     if (!this.#inflate) {
-      const piece = this.#packed.subarray(this.#stored, this.#stored + PIECE);
+      const piece = this.#packed.read(this.#stored, PIECE);
       this.#stored += piece.length;
       return piece.length > 0 ? piece : undefined;
     }
@@ -99,12 +99,10 @@ export class EntryStream implements Input {
   #end(more: boolean): void {
     this.#ended = true;
     if (this.#fault) return;
-    const consumed = this.#inflate?.consumed ?? this.#packed.length;
+    const consumed = this.#inflate?.consumed ?? this.#packed.size;
     if (more || this.#left > 0) this.#fault = said('长度与说明不符', 'not as long as its header says');
-    else if (consumed !== this.#packed.length) {
+    else if (consumed !== this.#packed.size) {
       this.#fault = said('压缩的内容后面藏着别的字节', 'bytes hidden behind the compressed ones');
-    } else if (this.#crc.sum !== this.#expected) {
-      this.#fault = said('内容与校验码不符', 'not the bytes whose CRC-32 the header has');
     }
   }
 }

@@ -4,6 +4,7 @@
  * Why not the browser's own: it does not tell how many bytes it consumed, so that something could hide behind the compressed data;
  * and here never more is unpacked than was asked for.
  */
+import type { Source } from '../input.ts';
 
 /** The compressed bytes are not deflate, or end too early. */
 export class NotDeflate extends Error {}
@@ -12,6 +13,10 @@ export class NotDeflate extends Error {}
 const WINDOW = 1 << 15;
 /** Bytes that are handed out at once, about. */
 const PIECE = 1 << 15;
+/** More compressed bytes than one step can use: two for each byte of a piece, or the head of a block. */
+const MARGIN = 4 * PIECE;
+/** Compressed bytes that are in memory at once. */
+const HELD = 1 << 21;
 
 /** Section 3.2.5: the shortest length, and extra bits, of the symbols 257 to 285; the same of distances. */
 const LENGTH_BASE = [3, 4, 5, 6, 7, 8, 9, 10, 11, 13, 15, 17, 19, 23, 27, 31, 35, 43, 51, 59, 67, 83, 99, 115, 131, 163, 195, 227, 258];
@@ -65,9 +70,13 @@ type State =
 
 // `private` and not `#`: for the oldest browsers each use of a `#` becomes a look-up in a WeakMap, here several for every byte.
 export class Inflate {
+  private readonly source: Source;
+  /** The `held` bytes of the source from `first` on, and four zeros: a code may be shorter than what is looked at. */
   private readonly packed: Uint8Array;
-  /** The byte that has the next bit, and how many of its bits are used. */
-  private at = 0;
+  private readonly view: DataView;
+  private first = 0;
+  private held = 0;
+  /** The next bit among them. */
   private bit = 0;
   private state: State = { kind: 'between' };
   private last = false;
@@ -76,13 +85,15 @@ export class Inflate {
   private end = 0;
   private broken: NotDeflate | undefined;
 
-  constructor(packed: Uint8Array) {
-    this.packed = packed;
+  constructor(source: Source) {
+    this.source = source;
+    this.packed = new Uint8Array(Math.min(source.size, HELD) + 4);
+    this.view = new DataView(this.packed.buffer);
   }
 
   /** Whole compressed bytes used so far. */
   get consumed(): number {
-    return this.at + ((this.bit + 7) >> 3);
+    return this.first + ((this.bit + 7) >> 3);
   }
 
   /** The next bytes; none at the end. Throws where they are not deflate, after all that came before. */
@@ -102,18 +113,29 @@ export class Inflate {
     return this.end > from ? this.out.slice(from, this.end) : undefined;
   }
 
+  /** Reads on, from the byte that has the next bit. */
+  private refill(): void {
+    this.first += this.bit >> 3;
+    this.bit &= 7;
+    const bytes = this.source.read(this.first, HELD);
+    this.held = bytes.length;
+    this.packed.fill(0, this.held).set(bytes);
+  }
+
   private step(until: number): void {
+    if (this.first + this.held < Math.min(this.consumed + MARGIN, this.source.size)) this.refill();
     const state = this.state;
     switch (state.kind) {
       case 'between':
         this.state = this.last ? { kind: 'ended' } : this.block();
         return;
       case 'stored': {
-        const part = this.packed.subarray(this.at, this.at + Math.min(state.left, until - this.end));
+        const at = this.bit >> 3;
+        const part = this.packed.subarray(at, at + Math.min(state.left, until - this.end, this.held - at));
         if (part.length === 0 && state.left > 0) throw new NotDeflate();
         this.out.set(part, this.end);
         this.end += part.length;
-        this.at += part.length;
+        this.bit += 8 * part.length;
         state.left -= part.length;
         if (state.left === 0) this.state = { kind: 'between' };
         return;
@@ -125,10 +147,9 @@ export class Inflate {
     }
   }
 
-  /** The next 17 bits or more, zeros behind the end: a code may be shorter than what is looked at. */
+  /** The next 25 bits or more. */
   private peek(): number {
-    const { packed, at } = this;
-    return ((packed[at] ?? 0) | ((packed[at + 1] ?? 0) << 8) | ((packed[at + 2] ?? 0) << 16)) >> this.bit;
+    return this.view.getInt32(this.bit >> 3, true) >> (this.bit & 7);
   }
 
   private take(count: number): number {
@@ -138,11 +159,9 @@ export class Inflate {
   }
 
   private drop(count: number): void {
-    const bits = this.bit + count;
-    this.at += bits >> 3;
-    this.bit = bits & 7;
+    this.bit += count;
     // Bits that are used must have been there.
-    if (this.consumed > this.packed.length) throw new NotDeflate();
+    if (this.bit > 8 * this.held) throw new NotDeflate();
   }
 
   private symbol(code: Uint16Array): number {
@@ -157,8 +176,8 @@ export class Inflate {
     this.last = this.take(1) === 1;
     switch (this.take(2)) {
       case 0: {
-        this.at = this.consumed;
-        this.bit = 0;
+        // To the end of the byte.
+        this.drop(-this.bit & 7);
         const [length, complement] = [this.take(16), this.take(16)];
         if ((length ^ 0xffff) !== complement) throw new NotDeflate();
         return { kind: 'stored', left: length };
