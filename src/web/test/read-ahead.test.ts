@@ -1,6 +1,6 @@
 /** An archive of several chunks: it is read on while ballots are checked, and each verdict stays with its ballot. */
 import { setImmediate } from 'node:timers/promises';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { auditPair } from '../src/audit/archive/audit.ts';
 import { Writer } from '../src/audit/archive/writer.ts';
 import { HERE, type Checker } from '../src/audit/checker.ts';
@@ -14,9 +14,9 @@ const { election } = vectors<{ attacked: { election: string } }>('ballots-by-typ
 const { public_key: credential } = JSON.parse(election) as { public_key: string };
 
 /** An archive whose ballots are their numbers; those at the heights `wrong` say so. */
-function writeArchive(count: number, wrong: readonly number[]) {
+function writeArchive(count: number, wrong: readonly number[], credentials = [credential]) {
   const parts: Uint8Array[] = [];
-  const setup = { election: utf8(election), trustees: utf8('[]'), credentials: utf8(`["${credential}"]`) };
+  const setup = { election: utf8(election), trustees: utf8('[]'), credentials: utf8(JSON.stringify(credentials)) };
   const writer = new Writer({ write: (bytes) => parts.push(bytes) }, 1_800_000_000, setup);
   for (let height = 1; height <= count; height += 1) {
     const ballot = utf8(wrong.includes(height) ? `"wrong ${height}"` : `"${height}"`);
@@ -38,9 +38,26 @@ it('has two chunks under way, and checks once what both archives hold', async ()
       return ballots.map((bytes) => (textOf(bytes)?.includes('wrong') ? { fault: said('假', 'false') } : { credential, ciphertexts: new Uint8Array() }));
     },
   };
-  const sides = await auditPair(writeArchive(400, [1, 128, 129, 400]), writeArchive(520, [1, 300, 520]), checker, () => undefined);
+  const [people, area] = [writeArchive(400, [1, 128, 129, 400]), writeArchive(520, [1, 300, 520])];
+  const openMeanwhile: number[] = [];
+  const sides = await auditPair(people, area, checker, () => undefined, () => openMeanwhile.push(open));
+  expect(openMeanwhile.slice(0, 2)).toEqual([128, 256]);
   const checks = sides.map(({ report }) => report.checks.find(({ check }) => check === 'ballots'));
   expect(checks.map((check) => check?.examined)).toEqual([400, 520]);
   expect(checks.map((check) => check?.findings.map(({ height }) => height))).toEqual([[1, 128, 129, 400], [1, 300, 520]]);
   expect([mostOpen, asked]).toEqual([256, 520 + 4]);
+});
+
+const NO_POINT = 'f'.repeat(64);
+
+it.each([
+  [[credential], [credential], 1, [0, 0]],
+  [[credential], [credential, NO_POINT], 2, [0, 1]],
+  [[credential, NO_POINT], [credential, NO_POINT], 2, [1, 1]],
+])('checks good credentials once, and finds a bad one in each archive that lists it (%#)', async (people, area, asked, failures) => {
+  const checker = { ...HERE };
+  const points = vi.spyOn(checker, 'points');
+  const sides = await auditPair(writeArchive(0, [], people), writeArchive(0, [], area), checker, () => undefined);
+  expect(sides.map(({ report }) => report.checks.find(({ check }) => check === 'credentials')?.failures)).toEqual(failures);
+  expect(points).toHaveBeenCalledTimes(asked);
 });

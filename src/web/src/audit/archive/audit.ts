@@ -66,6 +66,9 @@ export interface Facts {
   readonly shares: ReadonlyMap<number, Share>;
 }
 
+/** What an archive's Setup event gives. Nothing that follows changes it. */
+export type Beginning = Pick<Facts, 'setup' | 'election'>;
+
 export interface Audited {
   readonly report: ArchiveReport;
   readonly facts: Facts;
@@ -86,18 +89,44 @@ export async function auditArchive(input: Input, checker: Checker, progress: OnP
 /**
  * Audits two archives that should hold the same ballots, people's first. What stands at about the same place of both, byte for byte,
  * is checked once; each archive still has its own report. `progress` tells of both together.
+ *
+ * `meanwhile` is for the caller's own work: once both elections are known, it is called each time that the checker has been given
+ * ballots, with the bytes read up to them.
  */
-export async function auditPair(people: Input, area: Input, checker: Checker, progress: OnProgress): Promise<[Audited, Audited]> {
+export async function auditPair(
+  people: Input,
+  area: Input,
+  checker: Checker,
+  progress: OnProgress,
+  meanwhile?: (people: Beginning, area: Beginning, bytes: number) => void,
+): Promise<[Audited, Audited]> {
   const readers = [new ArchiveReader(people), new ArchiveReader(area)] as const;
-  const audits = [new Audit(checker), new Audit(checker)] as const;
-  await readAll([[readers[0], audits[0]], [readers[1], audits[1]]], progress);
+  const shared = rememberPoints(checker);
+  const audits = [new Audit(shared), new Audit(shared)] as const;
+  await readAll([[readers[0], audits[0]], [readers[1], audits[1]]], progress, (bytes) =>
+    meanwhile?.(audits[0].beginning, audits[1].beginning, bytes),
+  );
   return [audits[0].close(readers[0], false), audits[1].close(readers[1], false)];
+}
+
+/** A checker that is not asked again about points which it found good: both archives list the same credentials. */
+function rememberPoints(checker: Checker): Checker {
+  const good = new Set<PointText>();
+  return {
+    ballots: (election, ballots) => checker.ballots(election, ballots),
+    async points(texts) {
+      if (texts.every((text) => good.has(text))) return texts.map(() => undefined);
+      const faults = await checker.points(texts);
+      if (!faults.some(Boolean)) texts.forEach((text) => good.add(text));
+      return faults;
+    },
+  };
 }
 
 type Side = readonly [ArchiveReader, Audit];
 
 /** Takes every entry in its order. While the checker has one chunk, the chunk before it is counted and the next one read. */
-async function readAll(sides: readonly [Side, ...Side[]], progress: OnProgress): Promise<void> {
+async function readAll(sides: readonly [Side, ...Side[]], progress: OnProgress, meanwhile?: (bytes: number) => void): Promise<void> {
   const [[, first]] = sides;
   const pending: (() => Promise<void>)[] = [];
   for (let isOver = false; !isOver; ) {
@@ -111,6 +140,7 @@ async function readAll(sides: readonly [Side, ...Side[]], progress: OnProgress):
     });
     // Ballots cannot be checked ahead of their Setup; once it is taken, it never changes.
     const ahead = !isOver && sides.every(([, audit]) => audit.phi !== undefined) ? 1 : 0;
+    if (ahead > 0) meanwhile?.(bytes);
     while (pending.length > ahead) await pending.shift()?.();
   }
 }
@@ -203,6 +233,10 @@ class Audit {
   /** φ, once there is an election. */
   get phi(): string | undefined {
     return this.#setup?.known?.election.phi;
+  }
+
+  get beginning(): Beginning {
+    return { setup: this.#setupBytes, election: this.#setup?.known?.election };
   }
 
   /** Checks each ballot of a chunk by itself, except those already known. */
@@ -487,8 +521,7 @@ class Audit {
       totals,
     };
     const facts: Facts = {
-      setup: this.#setupBytes,
-      election: known?.election,
+      ...this.beginning,
       trustees,
       credentials,
       ballots: [...this.#seen].sort(([, a], [, b]) => a - b).map(([digest]) => digest),

@@ -5,7 +5,7 @@
  * Name, size and time determine every byte of a header (mode 0000644, owner and group 0, no "ustar"). So it is not checked field
  * by field but written again and compared.
  */
-import { hex, same, utf8 } from '../../crypto/bytes.ts';
+import { hex, same } from '../../crypto/bytes.ts';
 import { digest } from '../../crypto/hash.ts';
 import type { Input } from '../input.ts';
 import { said, type Said } from '../said.ts';
@@ -49,8 +49,7 @@ export interface Member {
   readonly digest: string;
 }
 
-function nameOf(raw: Uint8Array): MemberName | undefined {
-  const text = String.fromCharCode(...raw);
+function nameOf(text: string): MemberName | undefined {
   if (text === 'BELENIOS') return { kind: 'head' };
   const [, own, kind] = /^([0-9a-f]{64})\.(data|event)\.json$/.exec(text) ?? [];
   return own && (kind === 'data' || kind === 'event') ? { kind, digest: own } : undefined;
@@ -68,14 +67,17 @@ function labelOf(raw: Uint8Array): string {
   return [...raw].map(escape).join('');
 }
 
-/** The one header for this name (at most 100 bytes), size and time. */
-function headerOf(name: Uint8Array, size: number, time: number): Uint8Array {
+/** The one header for this name (at most 100 characters, one for each byte), size and time. */
+function headerOf(name: string, size: number, time: number): Uint8Array {
   const block = new Uint8Array(BLOCK);
-  block.set(name);
+  let sum = 0;
+  const put = (from: number, text: string): void => {
+    for (let at = 0; at < text.length; at += 1) sum += block[from + at] = text.charCodeAt(at);
+  };
   const octal = (value: number): string => value.toString(8).padStart(11, '0');
-  block.set(utf8(`0000644\0${'0000000\0'.repeat(2)}${octal(size)}\0${octal(time)}\0${' '.repeat(8)}0`), 100);
-  const sum = block.reduce((total, byte) => total + byte, 0);
-  block.set(utf8(`${sum.toString(8).padStart(6, '0')}\0 `), 148);
+  put(0, name);
+  put(100, `0000644\0${'0000000\0'.repeat(2)}${octal(size)}\0${octal(time)}\0${' '.repeat(8)}0`);
+  put(148, `${sum.toString(8).padStart(6, '0')}\0 `);
   return block;
 }
 
@@ -110,13 +112,14 @@ function octalOf(bytes: Uint8Array): number | undefined {
 
 const paddingOf = (size: number): number => (BLOCK - (size % BLOCK)) % BLOCK;
 
-/** The bytes of a member: header, body, padding. */
-export function writeMember(name: MemberName, body: Uint8Array, time: number): Uint8Array {
-  const bytes = new Uint8Array(BLOCK + body.length + paddingOf(body.length));
-  bytes.set(headerOf(utf8(textOfName(name)), body.length, time));
-  bytes.set(body, BLOCK);
-  return bytes;
-}
+const ZEROS = new Uint8Array(BLOCK);
+
+/** The bytes of a member in their parts: header, body, padding. */
+export const writeMember = (name: MemberName, body: Uint8Array, time: number): Uint8Array[] => [
+  headerOf(textOfName(name), body.length, time),
+  body,
+  ZEROS.subarray(0, paddingOf(body.length)),
+];
 
 /** The place of the next member is not known. */
 class Lost extends Error {
@@ -179,11 +182,14 @@ export class Members {
 
     const end = block.subarray(0, 100).indexOf(0);
     const raw = block.subarray(0, end < 0 ? 100 : end);
-    const [name, label] = [nameOf(raw), labelOf(raw)];
+    const text = String.fromCharCode(...raw);
+    const name = nameOf(text);
+    // A name has nothing to escape.
+    const label = name ? text : labelOf(raw);
     const size = sizeOf(block, start, label, name);
     const time = octalOf(block.subarray(TIME, TIME + 11));
     if (start > 0) this.time ??= time;
-    const wrong = firstWrong(block, headerOf(raw, size, this.time ?? time ?? 0));
+    const wrong = firstWrong(block, headerOf(text, size, this.time ?? time ?? 0));
     if (wrong !== undefined) {
       const [, zh, en] = fieldAt(wrong);
       faults.push(

@@ -5,7 +5,7 @@ import { writeInOrder } from '../../crypto/json.ts';
 import type { DigestText } from '../json.ts';
 import { Chain, writeSized, type EventKind } from './events.ts';
 import { writeHead } from './head.ts';
-import { MAX_MEMBER, writeMember } from './members.ts';
+import { MAX_MEMBER, writeMember, type MemberName } from './members.ts';
 
 /** The payloads of the Setup event. */
 export interface SetupFiles {
@@ -23,7 +23,7 @@ export class Writer {
   constructor(out: { write(bytes: Uint8Array): void }, time: number, { election, trustees, credentials }: SetupFiles) {
     this.#out = out;
     this.#time = time;
-    this.#out.write(writeMember({ kind: 'head' }, writeHead(time), time));
+    this.#write({ kind: 'head' }, writeHead(time));
     const [first, second, third] = [election, trustees, credentials].map((bytes) => hex(digest(bytes))) as [string, string, string];
     const data = utf8(writeInOrder({ election: first, trustees: second, credentials: third }));
     this.#append('Setup', [election, trustees, credentials, data]);
@@ -41,18 +41,22 @@ export class Writer {
     this.#append('EncryptedTally', [tally, utf8(writeInOrder(writeSized(sized)))]);
   }
 
+  #write(name: MemberName, body: Uint8Array): void {
+    for (const part of writeMember(name, body, this.#time)) this.#out.write(part);
+  }
+
   /** Writes the data members and the event that refers to the last of them. */
   #append(type: EventKind, data: readonly Uint8Array[], digestOf = (body: Uint8Array) => hex(digest(body))): void {
     let payload: DigestText | undefined;
     for (const body of data) {
       if (body.length > MAX_MEMBER) throw new TooBig(body.length);
       payload = digestOf(body);
-      this.#out.write(writeMember({ kind: 'data', digest: payload }, body, this.#time));
+      this.#write({ kind: 'data', digest: payload }, body);
     }
     const event = this.#chain.next(type, payload);
     const body = utf8(writeInOrder(event));
     const own = hex(digest(body));
-    this.#out.write(writeMember({ kind: 'event', digest: own }, body, this.#time));
+    this.#write({ kind: 'event', digest: own }, body);
     this.#chain.advance(event, own);
   }
 }

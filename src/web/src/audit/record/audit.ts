@@ -2,8 +2,8 @@
  * Running all checks over a record.
  *
  * Every check runs, whatever the others found; one whose material is missing is impossible, and the record not valid. The long files
- * are read piece by piece: the log, both archives side by side (their ballots are checked once for both), then the logged ballots, from
- * which both archives are written again and compared.
+ * are read piece by piece: the log, both archives side by side (their ballots are checked once for both), and beside them the logged
+ * ballots, from which both archives are written again and compared.
  *
  * The checks stand in `setup.ts`, `votes.ts`, `rebuild.ts` and `count.ts`, in the order of the files of these names in
  * src/election/record/audit, so that the two programs can be read side by side.
@@ -22,7 +22,7 @@ import type { EntryStream } from '../zip/entry.ts';
 import { RECORD_ORDER, type RecordCheck } from './checks.ts';
 import { statementOf } from './closing.ts';
 import { checkClosing, checkOutcome, checkStrong } from './count.ts';
-import { ALWAYS, AREA, CERTIFICATE, CLOSING, isLong, LOG, MANIFEST, PAPER, PEOPLE, strongOwner } from './files.ts';
+import { ALWAYS, AREA, CAST, CERTIFICATE, CLOSING, isLong, LOG, MANIFEST, PAPER, PEOPLE, strongOwner } from './files.ts';
 import { counting, isStateAtLeast, type History } from './log.ts';
 import { readManifest } from './manifest.ts';
 import type { Loss } from './losses.ts';
@@ -30,7 +30,7 @@ import { checkLostReceipts } from './lost.ts';
 import type { Opening } from './opening.ts';
 import type { Package } from './package.ts';
 import { openContainer, type NotARecord } from './reader.ts';
-import { rebuild } from './rebuild.ts';
+import { Rebuild } from './rebuild.ts';
 import { NO_REMARKS, remarksOf } from './remarks.ts';
 import { isStageAtLeast, type RecordReport, type RecordStage } from './report.ts';
 import type { MaskedRoll } from './roll.ts';
@@ -44,24 +44,31 @@ import { checkAnnex, checkCheckpoint, checkListed, checkPair, checkPaper, readLo
 export async function auditRecord(source: Source, checker: Checker, progress: OnProgress = () => {}): Promise<RecordReport | NotARecord> {
   const container = openContainer(source);
   if (typeof container === 'string') return container;
-  const work = new Work(container, progress);
+  const work = new Work(container);
   work.load();
   const setup = readSetup(work);
   const history = readLog(work, setup);
-  work.progress({ bytes: work.read, ballots: 0 });
+  progress({ bytes: work.read, ballots: 0 });
 
   const before = work.read;
   const [people, area] = [container.stream(PEOPLE), container.stream(AREA)];
-  const sides = await auditPair(people ?? EMPTY, area ?? EMPTY, checker, ({ bytes, ballots }) => {
-    work.progress({ bytes: before + bytes, ballots });
-  });
+  const rebuild = new Rebuild(work, history);
+  // The logged ballots keep pace with the archives, so that they are read while the checkers are busy.
+  const pace = container.size(CAST) / (container.size(PEOPLE) + container.size(AREA) || 1);
+  const sides = await auditPair(
+    people ?? EMPTY,
+    area ?? EMPTY,
+    checker,
+    ({ bytes, ballots }) => progress({ bytes: before + Math.round(bytes * (1 + pace)), ballots }),
+    (first, second, bytes) => rebuild.advance(first, second, bytes * pace),
+  );
   work.finish(PEOPLE, people);
   work.finish(AREA, area);
 
   checkOpening(work, setup, sides);
   checkPair(work, sides);
   if (history) checkListed(work, history, sides);
-  rebuild(work, history, sides);
+  rebuild.finish(sides);
   const lostVotes = checkLostReceipts(work, setup, history, sides);
   return { ...close(work, setup, history, sides), ...(lostVotes && { lostVotes }) };
 }
@@ -84,7 +91,6 @@ export interface Setup {
 /** An audit at work: the files of the record, as far as they were read, and every fault found so far. */
 export class Work {
   readonly container: Container;
-  readonly progress: OnProgress;
   readonly trays = new Trays<RecordCheck, RecordFinding>();
   /** Of every file read to its end. */
   readonly digests = new Map<string, DigestText>();
@@ -95,9 +101,8 @@ export class Work {
   /** Bytes read so far. */
   read = 0;
 
-  constructor(container: Container, progress: OnProgress) {
+  constructor(container: Container) {
     this.container = container;
-    this.progress = progress;
   }
 
   fail(check: RecordCheck, file: string, what: Said): void {

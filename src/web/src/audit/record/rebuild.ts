@@ -6,12 +6,14 @@ import { hex, utf8 } from '../../crypto/bytes.ts';
 import type { Election } from '../../crypto/election.ts';
 import { digest } from '../../crypto/hash.ts';
 import { writeInOrder } from '../../crypto/json.ts';
+import type { Audited, Beginning } from '../archive/audit.ts';
 import { isAtLeast } from '../archive/report.ts';
 import { TooBig, Writer } from '../archive/writer.ts';
 import { encodeTally } from '../election/tally.ts';
 import { EMPTY } from '../input.ts';
 import type { DigestText } from '../json.ts';
 import { said, type Said } from '../said.ts';
+import type { EntryStream } from '../zip/entry.ts';
 import type { Sides, Work } from './audit.ts';
 import { AREA, CAST, PEOPLE } from './files.ts';
 import { counts, timestampOf, type History, type LoggedBallot } from './log.ts';
@@ -19,50 +21,74 @@ import { badLine, Compare, Lines } from './streams.ts';
 
 /** The most bytes of a ballot: 16,384 ciphertexts and branches at less than a kilobyte each. */
 const MAX_BALLOT = 16 << 20;
-/** Lines between two notices of progress. */
-const STEP = 256;
 
 /** An archive that is being written again, and its comparison with the one in the record. */
 interface Rebuilder {
   readonly file: string;
-  readonly side: Sides[number];
+  readonly side: 0 | 1;
   readonly compare: Compare;
   readonly writer: Writer;
 }
 
-/** Reads every logged ballot once and writes both archives. */
-export function rebuild(work: Work, history: History | undefined, sides: Sides): void {
-  const stream = work.container.stream(CAST);
-  if (!history || !stream) return work.finish(CAST, stream);
-  work.trays.examine('cast', history.ballots.length);
-  let rebuilders = begin(work, history, sides);
-  const [cast, lines] = [new Cast(history), new Lines(stream, MAX_BALLOT)];
-  let bytes = work.read;
-  for (let number = 1; !cast.isHopeless; number += 1) {
-    const line = lines.next();
-    if (line === undefined) break;
-    if (line === 'bad') {
-      cast.faults.push(badLine(cast.count + 1));
-      break;
-    }
-    const ballot = cast.place(line);
-    if (ballot) cast.look(ballot, line, sides[0].facts.election);
-    if (ballot && counts(ballot) && rebuilders) {
-      try {
-        for (const { writer } of rebuilders) writer.ballot(line, ballot.sha256);
-      } catch (error) {
-        notRebuilt(work, PEOPLE, error);
-        rebuilders = undefined;
-      }
-    }
-    bytes += line.length + 1;
-    if (number % STEP === 0) work.progress({ bytes, ballots: sides[0].report.ballots });
+/** Reads every logged ballot once and writes both archives. What it finds does not depend on the steps in which it advances. */
+export class Rebuild {
+  private readonly work: Work;
+  private readonly history: History | undefined;
+  private readonly stream: EntryStream | undefined;
+  private steps: Iterator<number> | undefined;
+  private rebuilders: Rebuilder[] | undefined;
+
+  constructor(work: Work, history: History | undefined) {
+    this.work = work;
+    this.history = history;
+    this.stream = work.container.stream(CAST);
   }
-  cast.missingUpTo(history.ballots.length);
-  for (const fault of cast.faults) work.fail('cast', CAST, fault);
-  work.finish(CAST, stream);
-  const finish = history.closed === undefined ? endCancelled : end;
-  for (const rebuilder of rebuilders ?? []) finish(work, rebuilder);
+
+  /** Goes on until so many bytes of the logged ballots are read. */
+  advance(people: Beginning, area: Beginning, bytes: number): void {
+    this.steps ??= this.readCast(people, area);
+    let step;
+    do step = this.steps.next();
+    while (!step.done && step.value < bytes);
+  }
+
+  /** Reads the rest, and ends both archives. */
+  finish(sides: Sides): void {
+    this.advance(sides[0].facts, sides[1].facts, Infinity);
+    this.work.finish(CAST, this.stream);
+    const finish = this.history?.closed === undefined ? endCancelled : end;
+    for (const rebuilder of this.rebuilders ?? []) finish(this.work, rebuilder, sides[rebuilder.side]);
+  }
+
+  /** Pauses after each line, with the bytes read. */
+  private *readCast(people: Beginning, area: Beginning): Iterator<number> {
+    const { work, history, stream } = this;
+    if (!history || !stream) return;
+    work.trays.examine('cast', history.ballots.length);
+    this.rebuilders = begin(work, history, [people, area]);
+    const [cast, lines] = [new Cast(history), new Lines(stream, MAX_BALLOT)];
+    for (let bytes = 0; !cast.isHopeless; ) {
+      const line = lines.next();
+      if (line === undefined) break;
+      if (line === 'bad') {
+        cast.faults.push(badLine(cast.count + 1));
+        break;
+      }
+      const ballot = cast.place(line);
+      if (ballot) cast.look(ballot, line, people.election);
+      if (ballot && counts(ballot) && this.rebuilders) {
+        try {
+          for (const { writer } of this.rebuilders) writer.ballot(line, ballot.sha256);
+        } catch (error) {
+          notRebuilt(work, PEOPLE, error);
+          this.rebuilders = undefined;
+        }
+      }
+      yield (bytes += line.length + 1);
+    }
+    cast.missingUpTo(history.ballots.length);
+    for (const fault of cast.faults) work.fail('cast', CAST, fault);
+  }
 }
 
 function notRebuilt(work: Work, file: string, error: unknown): void {
@@ -71,13 +97,13 @@ function notRebuilt(work: Work, file: string, error: unknown): void {
 }
 
 /** Of a poll that was cancelled before its close: the archive holds the ballots so far and no sum of them. */
-function endCancelled(work: Work, { file, side, compare }: Rebuilder): void {
-  work.trays.examine('rebuilt', side.facts.ballots.length);
+function endCancelled(work: Work, { file, compare }: Rebuilder, { facts }: Audited): void {
+  work.trays.examine('rebuilt', facts.ballots.length);
   checkDifference(work, file, compare.wholeDifference());
 }
 
 /** Writes the encrypted tally, and tells where the archive is not what was written. */
-function end(work: Work, { file, side: { report, facts }, compare, writer }: Rebuilder): void {
+function end(work: Work, { file, compare, writer }: Rebuilder, { report, facts }: Audited): void {
   work.trays.examine('rebuilt', facts.ballots.length);
   try {
     writer.encryptedTally(utf8(writeInOrder(encodeTally(facts.tally))), report.counted.voters, report.counted.weight);
@@ -103,15 +129,15 @@ function checkDifference(work: Work, file: string, offset: number | undefined): 
 }
 
 /** Begins both archives by what the log and the archives' own setups say; none if the voting never ended. */
-function begin(work: Work, history: History, sides: Sides): Rebuilder[] | undefined {
+function begin(work: Work, history: History, sides: readonly [Beginning, Beginning]): Rebuilder[] | undefined {
   const time = timestampOf(history);
   if (time === undefined) return undefined;
-  const { election, trustees } = sides[0].facts.setup;
+  const { election, trustees } = sides[0].setup;
   try {
-    return sides.map((side, index) => {
-      const file = index === 0 ? PEOPLE : AREA;
+    return ([0, 1] as const).map((side) => {
+      const file = side === 0 ? PEOPLE : AREA;
       const compare = new Compare(work.container.stream(file)?.undigested ?? EMPTY);
-      const { credentials } = side.facts.setup;
+      const { credentials } = sides[side].setup;
       return { file, side, compare, writer: new Writer(compare, time, { election, trustees, credentials }) };
     });
   } catch (error) {
