@@ -4,26 +4,33 @@
  * There is one point in hand, of which tables are made, and one sum, to which multiples are added from tables. The caller says where
  * in the memory a table stands, from `free` on.
  */
-import { ELEMENT, read, write } from './field';
-import { addTo, double, isIdentity, POINT, prepareAddend, recoverX, setIdentity, Y } from './point';
+import { copy, ELEMENT, read, write } from './field';
+import { addTo, compressAll, double, extendAffine, isIdentity, POINT, prepareAddend, recoverX, setIdentity, Y } from './point';
 
 /** Bits of a digit for a table of multiples, digits of a scalar, and multiples for each. */
-const WINDOW = 11;
-const ROWS: usize = 24;
+const WINDOW = 10;
+const ROWS: usize = 26;
 const ROW: usize = 1 << (WINDOW - 1);
 
-/** Four numbers of 32 little-endian bytes, in and out: a scalar below 2^253, or y, or X, Y, Z and T. */
+/** Four numbers of 32 little-endian bytes, in and out: a scalar below 2^253, or y, or x and y, or X, Y, Z and T. */
 export const numbers = memory.data(4 * 32, 8);
 export const free = (__heap_base + 63) & ~63;
 /** Bytes of the tables. */
 export const powersSize: usize = 64 * POINT;
 export const multiplesSize: usize = ROWS * ROW * POINT;
+/** Sums that can be kept to be encoded together, and their texts, of 64 ASCII digits each. */
+export const mostKept = 128;
+export const texts = memory.data(64 * mostKept);
 
-const HAND = memory.data(i32(POINT));
-const SUM = memory.data(i32(POINT));
-const RUNNING = memory.data(i32(POINT));
-const ADDEND = memory.data(i32(POINT));
+const KEPT = memory.data(mostKept * i32(POINT), 8);
+const COMPRESSED = memory.data(32 * mostKept, 4);
+const HAND = memory.data(i32(POINT), 8);
+const SUM = memory.data(i32(POINT), 8);
+const RUNNING = memory.data(i32(POINT), 8);
+const ADDEND = memory.data(i32(POINT), 8);
 const DIGITS = memory.data(2 * 64, 2);
+/** For k from 0 to 8, a word with a bit for each digit that is ±k. */
+const PLACES = memory.data(8 * 9, 8);
 
 /** Takes the point in `numbers` in hand. */
 export function takePoint(): void {
@@ -46,7 +53,7 @@ export function makePowers(table: usize): void {
   }
 }
 
-/** The table of k·2048^i·P for i < 24 and k from 1 to 1024. Uses up the point in hand. */
+/** The table of k·1024^i·P for i < 26 and k from 1 to 512. Uses up the point in hand. */
 export function makeMultiples(table: usize): void {
   for (let i: usize = 0; i < ROWS; i++) {
     const row = table + i * ROW * POINT;
@@ -59,6 +66,15 @@ export function makeMultiples(table: usize): void {
   }
 }
 
+/** Adds the point whose x and y are in `numbers`. Takes it in hand. */
+export function addAffine(): void {
+  read(HAND, numbers);
+  read(HAND + Y, numbers + 32);
+  extendAffine(HAND);
+  prepareAddend(ADDEND, HAND);
+  addTo(SUM, ADDEND, false);
+}
+
 export function clearSum(): void {
   setIdentity(SUM);
 }
@@ -66,11 +82,16 @@ export function clearSum(): void {
 /** Adds n·P for the n in `numbers`. A power whose digit is ±k enters the running sum when that will be added k more times. */
 export function addByPowers(table: usize): void {
   cutDigits(4);
+  for (let k = 0; k <= 8; k++) store<u64>(PLACES + 8 * k, 0);
+  for (let i: usize = 0; i < 64; i++) {
+    const word = PLACES + 8 * abs(readDigit(i));
+    store<u64>(word, load<u64>(word) | (u64(1) << i));
+  }
   setIdentity(RUNNING);
   for (let k = 8; k > 0; k--) {
-    for (let i: usize = 0; i < 64; i++) {
-      const digit = i32(load<i16>(DIGITS + 2 * i));
-      if (abs(digit) == k) addTo(RUNNING, table + i * POINT, digit < 0);
+    for (let places = load<u64>(PLACES + 8 * k); places != 0; places &= places - 1) {
+      const i = usize(ctz(places));
+      addTo(RUNNING, table + i * POINT, readDigit(i) < 0);
     }
     prepareAddend(ADDEND, RUNNING);
     addTo(SUM, ADDEND, false);
@@ -80,10 +101,20 @@ export function addByPowers(table: usize): void {
 /** Adds n·P for the n in `numbers`, with one addition for each of its digits. */
 export function addByMultiples(table: usize): void {
   cutDigits(WINDOW);
-  for (let i: usize = 0; i < ROWS; i++) {
-    const digit = i32(load<i16>(DIGITS + 2 * i));
-    if (digit != 0) addTo(SUM, table + (i * ROW + usize(abs(digit) - 1)) * POINT, digit < 0);
-  }
+  for (let i: usize = 0; i < ROWS; i++) if (readDigit(i) != 0) warmCache(findMultiple(table, i));
+  for (let i: usize = 0; i < ROWS; i++) if (readDigit(i) != 0) addTo(SUM, findMultiple(table, i), readDigit(i) < 0);
+}
+
+function findMultiple(table: usize, row: usize): usize {
+  return table + (row * ROW + usize(abs(readDigit(row)) - 1)) * POINT;
+}
+
+/**
+ * Changes no result. Tables are larger than the processor's cache, and it waits for many addends at once hardly longer than for one.
+ * What is read goes to scratch space, or compilers would leave the reading out.
+ */
+function warmCache(addend: usize): void {
+  for (let at: usize = 0; at < POINT; at += 64) store<i64>(ADDEND + at, load<i64>(addend + at));
 }
 
 export function isSumIdentity(): bool {
@@ -94,8 +125,26 @@ export function writeSum(): void {
   writePoint(SUM);
 }
 
+export function keepSum(index: usize): void {
+  for (let at: usize = 0; at < POINT; at += ELEMENT) copy(KEPT + index * POINT + at, SUM + at);
+}
+
+/** Writes the `texts` of the first sums that were kept: their bytes as a little-endian number, in hexadecimal. */
+export function encodeKept(count: usize): void {
+  compressAll(COMPRESSED, KEPT, count);
+  for (let at: usize = 0; at < 64 * count; at++) {
+    const digit = (u32(load<u8>(COMPRESSED + (at >> 1))) >> (4 * u32(at & 1))) & 15;
+    // Each text from its end; '0' is 48 and 'a' is 87 + 10.
+    store<u8>(texts + (at ^ 63), digit + select(48, 87, digit < 10));
+  }
+}
+
 function writePoint(point: usize): void {
   for (let i: usize = 0; i < 4; i++) write(numbers + 32 * i, point + i * ELEMENT);
+}
+
+function readDigit(index: usize): i32 {
+  return load<i16>(DIGITS + 2 * index);
 }
 
 /** The scalar in digits from −2^(bits − 1) to 2^(bits − 1) − 1. It is below 2^253, so the last one leaves no carry. */

@@ -1,14 +1,15 @@
 /**
  * Integers modulo p = 2^255 − 19, in AssemblyScript. For public values only: the time depends on them.
  *
- * An element is the address of nine signed limbs of 32 bits, and stands for Σ limb_i·2^(29·i). `out` may be an operand.
+ * An element is the address of nine signed limbs, and stands for Σ limb_i·2^(29·i). `out` may be an operand. A limb would fit into
+ * 32 bits, but has the 64 in which it is multiplied: widening it each time costs a twentieth.
  *
  * An element is tight if −2^16 < limb < 2^29 + 2^16, and has weight w if |limb| < w·(2^29 + 2^17). Functions take and give tight
  * elements, unless they say otherwise.
  */
 
 /** Bytes of an element. */
-export const ELEMENT: usize = 36;
+export const ELEMENT: usize = 72;
 
 const BITS: i64 = 29;
 const MASK: i64 = (1 << BITS) - 1;
@@ -17,18 +18,18 @@ const WRAP: i64 = 19 << 6;
 /** Bits of the last limb that are below 2^255. */
 const TOP: i64 = 23;
 
-export const ZERO = memory.data<i32>([0, 0, 0, 0, 0, 0, 0, 0, 0]);
-export const ONE = memory.data<i32>([1, 0, 0, 0, 0, 0, 0, 0, 0]);
+export const ZERO = memory.data<i64>([0, 0, 0, 0, 0, 0, 0, 0, 0]);
+export const ONE = memory.data<i64>([1, 0, 0, 0, 0, 0, 0, 0, 0]);
 
 @inline
 function limb(a: usize, index: usize): i64 {
-  return i64(load<i32>(a + 4 * index));
+  return load<i64>(a + 8 * index);
 }
 
 /** Keeps the lowest 29 bits of a sum as a limb, and returns the carry. */
 @inline
 function put(out: usize, index: usize, sum: i64): i64 {
-  store<i32>(out + 4 * index, i32(sum & MASK));
+  store<i64>(out + 8 * index, sum & MASK);
   return sum >> BITS;
 }
 
@@ -36,11 +37,11 @@ function put(out: usize, index: usize, sum: i64): i64 {
 @inline
 function wrap(out: usize, carry: i64): void {
   const rest = put(out, 0, limb(out, 0) + WRAP * carry);
-  store<i32>(out + 4, i32(limb(out, 1) + rest));
+  store<i64>(out + 8, limb(out, 1) + rest);
 }
 
 export function copy(out: usize, a: usize): void {
-  for (let at: usize = 0; at < ELEMENT; at += 4) store<i32>(out + at, load<i32>(a + at));
+  for (let at: usize = 0; at < ELEMENT; at += 8) store<i64>(out + at, load<i64>(a + at));
 }
 
 /** a + b. Every carry is between −2 and 2, so the last one changes limb 0 by less than 2^12. */
@@ -54,7 +55,7 @@ export function add(out: usize, a: usize, b: usize): void {
   carry = put(out, 6, limb(a, 6) + limb(b, 6) + carry);
   carry = put(out, 7, limb(a, 7) + limb(b, 7) + carry);
   carry = put(out, 8, limb(a, 8) + limb(b, 8) + carry);
-  store<i32>(out, i32(limb(out, 0) + WRAP * carry));
+  store<i64>(out, limb(out, 0) + WRAP * carry);
 }
 
 /** a − b, with the bounds of {@link add}. */
@@ -68,33 +69,35 @@ export function subtract(out: usize, a: usize, b: usize): void {
   carry = put(out, 6, limb(a, 6) - limb(b, 6) + carry);
   carry = put(out, 7, limb(a, 7) - limb(b, 7) + carry);
   carry = put(out, 8, limb(a, 8) - limb(b, 8) + carry);
-  store<i32>(out, i32(limb(out, 0) + WRAP * carry));
+  store<i64>(out, limb(out, 0) + WRAP * carry);
 }
 
 /** a + b without carries: the weights add up, to 3 at most. */
+@inline
 export function addLoosely(out: usize, a: usize, b: usize): void {
-  store<i32>(out, load<i32>(a, 0) + load<i32>(b, 0), 0);
-  store<i32>(out, load<i32>(a, 4) + load<i32>(b, 4), 4);
-  store<i32>(out, load<i32>(a, 8) + load<i32>(b, 8), 8);
-  store<i32>(out, load<i32>(a, 12) + load<i32>(b, 12), 12);
-  store<i32>(out, load<i32>(a, 16) + load<i32>(b, 16), 16);
-  store<i32>(out, load<i32>(a, 20) + load<i32>(b, 20), 20);
-  store<i32>(out, load<i32>(a, 24) + load<i32>(b, 24), 24);
-  store<i32>(out, load<i32>(a, 28) + load<i32>(b, 28), 28);
-  store<i32>(out, load<i32>(a, 32) + load<i32>(b, 32), 32);
+  store<i64>(out, load<i64>(a, 0) + load<i64>(b, 0), 0);
+  store<i64>(out, load<i64>(a, 8) + load<i64>(b, 8), 8);
+  store<i64>(out, load<i64>(a, 16) + load<i64>(b, 16), 16);
+  store<i64>(out, load<i64>(a, 24) + load<i64>(b, 24), 24);
+  store<i64>(out, load<i64>(a, 32) + load<i64>(b, 32), 32);
+  store<i64>(out, load<i64>(a, 40) + load<i64>(b, 40), 40);
+  store<i64>(out, load<i64>(a, 48) + load<i64>(b, 48), 48);
+  store<i64>(out, load<i64>(a, 56) + load<i64>(b, 56), 56);
+  store<i64>(out, load<i64>(a, 64) + load<i64>(b, 64), 64);
 }
 
 /** a − b without carries: of tight elements, it has weight 1. */
+@inline
 export function subtractLoosely(out: usize, a: usize, b: usize): void {
-  store<i32>(out, load<i32>(a, 0) - load<i32>(b, 0), 0);
-  store<i32>(out, load<i32>(a, 4) - load<i32>(b, 4), 4);
-  store<i32>(out, load<i32>(a, 8) - load<i32>(b, 8), 8);
-  store<i32>(out, load<i32>(a, 12) - load<i32>(b, 12), 12);
-  store<i32>(out, load<i32>(a, 16) - load<i32>(b, 16), 16);
-  store<i32>(out, load<i32>(a, 20) - load<i32>(b, 20), 20);
-  store<i32>(out, load<i32>(a, 24) - load<i32>(b, 24), 24);
-  store<i32>(out, load<i32>(a, 28) - load<i32>(b, 28), 28);
-  store<i32>(out, load<i32>(a, 32) - load<i32>(b, 32), 32);
+  store<i64>(out, load<i64>(a, 0) - load<i64>(b, 0), 0);
+  store<i64>(out, load<i64>(a, 8) - load<i64>(b, 8), 8);
+  store<i64>(out, load<i64>(a, 16) - load<i64>(b, 16), 16);
+  store<i64>(out, load<i64>(a, 24) - load<i64>(b, 24), 24);
+  store<i64>(out, load<i64>(a, 32) - load<i64>(b, 32), 32);
+  store<i64>(out, load<i64>(a, 40) - load<i64>(b, 40), 40);
+  store<i64>(out, load<i64>(a, 48) - load<i64>(b, 48), 48);
+  store<i64>(out, load<i64>(a, 56) - load<i64>(b, 56), 56);
+  store<i64>(out, load<i64>(a, 64) - load<i64>(b, 64), 64);
 }
 
 /**
@@ -151,7 +154,7 @@ export function square(out: usize, a: usize): void {
   wrap(out, put(out, 8, carry + WRAP * (high >> BITS)));
 }
 
-const SQUARED = memory.data(i32(ELEMENT));
+const SQUARED = memory.data(i32(ELEMENT), 8);
 
 /** a^(2^times)·b, for times ≥ 1. */
 function squareAndMultiply(out: usize, a: usize, times: i32, b: usize): void {
@@ -160,8 +163,8 @@ function squareAndMultiply(out: usize, a: usize, times: i32, b: usize): void {
   multiply(out, SQUARED, b);
 }
 
-const POWER = memory.data(i32(ELEMENT));
-const KEPT = memory.data(i32(ELEMENT));
+const POWER = memory.data(i32(ELEMENT), 8);
+const KEPT = memory.data(i32(ELEMENT), 8);
 
 /** a^((p − 5)/8). The exponent is 250 ones and then 01; the comments count the ones so far. */
 export function raiseForRoot(out: usize, a: usize): void {
@@ -176,6 +179,13 @@ export function raiseForRoot(out: usize, a: usize): void {
   squareAndMultiply(POWER, POWER, 25, KEPT); // 125
   squareAndMultiply(POWER, POWER, 125, POWER); // 250
   squareAndMultiply(out, POWER, 2, a);
+}
+
+/** 1/a = a^(p − 2), and p − 2 is (p − 5)/8 followed by the bits 011. */
+export function invert(out: usize, a: usize): void {
+  raiseForRoot(POWER, a);
+  squareAndMultiply(POWER, POWER, 2, a);
+  squareAndMultiply(out, POWER, 1, a);
 }
 
 /** Adds a small number, keeps the lowest 255 bits, and returns how many times 2^255 was taken away. */
@@ -193,7 +203,7 @@ function reduce(a: usize): void {
   if (cut(a, 19) == 0) cut(a, -19);
 }
 
-const DIFFERENCE = memory.data(i32(ELEMENT));
+const DIFFERENCE = memory.data(i32(ELEMENT), 8);
 
 export function areEqual(a: usize, b: usize): bool {
   subtract(DIFFERENCE, a, b);

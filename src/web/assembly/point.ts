@@ -5,8 +5,8 @@
  * A point is the address of four elements X, Y, Z, T with x = X/Z, y = Y/Z and x·y = T/Z. An addend is a point prepared for being
  * added: Y − X, Y + X, 2·Z and 2·d·T in their places. All are tight; a number behind a line is the weight of a result that is not.
  */
-import { add, addLoosely, multiply, raiseForRoot, square, subtract, subtractLoosely } from './field';
-import { areEqual, copy, ELEMENT, isOdd, ONE, ZERO } from './field';
+import { add, addLoosely, invert, multiply, raiseForRoot, square, subtract, subtractLoosely } from './field';
+import { areEqual, copy, ELEMENT, isOdd, ONE, write, ZERO } from './field';
 
 /** Bytes of a point or an addend. */
 export const POINT: usize = 4 * ELEMENT;
@@ -16,27 +16,27 @@ const Z: usize = 2 * ELEMENT;
 const T: usize = 3 * ELEMENT;
 
 /** d = −121665/121666. */
-const CURVE_D = memory.data<i32>([
+const CURVE_D = memory.data<i64>([
   0x135978a3, 0x0f5a6e50, 0x10762add, 0x00149a82, 0x1e898007, 0x003cbbbc, 0x19ce331d, 0x1dc56dff, 0x0052036c,
 ]);
-const TWICE_D = memory.data<i32>([
+const TWICE_D = memory.data<i64>([
   0x06b2f159, 0x1eb4dca1, 0x00ec55ba, 0x00293505, 0x1d13000e, 0x00797779, 0x139c663a, 0x1b8adbff, 0x002406d9,
 ]);
 /** 2^((p − 1)/4). */
-const ROOT_OF_MINUS_ONE = memory.data<i32>([
+const ROOT_OF_MINUS_ONE = memory.data<i64>([
   0x0a0ea0b0, 0x0770d93a, 0x0bf91e31, 0x06300d5a, 0x1d7a72f4, 0x004c9efd, 0x1c2cad34, 0x1009f83b, 0x002b8324,
 ]);
 
-const A = memory.data(i32(ELEMENT));
-const B = memory.data(i32(ELEMENT));
-const C = memory.data(i32(ELEMENT));
-const D = memory.data(i32(ELEMENT));
-const E = memory.data(i32(ELEMENT));
-const F = memory.data(i32(ELEMENT));
-const G = memory.data(i32(ELEMENT));
-const H = memory.data(i32(ELEMENT));
-const U = memory.data(i32(ELEMENT));
-const V = memory.data(i32(ELEMENT));
+const A = memory.data(i32(ELEMENT), 8);
+const B = memory.data(i32(ELEMENT), 8);
+const C = memory.data(i32(ELEMENT), 8);
+const D = memory.data(i32(ELEMENT), 8);
+const E = memory.data(i32(ELEMENT), 8);
+const F = memory.data(i32(ELEMENT), 8);
+const G = memory.data(i32(ELEMENT), 8);
+const H = memory.data(i32(ELEMENT), 8);
+const U = memory.data(i32(ELEMENT), 8);
+const V = memory.data(i32(ELEMENT), 8);
 
 export function setIdentity(point: usize): void {
   copy(point + X, ZERO);
@@ -95,6 +95,34 @@ export function double(point: usize, times: i32): void {
   multiply(point + T, E, H);
 }
 
+/**
+ * Writes a row of points in 32 bytes each (section 5.1.2) and uses them up. One inversion serves all: T takes the product of the Z before
+ * it, and on the way back A is the inverse of T·Z. No Z is 0, because the formulas are complete.
+ */
+export function compressAll(bytes: usize, points: usize, count: usize): void {
+  copy(A, ONE);
+  for (let point = points; point < points + count * POINT; point += POINT) {
+    copy(point + T, A);
+    multiply(A, A, point + Z);
+  }
+  invert(A, A);
+  while (count-- > 0) {
+    const point = points + count * POINT, out = bytes + 32 * count;
+    multiply(B, A, point + T);
+    multiply(A, A, point + Z);
+    multiply(C, B, point + Y);
+    write(out, C);
+    multiply(C, B, point + X);
+    if (isOdd(C)) store<u8>(out + 31, load<u8>(out + 31) | 0x80);
+  }
+}
+
+/** Completes a point of which X and Y are given, with Z = 1. */
+export function extendAffine(point: usize): void {
+  copy(point + Z, ONE);
+  multiply(point + T, point + X, point + Y);
+}
+
 /** Completes a point of which Y is given, with Z = 1. False if the curve has none with such an x. */
 export function recoverX(point: usize, isXOdd: bool): bool {
   const x = point + X;
@@ -113,8 +141,7 @@ export function recoverX(point: usize, isXOdd: bool): bool {
   multiply(x, A, B);
   if (!isRoot(x)) multiply(x, x, ROOT_OF_MINUS_ONE);
   if (isOdd(x) != isXOdd) subtract(x, ZERO, x);
-  copy(point + Z, ONE);
-  multiply(point + T, x, point + Y);
+  extendAffine(point);
   return isRoot(x) && isOdd(x) == isXOdd;
 }
 

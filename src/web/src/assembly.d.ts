@@ -1,4 +1,4 @@
-/** AssemblyScript compiled to WebAssembly, in base64 (`tools/assembly.ts`). */
+/** AssemblyScript compiled to WebAssembly, in hexadecimal digits (`tools/assembly.ts`). */
 declare module '*?assembly' {
   const code: string;
   export default code;

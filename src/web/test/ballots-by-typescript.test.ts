@@ -6,6 +6,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { trackerOf } from '../src/crypto/ballot/format.ts';
 import { hex, utf8 } from '../src/crypto/bytes.ts';
 import { checkBallot } from '../src/crypto/ballot/check.ts';
 import { Sealed, rebuildHash } from '../src/crypto/ballot/seal.ts';
@@ -50,7 +51,8 @@ function cast(name: string, questions: readonly Question[], marks: readonly (rea
   const seed = random(32);
   const sealed = Sealed.seal(parsed, key.credential, selectionsOf(marks), () => seed.slice());
   const made = sealed.cast(key, random);
-  expect(checkBallot(parsed, utf8(made.ballot)).tracker).toBe(made.tracker);
+  expect(checkBallot(parsed, utf8(made.ballot)).credential).toBe(key.credential);
+  expect(trackerOf(made.ballot)).toBe(made.tracker);
   return { name, election: text, selections: marks, seed: hex(seed), hash: sealed.hash, ...made };
 }
 

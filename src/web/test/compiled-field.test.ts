@@ -4,16 +4,17 @@ import code from '../assembly/field.ts?assembly';
 import { randomScalar } from '../src/crypto/random.ts';
 import { namedSource } from './support.ts';
 
-type Name = 'add' | 'subtract' | 'multiply' | 'square' | 'areEqual' | 'isOdd' | 'read' | 'write';
+type Name = 'add' | 'subtract' | 'multiply' | 'square' | 'invert' | 'areEqual' | 'isOdd' | 'read' | 'write';
 type Field = Record<Name, (...addresses: number[]) => number> & { memory: WebAssembly.Memory };
-const field = new WebAssembly.Instance(new WebAssembly.Module(Buffer.from(code, 'base64'))).exports as Field;
+const field = new WebAssembly.Instance(new WebAssembly.Module(Buffer.from(code, 'hex'))).exports as Field;
 
 const P = 2n ** 255n - 19n;
 const [LEAST, MOST] = [1 - 2 ** 16, 2 ** 29 + 2 ** 16 - 1];
 const [A, B] = [32_000, 33_000];
-const limbsAt = (address: number) => new Int32Array(field.memory.buffer, address, 9);
+const limbsAt = (address: number) => new BigInt64Array(field.memory.buffer, address, 9);
+const setLimbs = (address: number, limbs: number[]) => limbsAt(address).set(limbs.map(BigInt));
 const reduce = (n: bigint): bigint => ((n % P) + P) % P;
-const valueAt = (address: number): bigint => reduce(limbsAt(address).reduceRight((sum, limb) => (sum << 29n) + BigInt(limb), 0n));
+const valueAt = (address: number): bigint => reduce(limbsAt(address).reduceRight((sum, limb) => (sum << 29n) + limb, 0n));
 const limbsOf = (n: bigint): number[] => Array.from({ length: 9 }, (_, i) => Number(i < 8 ? BigInt.asUintN(29, n >> BigInt(29 * i)) : n >> 232n));
 
 const random = namedSource('field');
@@ -39,8 +40,8 @@ it.each([
   ['square', (a: bigint) => a * a, weigh(1), elements.slice(0, 1)],
 ] as const)('%s is right and gives a tight element', (name, compute, left, right) => {
   const isWrong = (a: number[], b: number[]): boolean => {
-    limbsAt(A).set(a);
-    limbsAt(B).set(b);
+    setLimbs(A, a);
+    setLimbs(B, b);
     const expected = reduce(compute(valueAt(A), valueAt(B)));
     field[name](A, A, B);
     return valueAt(A) !== expected || limbsAt(A).some((limb) => limb < LEAST || limb > MOST);
@@ -48,19 +49,28 @@ it.each([
   expect(left.filter((a) => right.some((b) => isWrong(a, b)))).toEqual([]);
 });
 
+it('inverts every element but 0', () => {
+  for (const element of elements) {
+    setLimbs(A, element);
+    const value = valueAt(A);
+    field.invert(A, A);
+    expect(reduce(value * valueAt(A))).toBe(value === 0n ? 0n : 1n);
+  }
+});
+
 it('all forms of a number are equal, and have the same sign and bytes', () => {
   for (const element of elements) {
-    limbsAt(A).set(element);
+    setLimbs(A, element);
     const value = valueAt(A);
     for (const more of [0n, ...element.map((_, i) => 1n << BigInt(29 * i))]) {
-      limbsAt(B).set(limbsOf(value + more));
+      setLimbs(B, limbsOf(value + more));
       expect(field.areEqual(A, B)).toBe(Number(more === 0n));
     }
     expect(field.isOdd(A)).toBe(Number(value & 1n));
-    limbsAt(A).set(element);
+    setLimbs(A, element);
     field.write(B, A);
     expect(Buffer.from(field.memory.buffer.slice(B, B + 32)).reverse().toString('hex')).toBe(value.toString(16).padStart(64, '0'));
-    limbsAt(A).fill(7);
+    limbsAt(A).fill(7n);
     field.read(A, B);
     expect(valueAt(A)).toBe(value);
   }

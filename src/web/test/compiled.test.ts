@@ -3,10 +3,11 @@ import { createHash } from 'node:crypto';
 import { ed25519, ED25519_TORSION_SUBGROUP } from '@noble/curves/ed25519.js';
 import { afterEach, expect, it, vi } from 'vitest';
 import { checkOne } from '../src/audit/checker.ts';
+import { BallotBox } from '../src/audit/election/ballot-box.ts';
 import { hex, utf8 } from '../src/crypto/bytes.ts';
 import { compileArithmetic, compileSha256, useCompiled } from '../src/crypto/compiled.ts';
 import { Election } from '../src/crypto/election.ts';
-import { decode, encode, FixedBase, GENERATOR, GENERATOR_BASE, IDENTITY, Multiplied, PLAIN, useArithmetic } from '../src/crypto/group.ts';
+import { decode, encode, FixedBase, GENERATOR, GENERATOR_BASE, IDENTITY, Multiplied, packPoints, PLAIN, useArithmetic } from '../src/crypto/group.ts';
 import type { Point, Term } from '../src/crypto/group.ts';
 import { randomScalar } from '../src/crypto/random.ts';
 import { Q } from '../src/crypto/scalar.ts';
@@ -19,7 +20,11 @@ const drawPoint = (): Point => GENERATOR_BASE.times(randomScalar(random));
 const SMALL = ED25519_TORSION_SUBGROUP.map((text) => ed25519.Point.fromHex(text));
 /** Adding G uses all four coordinates, so a wrong T shows too. */
 const describePoint = (point: Point | undefined) => point && [point.toAffine(), point.add(GENERATOR).toAffine()];
-const expectSame = (...terms: Term[]): void => expect(describePoint(compiled.sum(terms))).toEqual(describePoint(PLAIN.sum(terms)));
+
+function expectSame(...terms: Term[]): void {
+  expect(describePoint(compiled.sum(terms))).toEqual(describePoint(PLAIN.sum(terms)));
+  expect(compiled.encodeSums([terms])).toEqual(PLAIN.encodeSums([terms]));
+}
 
 afterEach(() => {
   useArithmetic(PLAIN);
@@ -53,9 +58,9 @@ it('multiplies alike, by every digit at every place', () => {
 });
 
 it('has every multiple of a fixed base in its place', () => {
-  const ones = 2n ** 253n / 2047n;
+  const ones = 2n ** 250n / 1023n;
   const step = new Multiplied(GENERATOR).times(ones);
-  for (let [digit, expected] = [0n, IDENTITY]; digit < 2048n; digit += 1n, expected = expected.add(step)) {
+  for (let [digit, expected] = [0n, IDENTITY]; digit < 1024n; digit += 1n, expected = expected.add(step)) {
     expect(encode(compiled.sum([[digit * ones, GENERATOR_BASE]]))).toBe(encode(expected));
   }
 });
@@ -81,12 +86,44 @@ it('takes no table for that of another point when there are more points than roo
   expect(encode(compiled.sum(terms))).toBe(encode(GENERATOR_BASE.times(total % Q)));
 });
 
+it('encodes any number of sums alike, the identity among them', () => {
+  const sums = Array.from({ length: 300 }, (_, index): Term[] => (index % 50 === 1 ? [] : [[randomScalar(random), GENERATOR_BASE]]));
+  const expected = PLAIN.encodeSums(sums);
+  for (const count of [300, 0, 1, 2, 127, 128, 129, 256]) expect(compiled.encodeSums(sums.slice(0, count))).toEqual(expected.slice(0, count));
+});
+
+it.each([[[]], [[0n]], [[1n]], [[0n, 1024n]], [[1n, 1n, 8956n, 2n ** 62n - 1n, 2n ** 61n]]])('counts the last ballots with the weights %s', (weights) => {
+  const election = Election.parse(utf8(vectors<{ attacked: { election: string } }>('ballots-by-typescript.json').attacked.election));
+  const box = new BallotBox(election);
+  const tally = () => box.tally().flat().flatMap(({ alpha, beta }) => [encode(alpha), encode(beta)]);
+  const columns = tally().map((_, column) => BigInt(column));
+  const multiplyColumns = (x: bigint) => columns.map((column) => GENERATOR_BASE.times((x * column) % Q));
+  let total = 0n;
+  weights.forEach((weight, position) => {
+    const last = BigInt(position + 1);
+    for (const x of [99n, last]) box.count(position, weight, packPoints(multiplyColumns(x)));
+    total += weight * last;
+  });
+  for (const arithmetic of [PLAIN, compiled]) {
+    useArithmetic(arithmetic);
+    expect(tally()).toEqual(multiplyColumns(total).map(encode));
+  }
+});
+
+it('hashes texts as Node.js does, wherever a piece ends in a character', () => {
+  const sha256 = compileSha256();
+  const long = Array.from({ length: 14 }, (_, shift) => 'a'.repeat(shift) + 'é业𠮷\ud800a'.repeat(4000));
+  for (const text of [...Array.from({ length: 130 }, (_, length) => 'a'.repeat(length)), 'a'.repeat(16_384), ...long]) {
+    expect(hex(sha256.digestText(text))).toBe(createHash('sha256').update(text).digest('hex'));
+  }
+});
+
 it('hashes every length as Node.js does, in any pieces and several at a time', () => {
-  const begin = compileSha256();
+  const sha256 = compileSha256();
   const bytes = createHash('shake256', { outputLength: 70_000 }).digest();
   for (const length of [...new Array<number>(200).keys(), 16_383, 16_384, 16_385, 16_447, 16_448, bytes.length]) {
     const message = bytes.subarray(0, length);
-    const hashes = [0, 1, 55, 63, 64, 65, 20_001].map((cut) => ({ cut, hash: begin() }));
+    const hashes = [0, 1, 55, 63, 64, 65, 20_001].map((cut) => ({ cut, hash: sha256.begin() }));
     for (const { cut, hash } of hashes) hash.update(message.subarray(0, cut));
     for (const { cut, hash } of hashes) hash.update(message.subarray(cut));
     expect(new Set(hashes.map(({ hash }) => hex(hash.digest())))).toEqual(new Set([createHash('sha256').update(message).digest('hex')]));

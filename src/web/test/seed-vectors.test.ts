@@ -1,6 +1,6 @@
 /** tests/vectors/ballot-seed-v1.json: ballots sealed here from a seed are those of the Rust implementation, byte for byte. */
 import { describe, expect, it } from 'vitest';
-import { fromHex, hex, utf8 } from '../src/crypto/bytes.ts';
+import { fromHex, utf8 } from '../src/crypto/bytes.ts';
 import { checkBallot } from '../src/crypto/ballot/check.ts';
 import { readBallot, trackerOf, writeBallot } from '../src/crypto/ballot/format.ts';
 import { build, rebuildHash, Sealed } from '../src/crypto/ballot/seal.ts';
@@ -62,8 +62,7 @@ describe.each(ballots)('$name', (vector) => {
     expect([cast.tracker, trackerOf(cast.ballot)]).toEqual([vector.tracker, vector.tracker]);
 
     const checked = checkBallot(election, utf8(cast.ballot));
-    expect([checked.credential, checked.tracker]).toEqual([vector.credential, vector.tracker]);
-    expect(hex(checked.digest)).toHaveLength(64);
+    expect(checked.credential).toBe(vector.credential);
     expect(cast.hints).toBe(hintsOf(election, utf8(cast.ballot)));
   });
 

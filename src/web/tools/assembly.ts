@@ -1,7 +1,7 @@
 /**
  * Compiles the AssemblyScript in `assembly/` while the pages are built or tested: `import code from './index.ts?assembly'` is the
- * WebAssembly in base64. No compiled code is kept in the repository. A configuration that builds the workers of an audit
- * needs `worker: { plugins: () => [assembly()] }`.
+ * WebAssembly in hexadecimal digits, which compress better than base64. No compiled code is kept in the repository. A configuration
+ * that builds the workers of an audit needs `worker: { plugins: () => [assembly()] }`.
  */
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -21,7 +21,7 @@ export const assembly = (): Plugin => ({
   enforce: 'pre',
   load: {
     filter: { id: /\?assembly$/ },
-    handler: (id) => `export default '${compileOnce(id.slice(0, -MARK.length)).toString('base64')}';`,
+    handler: (id) => `export default '${compileOnce(id.slice(0, -MARK.length)).toString('hex')}';`,
   },
 });
 

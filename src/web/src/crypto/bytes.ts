@@ -15,11 +15,12 @@ export function textOf(bytes: Uint8Array): string | undefined {
 }
 
 const HEX = /^(?:[0-9a-f]{2})*$/;
+const DIGITS = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
 
 /** Lower-case hexadecimal digits. */
 export function hex(bytes: Uint8Array): string {
   let text = '';
-  for (const byte of bytes) text += byte.toString(16).padStart(2, '0');
+  for (const byte of bytes) text += DIGITS[byte] as string;
   return text;
 }
 

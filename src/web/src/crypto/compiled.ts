@@ -3,14 +3,14 @@
  * it: only what `group.ts` calls {@link Arithmetic} is replaced, and SHA-256.
  */
 import code from '../../assembly/index.ts?assembly';
-import { fromBase64, same } from './bytes.ts';
+import { fromHex, hex, same, textOf } from './bytes.ts';
 import { encode, FixedBase, GENERATOR, GENERATOR_EIGHTH, Multiplied, pointOfCoordinates, useArithmetic } from './group.ts';
-import type { Arithmetic, Point } from './group.ts';
-import { digest, useSha256, type Sha256 } from './hash.ts';
+import type { Arithmetic, Point, PointText, Term } from './group.ts';
+import { digestOfText, useSha256, type Hashing, type Sha256 } from './hash.ts';
 import { Q } from './scalar.ts';
 
 /** The exports of `assembly/curve.ts`, which describes them. */
-interface Curve extends Record<'numbers' | 'free' | 'powersSize' | 'multiplesSize', { readonly value: number }> {
+interface Curve extends Record<'numbers' | 'free' | 'powersSize' | 'multiplesSize' | 'mostKept' | 'texts', { readonly value: number }> {
   readonly memory: WebAssembly.Memory;
   readonly takePoint: () => void;
   readonly decompress: (isXOdd: boolean) => 0 | 1;
@@ -19,8 +19,11 @@ interface Curve extends Record<'numbers' | 'free' | 'powersSize' | 'multiplesSiz
   readonly clearSum: () => void;
   readonly addByPowers: (table: number) => void;
   readonly addByMultiples: (table: number) => void;
+  readonly addAffine: () => void;
   readonly isSumIdentity: () => 0 | 1;
   readonly writeSum: () => void;
+  readonly keepSum: (index: number) => void;
+  readonly encodeKept: (count: number) => void;
 }
 
 /** Those of `assembly/sha256.ts`. */
@@ -31,7 +34,7 @@ interface Hash extends Record<'hashState' | 'inputSize', { readonly value: numbe
   readonly endHash: (length: number) => void;
 }
 
-const CODE = fromBase64(code) as Uint8Array<ArrayBuffer>;
+const CODE = fromHex(code) as Uint8Array<ArrayBuffer>;
 /** Each instance has a memory of its own. */
 const instantiate = (): unknown => new WebAssembly.Instance(new WebAssembly.Module(CODE)).exports;
 
@@ -43,14 +46,13 @@ const PAGE = 1 << 16;
 /** Lets this worker compute in WebAssembly. False if the browser has none or forbids it: then the plain arithmetic stays. */
 export function useCompiled(): boolean {
   try {
-    const [compiled, beginHash] = [compileArithmetic(), compileSha256()];
+    const [compiled, sha256] = [compileArithmetic(), compileSha256()];
     // Trials with known results. The first throws in Safari 14, which has WebAssembly but no 64-bit numbers in a DataView.
     if (encode(compiled.sum([[Q + 8n, new Multiplied(GENERATOR_EIGHTH)]])) !== encode(GENERATOR)) return false;
-    const hash = beginHash();
-    hash.update(CODE);
-    if (!same(hash.digest(), digest(CODE))) return false;
+    const text = hex(CODE);
+    if (!same(sha256.digestText(text), digestOfText(text))) return false;
     useArithmetic(compiled);
-    useSha256(beginHash);
+    useSha256(sha256);
     return true;
   } catch {
     return false;
@@ -89,6 +91,7 @@ export function compileArithmetic(): Arithmetic {
   const findMultiples = keepTables(MULTIPLES, curve.multiplesSize.value, curve.makeMultiples);
   // Only now: a memory that grows gets another buffer.
   const numbers = new DataView(curve.memory.buffer, curve.numbers.value);
+  const numberBytes = new Uint8Array(curve.memory.buffer, curve.numbers.value);
   const readPoint = (): Point =>
     pointOfCoordinates(readNumber(numbers, 0), readNumber(numbers, 1), readNumber(numbers, 2), readNumber(numbers, 3));
 
@@ -96,6 +99,14 @@ export function compileArithmetic(): Arithmetic {
     if (n >> 253n !== 0n) throw new RangeError('not a number below 2^253');
     writeNumber(numbers, 0, n);
     add(table);
+  }
+
+  function computeSum(terms: readonly Term[]): void {
+    curve.clearSum();
+    for (const [n, base] of terms) {
+      if (base instanceof FixedBase) addMultiple(n, findMultiples(base.point), curve.addByMultiples);
+      else addMultiple(n, findPowers(base.point), curve.addByPowers);
+    }
   }
 
   return {
@@ -108,11 +119,30 @@ export function compileArithmetic(): Arithmetic {
       addMultiple(Q, findPowers(point), curve.addByPowers);
       return curve.isSumIdentity() === 1;
     },
+    encodeSums(sums) {
+      const texts: PointText[] = [];
+      while (texts.length < sums.length) {
+        const lot = sums.slice(texts.length, texts.length + curve.mostKept.value);
+        lot.forEach((terms, index) => {
+          computeSum(terms);
+          curve.keepSum(index);
+        });
+        curve.encodeKept(lot.length);
+        const all = textOf(new Uint8Array(curve.memory.buffer, curve.texts.value, 64 * lot.length)) as string;
+        texts.push(...lot.map((_, index) => all.slice(64 * index, 64 * (index + 1))));
+      }
+      return texts;
+    },
     sum(terms) {
+      computeSum(terms);
+      curve.writeSum();
+      return readPoint();
+    },
+    sumPacked(packed) {
       curve.clearSum();
-      for (const [n, base] of terms) {
-        if (base instanceof FixedBase) addMultiple(n, findMultiples(base.point), curve.addByMultiples);
-        else addMultiple(n, findPowers(base.point), curve.addByPowers);
+      for (const point of packed) {
+        numberBytes.set(point);
+        curve.addAffine();
       }
       curve.writeSum();
       return readPoint();
@@ -121,7 +151,7 @@ export function compileArithmetic(): Arithmetic {
 }
 
 /** Throws where WebAssembly cannot run. */
-export function compileSha256(): () => Sha256 {
+export function compileSha256(): Hashing {
   const hash = instantiate() as Hash;
   const size = hash.inputSize.value;
   const memory = new Uint8Array(hash.memory.buffer, hash.hashState.value);
@@ -129,7 +159,24 @@ export function compileSha256(): () => Sha256 {
   const saveState = () => [memory.slice(0, 32), memory.slice(32, 96)] as const;
   hash.beginHash();
   const initial = saveState();
-  return () => {
+  const encoder = new TextEncoder();
+
+  /** Encodes straight into the input: to make an array for a short text takes longer than to hash it. */
+  function digestText(text: string): Uint8Array {
+    hash.beginHash();
+    let length = 0;
+    while (text) {
+      const waiting = length % 64;
+      const { read, written } = encoder.encodeInto(text, memory.subarray(32 + waiting, 32 + size));
+      hash.hashInput(waiting + written);
+      length += written;
+      text = text.slice(read);
+    }
+    hash.endHash(length);
+    return memory.slice(0, 32);
+  }
+
+  function begin(): Sha256 {
     let [state, length] = [initial, 0];
     const restoreState = (): void => state.forEach((part, index) => memory.set(part, 32 * index));
     return {
@@ -149,7 +196,9 @@ export function compileSha256(): () => Sha256 {
         return memory.slice(0, 32);
       },
     };
-  };
+  }
+
+  return { begin, digestText };
 }
 
 /** The number at `index` in a row of numbers of 32 little-endian bytes. */

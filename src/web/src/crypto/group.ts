@@ -85,6 +85,9 @@ export interface Arithmetic {
   /** Whether q·P is the identity. */
   hasPrimeOrder(base: Multiplied): boolean;
   sum(terms: readonly Term[]): Point;
+  encodeSums(sums: readonly (readonly Term[])[]): PointText[];
+  /** The sum of points that {@link packPoints} wrote. */
+  sumPacked(packed: readonly Uint8Array[]): Point;
 }
 
 /** The library's arithmetic: it runs in every browser, and tests hold the compiled one to it. */
@@ -98,6 +101,8 @@ export const PLAIN: Arithmetic = {
   },
   hasPrimeOrder: (base) => base.times(Q).is0(),
   sum: (terms) => terms.reduce((sum, [n, base]) => sum.add(base.times(n)), IDENTITY),
+  encodeSums: (sums) => encodeAll(sums.map((terms) => PLAIN.sum(terms))),
+  sumPacked: (packed) => packed.reduce((sum, point) => sum.add(unpackPoint(point)), IDENTITY),
 };
 
 let arithmetic = PLAIN;
@@ -109,6 +114,9 @@ export function useArithmetic(chosen: Arithmetic): void {
 
 /** Σ n_i·P_i. Variable time. */
 export const sumTerms = (...terms: readonly Term[]): Point => arithmetic.sum(terms);
+
+/** The texts of several such sums. Variable time. */
+export const encodeSums = (sums: readonly (readonly Term[])[]): PointText[] => arithmetic.encodeSums(sums);
 
 /** The point that an {@link Arithmetic} computed: x = X/Z, y = Y/Z, x·y = T/Z. */
 export const pointOfCoordinates = (X: bigint, Y: bigint, Z: bigint, T: bigint): Point => new Curve(X, Y, Z, T);
@@ -151,7 +159,8 @@ export const GENERATOR_EIGHTH: Point = GENERATOR.multiplyUnsafe(EIGHTH);
  */
 export class Multiplied {
   readonly point: Point;
-  #powers: Point[] | undefined;
+  // Not `#`, which becomes a WeakMap for the oldest browsers: a ballot has dozens of points.
+  private powers: Point[] | undefined;
 
   constructor(point: Point) {
     this.point = point;
@@ -160,7 +169,7 @@ export class Multiplied {
   /** `n · point` for 0 ≤ n < 2^253. */
   times(n: bigint): Point {
     const buckets: (Point | undefined)[] = [];
-    for (const power of (this.#powers ??= powersOf16(this.point))) {
+    for (const power of (this.powers ??= powersOf16(this.point))) {
       let digit = Number(n & 15n);
       n >>= 4n;
       if (digit > 8) {
@@ -201,26 +210,20 @@ export const weightedSum = (scalars: readonly Scalar[], points: readonly Point[]
 const HALF = Curve.Fp.BYTES;
 
 /**
- * Points as they pass from one worker to another: x and y, 32 bytes each, big-endian. Not a text of the protocol: whoever reads it
+ * Points as they pass from one worker to another: x and y, 32 bytes each, little-endian. Not a text of the protocol: whoever reads it
  * must know that points of the subgroup were written.
  */
 export function packPoints(points: readonly Point[]): Uint8Array {
   const view = new DataView(new ArrayBuffer(2 * HALF * points.length));
   affineAll(points).flat().forEach((n, index) => {
-    for (let at = HALF - 4; at >= 0; at -= 4, n >>= 32n) view.setUint32(HALF * index + at, Number(n & 0xffffffffn));
+    for (let at = 0; at < HALF; at += 4, n >>= 32n) view.setUint32(HALF * index + at, Number(n & 0xffffffffn), true);
   });
   return new Uint8Array(view.buffer);
 }
 
-/** The points that {@link packPoints} wrote. */
-export function unpackPoints(bytes: Uint8Array): Point[] {
-  const points: Point[] = [];
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  const read = (from: number): bigint => {
-    let n = 0n;
-    for (let at = from; at < from + HALF; at += 4) n = (n << 32n) | BigInt(view.getUint32(at));
-    return n;
-  };
-  for (let at = 0; at < bytes.length; at += 2 * HALF) points.push(Curve.fromAffine({ x: read(at), y: read(at + HALF) }));
-  return points;
-}
+/** The sum of the points at one index in several rows that {@link packPoints} wrote. */
+export const sumColumn = (rows: readonly Uint8Array[], index: number): Point =>
+  arithmetic.sumPacked(rows.map((row) => row.subarray(2 * HALF * index, 2 * HALF * (index + 1))));
+
+const unpackPoint = (bytes: Uint8Array): Point =>
+  Curve.fromAffine({ x: Curve.Fp.fromBytes(bytes.subarray(0, HALF)), y: Curve.Fp.fromBytes(bytes.subarray(HALF)) });

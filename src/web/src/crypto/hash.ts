@@ -12,22 +12,28 @@ export interface Sha256 {
   digest(): Digest;
 }
 
-let beginHash = (): Sha256 => sha256.create();
+/** An implementation of SHA-256. */
+export interface Hashing {
+  begin(): Sha256;
+  digestText(text: string): Digest;
+}
+
+let hashing: Hashing = { begin: () => sha256.create(), digestText: (text) => sha256(utf8(text)) };
 
 /** Chooses how this page or worker hashes from now on. */
-export function useSha256(begin: () => Sha256): void {
-  beginHash = begin;
+export function useSha256(chosen: Hashing): void {
+  hashing = chosen;
 }
 
 /** SHA-256 of the parts one after another. */
 export function digest(...parts: readonly Uint8Array[]): Digest {
-  const hash = beginHash();
+  const hash = hashing.begin();
   for (const part of parts) hash.update(part);
   return hash.digest();
 }
 
 /** `H(s)`: SHA-256 of a text's UTF-8 bytes. */
-export const digestOfText = (text: string): Digest => digest(utf8(text));
+export const digestOfText = (text: string): Digest => hashing.digestText(text);
 
 /** `b64`: 43 characters, base64 without its one `=`. So are φ, a ballot's hash and its tracker written. */
 export const base64Digest = (value: Digest): string => base64(value).slice(0, 43);
@@ -37,7 +43,7 @@ export const hashToScalar = (text: string): Scalar => scalarOfBytes(digestOfText
 
 /** SHA-256 of bytes that come piece by piece. */
 export class Hasher {
-  readonly #hash = beginHash();
+  readonly #hash = hashing.begin();
 
   update(bytes: Uint8Array): void {
     this.#hash.update(bytes);

@@ -7,7 +7,7 @@
  * Branch j is a ciphertext (alpha_j, beta_j). "Encrypts M" is the branch (alpha, beta − M·G). The verifier recomputes
  * A_j = t_j·G + c_j·alpha_j and B_j = t_j·y + c_j·beta_j and demands Σ c_j = Hq(text ‖ A_0,B_0,A_1,B_1,…) mod q.
  */
-import { GENERATOR_BASE, IDENTITY, sumTerms, type FixedBase, type Multiplied, type Point, type PointText, type Term } from './group.ts';
+import { GENERATOR_BASE, IDENTITY, type FixedBase, type Multiplied, type Point, type PointText, type Term } from './group.ts';
 import { hashToScalar } from './hash.ts';
 import { EIGHTH, needScalar, reduce, type Scalar } from './scalar.ts';
 import type { Pair } from './elgamal.ts';
@@ -39,11 +39,11 @@ export const proofOfText = ({ challenge, response }: ProofText): Proof => ({
 export const challengeOf = (text: string, commitments: readonly PointText[]): Scalar =>
   hashToScalar(text + commitments.join(','));
 
-/** [A, B] of the branch "the ciphertext encrypts `value`", as the verifier recomputes them. */
-export function recompute(y: FixedBase, ciphertext: Pair<Multiplied>, value: number, proof: Proof): [Point, Point] {
+/** The terms of [A, B] of the branch "the ciphertext encrypts `value`", as the verifier recomputes them. */
+export function recompute(y: FixedBase, ciphertext: Pair<Multiplied>, value: number, proof: Proof): [Term[], Term[]] {
   const { challenge: c, response: t } = proof;
   const shift: Term[] = value === 0 ? [] : [[reduce(-c * BigInt(value)), GENERATOR_BASE]];
-  return [sumTerms([t, GENERATOR_BASE], [c, ciphertext.alpha]), sumTerms([t, y], [c, ciphertext.beta], ...shift)];
+  return [[[t, GENERATOR_BASE], [c, ciphertext.alpha]], [[t, y], [c, ciphertext.beta], ...shift]];
 }
 
 /** A branch as its prover knows it. */

@@ -5,7 +5,7 @@
  * Texts begin with what is signed: `sig|` a ballot (protocol.md Part II section 4), `yepiao/session/v1|` a session (Part I
  * section 11). So none can be taken for another.
  */
-import { encode, GENERATOR_BASE, sumTerms, type Multiplied } from './group.ts';
+import { encode, encodeSums, GENERATOR_BASE, type Multiplied, type PointText } from './group.ts';
 import { hashToScalar } from './hash.ts';
 import { randomScalar, type Random } from './random.ts';
 import { reduce, type Scalar } from './scalar.ts';
@@ -20,6 +20,6 @@ export function sign(x: Scalar, text: string, random: Random): Proof {
 
 /** Whether the owner of the public key X signed the text. */
 export function verify(publicKey: Multiplied, text: string, { challenge, response }: Proof): boolean {
-  const commitment = sumTerms([response, GENERATOR_BASE], [challenge, publicKey]);
-  return challenge === hashToScalar(text + encode(commitment));
+  const [commitment] = encodeSums([[[response, GENERATOR_BASE], [challenge, publicKey]]]) as [PointText];
+  return challenge === hashToScalar(text + commitment);
 }

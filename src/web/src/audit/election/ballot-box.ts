@@ -1,51 +1,17 @@
-/**
- * The ballot box: who voted last, and the growing weighted sums (protocol.md Part II section 7).
- *
- * Counting while ballots come in needs no memory for a ballot but its ciphertexts, which a later ballot of the same voter takes out
- * of the sums again.
- */
+/** The ballot box: who voted last, and the weighted sums (protocol.md Part II section 7). Of a ballot it keeps only the ciphertexts. */
 import type { Ciphertext } from '../../crypto/elgamal.ts';
 import { ciphertextsOf, type Election } from '../../crypto/election.ts';
-import { IDENTITY, unpackPoints, type Point } from '../../crypto/group.ts';
+import { IDENTITY, sumColumn, type Point } from '../../crypto/group.ts';
 
-/**
- * Σ w_i·P_i for many points and small weights: the points whose weight has the digit d at 16^k are added up in the bucket (k, d);
- * the sum is Σ_k 16^k·Σ_d d·B_(k,d), the inner sum by running sums from the highest digit down (Pippenger).
- */
-export class WeightedSum {
-  readonly #buckets: (Point | undefined)[][] = [];
-
-  add(weight: bigint, point: Point): void {
-    for (let k = 0; weight > 0n; k += 1, weight >>= 4n) {
-      const digit = Number(weight & 15n);
-      if (digit === 0) continue;
-      const row = (this.#buckets[k] ??= []);
-      row[digit] = row[digit]?.add(point) ?? point;
-    }
-  }
-
-  total(): Point {
-    let total = IDENTITY;
-    for (let k = this.#buckets.length - 1; k >= 0; k -= 1) {
-      total = total.double().double().double().double();
-      const row = this.#buckets[k] ?? [];
-      let [running, sum] = [IDENTITY, IDENTITY];
-      for (let digit = 15; digit > 0; digit -= 1) {
-        const bucket = row[digit];
-        if (bucket) running = running.add(bucket);
-        sum = sum.add(running);
-      }
-      total = total.add(sum);
-    }
-    return total;
-  }
+interface Vote {
+  readonly weight: bigint;
+  /** alpha and beta of each, questions one after another, as `packPoints` writes them. */
+  readonly ciphertexts: Uint8Array;
 }
 
 export class BallotBox {
-  /** By position in the list of credentials: the ciphertexts of the last ballot. */
-  readonly #latest = new Map<number, Uint8Array>();
-  /** alpha and beta by position in a ballot, questions one after another. */
-  readonly #sums: readonly WeightedSum[];
+  /** By position in the list of credentials. */
+  readonly #latest = new Map<number, Vote>();
   readonly #rows: readonly number[];
   /** Voters whose ballot counts. */
   voters = 0;
@@ -54,32 +20,26 @@ export class BallotBox {
 
   constructor({ parameters }: Election) {
     this.#rows = parameters.questions.map((question) => ciphertextsOf(question));
-    const columns = this.#rows.reduce((sum, count) => sum + count, 0);
-    this.#sums = Array.from({ length: 2 * columns }, () => new WeightedSum());
   }
 
   /** Counts a ballot for the credential at `position` in the list, in place of the one that counted before. */
   count(position: number, weight: bigint, ciphertexts: Uint8Array): void {
-    const earlier = this.#latest.get(position);
-    this.#latest.set(position, ciphertexts);
-    if (earlier) {
-      unpackPoints(earlier).forEach((point, column) => this.#sums[column]?.add(weight, point.negate()));
-    } else {
+    if (!this.#latest.has(position)) {
       this.voters += 1;
       this.weight += weight;
     }
-    unpackPoints(ciphertexts).forEach((point, column) => this.#sums[column]?.add(weight, point));
+    this.#latest.set(position, { weight, ciphertexts });
   }
 
-  /** The encrypted tally, question by question. */
+  /** The encrypted tally, question by question. Σ w_i·P_i is Σ 2^k·S_k, where S_k adds the points whose weight has bit k. */
   tally(): Ciphertext[][] {
-    const totals = this.#sums.map((sum) => sum.total());
+    const votes = [...this.#latest.values()];
+    const byBit: Uint8Array[][] = [];
+    for (let bit = 1n; bit <= this.weight; bit *= 2n) {
+      byBit.push(votes.filter(({ weight }) => weight & bit).map(({ ciphertexts }) => ciphertexts));
+    }
+    const sum = (column: number): Point => byBit.reduceRight((total, rows) => total.double().add(sumColumn(rows, column)), IDENTITY);
     let next = 0;
-    return this.#rows.map((count) =>
-      Array.from({ length: count }, () => {
-        const [alpha, beta] = totals.slice(next, (next += 2)) as [Point, Point];
-        return { alpha, beta };
-      }),
-    );
+    return this.#rows.map((length) => Array.from({ length }, () => ({ alpha: sum(next++), beta: sum(next++) })));
   }
 }

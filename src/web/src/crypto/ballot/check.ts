@@ -8,8 +8,7 @@ import { ballotText } from '../credential.ts';
 import type { Ciphertext, Pair } from '../elgamal.ts';
 import { allowsBlank, ciphertextsOf, overallBranches, type Election, type Question } from '../election.ts';
 import { Fault, type Code } from '../fault.ts';
-import { decodeMultiplied, encodeAll, IDENTITY, Multiplied, type Point, type PointText } from '../group.ts';
-import { base64Digest, digest, type Digest } from '../hash.ts';
+import { decodeMultiplied, encodeAll, encodeSums, IDENTITY, Multiplied, type PointText, type Term } from '../group.ts';
 import { challengeOf, proofOfText, recompute, type Proof, type ProofText } from '../proof.ts';
 import { reduce } from '../scalar.ts';
 import { verify } from '../signature.ts';
@@ -19,10 +18,6 @@ import { firstAnswer, placeOf, statementsOf, type Statement } from './statements
 /** A ballot that passed. */
 export interface Checked {
   readonly credential: PointText;
-  /** SHA-256 of its bytes. */
-  readonly digest: Digest;
-  /** 查票码. */
-  readonly tracker: string;
   /** The ballot as it was read. */
   readonly ballot: Ballot;
   /** Its ciphertexts, questions one after another. */
@@ -42,9 +37,8 @@ export function checkBallot(election: Election, bytes: Uint8Array): Checked {
       throw new Fault('ballot-proof', `${placeOf(question, statement)}: the proof is false`);
     }
   }
-  const own = digest(bytes);
   const points = choices.flat().map(({ alpha, beta }) => ({ alpha: alpha.point, beta: beta.point }));
-  return { credential: ballot.credential, digest: own, tracker: base64Digest(own), ballot, points };
+  return { credential: ballot.credential, ballot, points };
 }
 
 /** What can be seen without mathematics, in the order of the fields. */
@@ -109,7 +103,7 @@ export function recomputeAll(election: Election, ballot: Ballot, all: readonly (
   const sums = all.map((choices, index) => sumOfAnswers(choices, questions[index] as Question));
   const sumTexts = encodeAll(sums.flatMap(({ alpha, beta }) => [alpha.point, beta.point]));
 
-  const points: Point[] = [];
+  const commitments: Term[][] = [];
   const claims = ballot.answers.flatMap((answer, question) => {
     const choices = all[question] as Pair<Multiplied>[];
     const sum = sums[question] as Pair<Multiplied>;
@@ -119,12 +113,12 @@ export function recomputeAll(election: Election, ballot: Ballot, all: readonly (
       const proofs = proofsOf(answer, statement).map(proofOfText);
       statement.branches.forEach(({ of, value }, j) => {
         const ciphertext = of === 'sum' ? sum : (choices[of] as Pair<Multiplied>);
-        points.push(...recompute(election.publicKey, ciphertext, value, proofs[j] as Proof));
+        commitments.push(...recompute(election.publicKey, ciphertext, value, proofs[j] as Proof));
       });
       return { question, statement, proofs };
     });
   });
-  const encoded = encodeAll(points);
+  const encoded = encodeSums(commitments);
   let from = 0;
   return claims.map((claim) => ({ ...claim, commitments: encoded.slice(from, (from += 2 * claim.proofs.length)) }));
 }
