@@ -26,25 +26,25 @@ export interface Input {
 
 /** An input that was cut into pieces. `next` gives none at the end. */
 export class Pieces implements Input {
-  readonly #next: () => Uint8Array | undefined;
-  #piece: Uint8Array = new Uint8Array();
+  private readonly next: () => Uint8Array | undefined;
+  private piece: Uint8Array = new Uint8Array();
 
   constructor(next: () => Uint8Array | undefined) {
-    this.#next = next;
+    this.next = next;
   }
 
   take(length: number): Uint8Array {
     const parts: Uint8Array[] = [];
     let left = length;
     while (left > 0) {
-      if (this.#piece.length === 0) {
-        const piece = this.#next();
+      if (this.piece.length === 0) {
+        const piece = this.next();
         if (!piece) break;
-        this.#piece = piece;
+        this.piece = piece;
         continue;
       }
-      const part = this.#piece.subarray(0, left);
-      this.#piece = this.#piece.subarray(part.length);
+      const part = this.piece.subarray(0, left);
+      this.piece = this.piece.subarray(part.length);
       left -= part.length;
       parts.push(part);
     }

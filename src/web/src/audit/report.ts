@@ -60,36 +60,36 @@ interface Tray<Finding> {
 
 /** Collects what the checks see. */
 export class Trays<Check extends string, Finding> {
-  readonly #trays = new Map<Check, Tray<Finding>>();
+  private readonly trays = new Map<Check, Tray<Finding>>();
 
-  #of(check: Check): Tray<Finding> {
-    let tray = this.#trays.get(check);
-    if (!tray) this.#trays.set(check, (tray = { ran: false, examined: 0, failures: 0, findings: [] }));
+  private of(check: Check): Tray<Finding> {
+    let tray = this.trays.get(check);
+    if (!tray) this.trays.set(check, (tray = { ran: false, examined: 0, failures: 0, findings: [] }));
     return tray;
   }
 
   /** The check looked at `count` things, perhaps none. */
   examine(check: Check, count: number): void {
-    const tray = this.#of(check);
+    const tray = this.of(check);
     tray.ran = true;
     tray.examined += count;
   }
 
   fail(check: Check, finding: Finding): void {
-    const tray = this.#of(check);
+    const tray = this.of(check);
     tray.failures += 1;
     if (tray.findings.length < KEPT) tray.findings.push(finding);
   }
 
   /** Whether nothing wrong was seen so far. */
   get isClean(): boolean {
-    return [...this.#trays.values()].every(({ failures }) => failures === 0);
+    return [...this.trays.values()].every(({ failures }) => failures === 0);
   }
 
   /** The outcome of all checks in their order. `reached`: whether the file goes as far as a check needs. */
   close(all: readonly Check[], reached: (check: Check) => boolean): Ran<Check, Finding>[] {
     return all.map((check) => {
-      const { ran, examined, failures, findings } = this.#of(check);
+      const { ran, examined, failures, findings } = this.of(check);
       const status = failures > 0 ? 'failed' : ran ? 'passed' : reached(check) ? 'impossible' : 'not_reached';
       return { check, status, examined, failures, findings };
     });

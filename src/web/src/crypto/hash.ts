@@ -43,13 +43,13 @@ export const hashToScalar = (text: string): Scalar => scalarOfBytes(digestOfText
 
 /** SHA-256 of bytes that come piece by piece. */
 export class Hasher {
-  readonly #hash = hashing.begin();
+  private readonly hash = hashing.begin();
 
   update(bytes: Uint8Array): void {
-    this.#hash.update(bytes);
+    this.hash.update(bytes);
   }
 
   finish(): Digest {
-    return this.#hash.digest();
+    return this.hash.digest();
   }
 }

@@ -47,28 +47,28 @@ const FULL = 8;
 /** The data members since the last event. */
 export class Group {
   /** `undefined` once a reference has claimed it. */
-  readonly #members: (Member | undefined)[] = [];
+  private readonly members: (Member | undefined)[] = [];
 
   push(member: Member): void {
-    this.#members.push(member);
+    this.members.push(member);
   }
 
   get isFull(): boolean {
-    return this.#members.length >= FULL;
+    return this.members.length >= FULL;
   }
 
   get length(): number {
-    return this.#members.length;
+    return this.members.length;
   }
 
   /** Byte of the file where the first member begins. */
   get offset(): number | undefined {
-    return this.#members[0]?.offset;
+    return this.members[0]?.offset;
   }
 
   /** Every member that nothing refers to. */
   reportUnreferenced(faults: ArchiveFault[]): void {
-    for (const member of this.#members) {
+    for (const member of this.members) {
       if (!member) continue;
       const { offset, label } = member;
       faults.push(faultAt('digests', offset, `“${label}”是多出来的，没有记录用到它`, `no event refers to member "${label}"`));
@@ -85,7 +85,7 @@ export class Group {
     const claimed: { role: Role; position: number; offset: number }[] = [];
     const claim = (role: Role, digest: DigestText | undefined): Member | undefined => {
       if (digest === undefined) return undefined;
-      const found = this.#take(digest);
+      const found = this.take(digest);
       if (!found) {
         faults.push(
           faultAt(
@@ -182,13 +182,13 @@ export class Group {
    * The unclaimed member with this content; failing that, the one that claims to have it by its name: then a fault was reported
    * already, and whoever checks the payload can say more about it.
    */
-  #take(digest: DigestText): { position: number; member: Member } | undefined {
+  private take(digest: DigestText): { position: number; member: Member } | undefined {
     const named = ({ name }: Member): boolean => name?.kind === 'data' && name.digest === digest;
-    let position = this.#members.findIndex((member) => member?.digest === digest);
-    if (position < 0) position = this.#members.findIndex((member) => member !== undefined && named(member));
-    const member = this.#members[position];
+    let position = this.members.findIndex((member) => member?.digest === digest);
+    if (position < 0) position = this.members.findIndex((member) => member !== undefined && named(member));
+    const member = this.members[position];
     if (!member) return undefined;
-    this.#members[position] = undefined;
+    this.members[position] = undefined;
     return { position, member };
   }
 }

@@ -133,7 +133,7 @@ class Lost extends Error {
 
 /** The members of a file one after another. Goes on after every fault that leaves the next member's place known. */
 export class Members {
-  readonly #input: Input;
+  private readonly input: Input;
   /** Bytes read. */
   offset = 0;
   /** The time every header must carry. If the first member leaves it open, the second one decides. */
@@ -142,14 +142,14 @@ export class Members {
   lost = false;
 
   constructor(input: Input) {
-    this.#input = input;
+    this.input = input;
   }
 
   /** The next member, or `undefined` at the end of the file or when it is lost. */
   next(faults: ArchiveFault[]): Member | undefined {
     if (this.lost) return undefined;
     try {
-      return this.#read(faults);
+      return this.read(faults);
     } catch (error) {
       if (!(error instanceof Lost)) throw error;
       this.lost = true;
@@ -158,15 +158,15 @@ export class Members {
     }
   }
 
-  #take(length: number): Uint8Array {
-    const bytes = this.#input.take(length);
+  private take(length: number): Uint8Array {
+    const bytes = this.input.take(length);
     this.offset += bytes.length;
     return bytes;
   }
 
-  #read(faults: ArchiveFault[]): Member | undefined {
+  private read(faults: ArchiveFault[]): Member | undefined {
     const start = this.offset;
-    const block = this.#take(BLOCK);
+    const block = this.take(BLOCK);
     // An empty file is cut off too: it lacks its first member.
     if (block.length === 0 && start > 0) return undefined;
     const truncated = (): Lost =>
@@ -200,9 +200,9 @@ export class Members {
       faults.push(faultAt('bytes', start, `这里不应有名为“${label}”的内容`, `"${label}" is not the name of a member here`));
     }
 
-    const body = this.#take(size);
+    const body = this.take(size);
     const bodyEnd = this.offset;
-    const zeros = this.#take(paddingOf(size));
+    const zeros = this.take(paddingOf(size));
     if (this.offset !== start + BLOCK + size + paddingOf(size)) throw truncated();
     const stray = zeros.findIndex((byte) => byte !== 0);
     if (stray >= 0) {

@@ -28,35 +28,35 @@ export interface Content {
 }
 
 export class ArchiveReader {
-  readonly #members: Members;
+  private readonly members: Members;
   /** Seconds since 1970 in the first member, which every header must carry; `undefined` if it cannot be read there. */
   readonly timestamp: number | undefined;
-  readonly #chain = new Chain();
-  #events = 0;
-  #faults: ArchiveFault[] = [];
-  #done = false;
+  private readonly chain = new Chain();
+  private events = 0;
+  private faults: ArchiveFault[] = [];
+  private done = false;
 
   constructor(input: Input) {
-    this.#members = new Members(input);
-    this.timestamp = this.#readHead();
+    this.members = new Members(input);
+    this.timestamp = this.readHead();
   }
 
   /** Bytes of the file read so far. */
   get bytesRead(): number {
-    return this.#members.offset;
+    return this.members.offset;
   }
 
-  #readHead(): number | undefined {
-    const member = this.#members.next(this.#faults);
+  private readHead(): number | undefined {
+    const member = this.members.next(this.faults);
     if (!member) return undefined;
     const read = readHead(member.body, member.offset + 512);
     if ('time' in read) {
       const { time } = read;
       if (member.time === time) {
-        this.#members.time = time;
+        this.members.time = time;
       } else {
         // Which of the two is right, the next member says; not one fault for every member.
-        this.#faults.push(
+        this.faults.push(
           faultAt(
             'bytes',
             136,
@@ -68,59 +68,59 @@ export class ArchiveReader {
       return time;
     }
     if (member.name?.kind !== 'head') {
-      this.#faults = [NOT_AN_ARCHIVE];
-      this.#members.lost = true;
+      this.faults = [NOT_AN_ARCHIVE];
+      this.members.lost = true;
     } else {
-      this.#faults.push(read.fault);
-      this.#members.time = member.time;
+      this.faults.push(read.fault);
+      this.members.time = member.time;
     }
     return undefined;
   }
 
   /** The next entry, or `undefined` at the end. */
   next(): Entry | undefined {
-    if (this.#done) return undefined;
+    if (this.done) return undefined;
     const group = new Group();
-    for (let member = this.#members.next(this.#faults); member; member = this.#members.next(this.#faults)) {
-      if (isEvent(member)) return this.#entry(group, member);
+    for (let member = this.members.next(this.faults); member; member = this.members.next(this.faults)) {
+      if (isEvent(member)) return this.entry(group, member);
       group.push(member);
       if (group.isFull) {
-        const offset = group.offset ?? this.#members.offset;
-        group.reportUnreferenced(this.#faults);
-        return this.#handOut(offset, undefined);
+        const offset = group.offset ?? this.members.offset;
+        group.reportUnreferenced(this.faults);
+        return this.handOut(offset, undefined);
       }
     }
-    return this.#finish(group);
+    return this.finish(group);
   }
 
-  #entry(group: Group, member: Member): Entry {
-    this.#events += 1;
+  private entry(group: Group, member: Member): Entry {
+    this.events += 1;
     const { value: event, fault } = readEvent(member.body);
     if (fault) {
-      const { height } = this.#chain;
-      this.#faults.push(faultAt('chain', member.offset, `记录 ${height}：${fault.zh}`, `event ${height}: ${fault.en}`));
+      const { height } = this.chain;
+      this.faults.push(faultAt('chain', member.offset, `记录 ${height}：${fault.zh}`, `event ${height}: ${fault.en}`));
     }
     const offset = group.offset ?? member.offset;
     let content: Content | undefined;
     if (event) {
-      this.#checkChain(event, member.offset);
-      content = { event, digest: member.digest, payload: group.resolve(event, member.offset, this.#faults) };
+      this.checkChain(event, member.offset);
+      content = { event, digest: member.digest, payload: group.resolve(event, member.offset, this.faults) };
     }
-    this.#chain.advance(event, member.digest);
-    return this.#handOut(offset, content);
+    this.chain.advance(event, member.digest);
+    return this.handOut(offset, content);
   }
 
-  #checkChain(event: Event, offset: number): void {
-    const { parent, height, furthest } = this.#chain;
+  private checkChain(event: Event, offset: number): void {
+    const { parent, height, furthest } = this.chain;
     const found = event.height;
     if (found !== height) {
-      this.#faults.push(
+      this.faults.push(
         faultAt('chain', offset, `这里应是记录 ${height}，却是记录 ${found}`, `event ${found} stands where event ${height} should`),
       );
     }
     if (event.parent !== parent) {
       const [is, should] = [event.parent, parent];
-      this.#faults.push(
+      this.faults.push(
         faultAt(
           'chain',
           offset,
@@ -131,7 +131,7 @@ export class ArchiveReader {
     }
     if (!mayFollow(event.type, furthest)) {
       const kind = KIND_NAMES[event.type];
-      this.#faults.push(
+      this.faults.push(
         furthest
           ? faultAt(
               'grammar',
@@ -150,13 +150,13 @@ export class ArchiveReader {
   }
 
   /** The end of the file, or where it was lost. */
-  #finish(group: Group): Entry | undefined {
-    this.#done = true;
-    const end = this.#members.offset;
+  private finish(group: Group): Entry | undefined {
+    this.done = true;
+    const end = this.members.offset;
     const offset = group.offset ?? end;
-    if (!this.#members.lost) {
+    if (!this.members.lost) {
       if (group.length > 0) {
-        this.#faults.push(
+        this.faults.push(
           faultAt(
             'bytes',
             end,
@@ -165,17 +165,17 @@ export class ArchiveReader {
           ),
         );
       }
-      group.reportUnreferenced(this.#faults);
-      if (this.#events === 0) {
-        this.#faults.push(faultAt('grammar', end, '文件结束了，一条记录也没有', 'the file ends without any event'));
+      group.reportUnreferenced(this.faults);
+      if (this.events === 0) {
+        this.faults.push(faultAt('grammar', end, '文件结束了，一条记录也没有', 'the file ends without any event'));
       }
     }
-    return this.#faults.length > 0 ? this.#handOut(offset, undefined) : undefined;
+    return this.faults.length > 0 ? this.handOut(offset, undefined) : undefined;
   }
 
-  #handOut(offset: number, content: Content | undefined): Entry {
-    const faults = this.#faults;
-    this.#faults = [];
+  private handOut(offset: number, content: Content | undefined): Entry {
+    const faults = this.faults;
+    this.faults = [];
     return { offset, content, faults };
   }
 }

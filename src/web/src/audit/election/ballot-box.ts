@@ -11,35 +11,35 @@ interface Vote {
 
 export class BallotBox {
   /** By position in the list of credentials. */
-  readonly #latest = new Map<number, Vote>();
-  readonly #rows: readonly number[];
+  private readonly latest = new Map<number, Vote>();
+  private readonly rows: readonly number[];
   /** Voters whose ballot counts. */
   voters = 0;
   /** Their weights together. */
   weight = 0n;
 
   constructor({ parameters }: Election) {
-    this.#rows = parameters.questions.map((question) => ciphertextsOf(question));
+    this.rows = parameters.questions.map((question) => ciphertextsOf(question));
   }
 
   /** Counts a ballot for the credential at `position` in the list, in place of the one that counted before. */
   count(position: number, weight: bigint, ciphertexts: Uint8Array): void {
-    if (!this.#latest.has(position)) {
+    if (!this.latest.has(position)) {
       this.voters += 1;
       this.weight += weight;
     }
-    this.#latest.set(position, { weight, ciphertexts });
+    this.latest.set(position, { weight, ciphertexts });
   }
 
   /** The encrypted tally, question by question. Σ w_i·P_i is Σ 2^k·S_k, where S_k adds the points whose weight has bit k. */
   tally(): Ciphertext[][] {
-    const votes = [...this.#latest.values()];
+    const votes = [...this.latest.values()];
     const byBit: Uint8Array[][] = [];
     for (let bit = 1n; bit <= this.weight; bit *= 2n) {
       byBit.push(votes.filter(({ weight }) => weight & bit).map(({ ciphertexts }) => ciphertexts));
     }
     const sum = (column: number): Point => byBit.reduceRight((total, rows) => total.double().add(sumColumn(rows, column)), IDENTITY);
     let next = 0;
-    return this.#rows.map((length) => Array.from({ length }, () => ({ alpha: sum(next++), beta: sum(next++) })));
+    return this.rows.map((length) => Array.from({ length }, () => ({ alpha: sum(next++), beta: sum(next++) })));
   }
 }

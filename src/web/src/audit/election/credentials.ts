@@ -27,23 +27,23 @@ export interface Credential {
 
 export class CredentialList {
   readonly entries: Credential[] = [];
-  readonly #positions = new Map<PointText, number>();
+  private readonly positions = new Map<PointText, number>();
   /** The sum of all weights. */
   totalWeight = 0n;
 
   /** Position and entry of a credential. */
   find(point: PointText): { readonly position: number; readonly weight: bigint } | undefined {
-    const position = this.#positions.get(point);
+    const position = this.positions.get(point);
     return position === undefined ? undefined : { position, weight: (this.entries[position] as Credential).weight };
   }
 
   /** Adds an entry, or tells why not. */
   add(index: number, credential: Credential): Said | undefined {
-    if (this.#positions.has(credential.point)) return wrong(index, '与前面的某条重复', 'the same credential as an entry before');
+    if (this.positions.has(credential.point)) return wrong(index, '与前面的某条重复', 'the same credential as an entry before');
     const total = this.totalWeight + credential.weight;
     if (total > MAX_TOTAL) return said('票数合计太大，超过 2^63 − 1', 'the weights together exceed 2^63 − 1');
     this.totalWeight = total;
-    this.#positions.set(credential.point, this.entries.length);
+    this.positions.set(credential.point, this.entries.length);
     this.entries.push(credential);
     return undefined;
   }

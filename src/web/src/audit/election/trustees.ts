@@ -109,30 +109,30 @@ class Reading {
   readonly owners: Owner[] = [];
   readonly faults: Said[] = [];
 
-  #fail(place: readonly [string, string], zh: string, en: string): void {
+  private fail(place: readonly [string, string], zh: string, en: string): void {
     this.faults.push(said(`${place[0]}：${zh}`, `${place[1]}: ${en}`));
   }
 
   /** The number that the next owner gets. */
-  get #next(): number {
+  private get next(): number {
     return this.owners.length + 1;
   }
 
   single(key: TrusteeKey): Point | undefined {
-    const owner = this.#next;
-    if (key.signature) this.#fail(ownerPlace(owner), '多了一个不该有的签名', 'a signature where none belongs');
+    const owner = this.next;
+    if (key.signature) this.fail(ownerPlace(owner), '多了一个不该有的签名', 'a signature where none belongs');
     this.groups.push({ kind: 'single', owner });
-    return this.#key(key);
+    return this.key(key);
   }
 
   /** Takes the next owner's key, its proof of knowledge included. */
-  #key({ public_key: keyText, pok, name }: TrusteeKey): Point | undefined {
-    const place = ownerPlace(this.#next);
+  private key({ public_key: keyText, pok, name }: TrusteeKey): Point | undefined {
+    const place = ownerPlace(this.next);
     const { value: key, fault } = attempt(() => decodeMultiplied(keyText));
-    if (fault) this.#fail(place, `钥匙：${fault.zh}`, `public key: ${fault.en}`);
-    if (key?.point.is0()) this.#fail(place, '钥匙是空的，谁都能用', 'public key: the identity');
+    if (fault) this.fail(place, `钥匙：${fault.zh}`, `public key: ${fault.en}`);
+    if (key?.point.is0()) this.fail(place, '钥匙是空的，谁都能用', 'public key: the identity');
     if (key && !verify(key, knowledgeText(keyText), proofOfText(pok))) {
-      this.#fail(place, '持有钥匙的证明是假的', 'the proof of knowing the key is false');
+      this.fail(place, '持有钥匙的证明是假的', 'the proof of knowing the key is false');
     }
     this.owners.push({ key, keyText, name });
     return key?.point;
@@ -140,7 +140,7 @@ class Reading {
 
   joint(item: number, { threshold, certs, coefexps, signatures, verification_keys: keys }: Pedersen): Point | undefined {
     const size = keys.length;
-    this.groups.push({ kind: 'joint', first: this.#next, size, threshold });
+    this.groups.push({ kind: 'joint', first: this.next, size, threshold });
     const fits = threshold > 0 && threshold < size && [certs, coefexps, signatures].every((list) => list.length === size);
     if (!fits) {
       this.faults.push(
@@ -152,7 +152,7 @@ class Reading {
     }
     const senders = certs.map((cert, index) => {
       const sender = certificateKey(cert, size, threshold, index + 1);
-      if (!sender) this.#fail(memberPlace(item, index), '证书无效', 'the certificate is not valid');
+      if (!sender) this.fail(memberPlace(item, index), '证书无效', 'the certificate is not valid');
       return sender;
     });
     // What every member signs after having seen everybody's certificate begins with all of them.
@@ -161,13 +161,13 @@ class Reading {
       const sender = senders[index];
       const polynomial = sender && coefficients(sent, sender, threshold);
       if (!polynomial) {
-        this.#fail(memberPlace(item, index), '造钥匙的数据（多项式）无效', 'the polynomial is not valid');
+        this.fail(memberPlace(item, index), '造钥匙的数据（多项式）无效', 'the polynomial is not valid');
         return undefined;
       }
       const text = certificatesText(all, polynomial.texts);
       const proof = signatures[index];
       if (!proof || !isSigned(text, sender, proof)) {
-        this.#fail(memberPlace(item, index), '没有为这些证书签名', 'did not sign these certificates');
+        this.fail(memberPlace(item, index), '没有为这些证书签名', 'did not sign these certificates');
       }
       return polynomial.points;
     });
@@ -181,14 +181,14 @@ class Reading {
       : undefined;
 
     keys.forEach((key, index) => {
-      const place = ownerPlace(this.#next);
-      const point = this.#key(key);
+      const place = ownerPlace(this.next);
+      const point = this.key(key);
       if (point && sum && !point.equals(evaluateInExponent(sum, index + 1))) {
-        this.#fail(place, '钥匙与造钥匙的数据（多项式）对不上', 'the key does not follow from the polynomials');
+        this.fail(place, '钥匙与造钥匙的数据（多项式）对不上', 'the key does not follow from the polynomials');
       }
       const sender = senders[index];
       if (!sender || !key.signature || !isSigned(key.public_key, sender, key.signature)) {
-        this.#fail(place, '钥匙没有本人证书的签名', 'the key is not signed by its certificate');
+        this.fail(place, '钥匙没有本人证书的签名', 'the key is not signed by its certificate');
       }
     });
     return sum?.[0];

@@ -196,125 +196,125 @@ interface Voter {
 
 /** A log being read by the rules. */
 export class Replay {
-  readonly #rules: Rules;
-  readonly #schedule: Schedule;
+  private readonly rules: Rules;
+  private readonly schedule: Schedule;
   /** The end of the voting after an extension. */
-  #extended: number | undefined;
-  readonly #leafHashes: Digest[] = [];
-  #opening: History['opening'];
-  #opened: number | undefined;
-  readonly #ballots: Omit<LoggedBallot, 'fate'>[] = [];
-  readonly #papers: LoggedPaper[] = [];
-  readonly #voids: LoggedVoid[] = [];
-  #closed: number | undefined;
-  #sheet: LoggedSheet | undefined;
-  #sheetIndex: number | undefined;
-  readonly #states: State[] = [];
-  #cancelled: Cancellation | undefined;
-  readonly #voters = new Map<PointText, Voter>();
+  private extended: number | undefined;
+  private readonly leafHashes: Digest[] = [];
+  private opening: History['opening'];
+  private opened: number | undefined;
+  private readonly ballots: Omit<LoggedBallot, 'fate'>[] = [];
+  private readonly papers: LoggedPaper[] = [];
+  private readonly voids: LoggedVoid[] = [];
+  private closed: number | undefined;
+  private sheet: LoggedSheet | undefined;
+  private sheetIndex: number | undefined;
+  private readonly states: State[] = [];
+  private cancelled: Cancellation | undefined;
+  private readonly voters = new Map<PointText, Voter>();
   /** Whose a ballot is, by its leaf, and the leaf that made it void. */
-  readonly #byIndex = new Map<number, { readonly credential: PointText; voidedBy: number | undefined }>();
-  readonly #byDigest = new Map<DigestText, number>();
-  readonly #notices = new Map<DigestText, number>();
+  private readonly byIndex = new Map<number, { readonly credential: PointText; voidedBy: number | undefined }>();
+  private readonly byDigest = new Map<DigestText, number>();
+  private readonly notices = new Map<DigestText, number>();
   /** Time of the last entry. */
-  #time = 0;
+  private time = 0;
   readonly faults: Said[] = [];
 
   constructor(rules: Rules, schedule: Schedule) {
-    this.#rules = rules;
-    this.#schedule = schedule;
+    this.rules = rules;
+    this.schedule = schedule;
   }
 
   /** Reads the bytes of the next leaf. */
   read(bytes: Uint8Array): void {
-    const index = this.#leafHashes.length;
+    const index = this.leafHashes.length;
     const leaf = attempt(() => readLeaf(bytes));
-    const problem = leaf.fault ?? this.#check(leaf.value);
-    this.#leafHashes.push(leafHash(bytes));
+    const problem = leaf.fault ?? this.check(leaf.value);
+    this.leafHashes.push(leafHash(bytes));
     if (problem) this.faults.push(said(`第 ${index} 条：${problem.zh}`, `entry ${index}: ${problem.en}`));
-    else if (leaf.value) this.#apply(leaf.value);
+    else if (leaf.value) this.apply(leaf.value);
   }
 
   finish(): History {
     return {
-      leafHashes: this.#leafHashes,
-      opening: this.#opening,
-      opened: this.#opened,
-      extended: this.#extended,
-      ballots: this.#ballots.map((ballot) => ({ ...ballot, fate: this.#fateOf(ballot) })),
-      papers: this.#papers,
-      voids: this.#voids,
-      closed: this.#closed,
-      sheet: this.#sheet,
-      states: this.#states,
-      cancelled: this.#cancelled,
-      notices: this.#notices,
+      leafHashes: this.leafHashes,
+      opening: this.opening,
+      opened: this.opened,
+      extended: this.extended,
+      ballots: this.ballots.map((ballot) => ({ ...ballot, fate: this.fateOf(ballot) })),
+      papers: this.papers,
+      voids: this.voids,
+      closed: this.closed,
+      sheet: this.sheet,
+      states: this.states,
+      cancelled: this.cancelled,
+      notices: this.notices,
       end: {
-        time: this.#time,
-        isClosed: this.#closed !== undefined,
-        hasSheet: this.#sheetIndex !== undefined,
-        state: this.#states[this.#states.length - 1],
+        time: this.time,
+        isClosed: this.closed !== undefined,
+        hasSheet: this.sheetIndex !== undefined,
+        state: this.states[this.states.length - 1],
       },
     };
   }
 
-  #fateOf({ index, credential }: Omit<LoggedBallot, 'fate'>): Fate {
-    const voidedBy = this.#byIndex.get(index)?.voidedBy;
+  private fateOf({ index, credential }: Omit<LoggedBallot, 'fate'>): Fate {
+    const voidedBy = this.byIndex.get(index)?.voidedBy;
     if (voidedBy !== undefined) return { became: 'void', by: voidedBy };
-    const { ballots, paper } = this.#voters.get(credential) ?? { ballots: [], paper: undefined };
+    const { ballots, paper } = this.voters.get(credential) ?? { ballots: [], paper: undefined };
     if (paper !== undefined) return { became: 'paper', by: paper };
     const last = ballots[ballots.length - 1];
     return last !== undefined && last !== index ? { became: 'replaced', by: last } : { became: 'counts' };
   }
 
   /** When the voting ends, as far as is known. */
-  get #end(): number {
-    return this.#extended ?? this.#schedule.at;
+  private get end(): number {
+    return this.extended ?? this.schedule.at;
   }
 
   /** Why a leaf may not be the next one. */
-  #check(leaf: Leaf): Said | undefined {
-    const place = this.#leafHashes.length;
+  private check(leaf: Leaf): Said | undefined {
+    const place = this.leafHashes.length;
     if (leaf.index !== place) return said(`它自称是第 ${leaf.index} 条`, `it says it has index ${leaf.index}`);
     if ((place === 0) !== (leaf.type === 'open')) {
       return place === 0
         ? said('第一条必须是投票开始', 'the first entry must open the voting')
         : said('只有第一条可以是投票开始', 'only the first entry can open the voting');
     }
-    if (leaf.time < this.#time) return EARLIER;
-    if (this.#closed !== undefined && ['ballot', 'paper', 'void', 'extend', 'close'].includes(leaf.type)) {
+    if (leaf.time < this.time) return EARLIER;
+    if (this.closed !== undefined && ['ballot', 'paper', 'void', 'extend', 'close'].includes(leaf.type)) {
       return AFTER_CLOSE;
     }
-    if (this.#cancelled && ['ballot', 'paper', 'void', 'extend', 'close', 'sheet'].includes(leaf.type)) {
+    if (this.cancelled && ['ballot', 'paper', 'void', 'extend', 'close', 'sheet'].includes(leaf.type)) {
       return AFTER_CANCEL;
     }
     switch (leaf.type) {
       case 'ballot':
-        return this.#checkBallot(leaf.time, leaf.credential, leaf.sha256);
+        return this.checkBallot(leaf.time, leaf.credential, leaf.sha256);
       case 'paper':
-        return this.#checkPaper(leaf.credential);
+        return this.checkPaper(leaf.credential);
       case 'void': {
-        const known = this.#byIndex.get(leaf.ballot);
+        const known = this.byIndex.get(leaf.ballot);
         if (!known) return said(`第 ${leaf.ballot} 条没有选票可作废`, `there is no ballot at entry ${leaf.ballot}`);
         return known.voidedBy === undefined
           ? (wordsFault('reason', leaf.reason) ?? wordsFault('authority', leaf.authority))
           : said(`第 ${leaf.ballot} 条的选票已经作废`, `the ballot at entry ${leaf.ballot} is void already`);
       }
       case 'extend':
-        return this.#checkExtension(leaf.time, leaf.until);
+        return this.checkExtension(leaf.time, leaf.until);
       case 'close':
-        return leaf.time < this.#end ? said('还没到时间就截止了', 'the voting was closed before its end') : undefined;
+        return leaf.time < this.end ? said('还没到时间就截止了', 'the voting was closed before its end') : undefined;
       case 'sheet':
-        if (this.#closed === undefined) return SHEET_EARLY;
-        return this.#sheetIndex === undefined
+        if (this.closed === undefined) return SHEET_EARLY;
+        return this.sheetIndex === undefined
           ? undefined
           : said(
-              `第 ${this.#sheetIndex} 条已经有纸质票计票单`,
-              `there is a sheet of the paper ballots already, entry ${this.#sheetIndex}`,
+              `第 ${this.sheetIndex} 条已经有纸质票计票单`,
+              `there is a sheet of the paper ballots already, entry ${this.sheetIndex}`,
             );
       case 'state':
         return (
-          stateFault(this.#states[this.#states.length - 1], leaf.state, this.#closed !== undefined) ??
+          stateFault(this.states[this.states.length - 1], leaf.state, this.closed !== undefined) ??
           (leaf.state === 'cancelled' ? wordsFault('reason', leaf.reason ?? '') : undefined)
         );
       case 'open':
@@ -324,29 +324,29 @@ export class Replay {
     }
   }
 
-  #checkBallot(time: number, credential: PointText, sha256: DigestText): Said | undefined {
-    if (this.#rules.channel === 'official_only') {
+  private checkBallot(time: number, credential: PointText, sha256: DigestText): Said | undefined {
+    if (this.rules.channel === 'official_only') {
       return said(
         '按规则只能在官方平台上电子投票，这里不收电子选票',
         'by the rule set no electronic ballots are cast here, only on the official platform',
       );
     }
-    if (time >= this.#end) return said('截止时间以后的选票', 'a ballot after the end of the voting');
-    const same = this.#byDigest.get(sha256);
+    if (time >= this.end) return said('截止时间以后的选票', 'a ballot after the end of the voting');
+    const same = this.byDigest.get(sha256);
     if (same !== undefined) return said(`与第 ${same} 条是同一张选票`, `the same ballot as entry ${same}`);
-    const voter = this.#voters.get(credential);
+    const voter = this.voters.get(credential);
     if (voter?.paper !== undefined) {
       return said(`这位业主已用纸质票：第 ${voter.paper} 条`, `the voter voted on paper: entry ${voter.paper}`);
     }
-    const most = { no: 1, once: 2, until_close: Infinity }[this.#rules.revote];
+    const most = { no: 1, once: 2, until_close: Infinity }[this.rules.revote];
     const last = voter?.ballots[voter.ballots.length - 1];
     return last !== undefined && voter && voter.ballots.length >= most
       ? said(`这位业主不能再投：第 ${last} 条已经投过`, `the voter may not vote again: there is entry ${last}`)
       : undefined;
   }
 
-  #checkPaper(credential: PointText): Said | undefined {
-    const voter = this.#voters.get(credential);
+  private checkPaper(credential: PointText): Said | undefined {
+    const voter = this.voters.get(credential);
     if (voter?.paper !== undefined) {
       return said(
         `这位业主的纸质票已经登记：第 ${voter.paper} 条`,
@@ -355,47 +355,47 @@ export class Replay {
     }
     const last = voter?.ballots[voter.ballots.length - 1];
     // Under `first_valid` the envelope had to stay sealed.
-    return this.#rules.conflict === 'first_valid' && last !== undefined
+    return this.rules.conflict === 'first_valid' && last !== undefined
       ? said(`这位业主有一张算数的选票：第 ${last} 条`, `the voter has a ballot that counts: entry ${last}`)
       : undefined;
   }
 
-  #checkExtension(time: number, until: number): Said | undefined {
-    const { at, extendUntil } = this.#schedule;
+  private checkExtension(time: number, until: number): Said | undefined {
+    const { at, extendUntil } = this.schedule;
     const allowed = extendUntil !== undefined && until > at && until <= extendUntil && time < at;
-    return allowed && this.#extended === undefined ? undefined : said('不能这样延期', 'the voting cannot be extended so');
+    return allowed && this.extended === undefined ? undefined : said('不能这样延期', 'the voting cannot be extended so');
   }
 
   /** Takes what a leaf says that may stand here and stands in the tree. */
-  #apply(leaf: Leaf): void {
+  private apply(leaf: Leaf): void {
     const { index, time } = leaf;
-    this.#time = time;
+    this.time = time;
     const voterOf = (credential: PointText): Voter => {
-      let voter = this.#voters.get(credential);
-      if (!voter) this.#voters.set(credential, (voter = { ballots: [], paper: undefined }));
+      let voter = this.voters.get(credential);
+      if (!voter) this.voters.set(credential, (voter = { ballots: [], paper: undefined }));
       return voter;
     };
     switch (leaf.type) {
       case 'open':
-        this.#opening = { digest: leaf.opening, phi: leaf.phi };
-        this.#opened = time;
+        this.opening = { digest: leaf.opening, phi: leaf.phi };
+        this.opened = time;
         break;
       case 'ballot': {
         const { credential, sha256 } = leaf;
-        this.#ballots.push({ index, time, credential, sha256 });
-        this.#byIndex.set(index, { credential, voidedBy: undefined });
-        this.#byDigest.set(sha256, index);
+        this.ballots.push({ index, time, credential, sha256 });
+        this.byIndex.set(index, { credential, voidedBy: undefined });
+        this.byDigest.set(sha256, index);
         voterOf(credential).ballots.push(index);
         break;
       }
       case 'paper':
-        this.#papers.push({ index, time, credential: leaf.credential });
+        this.papers.push({ index, time, credential: leaf.credential });
         voterOf(leaf.credential).paper = index;
         break;
       case 'void': {
         const { ballot, reason, authority } = leaf;
-        this.#voids.push({ index, time, ballot, reason, authority });
-        const known = this.#byIndex.get(ballot);
+        this.voids.push({ index, time, ballot, reason, authority });
+        const known = this.byIndex.get(ballot);
         if (!known) break;
         known.voidedBy = index;
         const voter = voterOf(known.credential);
@@ -403,21 +403,21 @@ export class Replay {
         break;
       }
       case 'extend':
-        this.#extended = leaf.until;
+        this.extended = leaf.until;
         break;
       case 'close':
-        this.#closed = time;
+        this.closed = time;
         break;
       case 'sheet':
-        this.#sheetIndex = index;
-        this.#sheet = { sha256: leaf.sha256, size: this.#leafHashes.length, root: hex(rootOf(this.#leafHashes)) };
+        this.sheetIndex = index;
+        this.sheet = { sha256: leaf.sha256, size: this.leafHashes.length, root: hex(rootOf(this.leafHashes)) };
         break;
       case 'state':
-        this.#states.push(leaf.state);
-        if (leaf.state === 'cancelled') this.#cancelled = { index, time, reason: leaf.reason ?? '' };
+        this.states.push(leaf.state);
+        if (leaf.state === 'cancelled') this.cancelled = { index, time, reason: leaf.reason ?? '' };
         break;
       case 'notice':
-        if (!this.#notices.has(leaf.sha256)) this.#notices.set(leaf.sha256, index);
+        if (!this.notices.has(leaf.sha256)) this.notices.set(leaf.sha256, index);
         break;
       case 'objection':
     }

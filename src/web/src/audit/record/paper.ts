@@ -214,22 +214,22 @@ function totalFaults(question: number, { options, valid, blank, invalid }: Count
 /** The voters on paper: what the smallest and the largest k of them have together. */
 class Voters {
   /** By number of voters, from none. */
-  readonly #least: readonly bigint[];
-  readonly #most: readonly bigint[];
+  private readonly least: readonly bigint[];
+  private readonly most: readonly bigint[];
 
   constructor(areas: readonly bigint[]) {
     const sorted = [...areas].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
-    this.#least = sums(sorted);
-    this.#most = sums([...sorted].reverse());
+    this.least = sums(sorted);
+    this.most = sums([...sorted].reverse());
   }
 
   get all(): Weight {
-    return { people: BigInt(this.#least.length - 1), area: this.#least[this.#least.length - 1] as bigint };
+    return { people: BigInt(this.least.length - 1), area: this.least[this.least.length - 1] as bigint };
   }
 
   /** Whether some of them can have this weight together, as far as the least and the most area of so many people tells. */
   canBe({ people, area }: Weight): boolean {
-    const [least, most] = [this.#least[Number(people)], this.#most[Number(people)]];
+    const [least, most] = [this.least[Number(people)], this.most[Number(people)]];
     return least !== undefined && most !== undefined && area >= least && area <= most;
   }
 }

@@ -156,16 +156,16 @@ const MAX_WRONG = 1 << 16;
  * from them.
  */
 class Cast {
-  readonly #ballots: readonly LoggedBallot[];
+  private readonly ballots: readonly LoggedBallot[];
   /** Positions by digest. */
-  readonly #places: ReadonlyMap<DigestText, number>;
+  private readonly places: ReadonlyMap<DigestText, number>;
   /** Position of the next ballot. */
-  #next = 0;
+  private next = 0;
   readonly faults: Said[] = [];
 
   constructor({ ballots }: History) {
-    this.#ballots = ballots;
-    this.#places = new Map(ballots.map(({ sha256 }, position) => [sha256, position]));
+    this.ballots = ballots;
+    this.places = new Map(ballots.map(({ sha256 }, position) => [sha256, position]));
   }
 
   /** Whether nothing more is learnt from further lines. */
@@ -175,7 +175,7 @@ class Cast {
 
   /** Ballots found or passed over. */
   get count(): number {
-    return this.#next;
+    return this.next;
   }
 
   /** Whether a ballot is of the voter that the log says. */
@@ -192,28 +192,28 @@ class Cast {
 
   /** Finds the ballot of a line by its digest. Ballots passed over are faults, and so is a line that the log does not have. */
   place(line: Uint8Array): LoggedBallot | undefined {
-    const position = this.#places.get(hex(digest(line)));
-    if (position !== undefined && position >= this.#next) {
+    const position = this.places.get(hex(digest(line)));
+    if (position !== undefined && position >= this.next) {
       this.missingUpTo(position);
-      this.#next = position + 1;
-      return this.#ballots[position];
+      this.next = position + 1;
+      return this.ballots[position];
     }
-    const expected = this.#ballots[this.#next];
+    const expected = this.ballots[this.next];
     this.faults.push(
       expected
         ? said(
             `公开记录第 ${expected.index} 条：不是当时收到的那张选票`,
             `entry ${expected.index}: the ballot is not the one that was logged`,
           )
-        : said(`第 ${this.#next + 1} 行：公开记录里没有这张选票`, `line ${this.#next + 1}: the log has no further ballot`),
+        : said(`第 ${this.next + 1} 行：公开记录里没有这张选票`, `line ${this.next + 1}: the log has no further ballot`),
     );
     return undefined;
   }
 
   missingUpTo(position: number): void {
-    for (const { index } of this.#ballots.slice(this.#next, position)) {
+    for (const { index } of this.ballots.slice(this.next, position)) {
       this.faults.push(said(`公开记录第 ${index} 条的选票不在`, `entry ${index}: its ballot is missing`));
     }
-    this.#next = position;
+    this.next = position;
   }
 }

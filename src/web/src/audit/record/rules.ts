@@ -87,11 +87,11 @@ export function readRules(bytes: Uint8Array): { readonly rules: Rules; readonly 
 /** A value of the document and its key: every method throws a fault that names it. */
 class Key {
   readonly path: string;
-  readonly #value: unknown;
+  private readonly value: unknown;
 
   constructor(path: string, value: unknown) {
     this.path = path;
-    this.#value = value;
+    this.value = value;
   }
 
   refuse(what: string): never {
@@ -100,7 +100,7 @@ class Key {
 
   /** The fields of a table, which has these and no others. */
   fields<N extends string>(...names: readonly N[]): { readonly [name in N]: Key } {
-    const value = this.#value;
+    const value = this.value;
     if (typeof value !== 'object' || value === null || Array.isArray(value) || value instanceof Date) {
       return this.refuse('not a table');
     }
@@ -114,21 +114,21 @@ class Key {
   }
 
   list<T>(item: (own: Key) => T): T[] {
-    const value = this.#value;
+    const value = this.value;
     if (!Array.isArray(value)) return this.refuse('not a list');
     return value.map((entry, index) => item(new Key(`${this.path}[${index}]`, entry)));
   }
 
   text(): string {
-    return typeof this.#value === 'string' ? this.#value : this.refuse('not a text');
+    return typeof this.value === 'string' ? this.value : this.refuse('not a text');
   }
 
   bool(): boolean {
-    return typeof this.#value === 'boolean' ? this.#value : this.refuse('not true or false');
+    return typeof this.value === 'boolean' ? this.value : this.refuse('not true or false');
   }
 
   whole(least: number, most: number): number {
-    const value = this.#value;
+    const value = this.value;
     if (typeof value !== 'bigint' || value < BigInt(least) || value > BigInt(most)) {
       return this.refuse(`not a whole number from ${least} to ${most}`);
     }
@@ -143,7 +143,7 @@ class Key {
 
   /** A local date as days since 1970. */
   date(): number {
-    const value = this.#value;
+    const value = this.value;
     return value instanceof TomlDate && value.isDate() ? Math.floor(value.getTime() / 86_400_000) : this.refuse('not a date');
   }
 }

@@ -10,35 +10,35 @@ const PIECE = 1 << 16;
 
 /** Lines that each end with a line feed. */
 export class Lines {
-  readonly #input: Input;
+  private readonly input: Input;
   /** The most bytes of a line, its end included. */
-  readonly #limit: number;
-  #rest: Uint8Array = new Uint8Array();
-  #ended = false;
+  private readonly limit: number;
+  private rest: Uint8Array = new Uint8Array();
+  private ended = false;
 
   constructor(input: Input, limit: number) {
-    this.#input = input;
-    this.#limit = limit + 1;
+    this.input = input;
+    this.limit = limit + 1;
   }
 
   /** The next line without its end; none at the end; `'bad'` where a line is too long or the last one has no line feed. */
   next(): Uint8Array | 'bad' | undefined {
     for (let searched = 0; ; ) {
-      const feed = this.#rest.indexOf(0x0a, searched);
-      if (feed >= 0 && feed < this.#limit) {
-        const line = this.#rest.slice(0, feed);
-        this.#rest = this.#rest.subarray(feed + 1);
+      const feed = this.rest.indexOf(0x0a, searched);
+      if (feed >= 0 && feed < this.limit) {
+        const line = this.rest.slice(0, feed);
+        this.rest = this.rest.subarray(feed + 1);
         return line;
       }
-      if (this.#rest.length >= this.#limit) return 'bad';
-      searched = this.#rest.length;
-      const piece = this.#ended ? new Uint8Array() : this.#input.take(PIECE);
-      this.#ended = piece.length === 0;
-      if (this.#ended) return this.#rest.length > 0 ? 'bad' : undefined;
-      const joined = new Uint8Array(this.#rest.length + piece.length);
-      joined.set(this.#rest);
-      joined.set(piece, this.#rest.length);
-      this.#rest = joined;
+      if (this.rest.length >= this.limit) return 'bad';
+      searched = this.rest.length;
+      const piece = this.ended ? new Uint8Array() : this.input.take(PIECE);
+      this.ended = piece.length === 0;
+      if (this.ended) return this.rest.length > 0 ? 'bad' : undefined;
+      const joined = new Uint8Array(this.rest.length + piece.length);
+      joined.set(this.rest);
+      joined.set(piece, this.rest.length);
+      this.rest = joined;
     }
   }
 }
@@ -49,32 +49,32 @@ export const badLine = (number: number): Said =>
 
 /** Takes what is written and compares it with a file. */
 export class Compare {
-  readonly #original: Input;
+  private readonly original: Input;
   /** Bytes found equal. */
-  #same = 0;
+  private same = 0;
   /** Whether a byte was not, or the file ended. */
-  #differs = false;
+  private differs = false;
 
   constructor(original: Input) {
-    this.#original = original;
+    this.original = original;
   }
 
   write(bytes: Uint8Array): void {
-    if (this.#differs) return;
-    const found = this.#original.take(bytes.length);
+    if (this.differs) return;
+    const found = this.original.take(bytes.length);
     let same = 0;
     while (same < found.length && found[same] === bytes[same]) same += 1;
-    this.#same += same;
-    this.#differs = same < bytes.length;
+    this.same += same;
+    this.differs = same < bytes.length;
   }
 
   /** The first byte that is not the file's, if there is one. The file may go on. */
   get difference(): number | undefined {
-    return this.#differs ? this.#same : undefined;
+    return this.differs ? this.same : undefined;
   }
 
   /** As {@link difference}, but the file must end as well. */
   wholeDifference(): number | undefined {
-    return this.#differs || this.#original.take(1).length > 0 ? this.#same : undefined;
+    return this.differs || this.original.take(1).length > 0 ? this.same : undefined;
   }
 }

@@ -75,14 +75,14 @@ interface File {
 const view = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 
 export class Container {
-  readonly #source: Source;
-  readonly #files = new Map<string, File>();
-  readonly #listed = new Set<string>();
+  private readonly source: Source;
+  private readonly files = new Map<string, File>();
+  private readonly listedNames = new Set<string>();
   /** What is wrong with the structure and the headers. What is wrong with a file's bytes, its stream knows. */
   readonly faults: Said[] = [];
 
   private constructor(source: Source) {
-    this.#source = source;
+    this.source = source;
   }
 
   /**
@@ -101,44 +101,44 @@ export class Container {
     if (!end.oneDisk || end.directoryOffset !== start) container.faults.push(END);
     const entries = readDirectory(source.read(start, end.directorySize), end.entries, container.faults);
     if (!entries) throw new NotAZip();
-    container.#checkEntries(entries, start, limitOf);
+    container.checkEntries(entries, start, limitOf);
     return container;
   }
 
   /** Whether the directory has an entry of this name, readable or not. */
   lists(name: string): boolean {
-    return this.#listed.has(name);
+    return this.listedNames.has(name);
   }
 
   /** All names, also of entries that cannot be read. */
   get listed(): Iterable<string> {
-    return this.#listed;
+    return this.listedNames;
   }
 
   /** The names of the files that can be read. */
   get names(): string[] {
-    return [...this.#files.keys()].sort();
+    return [...this.files.keys()].sort();
   }
 
   /** Bytes of a file by its header. */
   size(name: string): number {
-    return this.#files.get(name)?.size ?? 0;
+    return this.files.get(name)?.size ?? 0;
   }
 
   /** A file to be read piece by piece. */
   stream(name: string): EntryStream | undefined {
-    const file = this.#files.get(name);
-    return file && new EntryStream(cutSource(this.#source, file.data, file.packed), file.deflated, file.size, file.crc);
+    const file = this.files.get(name);
+    return file && new EntryStream(cutSource(this.source, file.data, file.packed), file.deflated, file.size, file.crc);
   }
 
-  #checkEntries(entries: Central[], directory: number, limitOf: (name: string) => number | undefined): void {
+  private checkEntries(entries: Central[], directory: number, limitOf: (name: string) => number | undefined): void {
     // By place, so that gaps show; a name that stands twice is read where it stands first.
     entries.sort((a, b) => a.offset - b.offset);
     let [position, total] = [0, 0];
     const seen = new Set<string>();
     for (const entry of entries) {
       const name = new TextDecoder('utf-8', { ignoreBOM: true }).decode(entry.name);
-      this.#listed.add(name);
+      this.listedNames.add(name);
       const found = headerFaults(entry);
       const { packed, size, offset } = entry;
       const folded = name.toLowerCase();
@@ -158,12 +158,12 @@ export class Container {
       const end = data + packed;
       if (offset < position || end > directory) {
         found.push(said('与别的文件或目录占着同样的字节', 'shares bytes with another entry or with the directory'));
-      } else if (!this.#hasLocal(entry)) {
+      } else if (!this.hasLocal(entry)) {
         found.push(said('文件前面的说明与目录不一致', 'the header before the file contradicts the directory'));
       }
       position = Math.max(position, end);
       if (found.length === 0) {
-        this.#files.set(name, { data, packed, size, crc: entry.crc, deflated: entry.method === DEFLATED });
+        this.files.set(name, { data, packed, size, crc: entry.crc, deflated: entry.method === DEFLATED });
       } else {
         this.faults.push(...found.map((fault) => at(shown(name), shown(name), fault)));
       }
@@ -173,13 +173,13 @@ export class Container {
       this.faults.push(
         said(`所有文件合计 ${total} 字节，太大`, `the files are ${total} bytes together, more than ${MAX_TOTAL}`),
       );
-      this.#files.clear();
+      this.files.clear();
     }
   }
 
   /** Whether the bytes where an entry should begin are its local header. */
-  #hasLocal({ offset, repeated, name }: Central): boolean {
-    const bytes = this.#source.read(offset, LOCAL_LENGTH + name.length);
+  private hasLocal({ offset, repeated, name }: Central): boolean {
+    const bytes = this.source.read(offset, LOCAL_LENGTH + name.length);
     return (
       bytes.length === LOCAL_LENGTH + name.length &&
       view(bytes).getUint32(0, true) === 0x04034b50 &&

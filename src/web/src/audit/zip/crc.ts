@@ -10,10 +10,10 @@ const TABLE = Int32Array.from({ length: 4 * 256 }, (_, index) => {
 const lookUp = (zeros: number, byte: number): number => TABLE[256 * zeros + (byte & 0xff)] as number;
 
 export class Crc {
-  #crc = ~0;
+  private crc = ~0;
 
   update(bytes: Uint8Array): void {
-    let crc = this.#crc;
+    let crc = this.crc;
     let at = 0;
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
     for (; at + 4 <= bytes.length; at += 4) {
@@ -21,10 +21,10 @@ export class Crc {
       crc = lookUp(3, crc) ^ lookUp(2, crc >> 8) ^ lookUp(1, crc >> 16) ^ lookUp(0, crc >> 24);
     }
     for (; at < bytes.length; at += 1) crc = (crc >>> 8) ^ lookUp(0, crc ^ view.getUint8(at));
-    this.#crc = crc;
+    this.crc = crc;
   }
 
   get sum(): number {
-    return (this.#crc ^ 0xffffffff) >>> 0;
+    return (this.crc ^ 0xffffffff) >>> 0;
   }
 }

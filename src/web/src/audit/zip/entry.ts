@@ -21,37 +21,37 @@ export interface Finished {
 const PIECE = 1 << 20;
 
 export class EntryStream implements Input {
-  readonly #pieces: Pieces;
-  readonly #hasher = new Hasher();
-  readonly #crc = new Crc();
-  readonly #expected: number;
-  readonly #packed: Source;
+  private readonly pieces: Pieces;
+  private readonly hasher = new Hasher();
+  private readonly crc = new Crc();
+  private readonly expected: number;
+  private readonly packed: Source;
   /** `undefined` for a stored file. */
-  readonly #inflate: Inflate | undefined;
-  #stored = 0;
+  private readonly inflate: Inflate | undefined;
+  private stored = 0;
   /** Bytes that may still come by the header. */
-  #left: number;
-  #ended = false;
-  #fault: Said | undefined;
+  private left: number;
+  private ended = false;
+  private fault: Said | undefined;
 
   constructor(packed: Source, deflated: boolean, size: number, crc: number) {
-    this.#packed = packed;
-    this.#inflate = deflated ? new Inflate(packed) : undefined;
-    this.#left = size;
-    this.#expected = crc;
-    this.#pieces = new Pieces(() => this.#next());
+    this.packed = packed;
+    this.inflate = deflated ? new Inflate(packed) : undefined;
+    this.left = size;
+    this.expected = crc;
+    this.pieces = new Pieces(() => this.next());
   }
 
   take(length: number): Uint8Array {
-    const bytes = this.#pieces.take(length);
-    this.#hasher.update(bytes);
-    this.#crc.update(bytes);
+    const bytes = this.pieces.take(length);
+    this.hasher.update(bytes);
+    this.crc.update(bytes);
     return bytes;
   }
 
   /** The bytes without digest and CRC, for a file that another stream checks. */
   get undigested(): Input {
-    return this.#pieces;
+    return this.pieces;
   }
 
   /** All that is left. */
@@ -62,47 +62,47 @@ export class EntryStream implements Input {
   /** Reads what is left, and gives the digest of the whole and what is wrong with it in the container. */
   finish(): Finished {
     while (this.take(PIECE).length > 0);
-    if (this.#crc.sum !== this.#expected) this.#fault ??= said('内容与校验码不符', 'not the bytes whose CRC-32 the header has');
-    return { digest: hex(this.#hasher.finish()), fault: this.#fault };
+    if (this.crc.sum !== this.expected) this.fault ??= said('内容与校验码不符', 'not the bytes whose CRC-32 the header has');
+    return { digest: hex(this.hasher.finish()), fault: this.fault };
   }
 
-  #next(): Uint8Array | undefined {
-    if (this.#ended) return undefined;
-    const piece = this.#unpack();
-    if (!piece || piece.length > this.#left || this.#fault) {
-      const rest = piece?.subarray(0, this.#left) ?? new Uint8Array();
-      const more = (piece?.length ?? 0) > this.#left;
-      this.#left -= rest.length;
-      this.#end(more);
+  private next(): Uint8Array | undefined {
+    if (this.ended) return undefined;
+    const piece = this.unpack();
+    if (!piece || piece.length > this.left || this.fault) {
+      const rest = piece?.subarray(0, this.left) ?? new Uint8Array();
+      const more = (piece?.length ?? 0) > this.left;
+      this.left -= rest.length;
+      this.end(more);
       return rest.length > 0 ? rest : undefined;
     }
-    this.#left -= piece.length;
+    this.left -= piece.length;
     return piece;
   }
 
-  #unpack(): Uint8Array | undefined {
-    if (!this.#inflate) {
-      const piece = this.#packed.read(this.#stored, PIECE);
-      this.#stored += piece.length;
+  private unpack(): Uint8Array | undefined {
+    if (!this.inflate) {
+      const piece = this.packed.read(this.stored, PIECE);
+      this.stored += piece.length;
       return piece.length > 0 ? piece : undefined;
     }
     try {
-      return this.#inflate.next();
+      return this.inflate.next();
     } catch (error) {
       if (!(error instanceof NotDeflate)) throw error;
-      this.#fault = said('压缩的内容解不开', 'the compressed bytes cannot be unpacked');
+      this.fault = said('压缩的内容解不开', 'the compressed bytes cannot be unpacked');
       return undefined;
     }
   }
 
   /** `more`: there is more than the header says. */
-  #end(more: boolean): void {
-    this.#ended = true;
-    if (this.#fault) return;
-    const consumed = this.#inflate?.consumed ?? this.#packed.size;
-    if (more || this.#left > 0) this.#fault = said('长度与说明不符', 'not as long as its header says');
-    else if (consumed !== this.#packed.size) {
-      this.#fault = said('压缩的内容后面藏着别的字节', 'bytes hidden behind the compressed ones');
+  private end(more: boolean): void {
+    this.ended = true;
+    if (this.fault) return;
+    const consumed = this.inflate?.consumed ?? this.packed.size;
+    if (more || this.left > 0) this.fault = said('长度与说明不符', 'not as long as its header says');
+    else if (consumed !== this.packed.size) {
+      this.fault = said('压缩的内容后面藏着别的字节', 'bytes hidden behind the compressed ones');
     }
   }
 }

@@ -30,56 +30,56 @@ export function sourceOfBlob(file: Blob): Source {
 const MAGIC = 'BELENIOS\0';
 
 export class Auditor {
-  readonly #checker: Checker;
-  readonly #reply: (reply: Reply) => void;
+  private readonly checker: Checker;
+  private readonly reply: (reply: Reply) => void;
   /** The record that was audited last. */
-  #record: RecordReport | undefined;
+  private record: RecordReport | undefined;
   /** The election of what was audited last. */
-  #election: Uint8Array | undefined;
+  private election: Uint8Array | undefined;
 
   constructor(checker: Checker, reply: (reply: Reply) => void) {
-    this.#checker = checker;
-    this.#reply = reply;
+    this.checker = checker;
+    this.reply = reply;
   }
 
   async take(task: Task): Promise<void> {
     try {
       switch (task.kind) {
         case 'audit':
-          return this.#reply({ kind: 'opened', opened: await this.#audit(sourceOfBlob(task.file), task.name) });
+          return this.reply({ kind: 'opened', opened: await this.audit(sourceOfBlob(task.file), task.name) });
         case 'note':
-          return this.#reply({ kind: 'held', held: hold(task.bytes, this.#needRecord(), task.later) });
+          return this.reply({ kind: 'held', held: hold(task.bytes, this.needRecord(), task.later) });
         case 'older':
-          return this.#reply({ kind: 'held', held: older(sourceOfBlob(task.file), this.#needRecord()) });
+          return this.reply({ kind: 'held', held: older(sourceOfBlob(task.file), this.needRecord()) });
         case 'reveal':
-          return this.#reply({ kind: 'revealed', revealed: rebuild(task.text, task.election ?? this.#election) });
+          return this.reply({ kind: 'revealed', revealed: rebuild(task.text, task.election ?? this.election) });
       }
     } catch (error) {
       // A file that was removed, or a memory that is full.
-      this.#reply({ kind: 'failed', reason: error instanceof Error ? error.name : 'unknown' });
+      this.reply({ kind: 'failed', reason: error instanceof Error ? error.name : 'unknown' });
     }
   }
 
-  #needRecord(): RecordReport {
-    if (!this.#record) throw new Error('no record was audited');
-    return this.#record;
+  private needRecord(): RecordReport {
+    if (!this.record) throw new Error('no record was audited');
+    return this.record;
   }
 
-  async #audit(source: Source, name: string): Promise<Opened> {
-    [this.#record, this.#election] = [undefined, undefined];
+  private async audit(source: Source, name: string): Promise<Opened> {
+    [this.record, this.election] = [undefined, undefined];
     if (source.size === 0) return { kind: 'neither', why: 'empty' };
     const isArchive = textOf(source.read(0, MAGIC.length)) === MAGIC;
     const total = isArchive ? source.size : recordSize(source);
     const progress = ({ bytes, ballots }: { bytes: number; ballots: number }): void =>
-      this.#reply({ kind: 'progress', bytes, total, ballots });
+      this.reply({ kind: 'progress', bytes, total, ballots });
     if (isArchive) {
-      const report = await auditArchive(inputOf(source), this.#checker, progress);
+      const report = await auditArchive(inputOf(source), this.checker, progress);
       const machine = JSON.stringify(archiveObject(name, report));
       return { kind: 'archive', report, valid: isValid(report), conclusion: conclusion(report), machine };
     }
-    const report = await auditRecord(source, this.#checker, progress);
+    const report = await auditRecord(source, this.checker, progress);
     if (typeof report === 'string') return { kind: 'neither', why: report === 'no-zip' ? 'foreign' : report };
-    [this.#record, this.#election] = [report, report.election];
+    [this.record, this.election] = [report, report.election];
     const machine = JSON.stringify(recordObject(name, report));
     return { kind: 'record', report: viewOf(report), valid: isRecordValid(report), conclusion: recordConclusion(report), machine };
   }
