@@ -8,6 +8,8 @@ export default defineConfig({
     include: ['test/browser/**/*.test.ts'],
     testTimeout: 180_000,
     hookTimeout: 180_000,
+    // As long as Playwright waits: the default of one second is too short on a busy machine.
+    expect: { poll: { timeout: 30_000 } },
     // One browser, one page after another: what is measured and drawn is then the same at each run.
     fileParallelism: false,
   },

@@ -103,6 +103,7 @@ it('the log says who looked at an owner, and is saved as a sheet', async () => {
   await page.getByText('13900000001').first().waitFor();
 
   await page.getByRole('link', { name: '操作记录' }).click();
+  await page.getByRole('heading', { name: '操作记录' }).waitFor();
   expect((await rows(page)).length).toBeGreaterThan(3);
   expect(await violations(page)).toEqual([]);
   await page.getByLabel('显示', { exact: true }).selectOption('look');
@@ -130,6 +131,7 @@ it('a rehearsal begins, says on each page that it does not count, and leaves not
   expect(await rows(page)).toHaveLength(8);
 
   await page.getByRole('link', { name: '彩排', exact: true }).click();
+  await page.getByRole('button', { name: '结束彩排，全部删除' }).waitFor();
   expect(await violations(page)).toEqual([]);
   await page.getByRole('button', { name: '结束彩排，全部删除' }).click();
   await page.getByRole('heading', { name: '今天要做的事' }).waitFor();

@@ -78,6 +78,7 @@ it('shows why three flats are one vote, and what changed', async () => {
   await page.getByRole('row', { name: '李**' }).waitFor();
 
   await page.getByRole('link', { name: '版本和改动' }).click();
+  await page.getByRole('row', { name: '第 1 版' }).waitFor();
   expect(await page.getByRole('row', { name: '第 1 版' }).getByRole('link').count()).toBe(0);
   await page.getByRole('row', { name: '第 2 版' }).getByRole('link', { name: '看改了什么' }).click();
   await page.getByRole('row', { name: '3栋2单元202' }).getByText('李**、王** · 80.00 ㎡ · 住宅').waitFor();

@@ -18,7 +18,6 @@ export interface Clerk {
 export async function open(browser: Browser, program: Program, address: string, context?: BrowserContext): Promise<Clerk> {
   const own = context ?? (await browser.newContext({ viewport: { width: 1366, height: 768 }, locale: 'zh-CN' }));
   const page = await own.newPage();
-  page.setDefaultTimeout(10_000);
   const [complaints, outside]: [string[], string[]] = [[], []];
   page.on('pageerror', (error) => complaints.push(error.message));
   page.on('console', (message) => {

@@ -301,7 +301,7 @@ it('shows the candidates with photos, and why they stand in this order', async (
     expect(Math.min(...names)).toBeGreaterThanOrEqual(28);
     expect(await text(page)).toContain('按姓氏笔画排列');
     const image = page.locator('.candidates img').first();
-    expect(await image.evaluate((own: HTMLImageElement) => own.complete && own.naturalWidth > 0)).toBe(true);
+    await expect.poll(() => image.evaluate((own: HTMLImageElement) => own.complete && own.naturalWidth > 0)).toBe(true);
     await page.getByText('看简历和想法').first().click();
     expect(await text(page)).toContain('做过楼长');
   });

@@ -63,6 +63,8 @@ it('a code that comes after three minutes counts, though the page was loaded aga
   const { voter, page, passes } = await opened(1);
   await main(page).click();
   const first = await program.code(phoneOf(1), before);
+  // The message may be there before the page has heard that it was sent.
+  await page.locator('main', { hasText: /\d+ 秒后可以再次发送验证码/ }).waitFor();
   await passes(30);
   await page.reload();
   await seeTitle(page, /这是您家的选票/);

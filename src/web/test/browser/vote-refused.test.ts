@@ -124,7 +124,7 @@ describe('what the service shows contradicts itself: nobody votes', () => {
 
 describe('the ballot is on its way:', () => {
   it.each([
-    ['a receipt with a false signature', 1, '**/ballots', changed((told) => ({ ...told, receipt: (told['receipt'] as string).replace(/(.)(=*\n)$/, (_, sign: string, end: string) => (sign === 'A' ? 'B' : 'A') + end) }))],
+    ['a receipt with a false signature', 1, '**/ballots', changed((told) => ({ ...told, receipt: (told['receipt'] as string).replace(/(.)(=*\n)$/, (_, sign: string, end: string) => (sign === 'A' ? 'E' : 'A') + end) }))],
     ['a log that does not hold it', 2, '**/log/inclusion*', changed((told) => ({ ...told, proof: ['0'.repeat(64)] }))],
   ] as const)('%s is called so', async (name, owner, path, answer) => {
     const voter = await atReview(owner, async (page) => {
