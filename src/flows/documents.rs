@@ -60,18 +60,23 @@ pub(crate) fn check_use(
     if is_fixed && how != Use::See { Err(Refusal::DocumentsFixed.into()) } else { Ok(()) }
 }
 
-fn owner_id(poll: &Poll, folder: &str) -> String {
-    format!("{}/{folder}", poll.row.id)
+fn owner_id(poll: &str, folder: &str) -> String {
+    format!("{poll}/{folder}")
 }
 
 /// The files of a folder, oldest first. The caller must have checked the right to see it.
 pub(crate) fn list(work: &mut Context<'_>, poll: &Poll, folder: &str) -> Result<Vec<File>, Error> {
-    files::of(work, Owner(Kind::Document, &owner_id(poll, folder)))
+    files::of(work, Owner(Kind::Document, &owner_id(&poll.row.id, folder)))
+}
+
+/// Whether a folder of the poll with this id has any file.
+pub(super) fn has_files(work: &mut Context<'_>, poll: &str, folder: &str) -> Result<bool, Error> {
+    Ok(!files::of(work, Owner(Kind::Document, &owner_id(poll, folder)))?.is_empty())
 }
 
 /// A file with its content. The caller must have checked the right to see it, and logs the look.
 pub(crate) fn open(work: &mut Context<'_>, poll: &Poll, folder: &str, id: &str) -> Result<(File, Zeroizing<Vec<u8>>), Error> {
-    files::open(work, Owner(Kind::Document, &owner_id(poll, folder)), id)
+    files::open(work, Owner(Kind::Document, &owner_id(&poll.row.id, folder)), id)
 }
 
 /// Adds a file, unless the folder has the same one. The caller must have locked the poll.
@@ -87,7 +92,7 @@ pub(crate) fn add(
     if let Some(same) = list(work, poll, folder)?.into_iter().find(|file| file.digest == digest) {
         return Ok(same);
     }
-    let file = files::keep(work, within.community(), Owner(Kind::Document, &owner_id(poll, folder)), clean, None)?;
+    let file = files::keep(work, within.community(), Owner(Kind::Document, &owner_id(&poll.row.id, folder)), clean, None)?;
     let details = [("folder", folder.into()), ("file", file.id.as_str().into()), ("digest", digest.into())];
     audit::note_within(work, within, Action::DocumentAdded, &poll.row.id, &details)?;
     Ok(file)
@@ -96,6 +101,6 @@ pub(crate) fn add(
 /// Deletes a file. The caller must have locked the poll.
 pub(crate) fn remove(work: &mut Context<'_>, within: &CommunityAccess, poll: &Poll, folder: &str, id: &str) -> Result<(), Error> {
     check_use(work, within, poll, folder, Use::Remove)?;
-    files::forget(work, Owner(Kind::Document, &owner_id(poll, folder)), id)?;
+    files::forget(work, Owner(Kind::Document, &owner_id(&poll.row.id, folder)), id)?;
     audit::note_within(work, within, Action::DocumentRemoved, &poll.row.id, &[("folder", folder.into()), ("file", id.into())])
 }

@@ -2,7 +2,7 @@
 
 use diesel::prelude::*;
 
-use super::schema::mandates;
+use super::schema::{mandates, poll_voters};
 use super::{Connection, Millis, StoreError};
 
 /// Somebody votes for a voter, or helps.
@@ -33,10 +33,22 @@ pub(crate) fn add(connection: &mut Connection, mandate: &Mandate) -> Result<(), 
     Ok(())
 }
 
-/// A poll's mandates after an id.
-pub(crate) fn list(connection: &mut Connection, poll: &str, after: &str) -> Result<Vec<Mandate>, StoreError> {
-    let rows = mandates::table.filter(mandates::poll_id.eq(poll)).filter(mandates::id.gt(after));
-    Ok(rows.order(mandates::id).select(Mandate::as_select()).load(connection)?)
+#[diesel::dsl::auto_type]
+fn join_voters() -> _ {
+    mandates::table.inner_join(poll_voters::table.on(poll_voters::poll_id.eq(mandates::poll_id).and(poll_voters::number.eq(mandates::number))))
+}
+
+/// A poll's mandates after an id, each with its voter's building.
+pub(crate) fn list(connection: &mut Connection, poll: &str, after: &str) -> Result<Vec<(String, Mandate)>, StoreError> {
+    let rows = join_voters().filter(mandates::poll_id.eq(poll)).filter(mandates::id.gt(after));
+    Ok(rows.order(mandates::id).select((poll_voters::building, Mandate::as_select())).load(connection)?)
+}
+
+/// The help that is not withdrawn of the voters with these credentials, each with its credential.
+pub(crate) fn help_by_points(connection: &mut Connection, poll: &str, points: &[String]) -> Result<Vec<(String, Mandate)>, StoreError> {
+    let help = join_voters().filter(mandates::poll_id.eq(poll)).filter(mandates::kind.eq("help"));
+    let rows = help.filter(mandates::withdrawn_at.is_null()).filter(poll_voters::point.eq_any(points));
+    Ok(rows.select((poll_voters::point.assume_not_null(), Mandate::as_select())).load(connection)?)
 }
 
 /// One mandate of a poll.

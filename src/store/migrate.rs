@@ -46,6 +46,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (33, "lost-receipts", include_str!("../../migrations/0033-lost-receipts.sql")),
     (34, "doors", include_str!("../../migrations/0034-doors.sql")),
     (35, "filing", include_str!("../../migrations/0035-filing.sql")),
+    (36, "reminder-requests", include_str!("../../migrations/0036-reminder-requests.sql")),
 ];
 
 /// A lock number that no other user of the same PostgreSQL server is likely to use: "yepiao" in ASCII.

@@ -44,9 +44,16 @@ pub(crate) fn of_voter(connection: &mut Connection, poll: &str, voter: i64) -> R
     Ok(voter_reminders::table.find((poll, voter)).select(voter_reminders::due_at).first(connection).optional()?)
 }
 
-/// Deletes a voter's reminder, unless it was sent.
+/// Records that the voter asked for the reminder on the voting page.
+pub(crate) fn mark_asked_online(connection: &mut Connection, poll: &str, voter: i64) -> Result<(), StoreError> {
+    diesel::update(voter_reminders::table.find((poll, voter))).set(voter_reminders::asked_online.eq(true)).execute(connection)?;
+    Ok(())
+}
+
+/// Deletes a voter's reminder, unless it was sent or asked for on the voting page.
 pub(crate) fn cancel(connection: &mut Connection, poll: &str, voter: i64) -> Result<(), StoreError> {
-    diesel::delete(voter_reminders::table.find((poll, voter)).filter(voter_reminders::done.eq(false))).execute(connection)?;
+    let waiting = voter_reminders::table.find((poll, voter)).filter(voter_reminders::done.eq(false));
+    diesel::delete(waiting.filter(voter_reminders::asked_online.eq(false))).execute(connection)?;
     Ok(())
 }
 

@@ -607,6 +607,7 @@ diesel::table! {
         number -> BigInt,
         due_at -> BigInt,
         done -> Bool,
+        asked_online -> Bool,
     }
 }
 
@@ -979,3 +980,4 @@ diesel::allow_tables_to_appear_in_same_query!(releases, slips);
 diesel::allow_tables_to_appear_in_same_query!(file_contents, files);
 diesel::joinable!(poll_staff -> accounts (account_id));
 diesel::allow_tables_to_appear_in_same_query!(poll_staff, accounts);
+diesel::allow_tables_to_appear_in_same_query!(mandates, poll_voters);

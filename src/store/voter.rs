@@ -144,6 +144,12 @@ pub(crate) fn all(connection: &mut Connection, poll: &str) -> Result<Vec<Voter>,
     Ok(rows.select(Voter::as_select()).load(connection)?)
 }
 
+/// The voters of one stair.
+pub(crate) fn of_stair(connection: &mut Connection, poll: &str, building: &str, stair: &str) -> Result<Vec<Voter>, StoreError> {
+    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).filter(poll_voters::building.eq(building));
+    Ok(rows.filter(poll_voters::stair.eq(stair)).select(Voter::as_select()).load(connection)?)
+}
+
 /// Public credential and area of every voter, without the other columns, which are much larger.
 pub(crate) fn weights(connection: &mut Connection, poll: &str) -> Result<Vec<(Option<String>, i64)>, StoreError> {
     let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll));

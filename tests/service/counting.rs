@@ -97,7 +97,8 @@ impl Open<'_> {
 
     #[track_caller]
     pub(crate) fn count_comes_to(&self, stage: &str) {
-        for _ in 0..300 {
+        // 30 s, and 10 ms more for each voter.
+        for _ in 0..300 + self.voters.len() / 10 {
             if self.count()["stage"] == stage {
                 return;
             }
@@ -138,6 +139,7 @@ impl Open<'_> {
             let share = self.trustees[trustee].share(&what, &closing);
             self.trustees[trustee].gives(server, &share).ok(200);
         }
+        self.count_comes_to("counted");
         self.poll.comes_to("counted");
     }
 

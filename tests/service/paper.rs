@@ -34,14 +34,19 @@ impl<'s> Desk<'s> {
     }
 
     pub(crate) fn asking(server: &'s Server, voters: u32, items: &Value, rules: &[Value], stock: u32) -> Self {
-        let open = Open::ruled(server, voters, items, rules);
+        let desk = Self::of(Open::ruled(server, voters, items, rules));
+        let printed = desk.does(0, "", &json!({ "count": stock })).ok(201);
+        assert_eq!(printed["serials"].as_array().unwrap().len(), usize::try_from(stock).unwrap());
+        desk
+    }
+
+    /// Without papers yet.
+    pub(crate) fn of(open: Open<'s>) -> Self {
         let tellers = [0, 1].map(|_| open.poll.chair.brings(&open.poll.community, "teller"));
-        let desk = Self { server, open, tellers };
+        let desk = Self { server: open.server, open, tellers };
         for teller in &desk.tellers {
             desk.names(teller, "teller").ok(204);
         }
-        let printed = desk.does(0, "", &json!({ "count": stock })).ok(201);
-        assert_eq!(printed["serials"].as_array().unwrap().len(), usize::try_from(stock).unwrap());
         desk
     }
 

@@ -1,7 +1,7 @@
 //! Reminders by SMS (催票), for voters who asked for one and for whole stairs.
 //!
-//! The service picks those who have not voted, so that no person learns who they are. Against pressure, a voter who asks is
-//! reminded once, and a stair at most every three days.
+//! In a stair the service picks those who have not voted, so that no person learns who they are. Against pressure, a voter who asks
+//! is reminded once, and a stair at most every three days.
 
 use std::collections::BTreeMap;
 
@@ -56,7 +56,9 @@ pub(crate) fn request(work: &mut Context<'_>, ready: &Ready, secret: &str) -> Re
     }
     let poll = polls::lock_unattended(work, ready.poll())?;
     let now = work.now;
-    Ok(plan(work, &poll, number)?.filter(|at| *at >= now).ok_or(Refusal::ReminderTooLate)?)
+    let at = plan(work, &poll, number)?.filter(|at| *at >= now).ok_or(Refusal::ReminderTooLate)?;
+    reminder::mark_asked_online(work.conn, ready.poll(), number)?;
+    Ok(at)
 }
 
 /// Some voters whose reminders are due, by poll.
@@ -69,6 +71,9 @@ pub(crate) fn due(work: &mut Context<'_>) -> Result<BTreeMap<String, Vec<i64>>, 
 }
 
 /// Sends reminders that are due. They lapse if the voting does not run.
+///
+/// They also go to those who have voted. Otherwise staff could ask for one in somebody's name, and read from the list of messages
+/// whether that person has voted.
 pub(crate) fn send_due(work: &mut Context<'_>, poll: &str, numbers: &[i64]) -> Result<(), Error> {
     let locked = polls::lock_unattended(work, poll)?;
     let mut voters = Vec::new();
@@ -91,8 +96,7 @@ pub(crate) fn remind_stair(
         return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());
     }
     let (id, now) = (&poll.row.id, work.now);
-    let mut voters = voter::all(work.conn, id)?;
-    voters.retain(|voter| voter.building == building && voter.stair == stair);
+    let mut voters = voter::of_stair(work.conn, id, &building, &stair)?;
     if voters.is_empty() {
         return Err(Error::Missing);
     }
@@ -101,6 +105,8 @@ pub(crate) fn remind_stair(
     if earlier.iter().any(|row| row.building == building && row.stair == stair && sent_at < row.sent_at.saturating_add(PAUSE)) {
         return Err(Refusal::StairReminded.into());
     }
+    let voted = turnout::voted(work, id)?;
+    voters.retain(|voter| voter.point.as_ref().is_none_or(|point| !voted.contains(point)));
     send(work, poll, &voters)?;
     let details = [("building", building.as_str().into()), ("stair", stair.as_str().into())];
     audit::note_within(work, within, Action::StairReminded, id, &details)?;
@@ -121,8 +127,5 @@ pub(crate) fn summarise(
 }
 
 fn send(work: &mut Context<'_>, poll: &Poll, voters: &[Voter]) -> Result<(), Error> {
-    let voted = turnout::voted(work, &poll.row.id)?;
-    let left: Vec<&Voter> =
-        voters.iter().filter(|voter| voter.point.as_ref().is_none_or(|point| !voted.contains(point))).collect();
-    notify::remind_voters(work, &poll.row.community_id, &left, poll.course.ends())
+    notify::remind_voters(work, &poll.row.community_id, &Vec::from_iter(voters), poll.course.ends())
 }

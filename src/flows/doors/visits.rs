@@ -232,7 +232,8 @@ pub(crate) fn withdraw(work: &mut Context<'_>, within: &CommunityAccess, poll: &
     deliveries::recorded(poll)?;
     rows::withdraw(work.conn, visit, work.now)?;
     audit::note_within(work, within, Action::VisitTakenBack, id, &[("voter", row.number.into()), ("visit", visit.into())])?;
-    if row.outcome == Outcome::WantsReminder.word() {
+    let wishes = door.visits.iter().filter(|own| own.outcome == Outcome::WantsReminder);
+    if wishes.map(|own| own.row.id.as_str()).eq([visit]) {
         reminder::cancel(work.conn, id, row.number)?;
     }
     if let Some(delivery) = &row.delivery_id {

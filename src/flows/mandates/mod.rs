@@ -63,6 +63,11 @@ impl Terms {
     }
 }
 
+/// The name of the folder with a mandate's scans.
+fn name_folder(row: &Row) -> String {
+    format!("{FOLDER}{}", row.id)
+}
+
 /// A mandate with its voter and scans.
 pub(crate) struct Mandate {
     pub(crate) row: Row,
@@ -82,7 +87,7 @@ pub(crate) struct Mandate {
 impl Mandate {
     fn read(work: &mut Context<'_>, poll: &Poll, row: Row) -> Result<Self, Error> {
         let home = voter::by_number(work.conn, &row.poll_id, row.number)?.ok_or(Fault::Impossible("a mandate of nobody"))?;
-        let (terms, folder) = (Terms::open(work, &row)?, format!("{FOLDER}{}", row.id));
+        let (terms, folder) = (Terms::open(work, &row)?, name_folder(&row));
         let scans = documents::list(work, poll, &folder)?;
         let state = match terms {
             _ if row.used_at.is_some() => "used",
@@ -121,7 +126,6 @@ pub(crate) fn list(
     after: &str,
     limit: i64,
 ) -> Result<Vec<Mandate>, Error> {
-    let all = mandate::list(work.conn, &poll.row.id, after)?.into_iter().map(|row| Mandate::read(work, poll, row));
-    let own = all.filter(|read| !read.as_ref().is_ok_and(|mandate| !within.works_in(&mandate.unit.building)));
-    own.take(usize::try_from(limit).unwrap_or(usize::MAX)).collect()
+    let own = mandate::list(work.conn, &poll.row.id, after)?.into_iter().filter(|(building, _)| within.works_in(building));
+    own.take(usize::try_from(limit).unwrap_or(usize::MAX)).map(|(_, row)| Mandate::read(work, poll, row)).collect()
 }

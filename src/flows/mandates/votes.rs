@@ -3,11 +3,11 @@
 use std::collections::HashMap;
 
 use super::super::paper::Envelope;
-use super::{Context, Error, Fault, Mandate, Poll, Refusal, Terms};
+use super::{Context, Error, Fault, Mandate, Poll, Refusal, Terms, documents, name_folder};
 use crate::crypto::hash::Digest;
 use crate::election::envelope::{EnvelopeNote, Help, Representation};
 use crate::election::weight::Weight;
-use crate::store::{Millis, mandate, voter};
+use crate::store::{Millis, mandate};
 
 /// The mandate by which a sound envelope came at `received`, if any. Where the voter has an agent, the teller has to say who signed.
 pub(in super::super) fn find_for_envelope(
@@ -45,19 +45,18 @@ impl Mandate {
     }
 }
 
-/// Those of these credentials whose voters are helped, each with the mandate's id and the witnesses.
+/// Those of these credentials whose voters are helped, each with the mandate's id and the witnesses. As on paper, help counts only with
+/// the scan of what the witnesses signed: the public record will name them.
 pub(in super::super) fn find_helped(
     work: &mut Context<'_>,
     poll: &str,
     credentials: &[String],
 ) -> Result<HashMap<String, (String, Vec<String>)>, Error> {
-    let (rows, mut helped) = (mandate::of_kind(work.conn, poll, "help")?, HashMap::new());
-    if rows.is_empty() {
-        return Ok(helped);
-    }
-    for home in voter::by_points(work.conn, poll, credentials)? {
-        if let (Some(point), Some(row)) = (home.point, rows.iter().find(|row| row.number == home.number)) {
-            helped.insert(point, (row.id.clone(), Terms::open(work, row)?.names().to_vec()));
+    let mut helped = HashMap::new();
+    for (point, row) in mandate::help_by_points(work.conn, poll, credentials)? {
+        if documents::has_files(work, poll, &name_folder(&row))? {
+            let witnesses = Terms::open(work, &row)?.names().to_vec();
+            helped.insert(point, (row.id, witnesses));
         }
     }
     Ok(helped)

@@ -138,16 +138,19 @@ stories! {
         assert_eq!(chair.get(&path(&open, "doors/lists")).text.matches("<section").count(), 2);
     }
 
-    fn reminders_go_only_to_those_who_have_not_voted(server) {
+    fn reminders_go_to_those_who_asked_and_in_a_stair_to_those_who_have_not_voted(server) {
         // Voters 1 to 3 live in building 1 and have phones.
         let mut open = Open::new(server, 6);
         let ask = |at: usize| server.post(&open.path("cast-sessions/reminder"), &json!({ "session": open.page(&open.voters[at]).session }));
         assert_eq!(ask(0).ok(200), ask(0).ok(200));
         ask(3).problem(409, "reminder_without_phone");
-        for (id, number) in [(1, 2), (2, 3)] {
+        for (id, number) in [(1, 2), (2, 3), (3, 1), (4, 2)] {
             open.poll.chair.post(&path(&open, "visits"), &visit(id, number, "wants_reminder")).ok(200);
         }
-        takes_back(&open, &open.poll.chair, 2).ok(200);
+        // The wish of voter 1 on the page stays, and so does the first wish of voter 2.
+        for id in 2..=4 {
+            takes_back(&open, &open.poll.chair, id).ok(200);
+        }
         assert_eq!(open.poll.chair.get(&path(&open, "reminders")).ok(200)["requested"], 2);
         let (teller, voter) = (open.poll.chair.brings(&open.poll.community, "teller"), &open.voters[0]);
         open.cast(&open.token(&teller, voter), &open.ballot(voter, 0, 1), None);
@@ -155,12 +158,12 @@ stories! {
 
         wait_days(&mut open, server, 8);
         is_told_of(server, &phone(2), "vote_reminder");
-        assert_eq!(count_reminders(&open), 1);
+        assert_eq!(count_reminders(&open), 2, "the list would show that one of the two has voted");
         let remind = |building| open.poll.chair.post(&path(&open, "reminders"), &json!({ "building": building, "stair": "1" }));
         remind("1").ok(202);
         remind("1").problem(409, "stair_reminded");
         remind("9").problem(404, "not_found");
         is_told_of(server, &phone(4), "vote_reminder");
-        assert_eq!(count_reminders(&open), 3);
+        assert_eq!(count_reminders(&open), 4);
     }
 }

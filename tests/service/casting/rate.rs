@@ -88,8 +88,8 @@ fn nominated(poll: &str, members: &[Person<'_>; 2], voter: u32) {
 /// What a page sends.
 struct Ready {
     token: String,
-    ballot: String,
-    hints: Option<String>,
+    /// Written beforehand: a phone does not do that on the service's cores.
+    body: String,
 }
 
 /// A connection that stays, as a browser's does.
@@ -107,14 +107,14 @@ impl Connection {
 
     /// Casts; it has to be taken.
     fn cast(&mut self, ready: &Ready) {
-        let body = json!({ "ballot": ready.ballot, "hints": ready.hints }).to_string();
+        let body = &ready.body;
         let head = format!(
             "POST {} HTTP/1.1\r\nHost: vote.example.cn\r\nAuthorization: Bearer {}\r\nContent-Type: application/json\r\nContent-Length: {}\r\n\r\n",
             self.path,
             ready.token,
             body.len()
         );
-        self.stream.write_all((head + &body).as_bytes()).unwrap();
+        self.stream.write_all((head + body).as_bytes()).unwrap();
         let (mut answer, mut some) = (Vec::new(), [0; 4096]);
         let end = loop {
             let read = self.stream.read(&mut some).unwrap();
@@ -145,11 +145,11 @@ fn ready(open: &Open<'_>, teller: &Person<'_>, voter: &Voter, hinted: bool) -> R
     let sealed = Sealer::new(&open.election).seal(&point, &selections, Seed::random(&mut rng())).unwrap();
     let ballot = String::from_utf8(to_canonical(&sealed.sign(&voter.secret, &mut rng()).unwrap()).unwrap()).unwrap();
     let hints = hinted.then(|| open.hints(&ballot));
-    Ready { token: open.token(teller, voter), ballot, hints }
+    Ready { token: open.token(teller, voter), body: json!({ "ballot": ballot, "hints": hints }).to_string() }
 }
 
 /// Does something for each, on so many threads that each have something of their own.
-fn at_once<T: Sync, O>(threads: usize, all: &[T], own: impl Fn() -> O + Sync, work: impl Fn(&mut O, usize, &T) + Sync) {
+pub(super) fn at_once<T: Sync, O>(threads: usize, all: &[T], own: impl Fn() -> O + Sync, work: impl Fn(&mut O, usize, &T) + Sync) {
     let next = AtomicUsize::new(0);
     std::thread::scope(|scope| {
         for _ in 0..threads {

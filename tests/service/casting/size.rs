@@ -28,7 +28,7 @@ pub(crate) fn estate(flats: u32) -> String {
 }
 
 /// The paths of the interface with GET that begin so, and whether each has a parameter.
-fn paths(beginning: &str, parameter: Option<&str>) -> Vec<String> {
+pub(super) fn paths(beginning: &str, parameter: Option<&str>) -> Vec<String> {
     let document: Value = serde_norway::from_str(include_str!("../../../openapi.yaml")).unwrap();
     let fits = |(path, item): &(&String, &Value)| {
         let named =
@@ -100,7 +100,7 @@ impl Costs {
 }
 
 /// The numbers in a variable, or these.
-fn asked(variable: &str, otherwise: &[u32]) -> Vec<u32> {
+pub(super) fn asked(variable: &str, otherwise: &[u32]) -> Vec<u32> {
     let read = |text: String| text.split(',').map(|number| number.parse().expect("numbers with commas")).collect();
     std::env::var(variable).map_or(otherwise.to_vec(), read)
 }

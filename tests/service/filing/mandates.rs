@@ -73,7 +73,7 @@ stories! {
     }
 
     fn the_record_has_each_mandate_as_what_it_is(server) {
-        let mut desk = Desk::asking(server, 4, &json!([matter("选聘"), matter("续聘")]), &[], 3);
+        let mut desk = Desk::asking(server, 5, &json!([matter("选聘"), matter("续聘")]), &[], 3);
         let help = json!({ "kind": "help", "witnesses": ["见证甲", "见证乙"], "property_staff": false });
         refused_at(&desk.records(2, &with(&help, &json!({ "witnesses": ["见证甲", " 见证甲"] }))), "/witnesses");
         let guardian = json!({ "kind": "guardian", "agent": "司马监护", "id_number": ID });
@@ -84,7 +84,11 @@ stories! {
             desk.withdraws(&recorded).problem(409, "mandate_ended");
             desk.tellers[0].request("DELETE", &desk.at(&scan)).send().problem(409, "documents_fixed");
         }
+        let unsigned = desk.records(4, &help).ok(201);
+        desk.open.votes(&desk.tellers[0], 4, 0, 2);
+        desk.withdraws(&unsigned).ok(204);
         let helped = desk.records(3, &help).ok(201);
+        desk.signs(&helped);
         desk.open.votes(&desk.tellers[0], 3, 0, 1);
         desk.withdraws(&helped).problem(409, "mandate_ended");
 

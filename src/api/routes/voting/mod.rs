@@ -53,8 +53,8 @@ struct InPoll {
 }
 
 pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    sessions::routes(config);
     ballots::routes(config);
+    sessions::routes(config);
     log::routes(config);
     turnout::routes(config);
     void::routes(config);
