@@ -1,7 +1,6 @@
 //! Accounts of staff.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::accounts;
 use super::{BATCH, Connection, Millis, StoreError, one_more};
 

@@ -1,7 +1,6 @@
 //! Stored replies for `Idempotency-Key`.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::answers;
 use super::{Connection, Millis, StoreError};
 

@@ -1,7 +1,6 @@
 //! Counts attempts to sign in, by the digest of the login.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::sign_in_attempts::{self, dsl};
 use super::{Connection, Millis, StoreError, one_more};
 

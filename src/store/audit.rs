@@ -1,7 +1,6 @@
 //! Rows of the audit log. [`crate::flows::audit`] defines how they are chained.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::{audit_entries, chains};
 use super::{Connection, Millis, StoreError, one_more};
 

@@ -1,7 +1,6 @@
 //! Accepted ballots. The log contains only their digests.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::ballots;
 use super::{Connection, StoreError, insert_many};
 
@@ -88,7 +87,7 @@ pub(crate) fn untold(connection: &mut Connection, limit: i64) -> Result<Vec<(Str
 pub(crate) fn tell(connection: &mut Connection, poll: &str, leaves: &[i64]) -> Result<Vec<String>, StoreError> {
     let rows = ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::idx.eq_any(leaves));
     let told = diesel::update(rows.filter(diesel::dsl::not(ballots::told))).set(ballots::told.eq(true));
-    Ok(told.returning(ballots::credential).get_results(connection)?)
+    Ok(told.returning(ballots::credential).load(connection)?)
 }
 
 /// How a ballot was cast.

@@ -1,7 +1,6 @@
 //! Lots for the order of candidates.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::candidate_draws;
 use super::{Connection, Millis, StoreError};
 

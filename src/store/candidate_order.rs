@@ -1,7 +1,6 @@
 //! The rule for the order of the published candidates.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::candidate_orders;
 use super::{Connection, StoreError};
 

@@ -1,7 +1,6 @@
 //! Candidates who were struck off after the announcement.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::candidate_strikes;
 use super::{Connection, Millis, StoreError};
 

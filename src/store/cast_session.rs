@@ -1,7 +1,6 @@
 //! Voting sessions and used nonces.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::{cast_sessions, used_nonces};
 use super::{Connection, Millis, StoreError, one_more};
 

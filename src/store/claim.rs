@@ -1,7 +1,6 @@
 //! Claims of owners 业主登记.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::claims;
 use super::{BATCH, Connection, Millis, StoreError, one_more};
 

@@ -1,7 +1,6 @@
 //! The latest time that a running service has seen.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::clock::dsl;
 use super::{Connection, Millis, StoreError};
 

@@ -1,7 +1,6 @@
 //! One-time codes, and counters that limit how many are sent.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::code_limits::dsl as limits;
 use super::schema::codes::{self, dsl};
 use super::{Connection, Millis, StoreError, one_more};

@@ -1,7 +1,6 @@
 //! Communities 小区.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::{communities, memberships};
 use super::{Connection, Millis, StoreError, one_more};
 

@@ -3,11 +3,11 @@
 use std::path::Path;
 
 use diesel::connection::SimpleConnection as _;
-use diesel::prelude::*;
 use diesel::sql_types::Text;
 
 use super::Connection;
 use super::error::StoreError;
+use super::prelude::*;
 
 /// Why a backup failed or is damaged.
 #[derive(Debug, thiserror::Error)]

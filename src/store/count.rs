@@ -1,7 +1,6 @@
 //! Counts of polls: the encrypted sums, the trustees' submissions and the results.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::{closing_signatures, counts, results, trustee_shares};
 use super::{Connection, Millis, StoreError, one_more};
 

@@ -1,7 +1,6 @@
 //! Envelopes that wait for a second teller's entry, and the record's notes on envelopes.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::{envelope_entries as entries, envelope_notes as notes};
 use super::{Connection, Millis, StoreError};
 

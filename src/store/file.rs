@@ -1,7 +1,6 @@
 //! Stored photos and scans.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::{file_contents, files};
 use super::{Connection, Millis, StoreError};
 

@@ -5,11 +5,11 @@
 //! hash chain ([`crate::flows::audit`]) then shows the change. Only the end of a rehearsal lifts them ([`super::wipe`]).
 
 use diesel::connection::SimpleConnection as _;
-use diesel::prelude::*;
 use diesel::sql_types::BigInt;
 
 use super::Connection;
 use super::error::StoreError;
+use super::prelude::*;
 
 /// The append-only tables.
 const APPEND_ONLY: [&str; 7] = [

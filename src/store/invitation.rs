@@ -1,7 +1,6 @@
 //! One-time links.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::invitations;
 use super::{Connection, Millis, StoreError};
 

@@ -3,8 +3,7 @@
 
 use std::ops::Range;
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::{log_leaves, log_tiles, logs, participation, turnouts};
 use super::{Connection, Millis, StoreError, insert_many, one_more, plus};
 

@@ -1,7 +1,6 @@
 //! Receipts that owners handed in for ballots which a restored log does not have.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::lost_receipts::dsl;
 use super::{Connection, StoreError};
 

@@ -1,7 +1,6 @@
 //! Proxies, guardians and help.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::{mandates, poll_voters};
 use super::{Connection, Millis, StoreError};
 
@@ -35,7 +34,9 @@ pub(crate) fn add(connection: &mut Connection, mandate: &Mandate) -> Result<(), 
 
 #[diesel::dsl::auto_type]
 fn join_voters() -> _ {
-    mandates::table.inner_join(poll_voters::table.on(poll_voters::poll_id.eq(mandates::poll_id).and(poll_voters::number.eq(mandates::number))))
+    mandates::table.inner_join(
+        poll_voters::table.on(poll_voters::poll_id.eq(mandates::poll_id).and(poll_voters::number.eq(mandates::number))),
+    )
 }
 
 /// A poll's mandates after an id, each with its voter's building.
@@ -45,7 +46,11 @@ pub(crate) fn list(connection: &mut Connection, poll: &str, after: &str) -> Resu
 }
 
 /// The help that is not withdrawn of the voters with these credentials, each with its credential.
-pub(crate) fn help_by_points(connection: &mut Connection, poll: &str, points: &[String]) -> Result<Vec<(String, Mandate)>, StoreError> {
+pub(crate) fn help_by_points(
+    connection: &mut Connection,
+    poll: &str,
+    points: &[String],
+) -> Result<Vec<(String, Mandate)>, StoreError> {
     let help = join_voters().filter(mandates::poll_id.eq(poll)).filter(mandates::kind.eq("help"));
     let rows = help.filter(mandates::withdrawn_at.is_null()).filter(poll_voters::point.eq_any(points));
     Ok(rows.select((poll_voters::point.assume_not_null(), Mandate::as_select())).load(connection)?)

@@ -1,7 +1,6 @@
 //! The roles of accounts in communities.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::{accounts, memberships};
 use super::{Connection, Millis, StoreError, one_more};
 

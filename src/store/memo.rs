@@ -1,7 +1,6 @@
 //! What the staff wrote down about a poll.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::memos;
 use super::{Connection, Millis, StoreError};
 

@@ -1,8 +1,7 @@
 //! SMS messages. [`crate::assembly::message::delivery`] defines their states. Each message is claimed by one attempt at a time,
 //! and late results are ignored.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::messages::{self, dsl};
 use super::{BATCH, Connection, Millis, StoreError, insert_many};
 

@@ -4,12 +4,12 @@
 //! and it does not notice if a file was changed after it was applied. What remains is short.
 
 use diesel::connection::SimpleConnection as _;
-use diesel::prelude::*;
 use ring::digest::{SHA256, digest};
 
 use super::Connection;
 use super::connection::write;
 use super::error::StoreError;
+use super::prelude::*;
 use super::{guards, storage};
 
 /// All migrations, in order, with the file's number.

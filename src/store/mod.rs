@@ -47,6 +47,7 @@ pub(crate) mod poll_key;
 pub(crate) mod poll_staff;
 pub(crate) mod poll_step;
 mod postgres_url;
+mod prelude;
 pub(crate) mod published;
 pub(crate) mod release;
 pub(crate) mod reminder;
@@ -93,8 +94,12 @@ macro_rules! insert_many {
     ($connection:expr, $table:expr, $rows:expr) => {{
         for rows in $rows.chunks($crate::store::BATCH) {
             match $connection {
-                $crate::store::Connection::Postgres(inner) => diesel::insert_into($table).values(rows).execute(inner)?,
-                $crate::store::Connection::Sqlite(inner) => diesel::insert_into($table).values(rows).execute(inner)?,
+                $crate::store::Connection::Postgres(inner) => {
+                    diesel::RunQueryDsl::execute(diesel::insert_into($table).values(rows), inner)?
+                }
+                $crate::store::Connection::Sqlite(inner) => {
+                    diesel::RunQueryDsl::execute(diesel::insert_into($table).values(rows), inner)?
+                }
             };
         }
     }};

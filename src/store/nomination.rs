@@ -1,7 +1,6 @@
 //! Nominations 自荐、推荐.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::nominations;
 use super::{Connection, Millis, StoreError, one_more};
 

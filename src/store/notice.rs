@@ -1,7 +1,6 @@
 //! Notices, and records of where they hung.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::{notices, postings};
 use super::{Connection, Millis, StoreError, one_more};
 

@@ -1,7 +1,6 @@
 //! Objections (异议) to what a poll publishes.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::{objections, polls};
 use super::{Connection, Millis, StoreError, one_more};
 

@@ -1,7 +1,6 @@
 //! Openings of polls: the exact texts of the record's files.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::{announced_packages, openings};
 use super::{Connection, Millis, StoreError};
 

@@ -1,7 +1,6 @@
 //! Paper ballots of polls, and their count.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::{paper_counts, paper_tallies, papers};
 use super::{Connection, Millis, StoreError};
 

@@ -1,7 +1,6 @@
 //! Polls 表决.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::{communities, polls};
 use super::{Connection, Millis, StoreError, one_more};
 

@@ -1,7 +1,6 @@
 //! The contact for the owners of a poll.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::poll_contacts;
 use super::{Connection, StoreError};
 

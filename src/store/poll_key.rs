@@ -1,7 +1,6 @@
 //! The signing keys of polls.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::poll_keys;
 use super::{Connection, StoreError};
 

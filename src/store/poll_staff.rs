@@ -1,7 +1,6 @@
 //! Tellers and canvassers of polls.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::{accounts, poll_staff};
 use super::{Connection, Millis, StoreError};
 

@@ -1,7 +1,6 @@
 //! The steps of polls, with the reasons that people gave.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::poll_steps;
 use super::{Connection, Millis, StoreError};
 

@@ -1,7 +1,6 @@
 //! Publications: the masked roll for a limited time, and the announced package permanently.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::{announced_packages, published_rolls};
 use super::{Connection, Millis, StoreError};
 

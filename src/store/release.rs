@@ -1,7 +1,6 @@
 //! One-time secrets that come with a released credential and prove that the second factor is done.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::releases;
 use super::{BATCH, Connection, Millis, StoreError};
 

@@ -1,7 +1,6 @@
 //! Reminders that voters asked for, and those sent to whole stairs. Writers lock the poll first.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::{stair_reminders, voter_reminders};
 use super::{Connection, Millis, StoreError};
 

@@ -1,7 +1,6 @@
 //! Restored backups, and the logs that came out of them.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::{logs, poll_timers, restorations, restored_logs};
 use super::{Connection, Millis, StoreError, clock, log};
 

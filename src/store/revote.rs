@@ -1,7 +1,6 @@
 //! Re-votes (再次表决): which poll decides the tie of which.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::revotes;
 use super::{Connection, StoreError};
 

@@ -1,7 +1,6 @@
 //! Versions of owner rolls 业主名册.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::rolls;
 use super::{Connection, Millis, StoreError};
 

@@ -1,7 +1,6 @@
 //! Phone numbers of right holders.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::roll_contacts;
 use super::{Connection, Millis, StoreError, insert_many};
 

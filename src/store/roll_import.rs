@@ -1,7 +1,6 @@
 //! Roll imports, and the remembered meaning of columns in a community's files.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::{roll_imports, roll_mappings};
 use super::{Connection, Millis, StoreError, one_more};
 

@@ -1,7 +1,6 @@
 //! Decisions about voters who share some right holders, but not all.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::roll_overlaps;
 use super::{Connection, Millis, StoreError};
 

@@ -1,7 +1,6 @@
 //! Units (专有部分) of owner rolls, each valid for a range of versions.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::roll_units;
 use super::{BATCH, Connection, StoreError, insert_many, roll};
 

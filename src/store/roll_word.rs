@@ -1,7 +1,6 @@
 //! The remembered meaning of words in a community's files.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::roll_words;
 use super::{Connection, StoreError};
 

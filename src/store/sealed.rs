@@ -1,7 +1,6 @@
 //! All columns that the vault seals, for key rotation. Only stored replies are missing, because they are deleted after a day.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::{
     accounts, claims, door_photos, door_visits, file_contents, mandates, memos, messages, nominations, objections, papers,
     poll_keys, poll_voters, roll_contacts, roll_imports, roll_overlaps, roll_units, rolls, slips,

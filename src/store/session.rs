@@ -1,7 +1,6 @@
 //! Staff sessions and their refresh tokens.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::{refresh_tokens, sessions};
 use super::{Connection, Millis, StoreError};
 

@@ -1,7 +1,6 @@
 //! Slips (票单) of polls.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::{slip_printers, slips};
 use super::{Connection, Millis, StoreError, insert_many};
 

@@ -1,7 +1,6 @@
 //! Records of delivered slips, and which of them are wrong. Rows are never changed or deleted ([`super::guards`]).
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::{slip_deliveries, slip_deliveries_taken_back};
 use super::{BATCH, Connection, Millis, StoreError};
 

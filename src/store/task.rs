@@ -1,8 +1,8 @@
 //! How much waits for the staff: counts of open things, each with the time of the oldest.
 
 use diesel::dsl::{count_star, min};
-use diesel::prelude::*;
 
+use super::prelude::*;
 use super::schema::{claims, messages, nominations, notices, objections, polls, postings, roll_imports};
 use super::{Connection, Millis, StoreError};
 

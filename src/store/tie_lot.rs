@@ -1,7 +1,6 @@
 //! Lots that decide ties.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::tie_lots;
 use super::{Connection, Millis, StoreError};
 

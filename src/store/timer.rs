@@ -1,7 +1,6 @@
 //! Timed steps of polls.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::poll_timers::{self, dsl};
 use super::{Connection, Millis, StoreError};
 

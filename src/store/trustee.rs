@@ -1,7 +1,6 @@
 //! Trustees of polls, their links and their programs' messages.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::{trustee_boards, trustee_messages, trustee_seats};
 use super::{Connection, Millis, StoreError, one_more};
 

@@ -1,7 +1,6 @@
 //! Visits at doors, their photos, and which deliveries need one.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::{door_photos, door_visits, photo_rules};
 use super::{Connection, Millis, StoreError};
 

@@ -1,7 +1,6 @@
 //! Voters of polls: the roll frozen for a poll, with their credentials.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::{poll_voters, slips, voter_lists};
 use super::{Connection, Millis, StoreError, insert_many};
 

@@ -1,7 +1,6 @@
 //! Deletes a rehearsal with everything in it. Real communities and their polls are never deleted.
 
-use diesel::prelude::*;
-
+use super::prelude::*;
 use super::schema::{
     announced_packages, audit_entries, ballots, candidate_draws, candidate_orders, candidate_strikes, cast_sessions, chains,
     claims, closing_signatures, codes, communities, counts, door_photos, door_visits, envelope_entries, envelope_notes,

@@ -19,7 +19,8 @@ use super::world::Open;
 /// The service's limit, 200 MB, in MiB.
 const MEMORY: u64 = 190;
 const WORKBOOK: &str = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
-const SHEETS: &[&str] = &["proxy_form", "help_form", "offline_form", "boxes", "summary", "details", "members", "minutes", "whereabouts", "checklist"];
+const SHEETS: &[&str] =
+    &["proxy_form", "help_form", "offline_form", "boxes", "summary", "details", "members", "minutes", "whereabouts", "checklist"];
 
 /// What a step took. The clock includes PostgreSQL and this test; the processor's time and the memory are the service's.
 struct Cost {
@@ -63,7 +64,8 @@ impl Meter<'_> {
             let count = if lists.contains(&pattern) { ways.len() } else { usize::from(!path.contains('{')) };
             for (way, query, media) in &ways[..count] {
                 let step = format!("{stage}: {}{way}", pattern.replace("/api/v1", "").replace("/communities/{community}", ""));
-                let requests = staff.iter().map(|person| person.request("GET", &format!("{path}{query}")).header("Accept", media));
+                let requests =
+                    staff.iter().map(|person| person.request("GET", &format!("{path}{query}")).header("Accept", media));
                 let status = self.measure(&step, || requests.map(|request| request.send().status).find(|status| *status != 403));
                 // Not everything exists at every stage, but lists do.
                 assert!(status.is_none_or(|status| status < 500) && (count == 1 || status == Some(200)), "{step}: {status:?}");
@@ -91,9 +93,12 @@ fn open_poll<'s>(meter: &Meter<'s>, flats: u32) -> (Open<'s>, String) {
     let mut poll = Announced { chair, community, poll, path, waited: 0 };
     meter.measure("publish the roll", || poll.step("publish-roll", &json!({ "roll_version": version })));
     poll.wait(server, 13 * DAY);
-    meter.measure("announce", || poll.step("announce", &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) })));
+    meter.measure("announce", || {
+        poll.step("announce", &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }))
+    });
     let post = |rest: &str, body: Value| poll.chair.post(&format!("{}/{rest}", poll.path), &body);
-    meter.measure_answer("freeze the voters", || post("voters", json!({ "made_by": "service", "because": "业主同意由系统制作" })));
+    meter
+        .measure_answer("freeze the voters", || post("voters", json!({ "made_by": "service", "because": "业主同意由系统制作" })));
     let trustees = make_key(server, &poll);
     meter.measure("prepare the opening", || poll.prepares_by(&json!({})));
     meter.measure_answer("print the slips of a building", || post("slips/sheet", json!({ "building": "1" })));
@@ -126,7 +131,12 @@ fn vote_online(desk: &Desk<'_>) {
     let (open, percent) = (&desk.open, usize::try_from(asked("ONLINE", &[60])[0]).unwrap());
     for some in open.voters[open.voters.len() * (100 - percent) / 100..].chunks(1000) {
         let witness = desk.server.signs_in(&desk.tellers[1].login, PASSWORD);
-        at_once(4, some, || (), |(), _, voter| drop(open.cast(&open.token(&witness, voter), &open.ballot(voter, 0, 1), None).ok(201)));
+        at_once(
+            4,
+            some,
+            || (),
+            |(), _, voter| drop(open.cast(&open.token(&witness, voter), &open.ballot(voter, 0, 1), None).ok(201)),
+        );
     }
 }
 
@@ -140,7 +150,7 @@ fn count_votes(meter: &Meter<'_>, desk: &mut Desk<'_>, counted: &Value) {
         desk.open.count_comes_to("signing");
     });
     meter.measure("decrypt", || desk.open.opens());
-    desk.open.poll.wait(meter.server, 0);
+    desk.open.poll.wait(desk.server, 0);
     meter.measure_answer("publish the result", || desk.open.step("publish-result"));
 }
 
@@ -172,7 +182,8 @@ fn compare_sizes(database: impl Fn() -> Option<Database>) {
     let is_over = |(small, large): &(&Cost, &Cost)| {
         large.memory > MEMORY || grew(small.clock, large.clock) || grew(small.processor, large.processor)
     };
-    let over: Vec<&str> = costs[0].iter().zip(&costs[costs.len() - 1]).filter(is_over).map(|(_, cost)| cost.step.as_str()).collect();
+    let over: Vec<&str> =
+        costs[0].iter().zip(&costs[costs.len() - 1]).filter(is_over).map(|(_, cost)| cost.step.as_str()).collect();
     assert!(over.is_empty(), "{over:#?}");
 }
 

@@ -149,7 +149,12 @@ fn ready(open: &Open<'_>, teller: &Person<'_>, voter: &Voter, hinted: bool) -> R
 }
 
 /// Does something for each, on so many threads that each have something of their own.
-pub(super) fn at_once<T: Sync, O>(threads: usize, all: &[T], own: impl Fn() -> O + Sync, work: impl Fn(&mut O, usize, &T) + Sync) {
+pub(super) fn at_once<T: Sync, O>(
+    threads: usize,
+    all: &[T],
+    own: impl Fn() -> O + Sync,
+    work: impl Fn(&mut O, usize, &T) + Sync,
+) {
     let next = AtomicUsize::new(0);
     std::thread::scope(|scope| {
         for _ in 0..threads {

@@ -1,0 +1,74 @@
+//! Diesel's prelude, with a [`RunQueryDsl`] that compiles faster.
+//!
+//! Diesel compiles the code that prepares, binds and runs a statement once for each type of query and each engine. Here a query
+//! becomes a trait object first, so that code is compiled once for each type of row. The compiler still checks columns and rows, and
+//! prepared statements are still cached, by their SQL.
+
+use std::marker::PhantomData;
+
+use diesel::dsl::Limit;
+pub(super) use diesel::prelude::*;
+use diesel::query_builder::{AsQuery, AstPass, Query, QueryFragment, QueryId};
+use diesel::query_dsl::methods::{LimitDsl, LoadQuery};
+
+use super::connection::{AnyConnection, MultiBackend};
+
+/// Any statement whose rows have the SQL type `R`.
+pub(super) struct Statement<'q, R>(Box<dyn QueryFragment<MultiBackend> + 'q>, PhantomData<R>);
+
+impl<R> QueryFragment<MultiBackend> for Statement<'_, R> {
+    fn walk_ast<'b>(&'b self, pass: AstPass<'_, 'b, MultiBackend>) -> QueryResult<()> {
+        self.0.walk_ast(pass)
+    }
+}
+
+impl<R> QueryId for Statement<'_, R> {
+    type QueryId = ();
+    const HAS_STATIC_QUERY_ID: bool = false;
+}
+
+impl<R> Query for Statement<'_, R> {
+    type SqlType = R;
+}
+
+impl<R> diesel::RunQueryDsl<AnyConnection> for Statement<'_, R> {}
+
+/// The methods of [`diesel::RunQueryDsl`] that we use. Its name hides that trait.
+pub(super) trait RunQueryDsl: Sized {
+    /// Returns the number of changed rows.
+    fn execute(self, connection: &mut AnyConnection) -> QueryResult<usize>
+    where
+        Self: QueryFragment<MultiBackend>,
+    {
+        diesel::RunQueryDsl::execute(Statement::<()>(Box::new(self), PhantomData), connection)
+    }
+
+    /// Returns all rows.
+    fn load<'q, U>(self, connection: &mut AnyConnection) -> QueryResult<Vec<U>>
+    where
+        Self: AsQuery<Query: QueryFragment<MultiBackend> + 'q>,
+        Statement<'q, Self::SqlType>: LoadQuery<'q, AnyConnection, U>,
+    {
+        diesel::RunQueryDsl::load(Statement(Box::new(self.as_query()), PhantomData), connection)
+    }
+
+    /// Returns the first row, or `NotFound`.
+    fn get_result<'q, U>(self, connection: &mut AnyConnection) -> QueryResult<U>
+    where
+        Self: AsQuery<Query: QueryFragment<MultiBackend> + 'q>,
+        Statement<'q, Self::SqlType>: LoadQuery<'q, AnyConnection, U>,
+    {
+        diesel::RunQueryDsl::get_result(Statement(Box::new(self.as_query()), PhantomData), connection)
+    }
+
+    /// The same, with `LIMIT 1`.
+    fn first<'q, U>(self, connection: &mut AnyConnection) -> QueryResult<U>
+    where
+        Self: LimitDsl<Output: RunQueryDsl + AsQuery<Query: QueryFragment<MultiBackend> + 'q>>,
+        Statement<'q, <Limit<Self> as AsQuery>::SqlType>: LoadQuery<'q, AnyConnection, U>,
+    {
+        LimitDsl::limit(self, 1).get_result(connection)
+    }
+}
+
+impl<T: diesel::RunQueryDsl<AnyConnection>> RunQueryDsl for T {}
