@@ -44,6 +44,12 @@ fn only_voters_without_another_vote_are_uncounted_and_each_once() {
     let bundle = make_record(&world, &receipts, &receipts);
     assert_eq!(bundle.audit().lost_votes, Some(LostVotes { receipts: 4, uncounted: Weight { people: 1, area: AREAS[7] } }));
     compare_with_vector("record-lost", &bundle.zip());
+
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&file, bundle.zip()).unwrap();
+    let mut program = std::process::Command::new(env!("CARGO_BIN_EXE_yepiao"));
+    let output = program.args(["--lang", "en", "trustee", "check"]).arg(file.path()).output().unwrap();
+    assert!(String::from_utf8_lossy(&output.stdout).contains("Receipts handed in for lost ballots: 4."), "{output:?}");
 }
 
 #[test]

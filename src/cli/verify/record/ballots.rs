@@ -69,8 +69,13 @@ pub(super) fn found(record: &AuditedRecord, index: u64, lang: Lang) -> String {
     format!("{place}{became}")
 }
 
+/// One sentence for each loss of the log, and one for the receipts that were handed in.
+pub(in crate::cli) fn describe_losses(record: &AuditedRecord, lang: Lang) -> Vec<String> {
+    record.losses.iter().map(|one| loss(one, lang)).chain(record.lost_votes.map(|votes| lost_votes(votes, lang))).collect()
+}
+
 /// That the log lost entries, and what that means for the voters.
-pub(super) fn loss(loss: &Loss, lang: Lang) -> String {
+fn loss(loss: &Loss, lang: Lang) -> String {
     let Loss { index, kept, size, .. } = loss;
     let (entries, last) = (size.saturating_sub(*kept), size.saturating_sub(1));
     match lang {
@@ -86,7 +91,7 @@ pub(super) fn loss(loss: &Loss, lang: Lang) -> String {
 }
 
 /// How many lost ballots are proved by receipts, and how much of them is missing from the result.
-pub(super) fn lost_votes(LostVotes { receipts, uncounted }: LostVotes, lang: Lang) -> String {
+fn lost_votes(LostVotes { receipts, uncounted }: LostVotes, lang: Lang) -> String {
     let (people, area) = (uncounted.people, SquareMetres(uncounted.area));
     match lang {
         Lang::Zh => format!("业主交回了 {receipts} 份丢失选票的凭证。其中 {people} 人（{area} 平方米）没有票计入结果。"),

@@ -334,8 +334,7 @@ impl RecordPage<'_> {
             text.push_str(&self.warning());
             text.push_str(&remarks::second(second, self.lang));
         }
-        let mut said: String = record.losses.iter().map(|loss| hanging("  · ", &ballots::loss(loss, self.lang))).collect();
-        said.extend(record.lost_votes.map(|votes| hanging("  · ", &ballots::lost_votes(votes, self.lang))));
+        let mut said: String = ballots::describe_losses(record, self.lang).iter().map(|loss| hanging("  · ", loss)).collect();
         said.extend(EnvelopeCounts::of(&record.envelopes).map(|counts| hanging("  · ", &remarks::envelopes(counts, self.lang))));
         said.push_str(&remarks::remarks(self.report, self.lang));
         if !said.is_empty() {

@@ -7,6 +7,7 @@ mod json_remarks;
 mod later;
 mod remarks;
 
+pub(in crate::cli) use ballots::describe_losses;
 pub(super) use json::DESCRIPTION;
 pub(in crate::cli) use later::{address, entries};
 
