@@ -9,7 +9,7 @@ use super::roles::Right;
 use super::rolls::units::{self, UnitSummary};
 use super::{Context, Error, rolls};
 use crate::assembly::course::Phase;
-use crate::election::roll::{MaskedRoll, MaskedVoter, UnitAddress};
+use crate::election::roll::{MaskedVoter, UnitAddress};
 use crate::store::claim::{self, Claim};
 use crate::store::{task, voter};
 
@@ -41,8 +41,16 @@ pub(crate) struct PollCard {
     pub(crate) papers: Option<Vec<PaperSummary>>,
 }
 
-fn voter_of(masked: MaskedRoll, unit: &UnitAddress) -> Option<MaskedVoter> {
-    masked.voters.into_iter().find(|voter| voter.units.iter().any(|own| own.address == *unit))
+/// A unit's voter in a version of the roll. The list is cached, because staff look at one card after another.
+fn voter_of(
+    work: &mut Context<'_>,
+    within: &CommunityAccess,
+    version: &str,
+    unit: &UnitAddress,
+) -> Result<Option<MaskedVoter>, Error> {
+    let lists = work.lists;
+    let list = lists.get(&format!("version {version}"), || Ok(rolls::open(work, within.community(), version)?.masked))?;
+    Ok(list.find(unit, 0, 1).pop())
 }
 
 /// Returns the card of the flat with this address, in any spelling: `3-2-501`, `3栋2单元501`.
@@ -50,7 +58,7 @@ pub(crate) fn read(work: &mut Context<'_>, within: &CommunityAccess, address: &s
     let unit = units::at(work, within, address)?;
     let address = unit.unit.clone();
     let newest = rolls::latest(work, within.community())?.ok_or(Error::Missing)?;
-    let by_newest = voter_of(rolls::open(work, within.community(), &newest.id)?.masked, &address);
+    let by_newest = voter_of(work, within, &newest.id, &address)?;
     let mut cards = Vec::new();
     if within.may(Right::SeeTurnout) {
         for id in task::polls_under_way(work.conn, within.community(), MOST)? {
@@ -59,11 +67,7 @@ pub(crate) fn read(work: &mut Context<'_>, within: &CommunityAccess, address: &s
             let Some(list) = list.filter(|_| matches!(poll.phase(), Phase::Announced | Phase::Open | Phase::Closed)) else {
                 continue;
             };
-            let by_frozen = if list.roll_version_id == newest.id {
-                by_newest.clone()
-            } else {
-                voter_of(rolls::open(work, within.community(), &list.roll_version_id)?.masked, &address)
-            };
+            let by_frozen = voter_of(work, within, &list.roll_version_id, &address)?;
             let number = by_frozen.map(|voter| i64::from(voter.number));
             let slip = number.map(|number| deliveries::of_voter(work, within, &poll, number)).transpose()?.flatten();
             let papers = match number {

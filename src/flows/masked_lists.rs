@@ -29,7 +29,8 @@ fn parts(address: &UnitAddress) -> [&str; 3] {
 
 impl MaskedList {
     /// Takes voters in the order of their numbers.
-    pub(crate) fn new(roll: MaskedRoll) -> Self {
+    pub(crate) fn new(mut roll: MaskedRoll) -> Self {
+        roll.voters.iter_mut().for_each(|voter| voter.units.shrink_to_fit());
         let of_voter = |(at, voter): (usize, &MaskedVoter)| (0..voter.units.len()).map(move |unit| (at, unit));
         let mut units: Vec<(usize, usize)> = roll.voters.iter().enumerate().flat_map(of_voter).collect();
         units.sort_by(|one, other| address(&roll, *one).map(parts).cmp(&address(&roll, *other).map(parts)));
@@ -61,7 +62,12 @@ impl MaskedList {
             let first = self.roll.voters.partition_point(|voter| voter.number <= after);
             return self.roll.voters.iter().skip(first).take(limit).cloned().collect();
         };
-        let compared = |at: &(usize, usize)| address(&self.roll, *at).map(parts).cmp(&Some(parts(&unit)));
+        self.find(&unit, after, limit)
+    }
+
+    /// The same for a unit that is spelt as on the list.
+    pub(super) fn find(&self, unit: &UnitAddress, after: u32, limit: usize) -> Vec<MaskedVoter> {
+        let compared = |at: &(usize, usize)| address(&self.roll, *at).map(parts).cmp(&Some(parts(unit)));
         let first = self.units.partition_point(|at| compared(at) == Ordering::Less);
         let same = self.units.iter().skip(first).take_while(|at| compared(at) == Ordering::Equal);
         // Sorting keeps units with the same address in the order of their voters.

@@ -47,6 +47,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (34, "doors", include_str!("../../migrations/0034-doors.sql")),
     (35, "filing", include_str!("../../migrations/0035-filing.sql")),
     (36, "reminder-requests", include_str!("../../migrations/0036-reminder-requests.sql")),
+    (37, "slips-by-voter", include_str!("../../migrations/0037-slips-by-voter.sql")),
 ];
 
 /// A lock number that no other user of the same PostgreSQL server is likely to use: "yepiao" in ASCII.

@@ -54,11 +54,6 @@ pub(crate) fn file(connection: &mut Connection, poll: &str, name: &str) -> Resul
     Ok(text.optional()?)
 }
 
-/// φ of a poll's election, if its opening was prepared.
-pub(crate) fn phi(connection: &mut Connection, poll: &str) -> Result<Option<String>, StoreError> {
-    Ok(openings::table.find(poll).select(openings::phi).first(connection).optional()?)
-}
-
 /// Whether a poll has an opening.
 pub(crate) fn is_prepared(connection: &mut Connection, poll: &str) -> Result<bool, StoreError> {
     Ok(diesel::select(diesel::dsl::exists(openings::table.find(poll))).get_result(connection)?)

@@ -256,7 +256,7 @@ impl Server {
         line.split_whitespace().next().unwrap().parse::<u64>().unwrap() / 1024
     }
 
-    /// The processor's time that the program has used.
+    /// The processor's time that the program's living threads have used.
     pub(crate) fn processor(&self) -> Duration {
         let Runs::Program { child, .. } = &self.runs else { panic!("only the program has time of its own") };
         let threads = std::fs::read_dir(format!("/proc/{}/task", child.id())).unwrap();
@@ -266,6 +266,14 @@ impl Server {
             times.split_whitespace().next().map_or(0, |time| time.parse::<u64>().unwrap())
         };
         Duration::from_nanos(threads.map(of_thread).sum())
+    }
+
+    /// The same to 10 ms, with the threads that have ended.
+    pub(crate) fn total_processor(&self) -> Duration {
+        let Runs::Program { child, .. } = &self.runs else { panic!("only the program has time of its own") };
+        let stat = std::fs::read_to_string(format!("/proc/{}/stat", child.id())).unwrap();
+        // Linux's proc(5): utime and stime.
+        Duration::from_millis(stat.split(' ').skip(13).take(2).map(|ticks| 10 * ticks.parse::<u64>().unwrap()).sum())
     }
 
     /// The program once more, on the same database and with the same secrets.

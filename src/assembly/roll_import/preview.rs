@@ -113,12 +113,12 @@ pub fn preview_for_estate(
 
     let unused = decided.unused(&drafts, &left_out, &waiting, &layouts);
     let mut corrected: Vec<Correction> = repeated;
-    let (mut taken, mut rows) = (Vec::new(), Vec::new());
-    for draft in &mut drafts {
-        assume(draft, &layouts);
+    let (mut taken, mut rows) = (Vec::with_capacity(drafts.len()), Vec::new());
+    for mut draft in drafts {
+        assume(&mut draft, &layouts);
         let is_in = draft.waits.is_empty() && !held.contains(&draft.at);
         if is_in {
-            taken.extend(holders(draft));
+            taken.extend(holders(&draft));
         } else {
             let names = draft.owners.iter().map(|owner| owner.name.clone()).collect();
             rows.push(Row { at: draft.at, unit: draft.address.clone(), names });
@@ -129,10 +129,10 @@ pub fn preview_for_estate(
     waiting.sort();
     corrected.sort();
     rows.sort_by_key(|row| row.at);
-    let holders: Vec<HolderRow> = taken.iter().map(|taken| taken.row.clone()).collect();
+    let holders: Vec<&HolderRow> = taken.iter().map(|taken| &taken.row).collect();
     let assumed = [Field::Use, Field::AreaBasis].into_iter().filter(|field| !layouts.iter().any(|layout| layout.has(*field)));
     let assumed = assumed.collect();
-    let roll = Roll::build(&holders, counting);
+    let roll = Roll::build_borrowed(&holders, counting);
     let held = held.into_iter().collect();
     Ok(Preview { layouts, taken, waiting, rows, held, corrected, skipped, left_out, unused, assumed, roll })
 }

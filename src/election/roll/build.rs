@@ -92,20 +92,18 @@ pub struct Roll {
 }
 
 /// The identity of a right holder: the number. Without a number it is the unit and name of the row, so that nothing merges.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-enum Key {
-    Number(String),
-    Unknown(String, [String; 3]),
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Key<'r> {
+    Number(&'r String),
+    Unknown(&'r String, [&'r String; 3]),
 }
 
-impl Key {
-    fn of(row: &HolderRow) -> Self {
+impl<'r> Key<'r> {
+    const fn of(row: &'r HolderRow) -> Self {
+        let UnitAddress { building, stair, room } = &row.address;
         match &row.identity {
-            Some(identity) => Self::Number(identity.number.clone()),
-            None => {
-                let UnitAddress { building, stair, room } = row.address.clone();
-                Self::Unknown(row.name.clone(), [building, stair, room])
-            }
+            Some(identity) => Self::Number(&identity.number),
+            None => Self::Unknown(&row.name, [building, stair, room]),
         }
     }
 }
@@ -117,9 +115,26 @@ enum Owner {
     Holders(Vec<usize>),
 }
 
+impl Unit {
+    fn list_holders(&self) -> Vec<usize> {
+        self.holders.iter().map(|(holder, _)| *holder).collect()
+    }
+
+    fn find_owner(&self, unsold: &BTreeSet<Vec<usize>>) -> Owner {
+        let set = self.list_holders();
+        // Units of the developer without the mark belong to the same voter: it is the same person.
+        if self.developer.is_some() || unsold.contains(&set) { Owner::Developer } else { Owner::Holders(set) }
+    }
+}
+
 impl Roll {
     /// Makes the roll, or returns every fault of the rows. An area is a voter's weight only if it counts by `counting`.
     pub fn build(rows: &[HolderRow], counting: Counting) -> Result<Self, Vec<RollFault>> {
+        Self::build_borrowed(&Vec::from_iter(rows), counting)
+    }
+
+    /// The same for rows that are parts of other values, and would have to be copied.
+    pub(crate) fn build_borrowed(rows: &[&HolderRow], counting: Counting) -> Result<Self, Vec<RollFault>> {
         let mut faults = faults_of_rows(rows);
         let grouped = group(rows, &mut faults);
         let total =
@@ -131,27 +146,32 @@ impl Roll {
             return Err(faults);
         }
         let (holders, positions) = holders_of(rows);
-        let units: Vec<Unit> = grouped.iter().filter_map(|(_, rows)| unit(rows, &positions)).collect();
-        Ok(Self::of_units(units, holders, counting))
+        let mut units = Vec::with_capacity(grouped.len());
+        units.extend(grouped.into_iter().filter_map(move |(_, rows)| unit(&rows, &positions)));
+        let mut roll = Self { counting, units, holders, voters: Vec::new(), total: Weight::ZERO, findings: Vec::new() };
+        roll.gather();
+        Ok(roll)
+    }
+
+    /// The sets of right holders that have unsold units.
+    fn find_developers(&self) -> BTreeSet<Vec<usize>> {
+        self.units.iter().filter(|unit| unit.developer == Some(DeveloperHolding::Unsold)).map(Unit::list_holders).collect()
+    }
+
+    /// People and area of all voters, if units counted by this rule.
+    pub(super) fn total_by(&self, counting: Counting) -> Weight {
+        let (unsold, counted) = (self.find_developers(), self.units.iter().filter(|unit| counting.counts(unit.purpose)));
+        let owners: BTreeSet<Owner> = counted.clone().map(|unit| unit.find_owner(&unsold)).collect();
+        let area = counted.fold(0_u64, |sum, unit| sum.saturating_add(unit.area));
+        Weight { people: u64::try_from(owners.len()).unwrap_or(u64::MAX), area }
     }
 
     /// Units → voters.
-    pub(super) fn of_units(units: Vec<Unit>, holders: Vec<Holder>, counting: Counting) -> Self {
-        let mut roll = Self { counting, units, holders, voters: Vec::new(), total: Weight::ZERO, findings: Vec::new() };
-        roll.gather();
-        roll
-    }
-
     fn gather(&mut self) {
-        let sets = |unit: &Unit| unit.holders.iter().map(|(holder, _)| *holder).collect::<Vec<_>>();
-        let unsold: BTreeSet<Vec<usize>> =
-            self.units.iter().filter(|unit| unit.developer == Some(DeveloperHolding::Unsold)).map(sets).collect();
+        let unsold = self.find_developers();
         let mut owners: BTreeMap<Owner, Vec<usize>> = BTreeMap::new();
         for (position, unit) in self.units.iter().enumerate() {
-            let set = sets(unit);
-            // Units of the developer without the mark belong to the same voter: it is the same person.
-            let owner = if unit.developer.is_some() || unsold.contains(&set) { Owner::Developer } else { Owner::Holders(set) };
-            owners.entry(owner).or_default().push(position);
+            owners.entry(unit.find_owner(&unsold)).or_default().push(position);
         }
         let mut voters: Vec<(Owner, Vec<usize>)> = owners.into_iter().collect();
         // Units are in order already, so the first position orders the voters.
@@ -277,7 +297,7 @@ impl Roll {
     }
 }
 
-fn faults_of_rows(rows: &[HolderRow]) -> Vec<RollFault> {
+fn faults_of_rows(rows: &[&HolderRow]) -> Vec<RollFault> {
     let mut faults = Vec::new();
     let mut names: HashMap<&str, (usize, &HolderRow)> = HashMap::new();
     for (row, content) in rows.iter().enumerate() {
@@ -302,10 +322,10 @@ fn faults_of_rows(rows: &[HolderRow]) -> Vec<RollFault> {
     faults
 }
 
-type Grouped<'a> = Vec<(UnitAddress, Vec<(usize, &'a HolderRow)>)>;
+type Grouped<'a> = Vec<(&'a UnitAddress, Vec<(usize, &'a HolderRow)>)>;
 
 /// The rows of each unit, units in order.
-fn group<'a>(rows: &'a [HolderRow], faults: &mut Vec<RollFault>) -> Grouped<'a> {
+fn group<'a>(rows: &[&'a HolderRow], faults: &mut Vec<RollFault>) -> Grouped<'a> {
     let mut units: HashMap<&UnitAddress, Vec<(usize, &HolderRow)>> = HashMap::new();
     for (row, content) in rows.iter().enumerate() {
         let unit = units.entry(&content.address).or_default();
@@ -329,31 +349,33 @@ fn group<'a>(rows: &'a [HolderRow], faults: &mut Vec<RollFault>) -> Grouped<'a> 
         }
         unit.push((row, content));
     }
-    let mut units: Grouped<'a> = units.into_iter().map(|(address, rows)| (address.clone(), rows)).collect();
-    units.sort_by_cached_key(|(address, _)| order::key(address));
+    let mut units: Grouped<'a> = units.into_iter().collect();
+    units.sort_unstable_by(|(one, _), (other, _)| order::compare(one, other));
     units
 }
 
-fn holders_of(rows: &[HolderRow]) -> (Vec<Holder>, BTreeMap<Key, usize>) {
-    let mut holders: BTreeMap<(String, Key), Holder> = BTreeMap::new();
+fn holders_of<'r>(rows: &[&'r HolderRow]) -> (Vec<Holder>, BTreeMap<Key<'r>, usize>) {
+    let mut holders: BTreeMap<(&String, Key<'r>), Holder> = BTreeMap::new();
     for row in rows {
         let new = || Holder { name: row.name.clone(), identity: row.identity.clone(), guardian: None };
-        let holder = holders.entry((row.name.clone(), Key::of(row))).or_insert_with(new);
+        let holder = holders.entry((&row.name, Key::of(row))).or_insert_with(new);
         // The smallest text and not the first row's, because the order of the rows must not matter.
         holder.guardian = match (holder.guardian.take(), row.guardian.clone()) {
             (Some(a), Some(b)) => Some(a.min(b)),
             (a, b) => a.or(b),
         };
     }
-    let positions = holders.keys().enumerate().map(|(position, (_, key))| (key.clone(), position)).collect();
+    let positions = holders.keys().enumerate().map(|(position, (_, key))| (*key, position)).collect();
     (holders.into_values().collect(), positions)
 }
 
-fn unit(rows: &[(usize, &HolderRow)], positions: &BTreeMap<Key, usize>) -> Option<Unit> {
+fn unit(rows: &[(usize, &HolderRow)], positions: &BTreeMap<Key<'_>, usize>) -> Option<Unit> {
     let (_, first) = rows.first()?;
     let mut holders: Vec<(usize, Option<String>)> =
         rows.iter().filter_map(|(_, row)| Some((*positions.get(&Key::of(row))?, row.share.clone()))).collect();
     holders.sort();
+    // A vector begins with room for four, and most units have one right holder.
+    holders.shrink_to_fit();
     let certificates: BTreeSet<&String> = rows.iter().map(|(_, row)| &row.certificate).filter(|text| !text.is_empty()).collect();
     Some(Unit {
         address: first.address.clone(),

@@ -63,12 +63,12 @@ impl Roll {
     /// they count by the same rule.
     pub fn changes_since(&self, older: &Self) -> Vec<Change> {
         let find = |roll: &Self, address: &UnitAddress| {
-            let found = roll.units.binary_search_by_key(&order::key(address), |unit| order::key(&unit.address));
+            let found = roll.units.binary_search_by(|unit| order::compare(&unit.address, address));
             found.ok().and_then(|position| roll.units.get(position)).cloned()
         };
         let addresses = older.units.iter().chain(&self.units).map(|unit| &unit.address);
         let mut addresses: Vec<&UnitAddress> = addresses.collect();
-        addresses.sort_by_cached_key(|address| order::key(address));
+        addresses.sort_by(|one, other| order::compare(one, other));
         addresses.dedup();
         let mut changes = Vec::new();
         for address in addresses {

@@ -1,19 +1,22 @@
 //! The order of units: by building, stair, room, and numbers in them by value (2 before 10).
 
+use std::cmp::Ordering;
+
 use super::row::UnitAddress;
 use crate::crypto::hash::Digest;
 
 /// A run of digits by length and then digits, or a run of other characters.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-enum Part {
-    Number(usize, String),
-    Text(String),
+enum Part<'t> {
+    Number(usize, &'t str),
+    Text(&'t str),
 }
 
-/// A key that orders addresses as people do. Addresses that only differ in leading zeros keep an order by their texts.
-pub(super) fn key(address: &UnitAddress) -> impl Ord + use<> {
-    let texts = [address.building.clone(), address.stair.clone(), address.room.clone()];
-    (texts.each_ref().map(|text| parts(text)), texts)
+/// Orders addresses as people do. Addresses that only differ in leading zeros keep an order by their texts.
+pub(super) fn compare(one: &UnitAddress, other: &UnitAddress) -> Ordering {
+    let [one, other] = [one, other].map(|address| [&address.building, &address.stair, &address.room]);
+    let mut natural = one.iter().zip(other).map(|(one, other)| parts(one).cmp(parts(other)));
+    natural.find(|order| order.is_ne()).unwrap_or_else(|| one.cmp(&other))
 }
 
 impl UnitAddress {
@@ -47,22 +50,20 @@ impl UnitAddress {
     }
 }
 
-fn parts(text: &str) -> Vec<Part> {
-    let mut parts = Vec::new();
-    let mut rest = text;
-    while let Some(first) = rest.chars().next() {
+fn parts(mut rest: &str) -> impl Iterator<Item = Part<'_>> {
+    std::iter::from_fn(move || {
+        let first = rest.chars().next()?;
         let digits = first.is_ascii_digit();
         let end = rest.find(|c: char| c.is_ascii_digit() != digits).unwrap_or(rest.len());
         let (run, after) = rest.split_at(end);
         rest = after;
-        parts.push(if digits {
+        Some(if digits {
             let value = run.trim_start_matches('0');
-            Part::Number(value.len(), value.to_owned())
+            Part::Number(value.len(), value)
         } else {
-            Part::Text(run.to_owned())
-        });
-    }
-    parts
+            Part::Text(run)
+        })
+    })
 }
 
 #[cfg(test)]
@@ -79,11 +80,11 @@ mod tests {
         ) {
             let unit = |[building, stair, room]: [String; 3]| UnitAddress { building, stair, room };
             let (first, second) = (unit(first), unit(second));
-            let natural = |unit: &UnitAddress| [&unit.building, &unit.stair, &unit.room].map(|text| parts(text));
+            let texts = [(&first.building, &second.building), (&first.stair, &second.stair), (&first.room, &second.room)];
             let (a, b) = (first.sort_key(), second.sort_key());
             prop_assert_eq!(a == b, first == second);
-            if natural(&first) != natural(&second) {
-                prop_assert_eq!(a.cmp(&b), key(&first).cmp(&key(&second)), "{:?} {:?}", first, second);
+            if texts.iter().any(|(one, other)| parts(one).ne(parts(other))) {
+                prop_assert_eq!(a.cmp(&b), compare(&first, &second), "{:?} {:?}", first, second);
             }
         }
     }

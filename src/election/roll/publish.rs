@@ -2,10 +2,10 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::build::{Counting, Holder, Roll, Unit, Voter};
+use super::build::{Counting, Roll, Voter};
 use super::mask::masked_name;
 use super::row::{UnitAddress, UnitUse};
-use crate::crypto::hash::Digest;
+use crate::crypto::hash::{Digest, Hasher};
 use crate::election::jcs::to_jcs;
 use crate::election::json::JsonFault;
 use crate::election::weight::Weight;
@@ -64,13 +64,17 @@ pub struct MaskedUnit {
     pub counts: bool,
 }
 
-/// The fields of a roll that decide who votes with what weight. Findings are derived from them.
-#[derive(Serialize)]
-struct FullRoll<'a> {
-    counting: Counting,
-    holders: &'a [Holder],
-    units: &'a [Unit],
-    voters: &'a [Voter],
+/// Digests `,"NAME":[…]` one element at a time: the whole text of a large roll would double its memory.
+fn digest_list<T: Serialize>(hasher: &mut Hasher, name: &str, list: &[T]) -> Result<(), JsonFault> {
+    hasher.update(format!(r#","{name}":["#).as_bytes());
+    for (position, element) in list.iter().enumerate() {
+        if position > 0 {
+            hasher.update(b",");
+        }
+        hasher.update(&to_jcs(element)?);
+    }
+    hasher.update(b"]");
+    Ok(())
 }
 
 impl MaskedRoll {
@@ -90,16 +94,21 @@ impl Roll {
     /// SHA-256(salt ‖ canonical full roll): binds the names and numbers that are not published. The salt, drawn afresh and kept
     /// with the roll, prevents guessing them (protocol.md Part I section 4).
     pub fn digest(&self, salt: &[u8; SALT_BYTES]) -> Result<Digest, JsonFault> {
-        let full = FullRoll { counting: self.counting, holders: &self.holders, units: &self.units, voters: &self.voters };
-        Ok(Digest::of_parts(&[salt, &to_jcs(&full)?]))
+        let mut hasher = Hasher::default();
+        hasher.update(salt);
+        // The fields that decide who votes with what weight, sorted by name. Findings are derived from them.
+        hasher.update(br#"{"counting":"#);
+        hasher.update(&to_jcs(&self.counting)?);
+        digest_list(&mut hasher, "holders", &self.holders)?;
+        digest_list(&mut hasher, "units", &self.units)?;
+        digest_list(&mut hasher, "voters", &self.voters)?;
+        hasher.update(b"}");
+        Ok(hasher.finish())
     }
 
     /// Both totals. A set of right holders that has nothing but parking is a voter only where parking counts.
     pub fn totals(&self) -> Totals {
-        let with = |parking_as_area| {
-            let (units, holders) = (self.units.clone(), self.holders.clone());
-            Self::of_units(units, holders, Counting { parking_as_area }).total
-        };
+        let with = |parking_as_area| self.total_by(Counting { parking_as_area });
         Totals { parking_counts: self.counting.parking_as_area, with_parking: with(true), without_parking: with(false) }
     }
 
@@ -111,14 +120,15 @@ impl Roll {
     fn masked_voter(&self, voter: &Voter) -> MaskedVoter {
         let holders = voter.holders.iter().filter_map(|holder| self.holders.get(*holder));
         let names: Vec<String> = holders.map(|holder| masked_name(&holder.name, holder.kind())).collect();
-        let units = voter.units.iter().filter_map(|unit| self.units.get(*unit)).map(|unit| MaskedUnit {
+        let mut units = Vec::with_capacity(voter.units.len());
+        units.extend(voter.units.iter().filter_map(|unit| self.units.get(*unit)).map(|unit| MaskedUnit {
             address: unit.address.clone(),
             purpose: unit.purpose,
             area: unit.area,
             counts: self.counting.counts(unit.purpose),
-        });
+        }));
         // Only undelivered units: their buyers are no voters yet, and the developer is not named in the rows.
         let name = if names.is_empty() { "建设单位".to_owned() } else { names.join("、") };
-        MaskedVoter { number: voter.number, name, area: voter.area, units: units.collect() }
+        MaskedVoter { number: voter.number, name, area: voter.area, units }
     }
 }

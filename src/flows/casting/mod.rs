@@ -35,7 +35,7 @@ use crate::assembly::course::Phase;
 use crate::crypto::hash::Digest;
 use crate::election::channels::line;
 use crate::election::log::note::NoteSigner;
-use crate::store::opening as openings;
+use crate::store::log as logs;
 
 /// Everything that casting needs of a poll that is or was open. Loaded once and cached.
 pub(crate) struct Ready {
@@ -109,6 +109,7 @@ fn serial_secret(work: &Context<'_>, poll: &str) -> Result<[u8; 32], Error> {
 /// Digest of a paper ballot's serial, as it appears in the record.
 pub(super) fn serial_digest(work: &mut Context<'_>, poll: &str, serial: &str) -> Result<Digest, Error> {
     let secret = serial_secret(work, poll)?;
-    let phi = openings::phi(work.conn, poll)?.ok_or(Error::Missing)?;
+    // The opening has it too, but SQLite would walk through megabytes of credentials to reach that column.
+    let phi = logs::by_poll(work.conn, poll)?.ok_or(Error::Missing)?.phi;
     Ok(line::serial_digest(&secret, &phi, serial))
 }

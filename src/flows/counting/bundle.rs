@@ -171,8 +171,8 @@ pub(super) fn write<F: Read + Write + Seek>(
     writer.file(files::RULES, material.poll.row.rules.as_bytes())?;
     let package = opening::package(work.conn, material.id())?.ok_or(Fault::Impossible("an open poll without a package"))?;
     writer.file(files::PACKAGE, package.as_bytes())?;
-    let kept = material.roll(work)?;
-    writer.file(files::ROLL, &to_jcs(&kept.masked).map_err(|_| Fault::Json("roll.json"))?)?;
+    let masked = material.roll(work)?.masked;
+    writer.file(files::ROLL, &to_jcs(&masked).map_err(|_| Fault::Json("roll.json"))?)?;
     writer.file(files::LOG, &material.leaves)?;
     writer.stream(files::CAST, |out| {
         material.ballots(work, |page| {
@@ -232,7 +232,7 @@ pub(super) fn write<F: Read + Write + Seek>(
                 election: &opened.election,
                 items: &counted_items(&package, opened.rules.rules()),
                 rules: &opened.rules,
-                roll: kept.masked.totals,
+                roll: masked.totals,
                 participation,
                 people,
                 area,

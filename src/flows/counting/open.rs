@@ -47,6 +47,8 @@ where
     let sheet = Some(row.sheet.clone());
     let made = Ingredients { material, sheet, row: Some(row), closing, opening: Some((results, given)) };
     let (files, certificate) = write(work, &made, files)?;
+    // The audit reads all of it again, and needs the memory.
+    drop(made);
     let (record, digest) = audited(files.record)?;
     let outcome = Outcome {
         poll_id: id.to_owned(),

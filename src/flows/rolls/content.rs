@@ -110,7 +110,7 @@ impl Unit {
                     area_basis: row.area_basis,
                     developer: row.developer,
                     representative: row.representative,
-                    owners: Vec::new(),
+                    owners: Vec::with_capacity(1),
                 },
             });
             unit.content.owners.push(owner);
@@ -123,7 +123,7 @@ impl Unit {
     }
 
     /// The rows from which the roll is built.
-    fn rows(&self) -> impl Iterator<Item = HolderRow> + '_ {
+    pub(super) fn rows(&self) -> impl Iterator<Item = HolderRow> + '_ {
         let Self { address, content } = self;
         content.owners.iter().map(|owner| HolderRow {
             address: address.clone(),
@@ -148,14 +148,26 @@ impl Unit {
 
     /// All units of a version in their order, each with the id of its row.
     pub(super) fn of_version(work: &mut Context<'_>, community: &str, number: i64) -> Result<Vec<(String, Self)>, Error> {
-        let (mut units, mut after) = (Vec::new(), String::new());
+        let mut units = Vec::new();
+        Self::read_each(work, community, number, |id, unit| units.push((id, unit)))?;
+        Ok(units)
+    }
+
+    /// The same, one at a time.
+    pub(super) fn read_each(
+        work: &mut Context<'_>,
+        community: &str,
+        number: i64,
+        mut take: impl FnMut(String, Self),
+    ) -> Result<(), Error> {
+        let mut after = String::new();
         loop {
             let rows = roll_unit::of_version(work.conn, community, number, &after, AT_ONCE)?;
-            let Some(last) = rows.last() else { return Ok(units) };
+            let Some(last) = rows.last() else { return Ok(()) };
             after.clone_from(&last.place);
             for row in rows {
                 let unit = Self::open(work.vault, &row)?;
-                units.push((row.id, unit));
+                take(row.id, unit);
             }
         }
     }
@@ -163,7 +175,8 @@ impl Unit {
     /// Decrypts a row.
     pub(super) fn open(vault: &Vault, row: &UnitRow) -> Result<Self, Error> {
         let plain = vault.open(Place(PLACE, &row.id), &row.content)?;
-        let content = serde_json::from_slice(&plain).map_err(|_| Fault::Json(PLACE))?;
+        let mut content: Content = serde_json::from_slice(&plain).map_err(|_| Fault::Json(PLACE))?;
+        content.owners.shrink_to_fit();
         let UnitRow { building, stair, room, .. } = row;
         Ok(Self { address: UnitAddress { building: building.clone(), stair: stair.clone(), room: room.clone() }, content })
     }

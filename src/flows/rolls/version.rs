@@ -139,11 +139,11 @@ pub(crate) fn total(work: &mut Context<'_>, community: &str, version: &str) -> R
 pub(crate) fn open(work: &mut Context<'_>, community: &str, version: &str) -> Result<StoredRoll, Error> {
     let version = roll::by_id(work.conn, community, version)?.ok_or(Error::Missing)?;
     let differs = || Fault::Impossible("a version of a roll is not what it was when it was made");
-    // Free the units before digesting: otherwise a large roll needs twice the memory.
+    // Free the rows before digesting: otherwise a large roll needs twice the memory.
     let roll = {
-        let units = Unit::of_version(work, community, version.number)?;
-        let units: Vec<Unit> = units.into_iter().map(|(_, unit)| unit).collect();
-        Unit::roll(&units, version.counting()).map_err(|_| differs())?
+        let mut rows = Vec::new();
+        Unit::read_each(work, community, version.number, |_, unit| rows.extend(unit.rows()))?;
+        Roll::build(&rows, version.counting()).map_err(|_| differs())?
     };
     let plain = work.vault.open(Place(SALT, &version.id), &version.salt)?;
     let salt = Zeroizing::new(<[u8; SALT_BYTES]>::try_from(plain.as_slice()).map_err(|_| differs())?);

@@ -5,7 +5,6 @@ use std::cell::RefCell;
 use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
-use yepiao::election::record::RecordStage;
 
 use super::super::cluster::Database;
 use super::super::opening::{Announced, DAY, later, make_key};
@@ -37,9 +36,9 @@ struct Meter<'s> {
 
 impl Meter<'_> {
     fn measure<T>(&self, step: &str, work: impl FnOnce() -> T) -> T {
-        let (begun, before) = (Instant::now(), self.server.processor());
+        let (begun, before) = (Instant::now(), self.server.total_processor());
         let done = work();
-        let (clock, processor) = (begun.elapsed(), self.server.processor().saturating_sub(before));
+        let (clock, processor) = (begun.elapsed(), self.server.total_processor() - before);
         let memory = self.server.memory();
         eprintln!("{:7} ms clock {:7} ms processor {memory:4} MiB  {step}", clock.as_millis(), processor.as_millis());
         self.costs.borrow_mut().push(Cost { step: step.to_owned(), clock, processor, memory });
@@ -58,6 +57,7 @@ impl Meter<'_> {
         let lists = paths("/api/v1/", Some("count"));
         let mut patterns = paths("/api/v1/", None);
         patterns.extend(SHEETS.iter().map(|sheet| format!("/api/v1/communities/{{community}}/polls/{{poll}}/sheets/{sheet}")));
+        patterns.push("/api/v1/communities/{community}/roll/card?unit=3-2-501".into());
         for pattern in patterns {
             let path = ids.iter().fold(pattern.clone(), |path, (name, id)| path.replace(name, id));
             let ways = [("", "", "*/*"), (", searched", "?q=501&count=true", "*/*"), (", saved", "", WORKBOOK)];
@@ -167,7 +167,6 @@ fn hold_poll(server: &Server, flats: u32) -> Vec<Cost> {
     meter.read_everything("voting", &desk, &ids);
     count_votes(&meter, &mut desk, &counted);
     meter.read_everything("published", &desk, &ids);
-    desk.open.record(RecordStage::Counted);
     meter.costs.into_inner()
 }
 
