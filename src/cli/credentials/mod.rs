@@ -36,7 +36,7 @@ pub(super) fn command(lang: Lang) -> Command {
             noticed(
                 "uuid",
                 "ID",
-                lang.pick("公告上印的表决编号；不写则在终端询问", "id of the poll as printed there; else asked for"),
+                lang.pick("公开页网址中 /p/ 后的编号；不写则询问", "id behind /p/ of the public page; else asked for"),
             ),
         ]
     };
@@ -93,17 +93,21 @@ fn hidden_folder(parent: &Path) -> std::io::Result<tempfile::TempDir> {
 fn announced(weborigin: &str, uuid: &str, matches: &ArgMatches, lang: Lang) -> Result<bool, Unusable> {
     let (weborigin, uuid) = (&printable(weborigin, 200), &printable(uuid, 200));
     let text = match lang {
-        Lang::Zh => format!("凭证条上的网址：\n  {weborigin}\n表决编号：\n  {uuid}\n请与张贴的公告逐字核对。\n"),
+        Lang::Zh => format!("凭证条上的网址：\n  {weborigin}\n表决编号：\n  {uuid}\n请与张贴的公告和它的公开页逐字核对。\n"),
         Lang::En => {
             format!(
-                "The slips lead to:\n  {weborigin}\nThe poll's id:\n  {uuid}\nCompare both with the notice as it was posted.\n"
+                "The slips lead to:\n  {weborigin}\nThe poll's id:\n  {uuid}\nCompare both with the posted notice and its public page.\n"
             )
         }
     };
     print(&flowing(&text), lang)?;
     let asked = [
         ("weborigin", weborigin, lang.pick("公告上的网址: ", "The address on the notice: ")),
-        ("uuid", uuid, lang.pick("公告上的表决编号: ", "The poll's id on the notice: ")),
+        (
+            "uuid",
+            uuid,
+            lang.pick("表决编号（公开页网址中 /p/ 后面）: ", "The poll's id (behind /p/ in its public page's address): "),
+        ),
     ];
     for (name, own, prompt) in asked {
         let wrong = |noticed: &str| {
