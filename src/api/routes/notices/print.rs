@@ -21,7 +21,7 @@ p{margin:0;white-space:pre-line;overflow-wrap:anywhere}\
 .code{font-size:9pt;line-height:1.4}\
 .code b{font-size:10pt}\
 .seal{break-inside:avoid;text-align:right;margin-top:16mm;font-size:16pt}\
-svg{width:30mm;height:30mm;flex:none}";
+svg{width:40mm;height:40mm;flex:none}";
 
 /// The page's content security policy: load nothing, and use only this style.
 pub(super) fn policy() -> String {
