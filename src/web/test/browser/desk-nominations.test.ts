@@ -86,6 +86,7 @@ it('two colleagues see the document and review it, and the first can take the re
   expect(await violations(second.page)).toEqual([]);
   await second.page.getByLabel('欠缴物业费').check();
   await second.page.getByRole('button', { name: '记下我的意见' }).click();
+  await second.page.getByText('等另一位同事审查').waitFor();
   await second.page.getByRole('button', { name: '撤销' }).click();
   await second.page.getByLabel('符合，通过', { exact: true }).check();
   await second.page.getByRole('button', { name: '记下我的意见' }).click();

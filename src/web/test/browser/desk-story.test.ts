@@ -117,8 +117,10 @@ async function hangs(page: Page, member: Page): Promise<void> {
 /** Clears the open rows of the roll: one answer for a cause where there is one, else the rows are left out for now. */
 async function clears(page: Page): Promise<void> {
   const queue = page.locator('.queue');
+  // In one look, because the queue goes with its last row.
+  const readHeading = (): Promise<string[]> => page.getByText(/还有 .* 行要您决定/).allTextContents();
   for (let turn = 0; turn < 60 && (await queue.count()) > 0; turn += 1) {
-    const before = await page.getByText(/还有 .* 行要您决定/).textContent();
+    const before = await readHeading();
     const together = queue.locator('.together');
     const several = (await together.count()) > 0;
     const answer = several ? together.getByRole('button', { name: /A$/ }) : queue.locator('.answers').getByRole('button', { name: /1$/ });
@@ -129,7 +131,7 @@ async function clears(page: Page): Promise<void> {
       await page.getByRole('dialog').getByRole('radio').first().check();
       await page.keyboard.press('Enter');
     }
-    await expect.poll(async () => ((await queue.count()) === 0 ? '' : page.getByText(/还有 .* 行要您决定/).textContent()), { timeout: 10_000 }).not.toBe(before);
+    await expect.poll(readHeading).not.toEqual(before);
   }
 }
 
@@ -186,7 +188,7 @@ async function story(program: Program): Promise<void> {
       const before = await usual.count();
       await usual.first().click();
       await chair.getByRole('button', { name: '记下：算两票' }).first().click();
-      await expect.poll(() => usual.count(), { timeout: 10_000 }).toBe(before - 1);
+      await expect.poll(() => usual.count()).toBe(before - 1);
     }
   });
   await watch.at('公布名册 publish the roll', () => steps(chair, '公布业主名册'));

@@ -154,7 +154,7 @@ it('next morning each delivery arrives once, although an answer is lost and a se
   type Row = RowOf<'/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list'>;
   const { items } = await stage.chair.ok<{ items: Row[] }>('GET', `${stage.path}/slips/deliveries/list?building=5&limit=200`);
   expect(items.map(({ deliveries }) => deliveries.length)).toEqual(STAIRS.flatMap((stair) => ROOMS.map((room) => Number(stair > 1 || room === '104' || !room.endsWith('4')))));
-  expect(await page.getByRole('button', { name: /待核对/ }).count()).toBe(1);
+  await expect.poll(() => page.getByRole('button', { name: /待核对/ }).count()).toBe(1);
   await look(page, 'home');
   await tap(page, /101 待核对/);
   await page.getByText('两条记录对不上').waitFor();
