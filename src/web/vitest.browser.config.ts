@@ -1,10 +1,18 @@
+import { existsSync, statfsSync } from 'node:fs';
 import { defineConfig } from 'vitest/config';
 import { assembly } from './tools/assembly.ts';
+
+// Databases lie in memory where there is room. A compiler beside the tests can hold up the disk for more than a second, and a release
+// then answers 503.
+const MEMORY = '/dev/shm';
+const room = existsSync(MEMORY) ? statfsSync(MEMORY) : undefined;
+const env = room && room.bavail * room.bsize > 4 * 2 ** 30 ? { TMPDIR: MEMORY } : {};
 
 // The pages in a real browser: `npm run browser`, after `npm run build`.
 export default defineConfig({
   plugins: [assembly()],
   test: {
+    env,
     include: ['test/browser/**/*.test.ts'],
     testTimeout: 180_000,
     hookTimeout: 180_000,
