@@ -17,7 +17,7 @@ COPY --from=build /yepiao/target/release/yepiao /usr/local/bin/yepiao
 USER yepiao
 WORKDIR /var/lib/yepiao
 # Where records are written before they are sent: docker-compose.yml puts a volume there, which takes its owner from here.
-ENV YEPIAO_LISTEN=0.0.0.0:8080 YEPIAO_LOG_FORMAT=json TMPDIR=/var/lib/yepiao/scratch
+ENV MIMALLOC_PURGE_DELAY=0 YEPIAO_LISTEN=0.0.0.0:8080 YEPIAO_LOG_FORMAT=json TMPDIR=/var/lib/yepiao/scratch
 EXPOSE 8080
 ENTRYPOINT ["yepiao"]
 CMD ["serve"]
