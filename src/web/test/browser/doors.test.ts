@@ -92,6 +92,12 @@ it('200 visits are noted without signal, and outlive the phone being killed', as
   await watch.watch(context);
   let { page } = track(await takePhone(browser, program, canvasser, context));
   await context.setOffline(true);
+  // The emulation can end before a closing page does, which then sends its first visit.
+  const cutSignal = (): void => {
+    window.fetch = () => Promise.reject(new TypeError('no signal'));
+  };
+  await context.addInitScript(cutSignal);
+  await page.evaluate(cutSignal);
   const slow = await context.newCDPSession(page);
   await slow.send('Emulation.setCPUThrottlingRate', { rate: Number(process.env['YEPIAO_SLOWER'] ?? 1) });
   await watch.at('40 doors', async () => {
