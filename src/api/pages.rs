@@ -6,6 +6,7 @@
 //!
 //! A program compiled with `YEPIAO_PAGES=none` has no pages and says so when one is requested. Everything else works.
 
+use std::borrow::Cow;
 use std::collections::HashMap;
 use std::fmt;
 use std::io::Write as _;
@@ -79,18 +80,12 @@ struct File {
 }
 
 impl File {
-    fn new(name: &str, content: Vec<u8>) -> Self {
+    fn new(name: &str, content: impl Into<Bytes>) -> Self {
+        let content = content.into();
         let digest = Digest::of(&content);
         let mut etag = digest.to_string();
         etag.truncate(32);
-        Self {
-            media: media(name),
-            digest,
-            etag: format!("\"{etag}\""),
-            plain: content.into(),
-            packed: OnceLock::new(),
-            brotli: None,
-        }
+        Self { media: media(name), digest, etag: format!("\"{etag}\""), plain: content, packed: OnceLock::new(), brotli: None }
     }
 
     fn packed(&self) -> Option<&Bytes> {
@@ -115,6 +110,14 @@ fn media(name: &str) -> &'static str {
     }
 }
 
+/// The content of a file. What is part of the program is not copied.
+fn read_built(name: &str) -> Option<Bytes> {
+    Some(match Built::get(name)?.data {
+        Cow::Borrowed(bytes) => bytes.into(),
+        Cow::Owned(bytes) => bytes.into(),
+    })
+}
+
 /// All files of the pages, by name.
 pub(super) struct Pages(HashMap<String, File>);
 
@@ -127,9 +130,8 @@ impl fmt::Debug for Pages {
 impl Pages {
     /// Loads the files from the program; in debug builds, from the folder.
     pub(super) fn load() -> Self {
-        let read = |name: std::borrow::Cow<'static, str>| {
-            let content = Built::get(&name)?.data.into_owned();
-            let brotli = Built::get(&format!("{name}.br")).map(|file| file.data.into_owned().into());
+        let read = |name: Cow<'static, str>| {
+            let (content, brotli) = (read_built(&name)?, read_built(&format!("{name}.br")));
             Some((name.clone().into_owned(), File { brotli, ..File::new(&name, content) }))
         };
         Self(Built::iter().filter(|name| !name.ends_with(".br")).filter_map(read).collect())

@@ -48,8 +48,9 @@ fn voter_of(
     version: &str,
     unit: &UnitAddress,
 ) -> Result<Option<MaskedVoter>, Error> {
-    let lists = work.lists;
-    let list = lists.get(&format!("version {version}"), || Ok(rolls::open(work, within.community(), version)?.masked))?;
+    // Under the name that it has when it is published, so that it is kept once.
+    let (lists, digest) = (work.lists, rolls::version::masked_digest(work, within.community(), version)?);
+    let list = lists.get(&digest, || Ok(rolls::open(work, within.community(), version)?.masked))?;
     Ok(list.find(unit, 0, 1).pop())
 }
 

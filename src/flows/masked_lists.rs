@@ -3,49 +3,80 @@
 //! A list has tens of thousands of voters, visitors see 50 at a time, and it never changes. So it is read once, and a page costs
 //! what it shows.
 
-use std::cmp::Ordering;
+use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use super::Error;
 use crate::assembly::roll_import::typed;
-use crate::election::roll::{MaskedRoll, MaskedVoter, Totals, UnitAddress};
+use crate::election::roll::{MaskedRoll, MaskedUnit, MaskedVoter, Totals, UnitAddress, UnitUse};
 
-/// Most voters in all lists that are kept, about 50 MB. The list read last is kept whatever its length.
+/// Most voters in all lists that are kept, about 20 MB. The list read last is kept whatever its length.
 const MOST: usize = 200_000;
 
 /// A list of voters as published.
+///
+/// It is a few flat arrays. A [`MaskedRoll`] has five small allocations for each voter, which lie between those of the roll that it
+/// was made from, and keep that memory from being given back.
 pub(crate) struct MaskedList {
-    roll: MaskedRoll,
-    /// Where each unit is in `roll`: position of the voter, then of the unit. Sorted by address.
-    units: Vec<(usize, usize)>,
+    totals: Totals,
+    /// Every masked name and every part of an address once, sorted. Voters and units have positions in it.
+    words: Vec<String>,
+    voters: Vec<VoterRow>,
+    /// In the order of their voters.
+    units: Vec<UnitRow>,
+    /// Positions in `units`, sorted by address, then by voter.
+    by_address: Vec<usize>,
     /// The buildings whose names have a part of the estate.
     in_parts: Vec<String>,
 }
 
-/// The parts of an address, in the order in which units are sorted here.
-fn parts(address: &UnitAddress) -> [&str; 3] {
+struct VoterRow {
+    number: u32,
+    name: usize,
+    area: u64,
+}
+
+struct UnitRow {
+    /// The voter's number.
+    voter: u32,
+    address: [usize; 3],
+    purpose: UnitUse,
+    area: u64,
+    counts: bool,
+}
+
+const fn parts(address: &UnitAddress) -> [&String; 3] {
     [&address.building, &address.stair, &address.room]
 }
 
 impl MaskedList {
     /// Takes voters in the order of their numbers.
-    pub(crate) fn new(mut roll: MaskedRoll) -> Self {
-        roll.voters.iter_mut().for_each(|voter| voter.units.shrink_to_fit());
-        let of_voter = |(at, voter): (usize, &MaskedVoter)| (0..voter.units.len()).map(move |unit| (at, unit));
-        let mut units: Vec<(usize, usize)> = roll.voters.iter().enumerate().flat_map(of_voter).collect();
-        units.sort_by(|one, other| address(&roll, *one).map(parts).cmp(&address(&roll, *other).map(parts)));
-        let mut buildings: Vec<&String> = units.iter().filter_map(|at| Some(&address(&roll, *at)?.building)).collect();
-        buildings.dedup();
+    fn new(roll: &MaskedRoll) -> Self {
+        let units = || roll.voters.iter().flat_map(|voter| voter.units.iter().map(|unit| (voter.number, unit)));
+        let names = roll.voters.iter().map(|voter| &voter.name);
+        let words: BTreeSet<&String> = names.chain(units().flat_map(|(_, unit)| parts(&unit.address))).collect();
+        let words: Vec<String> = words.into_iter().cloned().collect();
+        let position = |word: &String| words.partition_point(|other| other < word);
+        let buildings: BTreeSet<&String> = units().map(|(_, unit)| &unit.address.building).collect();
         let in_parts = buildings.into_iter().filter(|name| typed::part_of(name).is_some()).cloned().collect();
-        Self { roll, units, in_parts }
+        let voter_row = |voter: &MaskedVoter| VoterRow { number: voter.number, name: position(&voter.name), area: voter.area };
+        let unit_row = |(voter, &MaskedUnit { ref address, purpose, area, counts })| UnitRow {
+            voter,
+            address: parts(address).map(position),
+            purpose,
+            area,
+            counts,
+        };
+        let voters = roll.voters.iter().map(voter_row).collect();
+        let units: Vec<UnitRow> = units().map(unit_row).collect();
+        let mut by_address: Vec<usize> = (0..units.len()).collect();
+        by_address.sort_by_key(|at| units.get(*at).map(|unit| unit.address));
+        Self { totals: roll.totals, words, voters, units, by_address, in_parts }
     }
 
     /// Returns a typed address as this list has it.
     fn spell(&self, unit: &UnitAddress) -> UnitAddress {
-        let is_listed = |own: &UnitAddress| {
-            self.units.binary_search_by_key(&Some(parts(own)), |at| address(&self.roll, *at).map(parts)).is_ok()
-        };
-        typed::exact_addresses(unit).into_iter().find(is_listed).unwrap_or_else(|| {
+        typed::exact_addresses(unit).into_iter().find(|own| !self.find_numbers(own).is_empty()).unwrap_or_else(|| {
             let full = typed::full_address(unit);
             UnitAddress { building: typed::building_on_roll(&full.building, &self.in_parts), ..full }
         })
@@ -53,32 +84,48 @@ impl MaskedList {
 
     /// The totals of the whole roll.
     pub(crate) const fn totals(&self) -> Totals {
-        self.roll.totals
+        self.totals
     }
 
     /// A page of voters after a number. `unit` filters by a unit, in any spelling.
     pub(crate) fn page(&self, unit: Option<&UnitAddress>, after: u32, limit: usize) -> Vec<MaskedVoter> {
         let Some(unit) = unit.map(|unit| self.spell(unit)) else {
-            let first = self.roll.voters.partition_point(|voter| voter.number <= after);
-            return self.roll.voters.iter().skip(first).take(limit).cloned().collect();
+            let first = self.voters.partition_point(|voter| voter.number <= after);
+            return self.voters.iter().skip(first).take(limit).map(|voter| self.unpack_voter(voter)).collect();
         };
         self.find(&unit, after, limit)
     }
 
     /// The same for a unit that is spelt as on the list.
     pub(super) fn find(&self, unit: &UnitAddress, after: u32, limit: usize) -> Vec<MaskedVoter> {
-        let compared = |at: &(usize, usize)| address(&self.roll, *at).map(parts).cmp(&Some(parts(unit)));
-        let first = self.units.partition_point(|at| compared(at) == Ordering::Less);
-        let same = self.units.iter().skip(first).take_while(|at| compared(at) == Ordering::Equal);
-        // Sorting keeps units with the same address in the order of their voters.
-        let mut voters: Vec<&MaskedVoter> = same.filter_map(|(at, _)| self.roll.voters.get(*at)).collect();
-        voters.dedup_by_key(|voter| voter.number);
-        voters.into_iter().filter(|voter| voter.number > after).take(limit).cloned().collect()
+        let numbers = self.find_numbers(unit).into_iter().filter(|number| *number > after).take(limit);
+        let voters = numbers.filter_map(|number| self.voters.get(self.voters.partition_point(|voter| voter.number < number)));
+        voters.map(|voter| self.unpack_voter(voter)).collect()
     }
-}
 
-fn address(roll: &MaskedRoll, (voter, unit): (usize, usize)) -> Option<&UnitAddress> {
-    Some(&roll.voters.get(voter)?.units.get(unit)?.address)
+    /// The numbers of the voters who have this unit, in their order.
+    fn find_numbers(&self, unit: &UnitAddress) -> Vec<u32> {
+        let [Ok(building), Ok(stair), Ok(room)] = parts(unit).map(|word| self.words.binary_search(word)) else {
+            return Vec::new();
+        };
+        let address = [building, stair, room];
+        let first = self.by_address.partition_point(|at| self.units.get(*at).is_some_and(|unit| unit.address < address));
+        let units = self.by_address.iter().skip(first).filter_map(|at| self.units.get(*at));
+        let mut numbers: Vec<u32> = units.take_while(|unit| unit.address == address).map(|unit| unit.voter).collect();
+        numbers.dedup();
+        numbers
+    }
+
+    fn unpack_voter(&self, &VoterRow { number, name, area }: &VoterRow) -> MaskedVoter {
+        let word = |position: usize| self.words.get(position).cloned().unwrap_or_default();
+        let unpack_unit = |&UnitRow { address, purpose, area, counts, .. }| {
+            let [building, stair, room] = address.map(word);
+            MaskedUnit { address: UnitAddress { building, stair, room }, purpose, area, counts }
+        };
+        let first = self.units.partition_point(|unit| unit.voter < number);
+        let units = self.units.iter().skip(first).take_while(|unit| unit.voter == number).map(unpack_unit).collect();
+        MaskedVoter { number, name: word(name), area, units }
+    }
 }
 
 /// The lists that are kept.
@@ -114,12 +161,12 @@ impl MaskedLists {
         if let Some(list) = self.known(name) {
             return Ok(list);
         }
-        let list = Arc::new(MaskedList::new(read()?));
+        let list = Arc::new(MaskedList::new(&read()?));
         let mut kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
         kept.push((name.to_owned(), list.clone()));
         let mut voters = 0_usize;
         let fits = |(_, list): &&(String, Arc<MaskedList>)| {
-            voters = voters.saturating_add(list.roll.voters.len());
+            voters = voters.saturating_add(list.voters.len());
             voters <= self.most
         };
         let newest = kept.iter().rev().take_while(fits).count().max(1);
@@ -141,7 +188,6 @@ impl MaskedLists {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::election::roll::{MaskedUnit, UnitUse};
     use crate::election::weight::Weight;
 
     fn at(room: &str) -> UnitAddress {
@@ -164,7 +210,7 @@ mod tests {
 
     #[test]
     fn a_page_begins_after_a_number_and_a_unit_is_found_in_any_spelling() {
-        let list = MaskedList::new(roll(9));
+        let list = MaskedList::new(&roll(9));
         assert_eq!(numbers(list.page(None, 0, 3)), [1, 2, 3]);
         assert_eq!(numbers(list.page(None, 7, 3)), [8, 9]);
         assert_eq!(numbers(list.page(Some(&at("105")), 0, 9)), [4, 5]);
@@ -172,6 +218,23 @@ mod tests {
         let written = UnitAddress { building: String::new(), stair: String::new(), room: "3栋1单元105".into() };
         assert_eq!(numbers(list.page(Some(&written), 0, 1)), [4]);
         assert!(list.page(Some(&at("99")), 0, 9).is_empty());
+    }
+
+    #[test]
+    fn voters_come_back_as_they_were_given() {
+        let mut roll = roll(9);
+        // The list of those who took part has gaps.
+        roll.voters.retain(|voter| voter.number % 3 != 0);
+        roll.voters[2].name = "欧阳*".into();
+        roll.voters[2].area = 8956;
+        let address = UnitAddress { building: "地库".into(), stair: String::new(), room: "1".into() };
+        roll.voters[2]
+            .units
+            .insert(0, MaskedUnit { address: address.clone(), purpose: UnitUse::Parking, area: 1250, counts: false });
+        let list = MaskedList::new(&roll);
+        assert_eq!(list.page(None, 0, 99), roll.voters);
+        assert_eq!(list.find(&address, 0, 99), roll.voters[2..3]);
+        assert!(list.find(&at("1"), 0, 99).is_empty(), "each part is known, but not the whole");
     }
 
     #[test]

@@ -97,7 +97,7 @@ fn judged(shared: &Shared, jobs: Vec<Job>) -> Vec<(Job, Result<CheckedBallot, Ba
         .iter()
         .map(|job| HintedBallot { ballot: job.incoming.ballot.as_bytes(), hints: job.hints.as_deref().unwrap_or_default() })
         .collect();
-    let verdicts = check_batch(&ready.opened.election, &ready.opened.area, &batch, &mut rng);
+    let verdicts = check_batch(&ready.election, &ready.area, &batch, &mut rng);
     let mut judged = Vec::new();
     for (job, verdict) in jobs.into_iter().zip(verdicts) {
         if verdict.hints.is_err() {
@@ -109,7 +109,7 @@ fn judged(shared: &Shared, jobs: Vec<Job>) -> Vec<(Job, Result<CheckedBallot, Ba
 }
 
 fn judged_alone(job: Job) -> (Job, Result<CheckedBallot, BallotFault>) {
-    let verdict = check_listed(&job.ready.opened.election, &job.ready.opened.area, job.incoming.ballot.as_bytes());
+    let verdict = check_listed(&job.ready.election, &job.ready.area, job.incoming.ballot.as_bytes());
     (job, verdict)
 }
 

@@ -143,7 +143,7 @@ pub(crate) fn tell(work: &mut Context<'_>, most: i64) -> Result<usize, Error> {
 
 /// Signs the receipt for a logged ballot.
 pub(crate) fn receipt(ready: &Ready, leaf: Leaf) -> Result<Note, Error> {
-    let origin = ready.opened.opening.origin.clone();
-    let receipt = Receipt { origin, phi: ready.opened.election.phi().to_owned(), leaf };
+    let origin = ready.opening.origin.clone();
+    let receipt = Receipt { origin, phi: ready.election.phi().to_owned(), leaf };
     Ok(receipt.sign(&ready.receipts).map_err(|_| Fault::Impossible("a receipt that cannot be signed"))?)
 }

@@ -41,7 +41,7 @@ pub(super) fn voter_of(work: &mut Context<'_>, ready: &Ready, session: &CastSess
 /// Sends a code to the phone number on the frozen voter list and returns it masked: `138****5678`. If there is none the refusal
 /// says so, and a witness can confirm the voter instead.
 pub(crate) fn send_code(work: &mut Context<'_>, ready: &Ready, secret: &str) -> Result<(SentCode, String), Error> {
-    allowed(&ready.opened.rules, Identification::Sms)?;
+    allowed(&ready.rules, Identification::Sms)?;
     let session = open(work, ready, secret)?;
     let voter = voter_of(work, ready, &session)?;
     holders::takes(work, &ready.community, &voter, Identification::Sms)?;
@@ -70,7 +70,7 @@ pub(crate) fn confirm_code(
     secret: &str,
     (challenge, typed): (&str, &str),
 ) -> Result<Result<IdentifiedVoter, Refusal>, Error> {
-    allowed(&ready.opened.rules, Identification::Sms)?;
+    allowed(&ready.rules, Identification::Sms)?;
     let session = open(work, ready, secret)?;
     let voter = voter_of(work, ready, &session)?;
     holders::takes(work, &ready.community, &voter, Identification::Sms)?;
@@ -93,7 +93,7 @@ pub(crate) fn confirm_digits(
     secret: &str,
     typed: &str,
 ) -> Result<Result<IdentifiedVoter, Refusal>, Error> {
-    allowed(&ready.opened.rules, Identification::Digits)?;
+    allowed(&ready.rules, Identification::Digits)?;
     let session = open(work, ready, secret)?;
     let voter = voter_of(work, ready, &session)?;
     holders::takes(work, &ready.community, &voter, Identification::Digits)?;

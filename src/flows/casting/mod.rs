@@ -34,15 +34,25 @@ use super::{Context, Error, Fault, Refusal, log, opening};
 use crate::assembly::course::Phase;
 use crate::crypto::hash::Digest;
 use crate::election::channels::line;
+use crate::election::credential::CredentialList;
 use crate::election::log::note::NoteSigner;
+use crate::election::log::opening::Opening;
+use crate::election::parameters::Election;
+use crate::election::rules::RuleSet;
 use crate::store::log as logs;
 
 /// Everything that casting needs of a poll that is or was open. Loaded once and cached.
 pub(crate) struct Ready {
     /// The community's id.
     pub(crate) community: String,
-    /// The data fixed by the opening.
-    pub(crate) opened: ParsedOpening,
+    poll: String,
+    /// `opening.json`.
+    opening: Opening,
+    /// `election.json`.
+    pub(crate) election: Election,
+    rules: RuleSet,
+    /// The credentials, with areas in 0.01 m².
+    pub(crate) area: CredentialList,
     /// Signs receipts.
     pub(crate) receipts: NoteSigner,
     /// Signs checkpoints.
@@ -54,12 +64,12 @@ pub(crate) struct Ready {
 impl Ready {
     /// The poll's id.
     pub(crate) fn poll(&self) -> &str {
-        &self.opened.row.poll_id
+        &self.poll
     }
 
     /// Digest of a slip's serial, as it appears in the record.
     fn serial_digest(&self, serial: &str) -> Digest {
-        line::serial_digest(&self.serials, self.opened.election.phi(), serial)
+        line::serial_digest(&self.serials, self.election.phi(), serial)
     }
 }
 
@@ -92,12 +102,13 @@ fn begun(poll: &Poll) -> Result<(), Error> {
 }
 
 fn of(work: &mut Context<'_>, poll: &Poll, community: String) -> Result<Ready, Error> {
-    let opened = opening::opened(work, poll)?;
-    let (id, origin) = (&poll.row.id, &opened.opening.origin);
+    // Without the texts of its files, which have megabytes.
+    let ParsedOpening { opening, election, rules, area, .. } = opening::opened(work, poll)?;
+    let (id, origin) = (&poll.row.id, &opening.origin);
     let receipts = log::note_signer(work, id, origin, log::Purpose::Receipt)?;
     let checkpoints = log::note_signer(work, id, origin, log::Purpose::Log)?;
     let serials = serial_secret(work, id)?;
-    Ok(Ready { community, opened, receipts, checkpoints, serials })
+    Ok(Ready { community, poll: id.clone(), opening, election, rules, area, receipts, checkpoints, serials })
 }
 
 /// The secret with which a poll's serials are digested, so that they cannot be guessed from the record.

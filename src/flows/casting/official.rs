@@ -42,7 +42,7 @@ pub(crate) struct IdentifiedPerson<'s> {
 
 /// Creates a reference for an unconfirmed session. Replaces the previous one.
 pub(crate) fn refer(work: &mut Context<'_>, ready: &Ready, secret: &str) -> Result<Reference, Error> {
-    allowed(&ready.opened.rules, Identification::Official)?;
+    allowed(&ready.rules, Identification::Official)?;
     let session = open(work, ready, secret)?;
     let voter = voter_of(work, ready, &session)?;
     holders::takes(work, &ready.community, &voter, Identification::Official)?;

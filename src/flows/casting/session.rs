@@ -104,13 +104,9 @@ pub(crate) struct IdentifiedVoter {
 /// Checks a proof of possession. Uses its nonce up only if the proof is valid.
 fn proved(work: &mut Context<'_>, ready: &Ready, claim: &Claim) -> Result<(), Error> {
     challenge::check(work, ready.poll(), &claim.nonce)?;
-    let (_, listed) = ready.opened.area.find(&claim.credential).ok_or(Refusal::NotProven)?;
-    let possession = Possession {
-        weborigin: &claim.weborigin,
-        phi: ready.opened.election.phi(),
-        credential: &claim.credential,
-        nonce: &claim.nonce,
-    };
+    let (_, listed) = ready.area.find(&claim.credential).ok_or(Refusal::NotProven)?;
+    let possession =
+        Possession { weborigin: &claim.weborigin, phi: ready.election.phi(), credential: &claim.credential, nonce: &claim.nonce };
     if !possession.holds(&listed.point, &claim.proof) {
         return Err(Refusal::NotProven.into());
     }
@@ -171,7 +167,7 @@ pub(crate) fn begin(
         another_at: None,
     };
     cast_session::add(work.conn, &row)?;
-    let rules = ready.opened.rules.rules();
+    let rules = ready.rules.rules();
     let levels = holders::levels(work, &ready.community, &voter, &rules.identity_level.value)?;
     let revote = rules.revote.value;
     let other_units = serde_json::from_str(&voter.other_units).map_err(|_| Fault::Json("poll_voters.other_units"))?;

@@ -48,7 +48,7 @@ pub(in super::super) fn voted(work: &mut Context<'_>, poll: &str) -> Result<Hash
 
 /// Turnout of the whole poll. `None` while the voting runs if the rule set hides it until the end.
 pub(crate) fn public(work: &mut Context<'_>, ready: &Ready, ended: bool) -> Result<Option<Turnout>, Error> {
-    if ready.opened.rules.rules().live_turnout.value == LiveTurnout::Nothing && !ended {
+    if ready.rules.rules().live_turnout.value == LiveTurnout::Nothing && !ended {
         return Ok(None);
     }
     Ok(Some(total(work, ready.poll())?))

@@ -173,6 +173,8 @@ pub(super) fn write<F: Read + Write + Seek>(
     writer.file(files::PACKAGE, package.as_bytes())?;
     let masked = material.roll(work)?.masked;
     writer.file(files::ROLL, &to_jcs(&masked).map_err(|_| Fault::Json("roll.json"))?)?;
+    let totals = masked.totals;
+    drop(masked);
     writer.file(files::LOG, &material.leaves)?;
     writer.stream(files::CAST, |out| {
         material.ballots(work, |page| {
@@ -232,7 +234,7 @@ pub(super) fn write<F: Read + Write + Seek>(
                 election: &opened.election,
                 items: &counted_items(&package, opened.rules.rules()),
                 rules: &opened.rules,
-                roll: masked.totals,
+                roll: totals,
                 participation,
                 people,
                 area,

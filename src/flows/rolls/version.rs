@@ -135,6 +135,11 @@ pub(crate) fn total(work: &mut Context<'_>, community: &str, version: &str) -> R
     Ok(if version.parking_as_area { totals.with_parking } else { totals.without_parking })
 }
 
+/// SHA-256 of a version's public list, without reading its units.
+pub(crate) fn masked_digest(work: &mut Context<'_>, community: &str, version: &str) -> Result<String, Error> {
+    Ok(roll::by_id(work.conn, community, version)?.ok_or(Error::Missing)?.masked_digest)
+}
+
 /// Decrypts a version and checks it against the digests recorded when it was created. Fails if they differ.
 pub(crate) fn open(work: &mut Context<'_>, community: &str, version: &str) -> Result<StoredRoll, Error> {
     let version = roll::by_id(work.conn, community, version)?.ok_or(Error::Missing)?;

@@ -45,7 +45,7 @@ async fn hand_in_receipt(call: Call, path: PathParams<InPoll>, body: Body<NewLos
     let NewLostReceipt { receipt } = body.read().map_err(|failure| call.problem(failure))?;
     let ready = call.ready_poll(&path.poll).await?;
     let take_in = move |work: &mut Context<'_>| {
-        Ok(lost_receipts::take_in(work, ready.poll(), &ready.receipts, ready.opened.election.phi(), &receipt)?)
+        Ok(lost_receipts::take_in(work, ready.poll(), &ready.receipts, ready.election.phi(), &receipt)?)
     };
     let LoggedReceipt { index, has_vote } = call.change_public_value(take_in).await?;
     call.answer(reply::json(201, &LostReceipt { index, has_vote }))
