@@ -14,6 +14,7 @@ mod contact;
 mod forget;
 mod holidays;
 mod open;
+mod parsed_rules;
 mod reasons;
 mod result;
 mod revote;
@@ -86,7 +87,7 @@ pub(crate) struct Poll {
 impl Poll {
     fn of(row: Row) -> Result<Self, Error> {
         let course = serde_json::from_str(&row.course).map_err(|_| Fault::Json("polls.course"))?;
-        let rules = RuleSet::parse(row.rules.as_bytes()).map_err(|_| Fault::Impossible("a poll without a sound rule set"))?;
+        let rules = parsed_rules::parse_rules(&row.rules)?;
         let items: Vec<Item> = serde_json::from_str(&row.items).map_err(|_| Fault::Json("polls.items"))?;
         let candidates = row.candidates.as_deref().map(serde_json::from_str::<Vec<Candidate>>).transpose();
         let candidates = candidates.map_err(|_| Fault::Json("polls.candidates"))?;
