@@ -30,6 +30,8 @@ const OPINIONS: [[u32; 2]; 3] = [[86, 8], [71, 21], [58, 37]];
 const BLANK: u32 = 3;
 /// One voter of so many answers a code by SMS; a teller looks at the documents of the others.
 const BY_CODE: usize = 10;
+/// One ballot of so many comes with hints. They move work from the service to the voter and add to it, and here both are one machine.
+const WITH_HINTS: u64 = 10;
 /// So many pages at the same time.
 const AT_ONCE: usize = 8;
 
@@ -190,7 +192,8 @@ impl<'v> Voter<'v> {
         let sealed = Sealer::new(election).seal(&point, &self.selections, seed).map_err(|fault| wrong(&fault))?;
         let ballot = sealed.sign(&self.secret, &mut self.rng).and_then(|ballot| to_canonical(&ballot));
         let ballot = ballot.map_err(|fault| wrong(&fault))?;
-        let hints = Hints::of_ballot(election, &ballot).map_err(|fault| wrong(&fault))?.to_text();
+        let hints = self.slip.number.is_multiple_of(WITH_HINTS).then(|| Hints::of_ballot(election, &ballot));
+        let hints = hints.transpose().map_err(|fault| wrong(&fault))?.map(|hints| hints.to_text());
         let body = json!({ "ballot": String::from_utf8_lossy(&ballot), "hints": hints });
         self.post("ballots", &body, Some(token))?;
         Ok(())
