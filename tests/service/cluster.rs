@@ -10,6 +10,11 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use diesel::connection::SimpleConnection as _;
 use diesel::{Connection as _, PgConnection};
 
+use super::server::program;
+
+/// What PostgreSQL copies for a new database by default.
+const EMPTY: &str = "template1";
+
 /// Starts a cluster, and removes it when its standard input ends.
 const KEEPER: &str = include_str!("../tools/keep-postgres");
 
@@ -113,15 +118,27 @@ pub(crate) struct Database {
 impl Database {
     /// None where there is no PostgreSQL, which is said aloud.
     pub(crate) fn new() -> Option<Self> {
-        Self::on(CLUSTER.get_or_init(|| start("off")).as_ref())
+        Self::on(CLUSTER.get_or_init(|| start("off")).as_ref(), EMPTY)
+    }
+
+    /// The same with the tables, which are copied in a quarter of the time that the migrations take.
+    pub(crate) fn migrated() -> Option<Self> {
+        static TEMPLATE: OnceLock<Option<Database>> = OnceLock::new();
+        // The template is never dropped, so it would stay behind on a server that is not ours.
+        if std::env::var_os("TEST_DATABASE_URL").is_some() {
+            return Self::new();
+        }
+        let migrate = |database: &Self| drop(program(&["migrate", "--database", database.url()]).ok());
+        let template = TEMPLATE.get_or_init(|| Self::new().inspect(migrate)).as_ref()?;
+        Self::on(CLUSTER.get()?.as_ref(), &template.name)
     }
 
     /// The same, where a commit waits for the disk as it does by default.
     pub(crate) fn durable() -> Option<Self> {
-        Self::on(DURABLE.get_or_init(|| start("on")).as_ref())
+        Self::on(DURABLE.get_or_init(|| start("on")).as_ref(), EMPTY)
     }
 
-    fn on(cluster: Option<&Cluster>) -> Option<Self> {
+    fn on(cluster: Option<&Cluster>, template: &str) -> Option<Self> {
         let Some(cluster) = cluster else {
             assert!(std::env::var_os("CI").is_none(), "there is no PostgreSQL: install it, or set TEST_DATABASE_URL");
             let line = "SKIPPED on PostgreSQL: there is no initdb and pg_ctl, and TEST_DATABASE_URL is not set";
@@ -134,7 +151,7 @@ impl Database {
             None => (cluster.url.clone(), with_database(&cluster.url, &name)),
         };
         let mut connection = PgConnection::establish(&admin).unwrap();
-        connection.batch_execute(&format!("CREATE DATABASE {name}")).unwrap();
+        connection.batch_execute(&format!("CREATE DATABASE {name} TEMPLATE {template}")).unwrap();
         Some(Self { url, name, admin })
     }
 

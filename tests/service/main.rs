@@ -63,6 +63,10 @@ mod tls;
 mod tool;
 mod whole;
 
+// As in the program. The system's allocator asks the kernel anew for the 19 MiB of each password's hash.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 /// Stories: functions of a [`server::Server`], each run on both engines.
 #[macro_export]
 macro_rules! stories {

@@ -163,7 +163,7 @@ impl Server {
 
     /// None where there is no PostgreSQL.
     pub(crate) fn on_postgres() -> Option<Self> {
-        let database = Database::new()?;
+        let database = Database::migrated()?;
         Some(Self::with(Some(database), FREELY))
     }
 
