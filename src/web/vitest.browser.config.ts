@@ -20,5 +20,7 @@ export default defineConfig({
     expect: { poll: { timeout: 30_000 } },
     // One browser, one page after another: what is measured and drawn is then the same at each run.
     fileParallelism: false,
+    // Playwright is loaded once, not for each file. Each file still has its own browser and its own service.
+    isolate: false,
   },
 });

@@ -97,3 +97,5 @@ const witness = (origin: string, folder: string) => async (serial: string, pairi
 
 /** Whether the program knows the demo. */
 export const hasDemo = program !== undefined && spawnSync(program, ['demo', '--help']).status === 0;
+if (!hasDemo) console.error("SKIPPED the owner's page against the program: there is none (cargo build, or YEPIAO_PROGRAM)");
+if (!hasDemo && process.env['CI']) throw new Error('there is no program');

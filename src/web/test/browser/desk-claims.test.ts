@@ -2,9 +2,9 @@
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
-import { sitDown, violations } from './desk.ts';
+import { sitDown } from './desk.ts';
 import { Program, type Person } from './program.ts';
-import { launch } from './site.ts';
+import { axeViolations, launch } from './site.ts';
 import { idNumber } from './stage.ts';
 
 let browser: Browser;
@@ -48,7 +48,7 @@ const listed = async () => (await chair.ok<{ items: Schema<'Claim'>[] }>('GET', 
 it('decides five claims with keys, and loses nothing when a colleague is faster', async () => {
   const { page, complaints, outside, close } = await sitDown(browser, program, member, `/c/${community}/claims`);
   await page.getByText('共 5 条').waitFor();
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await page.getByRole('button', { name: '开始审核 (5)' }).click();
 
   // The same owner with a new phone: one key, and Enter.
@@ -56,7 +56,7 @@ it('decides five claims with keys, and loses nothing when a colleague is faster'
   await expect.poll(() => page.locator('.photo img').evaluate((own: HTMLImageElement) => own.naturalWidth)).toBe(1);
   await page.keyboard.press('1');
   await page.getByText('请先确认是本人').waitFor();
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await page.keyboard.press('Enter');
   await page.getByText('3栋2单元101 已经确认').waitFor();
 
@@ -97,7 +97,7 @@ it('decides five claims with keys, and loses nothing when a colleague is faster'
   expect(await page.getByLabel('给业主的答复').inputValue()).toMatch(/没有这个房号/);
   await page.keyboard.press('Enter');
   await page.getByText('都审完了').waitFor();
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
 
   expect((await listed()).map(({ state, reason }) => reason ?? state)).toEqual(['confirmed', 'confirmed', 'confirmed', 'unit_unknown', 'confirmed']);
   const { items } = await chair.ok<{ items: Schema<'RollUnit'>[] }>('GET', `/api/v1/communities/${community}/roll/units`);

@@ -1,9 +1,9 @@
 /** The front page, an invitation, signing in, and the first screen. */
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { open, sitDown, violations } from './desk.ts';
+import { open, sitDown } from './desk.ts';
 import { PASSWORD, Program, type Person } from './program.ts';
-import { launch } from './site.ts';
+import { axeViolations, launch } from './site.ts';
 
 let browser: Browser;
 let program: Program;
@@ -29,7 +29,7 @@ const invite = async (role: string): Promise<string> => {
 it('the front page leads owners, staff and auditors on', async () => {
   const { page, complaints, outside, close } = await open(browser, program, '/');
   await page.getByText('现在没有公开的表决').waitFor();
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await page.getByRole('link', { name: /工作台/ }).click();
   await page.getByRole('heading', { name: '登录工作台' }).waitFor();
   expect([complaints, outside]).toEqual([[], []]);
@@ -41,7 +41,7 @@ it('an invitation leads to the first screen, and its secret leaves the address',
   const { page, complaints, close } = await open(browser, program, address);
   await page.getByText('湖光小区：组长').waitFor();
   expect(page.url()).toBe(`${program.url}/desk#/`);
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await page.getByLabel('姓名').fill('王小明');
   await page.getByLabel('登录名').fill('w');
   await page.getByLabel('密码', { exact: true }).fill('short');
@@ -53,7 +53,7 @@ it('an invitation leads to the first screen, and its secret leaves the address',
   await page.getByRole('button', { name: '加入' }).click();
   await page.getByRole('heading', { name: '今天要做的事' }).waitFor();
   await page.getByText('还没有业主名册').waitFor();
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   expect(complaints).toEqual([]);
   await close();
 

@@ -2,9 +2,9 @@
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
-import { sitDown, violations } from './desk.ts';
+import { sitDown } from './desk.ts';
 import { Program, type Person } from './program.ts';
-import { launch } from './site.ts';
+import { axeViolations, launch } from './site.ts';
 
 let browser: Browser;
 let program: Program;
@@ -30,7 +30,7 @@ it('one click makes a first assembly, and the contact is checked at its field', 
   const { page, complaints, outside, close } = await sitDown(browser, program, chair);
   await page.getByRole('link', { name: /还没有表决/ }).click();
   await page.getByText('小区第一次开业主大会').waitFor();
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await page.getByRole('button', { name: '就用这份，新建' }).click();
   await page.getByText('已经新建').waitFor();
   poll = /\/p\/(\w+)\/items/.exec(page.url())?.[1] ?? '';
@@ -39,7 +39,7 @@ it('one click makes a first assembly, and the contact is checked at its field', 
   expect((items as { title: string }[]).map((item) => item.title)).toEqual(['选举业主委员会委员', '是否通过《管理规约》', '是否通过《业主大会议事规则》']);
   await page.getByText('还没有附上全文').first().waitFor();
   expect(await page.getByText('还没有附上全文').count()).toBe(2);
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
 
   await page.getByRole('button', { name: '写上找谁帮忙' }).click();
   const dialog = page.getByRole('dialog');
@@ -68,7 +68,7 @@ it('questions are added, moved and removed, and no colleague is overwritten unse
   await page.keyboard.type('选举业主委员会委员');
   await page.getByRole('button', { name: '保存' }).click();
   await page.getByText('与第 1 项相同').waitFor();
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   const added = page.getByRole('group', { name: /物业公司/ });
   await added.getByLabel('选票上怎么问').fill('是否选聘绿园物业服务有限公司');
   await added.getByRole('button', { name: '上移' }).click();
@@ -81,7 +81,7 @@ it('questions are added, moved and removed, and no colleague is overwritten unse
   await member.change('PUT', path(), { title: '首次业主大会', items: [{ type: 'committee', title: committee?.title ?? '', scope: 'whole', seats: 9 }, { type: 'matter', subject: 'management_rules', title: rules?.title ?? '' }] }, path());
   await page.getByRole('button', { name: '保存' }).click();
   await page.getByText('同事刚刚改过这里').waitFor();
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await page.getByRole('button', { name: '保存' }).click();
   await page.getByText('已经保存').waitFor();
   const now = await chair.ok<Schema<'Poll'>>('GET', path());
@@ -91,7 +91,7 @@ it('questions are added, moved and removed, and no colleague is overwritten unse
   await page.getByRole('link', { name: '看业主看到的选票' }).click();
   await page.getByRole('heading', { name: '选举业主委员会委员（最多选 7 人）' }).waitFor();
   expect(await page.getByText('一个也不选（空白票）').count()).toBe(1);
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   expect(complaints).toEqual([]);
   await close();
 });
@@ -101,7 +101,7 @@ it('a rule is chosen with its reason, and taken back', async () => {
   const value = async (key: string): Promise<unknown> => (await chair.ok<Schema<'PollRules'>>('GET', `${path()}/rules`)).rules.find((rule) => rule.key === key)?.value;
   await page.getByRole('button', { name: '改 怎么选候选人' }).click();
   const dialog = page.getByRole('dialog');
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await dialog.getByLabel(/对每人投同意/).check();
   await dialog.getByLabel(/没有：筹备组/).check();
   await dialog.getByLabel(/^依据/).fill('筹备组 4 月 2 日会议');
@@ -119,7 +119,7 @@ it('a rule is chosen with its reason, and taken back', async () => {
   await page.getByRole('button', { name: '撤销' }).click();
   await page.getByText('已撤销').waitFor();
   expect([await value('candidate_vote'), await value('roll_publish_days')]).toEqual(['each', { count: 7, unit: 'days' }]);
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   expect(complaints).toEqual([]);
   await close();
 });

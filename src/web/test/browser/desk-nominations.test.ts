@@ -1,9 +1,9 @@
 /** Nominations at the desk: a paper form, its review by two, the order, and the list as owners will see it. */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { sitDown, violations } from './desk.ts';
+import { sitDown } from './desk.ts';
 import { Program } from './program.ts';
-import { launch } from './site.ts';
+import { axeViolations, launch } from './site.ts';
 import { OWNERS, Stage } from './stage.ts';
 
 let browser: Browser;
@@ -56,7 +56,7 @@ it('a member enters a paper form with its photo', async () => {
   await page.getByRole('button', { name: '记下报名' }).click();
   // All that is missing, at once.
   expect(await page.locator('.field .complaint').count()).toBe(14);
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await write(page, '欧阳明', '301');
   await page.reload();
   expect(await page.getByLabel('姓名', { exact: true }).inputValue()).toBe('欧阳明');
@@ -68,7 +68,7 @@ it('a member enters a paper form with its photo', async () => {
   await page.getByLabel('房号', { exact: true }).fill('302');
   await page.getByRole('button', { name: '记下报名' }).click();
   await page.getByRole('heading', { name: '报名已经记下：欧阳明' }).waitFor();
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await page.getByRole('link', { name: '打开这份报名' }).click();
   await page.getByRole('img', { name: '照片：欧阳明' }).waitFor();
   await page.getByText('请另一位同事也来看一次').waitFor();
@@ -83,7 +83,7 @@ it('two colleagues see the document and review it, and the first can take the re
   await second.page.getByLabel('不符合，不通过').check();
   await second.page.getByRole('button', { name: '记下我的意见' }).click();
   await second.page.getByText('请至少选一个原因').waitFor();
-  expect(await violations(second.page)).toEqual([]);
+  expect(await axeViolations(second.page)).toEqual([]);
   await second.page.getByLabel('欠缴物业费').check();
   await second.page.getByRole('button', { name: '记下我的意见' }).click();
   await second.page.getByText('等另一位同事审查').waitFor();
@@ -139,7 +139,7 @@ it('the chair draws the order and publishes the list that the dialog showed', as
   await before.page.getByRole('heading', { name: '现在的顺序' }).waitFor();
   await before.page.getByLabel('公开抽签').check();
   await before.page.getByRole('button', { name: '公告抽签' }).click();
-  expect(await violations(before.page)).toEqual([]);
+  expect(await axeViolations(before.page)).toEqual([]);
   await before.page.getByRole('dialog').getByRole('button', { name: '公告抽签' }).click();
   await before.page.getByText('号码出来以后，组长在这里填').waitFor();
   await before.close();
@@ -159,7 +159,7 @@ it('the chair draws the order and publishes the list that the dialog showed', as
   const cards = page.getByRole('dialog').locator('.candidates > li');
   await cards.nth(2).waitFor();
   await page.getByRole('dialog').getByRole('img').waitFor();
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   const promised = await cards.evaluateAll((all) => all.map((own) => [...own.querySelectorAll('p')].map((line) => line.textContent?.trim())));
   await page.getByRole('button', { name: '公布候选人' }).click();
   await page.getByText('名单已经公布').waitFor();

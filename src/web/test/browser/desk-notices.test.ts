@@ -2,9 +2,9 @@
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
-import { sitDown, violations } from './desk.ts';
+import { sitDown } from './desk.ts';
 import { Program, type Person } from './program.ts';
-import { launch } from './site.ts';
+import { axeViolations, launch } from './site.ts';
 import { Stage } from './stage.ts';
 
 let browser: Browser;
@@ -38,13 +38,13 @@ async function notice(): Promise<Notice> {
 it('a draft knows the poll, leads to what is missing, and becomes final after a look at all of it', async () => {
   const { page, complaints, outside, close } = await sitDown(browser, program, stage.chair, screen);
   await page.getByText(/最晚 \d+年\d+月\d+日/).waitFor();
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await page.getByRole('button', { name: '起草' }).first().click();
   // Who helps is known from the poll.
   await page.getByLabel('异议').waitFor();
   expect(await page.getByLabel('异议').inputValue()).toContain('受理人：王书记；地点：社区服务站；电话：0431-88880000');
   expect(await page.getByLabel('贴在哪里').inputValue()).toBe('3栋公告栏');
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
 
   const known = await page.getByLabel('异议').inputValue();
   expect(known).toMatch(/请在投票开始（.+）前/);
@@ -61,10 +61,10 @@ it('a draft knows the poll, leads to what is missing, and becomes final after a 
   const dialog = page.getByRole('dialog');
   await dialog.getByText('一个字也不能再改').waitFor();
   expect(await dialog.locator('article').textContent()).toContain('请在投票开始前向筹备组书面提出');
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await dialog.getByRole('button', { name: '定稿' }).click();
   await page.getByText('2 个位置，0 个已拍照').waitFor();
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
 
   const [print] = await Promise.all([page.context().waitForEvent('page'), page.getByRole('link', { name: '打印' }).click()]);
   await print.getByRole('heading', { name: '湖光示范小区业主大会会议公告' }).waitFor();
@@ -96,7 +96,7 @@ it('a canvasser photographs each place with a phone, also after the signal was g
   await page.getByText(/^已经拍照的位置/).click();
   await page.getByRole('button', { name: '看照片 小区东门' }).click();
   await page.getByRole('dialog').getByRole('img').waitFor();
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   expect(complaints).toEqual([]);
   await close();
 });

@@ -1,9 +1,9 @@
 /** Objections at the desk: read after a recorded look, answered in public, and answered again. */
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { sitDown, violations } from './desk.ts';
+import { sitDown } from './desk.ts';
 import { Program } from './program.ts';
-import { launch } from './site.ts';
+import { axeViolations, launch } from './site.ts';
 import { OWNERS, Stage } from './stage.ts';
 
 let browser: Browser;
@@ -30,7 +30,7 @@ it('a member answers with keys and clicks, and changes the answer later', async 
   const { page, complaints, outside, close } = await sitDown(browser, program, stage.members[0]!);
   await page.getByRole('link', { name: '2 条异议等您答复' }).click();
   await page.getByText(/还有 \d+ 天，到/).first().waitFor();
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
 
   await page.keyboard.press('j');
   await page.keyboard.press('k');
@@ -40,7 +40,7 @@ it('a member answers with keys and clicks, and changes the answer later', async 
   // All that is missing is said at once, and the objector's name stays out of the public words.
   await dialog.getByRole('button', { name: '公开答复' }).click();
   expect(await dialog.locator('.field .complaint').count()).toBe(3);
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await dialog.getByLabel('成立', { exact: true }).check();
   await dialog.getByText('名册要更正，再重新公布').waitFor();
   await dialog.getByLabel('提的是什么').fill('王小明家的面积');

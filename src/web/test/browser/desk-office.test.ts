@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { sitDown, violations } from './desk.ts';
+import { sitDown } from './desk.ts';
 import { Program, type Person } from './program.ts';
-import { launch } from './site.ts';
+import { axeViolations, launch } from './site.ts';
 import { Stage } from './stage.ts';
 
 let browser: Browser;
@@ -34,7 +34,7 @@ it('an operator enters an estate, and is told what is missing', async () => {
   await page.getByRole('link', { name: '新建小区' }).click();
   await page.getByRole('button', { name: '新建' }).click();
   await page.locator('.field.wrong').first().waitFor();
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await page.getByLabel('小区名称').fill('南湖花园');
   await page.getByLabel('地址').fill('长春市南湖大路 8 号');
   // A reload in the middle loses nothing.
@@ -55,7 +55,7 @@ it('the data of an estate are changed, and a colleague’s change is not lost', 
   const { page, complaints, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/settings`);
   const name = page.getByLabel('小区名称');
   await expect.poll(() => name.inputValue()).toBe('湖光示范小区');
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   const path = `/api/v1/communities/${stage.community}`;
   await operator.change('PUT', path, { name: '湖光示范小区', address: '湖光路 2 号', rules: 'jilin-changchun' }, path);
   await name.fill('湖光花园');
@@ -85,7 +85,7 @@ it('the list of messages shows a trial, and never its number', async () => {
   const [first = ''] = await rows(page);
   expect(first).toContain('测试短信');
   expect(await page.locator('main').innerText()).not.toContain('13804312345');
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   // What was chosen is still there after a look elsewhere.
   await page.getByRole('link', { name: '小区资料' }).click();
   await page.getByRole('heading', { name: '小区资料' }).waitFor();
@@ -105,7 +105,7 @@ it('the log says who looked at an owner, and is saved as a sheet', async () => {
   await page.getByRole('link', { name: '操作记录' }).click();
   await page.getByRole('heading', { name: '操作记录' }).waitFor();
   expect((await rows(page)).length).toBeGreaterThan(3);
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await page.getByLabel('显示', { exact: true }).selectOption('look');
   await page.getByRole('searchbox').fill('101');
   await page.keyboard.press('Enter');
@@ -123,7 +123,7 @@ it('a rehearsal begins, says on each page that it does not count, and leaves not
   await stage.chair.signIn();
   const { page, complaints, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/rehearsal`);
   await page.getByText('同样的房子，编出来的业主').waitFor();
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await page.getByRole('button', { name: '开始彩排' }).click();
   await page.getByRole('heading', { name: '新建表决' }).waitFor();
   await page.getByRole('navigation').getByText(/彩排，不作数/).first().waitFor();
@@ -132,7 +132,7 @@ it('a rehearsal begins, says on each page that it does not count, and leaves not
 
   await page.getByRole('link', { name: '彩排', exact: true }).click();
   await page.getByRole('button', { name: '结束彩排，全部删除' }).waitFor();
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await page.getByRole('button', { name: '结束彩排，全部删除' }).click();
   await page.getByRole('heading', { name: '今天要做的事' }).waitFor();
   const { communities } = await stage.chair.ok<{ communities: object[] }>('GET', '/api/v1/work');

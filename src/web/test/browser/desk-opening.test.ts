@@ -1,9 +1,9 @@
 /** A poll whose credentials the service makes: the chair gives the reason, and prints the slips. With an authority: `desk-papers.test.ts`. */
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { sitDown, violations, type Clerk } from './desk.ts';
+import { sitDown, type Clerk } from './desk.ts';
 import { Program } from './program.ts';
-import { launch, shoot } from './site.ts';
+import { axeViolations, launch, shoot } from './site.ts';
 import { OWNERS, Stage } from './stage.ts';
 
 let browser: Browser;
@@ -37,7 +37,7 @@ it('shows the slips as they are printed', async () => {
   await page.getByRole('button', { name: '打印票单' }).click();
   await page.getByText('先试印一张').first().waitFor();
   await shoot(page, 'desk-slips');
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await page.getByRole('button', { name: '打印 3栋2单元' }).click();
   await page.getByText('请先看一遍').waitFor();
   await page.locator('article.slip').first().waitFor();
@@ -46,7 +46,7 @@ it('shows the slips as they are printed', async () => {
   const heights = await page.locator('article.slip').evaluateAll((all) => all.map((own) => Math.round((own.getBoundingClientRect().height / 96) * 25.4)));
   expect(new Set(heights)).toEqual(new Set([74]));
   await shoot(page, 'sheet-slips');
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   const pdf = await page.pdf({ preferCSSPageSize: true });
   expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(2);
   await page.getByRole('button', { name: '关闭' }).click();

@@ -9,11 +9,11 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
 import { expectCertifiedFigures, expectToolToAgree, fileOf, hasIndependentTool, unzip, verifyRecord, type Files } from './bundle.ts';
-import { inspect, open, sitDown, violations, type Clerk } from './desk.ts';
+import { inspect, open, sitDown, type Clerk } from './desk.ts';
 import { spendEveningOffline } from './doors.ts';
 import { download, Guest, invite, onDisk } from './guest.ts';
 import { Program, type Person } from './program.ts';
-import { launch, shoot } from './site.ts';
+import { axeViolations, launch, shoot } from './site.ts';
 import { idNumber, OWNERS, Stage } from './stage.ts';
 import { appointTellers } from './tellers.ts';
 import { main } from './voter.ts';
@@ -101,15 +101,15 @@ const exportsVoters = (desk: Page): Promise<string> => download(desk.getByRole('
 it('the chair names three trustees, sees who is missing, and then names one alone instead', async () => {
   const page = await goesTo(stage.chair, '受托人与开票准备');
   await page.getByRole('heading', { name: '指定计票受托人' }).waitFor();
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await presses(page, '指定受托人');
   for (const [index, name] of ['街道办', '居委会', '业主代表'].entries()) await page.getByLabel(`受托人 ${index + 1}`, { exact: true }).fill(name);
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await presses(page, '指定这些人');
   await page.getByText('请打电话给：街道办、居委会、业主代表').waitFor();
   await (await makesKey(page, '居委会')).leave();
   await page.getByText('请打电话给：街道办、业主代表').waitFor();
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
 
   await page.getByRole('button', { name: '重新指定' }).click();
   await page.getByLabel('受托人 1', { exact: true }).fill('赵书记');
@@ -151,7 +151,7 @@ it('a registrar without a network makes the credentials, and the chair fixes the
 
   await presses(page, '定稿');
   await page.getByRole('dialog').getByRole('combobox').selectOption('3');
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await presses(page, '定稿');
   // Nobody has photographed the notice yet.
   await page.getByText('还有别的事会拦住投票开始').waitFor();

@@ -2,9 +2,9 @@
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
-import { sitDown, violations } from './desk.ts';
+import { sitDown } from './desk.ts';
 import { Program, type Person } from './program.ts';
-import { launch } from './site.ts';
+import { axeViolations, launch } from './site.ts';
 import { idNumber } from './stage.ts';
 
 let browser: Browser;
@@ -63,14 +63,14 @@ afterAll(async () => {
 it('shows why three flats are one vote, and what changed', async () => {
   const { page, complaints, outside, close } = await sitDown(browser, program, chair, `/c/${community}/roll`);
   await page.getByRole('link', { name: '3栋2单元202' }).waitFor();
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
 
   await page.getByRole('link', { name: '谁算一票' }).click();
   const row = page.getByRole('row', { name: '丁**' });
   await row.getByText('3 套合起来算 1 人 · 240.00 ㎡').waitFor();
   expect(await row.getByRole('link').allInnerTexts()).toEqual(['3栋2单元101', '3栋2单元102', '3栋2单元201']);
   expect(await page.getByRole('row').count()).toBe(2);
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await page.getByLabel('显示').selectOption('all');
   await page.getByRole('searchbox').fill('3栋2单元301室');
   await page.keyboard.press('Enter');
@@ -82,11 +82,11 @@ it('shows why three flats are one vote, and what changed', async () => {
   expect(await page.getByRole('row', { name: '第 1 版' }).getByRole('link').count()).toBe(0);
   await page.getByRole('row', { name: '第 2 版' }).getByRole('link', { name: '看改了什么' }).click();
   await page.getByRole('row', { name: '3栋2单元202' }).getByText('李**、王** · 80.00 ㎡ · 住宅').waitFor();
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
 
   await page.getByRole('link', { name: '部分共有' }).click();
   await page.getByRole('button', { name: '一套单独所有' }).click();
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await page.getByRole('button', { name: '记下：算两票' }).click();
   await page.getByText('✓ 已核对权证：一套单独所有，一套和别人共有').waitFor();
   const [newest] = (await chair.ok<{ items: Schema<'RollVersion'>[] }>('GET', `/api/v1/communities/${community}/roll/versions`)).items;
@@ -106,11 +106,11 @@ it('gives an owner at the desk a new slip, and notes that they have it', async (
   await page.getByText('3 套合起来算 1 人').waitFor();
   await page.getByRole('button', { name: '打电话联系' }).click();
   await page.getByRole('link', { name: '13900000001' }).waitFor();
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
 
   await page.getByRole('button', { name: '补一张票单' }).click();
   await page.getByLabel('丢了').check();
-  expect(await violations(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await page.getByRole('button', { name: '作废旧的，补新的' }).click();
   await page.getByRole('heading', { name: '票单 3-2-101' }).waitFor();
   await page.evaluate(() => (window.print = () => undefined));

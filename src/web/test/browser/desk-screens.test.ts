@@ -5,9 +5,9 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { SCREENS } from '../../src/desk/screens.ts';
-import { sitDown, violations } from './desk.ts';
+import { sitDown } from './desk.ts';
 import { Program } from './program.ts';
-import { launch } from './site.ts';
+import { axeViolations, launch } from './site.ts';
 import { HELPER, OWNERS, Stage } from './stage.ts';
 
 let browser: Browser;
@@ -93,7 +93,7 @@ async function lookAtAll(page: Page, look: (page: Page) => Promise<string[]>): P
 
 it('on a laptop no screen is too wide, and none breaks a rule of WCAG', async () => {
   const { page, complaints, outside, close } = await sitDown(browser, program, stage.chair);
-  expect(await lookAtAll(page, async () => [...(await tooWide(page)), ...(await violations(page))])).toEqual({});
+  expect(await lookAtAll(page, async () => [...(await tooWide(page)), ...(await axeViolations(page))])).toEqual({});
   expect([complaints, outside]).toEqual([[], []]);
   await close();
 });
@@ -101,7 +101,7 @@ it('on a laptop no screen is too wide, and none breaks a rule of WCAG', async ()
 it('on a phone, too', async () => {
   const { page, close } = await sitDown(browser, program, stage.chair);
   await page.setViewportSize({ width: 360, height: 640 });
-  expect(await lookAtAll(page, async () => [...(await tooWide(page)), ...(await violations(page))])).toEqual({});
+  expect(await lookAtAll(page, async () => [...(await tooWide(page)), ...(await axeViolations(page))])).toEqual({});
   await close();
 });
 

@@ -5,10 +5,10 @@
 import { fileURLToPath } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { open, violations, type Clerk } from './desk.ts';
+import { open, type Clerk } from './desk.ts';
 import { programs, startPostgres } from './postgres.ts';
 import { PASSWORD, Program } from './program.ts';
-import { launch } from './site.ts';
+import { axeViolations, launch } from './site.ts';
 import { Stopwatch } from './stopwatch.ts';
 
 const ROLL = fileURLToPath(new URL('../../../../tests/data/huguang/roll-dirty.xlsx', import.meta.url));
@@ -165,7 +165,7 @@ async function story(program: Program): Promise<void> {
     await first.getByRole('dialog').getByRole('button', { name: '采用这份名册' }).click();
     await first.getByText(/业主名册第 1 版/).waitFor();
   });
-  expect(await violations(first)).toEqual([]);
+  expect(await axeViolations(first)).toEqual([]);
 
   await watch.at('表决事项 questions', async () => {
     await chair.getByRole('link', { name: '今天' }).click();
@@ -253,7 +253,7 @@ async function story(program: Program): Promise<void> {
   await first.reload();
   await signsIn(first, 'li.xy');
   await watch.at('公告 notice of the meeting', () => hangs(chair, first));
-  expect(await violations(chair)).toEqual([]);
+  expect(await axeViolations(chair)).toEqual([]);
 
   // What owners see now.
   await chair.getByRole('link', { name: '进度' }).click();

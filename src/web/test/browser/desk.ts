@@ -1,9 +1,8 @@
 /** Somebody of the staff at the desk, in a real browser, on top of the real program. */
-import axe from 'axe-core';
 import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { PASSWORD, type Person, type Program } from './program.ts';
-import { shoot } from './site.ts';
+import { axeViolations, shoot } from './site.ts';
 
 export interface Clerk {
   readonly page: Page;
@@ -40,25 +39,12 @@ export async function sitDown(browser: Browser, program: Program, person: Person
   return open(browser, program, `/desk#${screen}`, context);
 }
 
-/** What a screen reader or the keyboard would stumble over, by the rules of WCAG 2.2 AA. */
-export async function violations(page: Page): Promise<string[]> {
-  // A screen that is loaded on demand may not be there yet.
-  await page.waitForSelector('h1', { state: 'attached' });
-  // The pages' policy refuses a script that is put into the page, but not one that the browser itself runs.
-  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source);
-  return page.evaluate(async () => {
-    const axe = (globalThis as unknown as { axe: { run: (rules: object) => Promise<{ violations: { id: string; nodes: { html: string }[] }[] }> } }).axe;
-    const found = await axe.run({ runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'], resultTypes: ['violations'] });
-    return found.violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 160)).join(' | ')}`);
-  });
-}
-
 /** Holds a screen to WCAG and to the window's width, on a phone and on a laptop. */
 export async function inspect(page: Page, name: string): Promise<void> {
   for (const [width, height] of [[360, 640], [1366, 768]] as const) {
     await page.setViewportSize({ width, height });
     await shoot(page, `desk-${name}-${width}`);
     expect(await page.evaluate(() => document.documentElement.scrollWidth), name).toBeLessThanOrEqual(width);
-    expect(await violations(page), name).toEqual([]);
+    expect(await axeViolations(page), name).toEqual([]);
   }
 }

@@ -6,10 +6,10 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { RowOf, Schema } from '../../src/base/asked.ts';
 import { readCodes } from './copier.ts';
-import { inspect, open, sitDown, violations, type Clerk } from './desk.ts';
+import { inspect, open, sitDown, type Clerk } from './desk.ts';
 import { enterStair, openDoor, PHONE, signIn, spendEveningOffline, takePhone, tap, TO_THE_OWNER, visit, waitUntilKept, waitUntilSent } from './doors.ts';
 import { Program, type Person } from './program.ts';
-import { launch, launchWithDisk, shoot, tooSmall } from './site.ts';
+import { axeViolations, launch, launchWithDisk, shoot, tooSmall } from './site.ts';
 import { idNumber, Stage } from './stage.ts';
 import { Stopwatch } from './stopwatch.ts';
 import { PHOTO, Voting } from './voting.ts';
@@ -59,7 +59,7 @@ const switchOn = (offline: boolean) =>
 
 async function look(page: Page, name: string): Promise<void> {
   await shoot(page, `doors-${name}`);
-  expect([await violations(page), await tooSmall(page)], name).toEqual([[], []]);
+  expect([await axeViolations(page), await tooSmall(page)], name).toEqual([[], []]);
   expect(await page.evaluate(() => document.documentElement.scrollWidth), name).toBe(PHONE.viewport.width);
 }
 

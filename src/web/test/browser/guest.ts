@@ -5,8 +5,7 @@ import jsQR from 'jsqr';
 import type { Browser, BrowserContext, Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { openVault, sealVault, workOf } from '../../src/participants/vault.ts';
-import { violations } from './desk.ts';
-import { shoot } from './site.ts';
+import { axeViolations, shoot } from './site.ts';
 
 export const PASSPHRASE = '湖光 西瓜 雨伞 1966';
 
@@ -170,7 +169,7 @@ export class Guest {
       await shoot(this.page, `${name}-${width}`);
       expect(await this.page.evaluate(() => document.documentElement.scrollWidth), name).toBeLessThanOrEqual(width);
     }
-    expect(await violations(this.page), name).toEqual([]);
+    expect(await axeViolations(this.page), name).toEqual([]);
   }
 
   /** The number of sheets that the printer would use. */

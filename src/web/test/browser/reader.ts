@@ -3,8 +3,8 @@ import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { axeViolations, canBeHeard, open, shoot, tooSmall, untranslated, type Look } from './site.ts';
 
-export const PHONE: Look = { width: 320, height: 568 };
-export const LAPTOP: Look = { width: 1280, height: 800, colorScheme: 'dark' };
+export const PHONE = { width: 320, height: 568, colorScheme: 'light' } satisfies Look;
+export const LAPTOP = { width: 1280, height: 800, colorScheme: 'dark' } satisfies Look;
 
 export const text = (page: Page): Promise<string> => page.innerText('main');
 
@@ -12,6 +12,23 @@ export const text = (page: Page): Promise<string> => page.innerText('main');
 export type Spoil = (path: string) => { readonly status: number; readonly body: string; readonly type: string } | undefined;
 
 const NOTHING: Spoil = () => undefined;
+
+async function waitForPart(page: Page): Promise<void> {
+  // The title and the notes on time zone and language stand there before the part has loaded.
+  const isThere = () => ['main h1', 'main > :not(h1, p.small)'].every((own) => document.querySelector(own)) && !/正在读取|Loading…/.test(document.body.innerText);
+  await expect.poll(() => page.evaluate(isThere)).toBe(true);
+}
+
+/** Loads an address as at a first visit, in half the time of a new tab. */
+async function loadAfresh(page: Page, address: string): Promise<void> {
+  await page.evaluate((own) => {
+    localStorage.clear();
+    sessionStorage.clear();
+    history.replaceState(null, '', own);
+  }, address);
+  await page.reload();
+  await waitForPart(page);
+}
 
 export class Reader {
   readonly #browser: Browser;
@@ -44,9 +61,7 @@ export class Reader {
   async visit(part: string, look: Look, what: (page: Page, context: BrowserContext) => Promise<void>): Promise<void> {
     const { page, context, complaints } = await this.open(part, look);
     try {
-      await page.waitForSelector('main h1');
-      // The title and the notes on time zone and language stand there before the part has loaded.
-      await page.waitForFunction(() => !/正在读取|Loading…/.test(document.body.innerText) && document.querySelector('main > :not(h1, p.small)') !== null);
+      await waitForPart(page);
       await what(page, context);
       // The browser itself tells of answers that refuse something.
       expect(complaints.filter((own) => !/status of [45]\d\d/.test(own))).toEqual([]);
@@ -57,15 +72,20 @@ export class Reader {
 
   /** Looks at parts in both languages and schemes: without barriers, large enough, no wider than the screen, all of it translated and read aloud. */
   async sound(parts: readonly string[], name: string): Promise<void> {
-    for (const part of parts) {
-      for (const look of [PHONE, LAPTOP, { ...PHONE, locale: 'en' }]) {
-        await this.visit(part, look, async (page) => {
-          expect(await axeViolations(page), `${name} ${part}`).toEqual([]);
-          expect([...(await tooSmall(page)), ...(await untranslated(page))], `${name} ${part}`).toEqual([]);
-          await shoot(page, `${name}${part.replace(/\W+/g, '-')}-${look.width}-${look.locale ?? 'zh'}`);
-          await canBeHeard(page, `${name} ${part}`);
-        });
-      }
+    for (const [locale, looks] of [['zh-CN', [PHONE, LAPTOP]], ['en', [PHONE]]] as const) {
+      await this.visit(parts[0] ?? '', { ...PHONE, locale }, async (page) => {
+        for (const [index, part] of parts.entries()) {
+          if (index > 0) await loadAfresh(page, this.#address + part);
+          for (const { width, height, colorScheme } of looks) {
+            await page.setViewportSize({ width, height });
+            await page.emulateMedia({ colorScheme });
+            expect(await axeViolations(page), `${name} ${part}`).toEqual([]);
+            expect([...(await tooSmall(page)), ...(await untranslated(page))], `${name} ${part}`).toEqual([]);
+            await shoot(page, `${name}${part.replace(/\W+/g, '-')}-${width}-${locale}`);
+            await canBeHeard(page, `${name} ${part}`);
+          }
+        }
+      });
     }
   }
 }

@@ -161,10 +161,11 @@ export const untranslated = (page: Page): Promise<string[]> =>
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
-/** What axe-core finds wrong: rule and places. */
+/** What a screen reader or the keyboard would stumble over, by the rules of WCAG 2.2 AA: rule and places. */
 export async function axeViolations(page: Page): Promise<string[]> {
   // A screen that is loaded on demand may not be there yet.
-  await page.waitForSelector('h1', { state: 'attached' });
+  await page.locator('h1').first().waitFor({ state: 'attached' });
+  // The pages' policy refuses a script that is put into the page, but not one that the browser itself runs.
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe);
   return page.evaluate(async () => {
     const { violations } = await (window as unknown as { axe: typeof import('axe-core') }).axe.run(document, {

@@ -211,8 +211,8 @@ export async function readCode(page: Page, shown: Locator): Promise<string> {
     const canvas = Object.assign(document.createElement('canvas'), { width: bitmap.width, height: bitmap.height });
     const pen = canvas.getContext('2d') as CanvasRenderingContext2D;
     pen.drawImage(bitmap, 0, 0);
-    return { width: bitmap.width, height: bitmap.height, data: [...pen.getImageData(0, 0, bitmap.width, bitmap.height).data] };
-  }, [...(await shown.screenshot())]);
+    return { width: bitmap.width, height: bitmap.height, data: pen.getImageData(0, 0, bitmap.width, bitmap.height).data };
+  }, new Uint8Array(await shown.screenshot()));
   return jsQR(new Uint8ClampedArray(data), width, height)?.data ?? '';
 }
 
