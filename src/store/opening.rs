@@ -4,7 +4,7 @@ use super::prelude::*;
 use super::schema::{announced_packages, openings};
 use super::{Connection, Millis, StoreError};
 
-/// An opening.
+/// An opening without its lists.
 #[derive(Debug, Queryable, Selectable, Insertable)]
 #[diesel(table_name = openings)]
 pub(crate) struct Opening {
@@ -16,10 +16,6 @@ pub(crate) struct Opening {
     pub(crate) election: String,
     /// `trustees.json`.
     pub(crate) trustees: String,
-    /// `people.json`: the credentials, each with weight 1.
-    pub(crate) people: String,
-    /// `area.json`: the credentials, weighted by area.
-    pub(crate) area: String,
     /// The election's fingerprint φ.
     pub(crate) phi: String,
     /// Who prepared it.
@@ -28,9 +24,20 @@ pub(crate) struct Opening {
     pub(crate) prepared_at: Millis,
 }
 
+/// The lists of an opening. They have megabytes, and a connection to PostgreSQL keeps a buffer as large as the longest row that it
+/// has read, so they are read one at a time and only where needed.
+#[derive(Debug, Insertable)]
+#[diesel(table_name = openings)]
+pub(crate) struct CredentialFiles {
+    /// `people.json`: the credentials, each with weight 1.
+    pub(crate) people: String,
+    /// `area.json`: the credentials, weighted by area.
+    pub(crate) area: String,
+}
+
 /// Inserts an opening. [`StoreError::Taken`] if the poll has one.
-pub(crate) fn add(connection: &mut Connection, opening: &Opening) -> Result<(), StoreError> {
-    diesel::insert_into(openings::table).values(opening).execute(connection)?;
+pub(crate) fn add(connection: &mut Connection, opening: &Opening, lists: &CredentialFiles) -> Result<(), StoreError> {
+    diesel::insert_into(openings::table).values((opening, lists)).execute(connection)?;
     Ok(())
 }
 
@@ -39,8 +46,7 @@ pub(crate) fn of(connection: &mut Connection, poll: &str) -> Result<Option<Openi
     Ok(openings::table.find(poll).select(Opening::as_select()).first(connection).optional()?)
 }
 
-/// One file of a poll's opening, by its name in the record. The others are not read, because the lists of credentials have
-/// megabytes.
+/// One file of a poll's opening, by its name in the record.
 pub(crate) fn file(connection: &mut Connection, poll: &str, name: &str) -> Result<Option<String>, StoreError> {
     let row = openings::table.find(poll);
     let text = match name {

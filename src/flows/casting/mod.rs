@@ -102,8 +102,8 @@ fn begun(poll: &Poll) -> Result<(), Error> {
 }
 
 fn of(work: &mut Context<'_>, poll: &Poll, community: String) -> Result<Ready, Error> {
-    // Without the texts of its files, which have megabytes.
-    let ParsedOpening { opening, election, rules, area, .. } = opening::opened(work, poll)?;
+    let ParsedOpening { opening, election, rules, .. } = opening::opened(work, poll)?;
+    let (_, area) = opening::load_credentials(work, &poll.row.id)?;
     let (id, origin) = (&poll.row.id, &opening.origin);
     let receipts = log::note_signer(work, id, origin, log::Purpose::Receipt)?;
     let checkpoints = log::note_signer(work, id, origin, log::Purpose::Log)?;

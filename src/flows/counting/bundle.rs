@@ -201,7 +201,7 @@ pub(super) fn write<F: Read + Write + Seek>(
     if !notes.is_empty() {
         writer.file(files::ENVELOPES, notes.as_bytes())?;
     }
-    let participation = Participation::of(&material.history, &lines, &opened.area);
+    let participation = Participation::of(&material.history, &lines, &material.area);
     let participation = participation.map_err(|_| Fault::Impossible("a log from which no turnout follows"))?;
     writer.file(files::TURNOUT, &participation.to_bytes().map_err(|_| Fault::Json("turnout.json"))?)?;
     let size = u64::try_from(material.history.leaf_hashes.len()).unwrap_or(u64::MAX);
@@ -294,7 +294,7 @@ fn archives<F: Write>(work: &mut Context<'_>, made: &Ingredients, out: [F; 2]) -
         Writer::create(BufWriter::new(out), time, setup).map_err(unwritten)
     };
     let [people, area] = out;
-    let mut writers = [create(people, &texts.people)?, create(area, &texts.area)?];
+    let mut writers = [create(people, &material.credentials.people)?, create(area, &material.credentials.area)?];
     material.ballots(work, |page| {
         for (index, ballot) in page {
             if material.history.ballot(*index).is_some_and(LoggedBallot::counts) {

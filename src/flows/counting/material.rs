@@ -6,6 +6,7 @@ use super::super::polls::Poll;
 use super::super::{log, paper, rolls};
 use super::{Context, Error, Fault};
 use crate::election::channels::line::{Channel, Line, minute};
+use crate::election::credential::CredentialList;
 use crate::election::log::replay::{History, Replay};
 use crate::election::log::rules::Rules;
 use crate::election::log::tree::root;
@@ -13,6 +14,7 @@ use crate::election::rules::Identification;
 use crate::election::strike::Strike;
 use crate::store::ballot::{self, Way};
 use crate::store::log as rows;
+use crate::store::opening::CredentialFiles;
 use crate::store::voter;
 
 /// Leaves per query.
@@ -24,6 +26,9 @@ const BALLOTS: i64 = 256;
 pub(super) struct Material {
     pub(super) poll: Poll,
     pub(super) opened: ParsedOpening,
+    pub(super) credentials: CredentialFiles,
+    /// The credentials, with areas in 0.01 m².
+    pub(super) area: CredentialList,
     /// `log.jsonl`.
     pub(super) leaves: Vec<u8>,
     pub(super) history: History,
@@ -56,7 +61,8 @@ impl Material {
         if log::written_root(work, &poll.row.id, size)? != root(&history.leaf_hashes) {
             return Err(Fault::Impossible("a log whose entries are not what they were").into());
         }
-        Ok(Self { poll, opened, leaves, history })
+        let (credentials, area) = opening::load_credentials(work, &poll.row.id)?;
+        Ok(Self { poll, opened, credentials, area, leaves, history })
     }
 
     /// The poll's id.

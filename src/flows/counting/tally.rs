@@ -43,8 +43,8 @@ pub(super) fn add<W: Write>(
     let files = PairFiles {
         election: row.election.as_bytes(),
         trustees: row.trustees.as_bytes(),
-        people: row.people.as_bytes(),
-        area: row.area.as_bytes(),
+        people: material.credentials.people.as_bytes(),
+        area: material.credentials.area.as_bytes(),
     };
     let time = material.history.timestamp().ok_or(Fault::Impossible("a closed poll without an end"))?;
     let pair = Pair::create(people, area, time, &files).map_err(ours)?;
@@ -59,7 +59,7 @@ pub(super) fn add<W: Write>(
         let checked: Vec<Option<_>> = checked.collect();
         for ((logged, bytes), checked) in counting.into_iter().zip(checked) {
             added.pair.ballot(bytes, checked.ok_or_else(|| ours(PairFault::Unchecked))?).map_err(ours)?;
-            let (_, entry) = material.opened.area.find(&logged.credential).ok_or_else(|| ours(PairFault::Setup))?;
+            let (_, entry) = material.area.find(&logged.credential).ok_or_else(|| ours(PairFault::Setup))?;
             added.area = added.area.checked_add(entry.weight).ok_or(Fault::Impossible("areas above 2^64"))?;
             added.ballots = added.ballots.saturating_add(1);
         }

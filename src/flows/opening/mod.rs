@@ -18,5 +18,7 @@ pub(crate) mod slips;
 pub(crate) mod trustees;
 pub(crate) mod voters;
 
-pub(crate) use prepare::{ParsedOpening, Plan, file, log_key, once_opened, opened, prepare, prepared, statement, summary};
+pub(crate) use prepare::{
+    ParsedOpening, Plan, file, load_credentials, log_key, once_opened, opened, prepare, prepared, statement, summary,
+};
 pub(crate) use voters::room;

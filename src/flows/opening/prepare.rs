@@ -18,7 +18,7 @@ use crate::election::package::Package;
 use crate::election::parameters::{Election, Parameters};
 use crate::election::rules::RuleSet;
 use crate::election::trustees::Trustees;
-use crate::store::opening::{self, Opening as Row};
+use crate::store::opening::{self, CredentialFiles, Opening as Row};
 use crate::store::{Millis, timer, trustee, voter};
 
 /// Longest name of a cosigner, in characters.
@@ -39,7 +39,7 @@ pub(crate) struct Plan {
     pub(crate) cosigners: Vec<(String, String)>,
 }
 
-/// The parsed opening of a poll, as casting and counting need it.
+/// The parsed opening of a poll, without its [lists](load_credentials).
 pub(crate) struct ParsedOpening {
     /// The exact texts of its files.
     pub(crate) row: Row,
@@ -49,8 +49,6 @@ pub(crate) struct ParsedOpening {
     pub(crate) election: Election,
     /// The poll's rule set.
     pub(crate) rules: RuleSet,
-    /// The credential list with areas in 0.01 m².
-    pub(crate) area: CredentialList,
 }
 
 /// The opening of a poll, if it has been prepared.
@@ -84,8 +82,15 @@ pub(crate) fn once_opened(work: &mut Context<'_>, poll: &Poll) -> Result<ParsedO
     let row = opening::of(work.conn, &poll.row.id)?.ok_or(Fault::Impossible("an open poll without an opening"))?;
     let opening = Opening::parse(row.opening.as_bytes()).map_err(|_| Fault::Json("openings.opening"))?;
     let election = Election::parse(row.election.as_bytes()).map_err(|_| Fault::Json("openings.election"))?;
-    let area = read(&row.area, "openings.area")?;
-    Ok(ParsedOpening { row, opening, election, rules: poll.rules.clone(), area })
+    Ok(ParsedOpening { row, opening, election, rules: poll.rules.clone() })
+}
+
+/// Both lists of credentials as text, and the one with areas in 0.01 m² parsed. That checks a point for each voter.
+pub(crate) fn load_credentials(work: &mut Context<'_>, poll: &str) -> Result<(CredentialFiles, CredentialList), Error> {
+    let mut load = |name| file(work, poll, name)?.ok_or(Error::Missing);
+    let files = CredentialFiles { people: load("people.json")?, area: load("area.json")? };
+    let area = read(&files.area, "openings.area")?;
+    Ok((files, area))
 }
 
 /// The parts of an opening that the poll's state machine checks.
@@ -93,7 +98,7 @@ pub(crate) fn shown(row: &Row) -> Result<OpeningSummary, Error> {
     summary(&Opening::parse(row.opening.as_bytes()).map_err(|_| Fault::Json("openings.opening"))?)
 }
 
-/// The same of an opening that was read without its lists.
+/// The same of a parsed `opening.json`.
 pub(crate) fn summary(opening: &Opening) -> Result<OpeningSummary, Error> {
     Ok(OpeningSummary::of(opening).map_err(|_| Fault::Json("openings.opening"))?)
 }
@@ -189,13 +194,12 @@ pub(crate) fn prepare(work: &mut Context<'_>, within: &CommunityAccess, poll: &P
         phi: election.phi().to_owned(),
         election: text(json::to_canonical(election.parameters()).map_err(|_| Fault::Json("openings.election"))?)?,
         trustees,
-        people: text(people)?,
-        area: text(area)?,
         prepared_by: within.who().account.clone(),
         prepared_at: work.now,
     };
-    check(&row, &opening, &election, &package, poll, &kept)?;
-    opening::add(work.conn, &row)?;
+    let files = CredentialFiles { people: text(people)?, area: text(area)? };
+    check(&row, &files, &opening, &election, &package, poll, &kept)?;
+    opening::add(work.conn, &row, &files)?;
     timer::set(work.conn, id, "open", announced.opens)?;
     let details = [("opening", Digest::of(row.opening.as_bytes()).to_string().into()), ("phi", row.phi.as_str().into())];
     audit::note_within(work, within, Action::OpeningPrepared, id, &details)?;
@@ -242,6 +246,7 @@ fn extension_refused(poll: &Poll, package: &Package) -> Error {
 /// Makes the same comparisons as an audit, so that an inconsistent opening is never stored.
 fn check(
     row: &Row,
+    files: &CredentialFiles,
     opening: &Opening,
     election: &Election,
     package: &Package,
@@ -249,7 +254,7 @@ fn check(
     kept: &rolls::StoredRoll,
 ) -> Result<(), Error> {
     let areas: Vec<u64> = kept.masked.voters.iter().map(|voter| voter.area).collect();
-    let (people, area) = (read(&row.people, "openings.people")?, read(&row.area, "openings.area")?);
+    let (people, area) = (read(&files.people, "openings.people")?, read(&files.area, "openings.area")?);
     let faults = opening.faults(&Materials {
         election,
         trustees: Digest::of(row.trustees.as_bytes()),
@@ -257,8 +262,8 @@ fn check(
         package: package.digest().map_err(|_| Fault::Json("announced_packages.package"))?,
         masked_roll: kept.masked_digest,
         areas: &areas,
-        people: (&people, Digest::of(row.people.as_bytes())),
-        area: (&area, Digest::of(row.area.as_bytes())),
+        people: (&people, Digest::of(files.people.as_bytes())),
+        area: (&area, Digest::of(files.area.as_bytes())),
     });
     use crate::election::log::opening::OpeningFault;
     // Mistakes in the chair's input are refused; anything else is a fault of the program.
