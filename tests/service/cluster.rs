@@ -10,8 +10,6 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use diesel::connection::SimpleConnection as _;
 use diesel::{Connection as _, PgConnection};
 
-use super::server::program;
-
 /// What PostgreSQL copies for a new database by default.
 const EMPTY: &str = "template1";
 
@@ -121,14 +119,18 @@ impl Database {
         Self::on(CLUSTER.get_or_init(|| start("off")).as_ref(), EMPTY)
     }
 
-    /// The same with the tables, which are copied in a quarter of the time that the migrations take.
+    /// The same with the tables, which are copied sooner than the migrations make them.
     pub(crate) fn migrated() -> Option<Self> {
         static TEMPLATE: OnceLock<Option<Database>> = OnceLock::new();
         // The template is never dropped, so it would stay behind on a server that is not ours.
         if std::env::var_os("TEST_DATABASE_URL").is_some() {
             return Self::new();
         }
-        let migrate = |database: &Self| drop(program(&["migrate", "--database", database.url()]).ok());
+        let migrate = |database: &Self| {
+            let said =
+                Command::new(env!("CARGO_BIN_EXE_yepiao")).args(["migrate", "--database", database.url()]).output().unwrap();
+            assert!(said.status.success(), "{said:?}");
+        };
         let template = TEMPLATE.get_or_init(|| Self::new().inspect(migrate)).as_ref()?;
         Self::on(CLUSTER.get()?.as_ref(), &template.name)
     }
