@@ -7,7 +7,7 @@ use super::{BATCH, Connection, Millis, StoreError, insert_many};
 
 /// A message. Values are those listed in the migration.
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = messages)]
+#[diesel(table_name = messages, treat_none_as_default_value = false)]
 pub(crate) struct Message {
     /// UUIDv7; the gateway gets it with every attempt.
     pub(crate) id: String,
@@ -65,7 +65,14 @@ pub(crate) fn by_id(connection: &mut Connection, id: &str) -> Result<Option<Mess
 /// Ids of due messages: urgent ones first, then the most overdue, `limit` at most.
 pub(crate) fn due(connection: &mut Connection, now: Millis, limit: i64) -> Result<Vec<String>, StoreError> {
     let rows = dsl::messages.filter(dsl::state.eq("waiting")).filter(dsl::at.le(now)).filter(dsl::expires_at.gt(now));
-    Ok(rows.order((dsl::urgent.desc(), dsl::at, dsl::id)).limit(limit).select(dsl::id).load(connection)?)
+    let mut ids = Vec::new();
+    // Each is one range of the index `messages_in_order`, however many messages wait.
+    for urgent in [true, false] {
+        let rows = rows.filter(dsl::urgent.eq(urgent)).order((dsl::at, dsl::id));
+        ids.extend(rows.limit(limit).select(dsl::id).load::<String>(connection)?);
+    }
+    ids.truncate(usize::try_from(limit).unwrap_or(0));
+    Ok(ids)
 }
 
 /// Claims a due message for an attempt. Of several parallel calls, only one gets it.

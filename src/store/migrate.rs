@@ -48,6 +48,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (35, "filing", include_str!("../../migrations/0035-filing.sql")),
     (36, "reminder-requests", include_str!("../../migrations/0036-reminder-requests.sql")),
     (37, "slips-by-voter", include_str!("../../migrations/0037-slips-by-voter.sql")),
+    (38, "messages-in-order", include_str!("../../migrations/0038-messages-in-order.sql")),
 ];
 
 /// A lock number that no other user of the same PostgreSQL server is likely to use: "yepiao" in ASCII.
@@ -163,6 +164,14 @@ mod tests {
         let kept = crate::store::objection::page(&mut connection, "p", None, 0, 10).unwrap();
         let told: Vec<(i64, &str, &str)> = kept.iter().map(|row| (row.number, row.about.as_str(), row.text.as_str())).collect();
         assert_eq!(told, [(1, "notice", "sealed text"), (2, "ballot", "sealed text")]);
+    }
+
+    /// Rows are inserted with `None` as NULL, so such a default would never apply.
+    #[test]
+    fn no_column_that_may_be_null_has_a_default() {
+        let lines = MIGRATIONS.iter().flat_map(|(.., text)| text.lines()).filter(|line| !line.trim_start().starts_with("--"));
+        let defaults: Vec<&str> = lines.filter(|line| line.contains(" DEFAULT ")).collect();
+        assert!(!defaults.is_empty() && defaults.iter().all(|line| line.contains("NOT NULL")), "{defaults:#?}");
     }
 
     #[test]
