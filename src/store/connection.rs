@@ -171,6 +171,10 @@ impl ManageConnection for Manager {
     fn connect(&self) -> Result<AnyConnection, StoreError> {
         let mut connection = AnyConnection::open(&self.url)?;
         connection.set_patience(PATIENCE)?;
+        if let AnyConnection::Postgres(inner) = &mut connection {
+            // The default is for spinning disks: with it, PostgreSQL reads all voters of an estate to find the few of one batch.
+            inner.batch_execute("SET random_page_cost = 1.1").map_err(StoreError::from)?;
+        }
         Ok(connection)
     }
 

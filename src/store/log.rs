@@ -3,13 +3,15 @@
 
 use std::ops::Range;
 
+use diesel::sql_types::{Array, Text};
+
 use super::prelude::*;
 use super::schema::{log_leaves, log_tiles, logs, participation, turnouts};
 use super::{Connection, Millis, StoreError, insert_many, one_more, plus};
 
 /// A log.
 #[derive(Queryable, Selectable, Insertable, Clone)]
-#[diesel(table_name = logs)]
+#[diesel(table_name = logs, treat_none_as_default_value = false)]
 pub(crate) struct Log {
     /// The poll's id.
     pub(crate) poll_id: String,
@@ -47,7 +49,7 @@ pub(crate) struct Log {
 
 /// A leaf.
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = log_leaves)]
+#[diesel(table_name = log_leaves, treat_none_as_default_value = false)]
 pub(crate) struct Leaf {
     /// The poll's id.
     pub(crate) poll_id: String,
@@ -60,8 +62,8 @@ pub(crate) struct Leaf {
 }
 
 /// The participation of one voter according to the log.
-#[derive(Queryable, Selectable, Insertable, AsChangeset, Clone)]
-#[diesel(table_name = participation, treat_none_as_null = true)]
+#[derive(Queryable, QueryableByName, Selectable, Insertable, AsChangeset, Clone)]
+#[diesel(table_name = participation, treat_none_as_default_value = false, treat_none_as_null = true)]
 pub(crate) struct Participation {
     /// The poll's id.
     pub(crate) poll_id: String,
@@ -189,12 +191,21 @@ pub(crate) fn participation(
     Ok(row.first(connection).optional()?)
 }
 
-/// The participation of these voters; those without any are left out.
+/// The participation of these voters; those without any are left out. A voter who is named twice may come twice.
 pub(crate) fn participations(
     connection: &mut Connection,
     poll: &str,
     credentials: &[String],
 ) -> Result<Vec<Participation>, StoreError> {
+    if let Connection::Postgres(inner) = connection {
+        // PostgreSQL plans this while the poll has no rows. Given a plain filter it then reads all of the poll's rows for each batch, until
+        // it has statistics. A subquery with a limit makes it look each credential up.
+        let each = diesel::sql_query(
+            "SELECT found.* FROM unnest($2) AS wanted, LATERAL (SELECT poll_id, credential, ballots, ballot_idx, paper_idx \
+             FROM participation WHERE poll_id = $1 AND credential = wanted LIMIT 1) AS found",
+        );
+        return Ok(diesel::RunQueryDsl::load(each.bind::<Text, _>(poll).bind::<Array<Text>, _>(credentials), inner)?);
+    }
     let rows = participation::table.filter(participation::poll_id.eq(poll)).filter(participation::credential.eq_any(credentials));
     Ok(rows.select(Participation::as_select()).load(connection)?)
 }
