@@ -6,7 +6,7 @@ use super::{BATCH, Connection, Millis, StoreError, one_more};
 
 /// Somebody who can sign in.
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = accounts)]
+#[diesel(table_name = accounts, treat_none_as_default_value = false)]
 pub(crate) struct Account {
     /// UUIDv7.
     pub(crate) id: String,

@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError};
 
 /// A stored reply.
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = answers)]
+#[diesel(table_name = answers, treat_none_as_default_value = false)]
 pub(crate) struct Answer {
     /// The account whose key it is.
     pub(crate) scope: String,

@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError, one_more};
 
 /// The counter of one login.
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = sign_in_attempts)]
+#[diesel(table_name = sign_in_attempts, treat_none_as_default_value = false)]
 pub(crate) struct Attempts {
     /// SHA-256 of the folded login, hexadecimal.
     pub(crate) login_digest: String,

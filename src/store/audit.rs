@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError, one_more};
 
 /// An entry. It never changes ([`super::guards`]).
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = audit_entries)]
+#[diesel(table_name = audit_entries, treat_none_as_default_value = false)]
 pub(crate) struct Entry {
     /// A community's id, or `service`.
     pub(crate) chain: String,

@@ -6,7 +6,7 @@ use super::{Connection, StoreError, insert_many};
 
 /// A ballot.
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = ballots)]
+#[diesel(table_name = ballots, treat_none_as_default_value = false)]
 pub(crate) struct Ballot {
     /// The poll's id.
     pub(crate) poll_id: String,

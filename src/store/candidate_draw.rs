@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError};
 
 /// A lot. The announcement never changes; the seed is added once.
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = candidate_draws)]
+#[diesel(table_name = candidate_draws, treat_none_as_default_value = false)]
 pub(crate) struct Draw {
     /// The poll's id.
     pub(crate) poll_id: String,

@@ -6,7 +6,7 @@ use super::{Connection, StoreError};
 
 /// The order of a published list.
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = candidate_orders)]
+#[diesel(table_name = candidate_orders, treat_none_as_default_value = false)]
 pub(crate) struct Order {
     /// The poll's id.
     pub(crate) poll_id: String,

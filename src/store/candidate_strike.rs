@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError};
 
 /// A candidate struck off.
 #[derive(Debug, Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = candidate_strikes)]
+#[diesel(table_name = candidate_strikes, treat_none_as_default_value = false)]
 pub(crate) struct Strike {
     /// The poll's id.
     pub(crate) poll_id: String,

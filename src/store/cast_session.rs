@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError, one_more};
 
 /// A voting session.
 #[derive(Queryable, Selectable, Insertable, Clone)]
-#[diesel(table_name = cast_sessions)]
+#[diesel(table_name = cast_sessions, treat_none_as_default_value = false)]
 pub(crate) struct CastSession {
     /// SHA-256 of the secret that the voter's page has.
     pub(crate) id: String,

@@ -6,7 +6,7 @@ use super::{BATCH, Connection, Millis, StoreError, one_more};
 
 /// A claim.
 #[derive(Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = claims)]
+#[diesel(table_name = claims, treat_none_as_default_value = false)]
 pub(crate) struct Claim {
     /// UUIDv7.
     pub(crate) id: String,

@@ -7,7 +7,7 @@ use super::{Connection, Millis, StoreError, one_more};
 
 /// A request for a code. All digests are keyed.
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = codes)]
+#[diesel(table_name = codes, treat_none_as_default_value = false)]
 pub(crate) struct OneTimeCode {
     /// Digest of the secret returned to the caller.
     pub(crate) id: String,

@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError, one_more};
 
 /// A community.
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = communities)]
+#[diesel(table_name = communities, treat_none_as_default_value = false)]
 pub(crate) struct Community {
     /// UUIDv7.
     pub(crate) id: String,

@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError, one_more};
 
 /// A count.
 #[derive(Debug, Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = counts)]
+#[diesel(table_name = counts, treat_none_as_default_value = false)]
 pub(crate) struct Count {
     /// The poll's id.
     pub(crate) poll_id: String,
@@ -63,7 +63,7 @@ pub(crate) struct Tally {
 
 /// The result of a count.
 #[derive(Debug, Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = results)]
+#[diesel(table_name = results, treat_none_as_default_value = false)]
 pub(crate) struct Outcome {
     /// The poll's id.
     pub(crate) poll_id: String,

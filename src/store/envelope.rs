@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError};
 
 /// A line of the tellers' form as one of them entered it.
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = entries)]
+#[diesel(table_name = entries, treat_none_as_default_value = false)]
 pub(crate) struct Entry {
     pub(crate) paper_id: String,
     pub(crate) account_id: String,

@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError};
 
 /// A file without its content.
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = files)]
+#[diesel(table_name = files, treat_none_as_default_value = false)]
 pub(crate) struct File {
     /// UUIDv7.
     pub(crate) id: String,

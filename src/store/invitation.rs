@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError};
 
 /// A one-time link to a role, or to reset a password.
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = invitations)]
+#[diesel(table_name = invitations, treat_none_as_default_value = false)]
 pub(crate) struct Invitation {
     /// UUIDv7.
     pub(crate) id: String,

@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError};
 
 /// Somebody votes for a voter, or helps.
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = mandates)]
+#[diesel(table_name = mandates, treat_none_as_default_value = false)]
 pub(crate) struct Mandate {
     /// UUIDv7.
     pub(crate) id: String,

@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError, one_more};
 
 /// One role of one account in one community.
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = memberships)]
+#[diesel(table_name = memberships, treat_none_as_default_value = false)]
 pub(crate) struct Membership {
     /// The community's id.
     pub(crate) community_id: String,

@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError};
 
 /// One memo.
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = memos)]
+#[diesel(table_name = memos, treat_none_as_default_value = false)]
 pub(crate) struct Memo {
     /// UUIDv7.
     pub(crate) id: String,

@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError, one_more};
 
 /// A nomination.
 #[derive(Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = nominations)]
+#[diesel(table_name = nominations, treat_none_as_default_value = false)]
 pub(crate) struct Nomination {
     /// UUIDv7.
     pub(crate) id: String,

@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError, one_more};
 
 /// A notice.
 #[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = notices)]
+#[diesel(table_name = notices, treat_none_as_default_value = false)]
 pub(crate) struct Notice {
     /// UUIDv7.
     pub(crate) id: String,
@@ -36,7 +36,7 @@ pub(crate) struct Notice {
 
 /// A record of what was seen at a place. It never changes ([`super::guards`]).
 #[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = postings)]
+#[diesel(table_name = postings, treat_none_as_default_value = false)]
 pub(crate) struct Posting {
     /// UUIDv7.
     pub(crate) id: String,

@@ -42,7 +42,7 @@ impl About {
 
 /// An objection.
 #[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = objections)]
+#[diesel(table_name = objections, treat_none_as_default_value = false)]
 pub(crate) struct Objection {
     /// UUIDv7.
     pub(crate) id: String,

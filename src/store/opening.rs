@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError};
 
 /// An opening without its lists.
 #[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = openings)]
+#[diesel(table_name = openings, treat_none_as_default_value = false)]
 pub(crate) struct Opening {
     /// The poll's id.
     pub(crate) poll_id: String,
@@ -27,7 +27,7 @@ pub(crate) struct Opening {
 /// The lists of an opening. They have megabytes, and a connection to PostgreSQL keeps a buffer as large as the longest row that it
 /// has read, so they are read one at a time and only where needed.
 #[derive(Debug, Insertable)]
-#[diesel(table_name = openings)]
+#[diesel(table_name = openings, treat_none_as_default_value = false)]
 pub(crate) struct CredentialFiles {
     /// `people.json`: the credentials, each with weight 1.
     pub(crate) people: String,

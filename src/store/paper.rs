@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError};
 
 /// A paper with its envelope.
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = papers)]
+#[diesel(table_name = papers, treat_none_as_default_value = false)]
 pub(crate) struct Paper {
     /// UUIDv7.
     pub(crate) id: String,
@@ -64,7 +64,7 @@ pub(crate) struct Return {
 
 /// The state of the count of a poll's papers.
 #[derive(Queryable, Selectable, Insertable, AsChangeset)]
-#[diesel(table_name = paper_counts, treat_none_as_null = true)]
+#[diesel(table_name = paper_counts, treat_none_as_default_value = false, treat_none_as_null = true)]
 pub(crate) struct Count {
     /// The poll's id.
     pub(crate) poll_id: String,
@@ -88,7 +88,7 @@ pub(crate) struct Count {
 
 /// The totals of one teller.
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = paper_tallies)]
+#[diesel(table_name = paper_tallies, treat_none_as_default_value = false)]
 pub(crate) struct Tally {
     /// The poll's id.
     pub(crate) poll_id: String,

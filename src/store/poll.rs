@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError, one_more};
 
 /// A poll.
 #[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = polls)]
+#[diesel(table_name = polls, treat_none_as_default_value = false)]
 pub(crate) struct Poll {
     /// 22 characters of Base58.
     pub(crate) id: String,

@@ -6,7 +6,7 @@ use super::{Connection, StoreError};
 
 /// The contact. All of it is public.
 #[derive(Debug, Queryable, Selectable, Insertable, AsChangeset)]
-#[diesel(table_name = poll_contacts, treat_none_as_null = true)]
+#[diesel(table_name = poll_contacts, treat_none_as_default_value = false, treat_none_as_null = true)]
 pub(crate) struct PollContact {
     /// The poll's id.
     pub(crate) poll_id: String,

@@ -6,7 +6,7 @@ use super::{Connection, StoreError};
 
 /// A key.
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = poll_keys)]
+#[diesel(table_name = poll_keys, treat_none_as_default_value = false)]
 pub(crate) struct PollKey {
     /// UUIDv7.
     pub(crate) id: String,

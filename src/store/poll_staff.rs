@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError};
 
 /// An office of an account in a poll.
 #[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = poll_staff)]
+#[diesel(table_name = poll_staff, treat_none_as_default_value = false)]
 pub(crate) struct Serving {
     /// The poll's id.
     pub(crate) poll_id: String,

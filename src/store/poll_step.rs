@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError};
 
 /// A step that a poll has taken.
 #[derive(Debug, Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = poll_steps)]
+#[diesel(table_name = poll_steps, treat_none_as_default_value = false)]
 pub(crate) struct Step {
     /// The poll's id.
     pub(crate) poll_id: String,

@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError};
 
 /// The masked roll of a poll.
 #[derive(Debug, Insertable)]
-#[diesel(table_name = published_rolls)]
+#[diesel(table_name = published_rolls, treat_none_as_default_value = false)]
 pub(crate) struct PublishedRoll {
     /// The poll's id.
     pub(crate) poll_id: String,
@@ -20,7 +20,7 @@ pub(crate) struct PublishedRoll {
 
 /// An announced package.
 #[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = announced_packages)]
+#[diesel(table_name = announced_packages, treat_none_as_default_value = false)]
 pub(crate) struct AnnouncedPackage {
     /// The poll's id.
     pub(crate) poll_id: String,

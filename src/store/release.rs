@@ -6,7 +6,7 @@ use super::{BATCH, Connection, Millis, StoreError};
 
 /// A release.
 #[derive(Insertable)]
-#[diesel(table_name = releases)]
+#[diesel(table_name = releases, treat_none_as_default_value = false)]
 pub(crate) struct Release<'r> {
     /// SHA-256 of the secret that the page has.
     pub(crate) id: String,

@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError};
 
 /// A reminder that was sent to a stair.
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = stair_reminders)]
+#[diesel(table_name = stair_reminders, treat_none_as_default_value = false)]
 pub(crate) struct StairReminder {
     /// The poll's id.
     pub(crate) poll_id: String,

@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError, clock, log};
 
 /// A log that came out of a backup.
 #[derive(Queryable, Selectable, Insertable, Clone, Debug)]
-#[diesel(table_name = restored_logs)]
+#[diesel(table_name = restored_logs, treat_none_as_default_value = false)]
 pub(crate) struct RestoredLog {
     /// The restoration.
     pub(crate) restoration_id: String,

@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError};
 
 /// A version. It never changes; its units are in [`super::roll_unit`].
 #[derive(Debug, Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = rolls)]
+#[diesel(table_name = rolls, treat_none_as_default_value = false)]
 pub(crate) struct Version {
     /// UUIDv7.
     pub(crate) id: String,

@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError, insert_many};
 
 /// The phone numbers of a right holder.
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = roll_contacts)]
+#[diesel(table_name = roll_contacts, treat_none_as_default_value = false)]
 pub(crate) struct Contact {
     /// UUIDv7.
     pub(crate) id: String,

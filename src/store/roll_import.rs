@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError, one_more};
 
 /// An import.
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = roll_imports)]
+#[diesel(table_name = roll_imports, treat_none_as_default_value = false)]
 pub(crate) struct Import {
     /// UUIDv7.
     pub(crate) id: String,

@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError};
 
 /// A decision. The latest about a pair counts.
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = roll_overlaps)]
+#[diesel(table_name = roll_overlaps, treat_none_as_default_value = false)]
 pub(crate) struct StoredDecision {
     /// UUIDv7.
     pub(crate) id: String,

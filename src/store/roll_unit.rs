@@ -6,7 +6,7 @@ use super::{BATCH, Connection, StoreError, insert_many, roll};
 
 /// A unit's content in the versions from `since` up to, but not including, `until`.
 #[derive(Debug, Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = roll_units)]
+#[diesel(table_name = roll_units, treat_none_as_default_value = false)]
 pub(crate) struct UnitRow {
     /// UUIDv7.
     pub(crate) id: String,

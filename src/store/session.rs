@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError};
 
 /// A session.
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = sessions)]
+#[diesel(table_name = sessions, treat_none_as_default_value = false)]
 pub(crate) struct Session {
     /// UUIDv7.
     pub(crate) id: String,
@@ -22,7 +22,7 @@ pub(crate) struct Session {
 
 /// A token that continues a session once.
 #[derive(Insertable)]
-#[diesel(table_name = refresh_tokens)]
+#[diesel(table_name = refresh_tokens, treat_none_as_default_value = false)]
 pub(crate) struct RefreshToken {
     /// SHA-256 of the token, hexadecimal.
     pub(crate) digest: String,

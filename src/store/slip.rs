@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError, insert_many};
 
 /// A slip.
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = slips)]
+#[diesel(table_name = slips, treat_none_as_default_value = false)]
 pub(crate) struct Slip {
     /// UUIDv7.
     pub(crate) id: String,

@@ -6,7 +6,7 @@ use super::{BATCH, Connection, Millis, StoreError};
 
 /// A delivered slip.
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = slip_deliveries)]
+#[diesel(table_name = slip_deliveries, treat_none_as_default_value = false)]
 pub(crate) struct Delivery {
     /// UUIDv7.
     pub(crate) id: String,
@@ -30,7 +30,7 @@ pub(crate) struct Delivery {
 
 /// Marks a delivery record as wrong.
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = slip_deliveries_taken_back)]
+#[diesel(table_name = slip_deliveries_taken_back, treat_none_as_default_value = false)]
 pub(crate) struct TakenBack {
     /// The record's id.
     pub(crate) delivery_id: String,

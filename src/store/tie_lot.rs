@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError};
 
 /// A lot. The announcement never changes; the seed is added once.
 #[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = tie_lots)]
+#[diesel(table_name = tie_lots, treat_none_as_default_value = false)]
 pub(crate) struct TieLot {
     /// The poll's id.
     pub(crate) poll_id: String,

@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError};
 
 /// A timed step.
 #[derive(Debug, Clone, PartialEq, Eq, Queryable, Selectable, Insertable)]
-#[diesel(table_name = poll_timers)]
+#[diesel(table_name = poll_timers, treat_none_as_default_value = false)]
 pub(crate) struct Timer {
     /// The poll's id.
     pub(crate) poll_id: String,

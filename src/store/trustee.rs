@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError, one_more};
 
 /// The state of a poll's key ceremony.
 #[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = trustee_boards)]
+#[diesel(table_name = trustee_boards, treat_none_as_default_value = false)]
 pub(crate) struct Board {
     /// The poll's id.
     pub(crate) poll_id: String,
@@ -24,7 +24,7 @@ pub(crate) struct Board {
 
 /// A trustee.
 #[derive(Debug, Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = trustee_seats)]
+#[diesel(table_name = trustee_seats, treat_none_as_default_value = false)]
 pub(crate) struct Seat {
     /// The poll's id.
     pub(crate) poll_id: String,
@@ -40,7 +40,7 @@ pub(crate) struct Seat {
 
 /// A message from a trustee's program.
 #[derive(Debug, Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = trustee_messages)]
+#[diesel(table_name = trustee_messages, treat_none_as_default_value = false)]
 pub(crate) struct Message {
     /// The poll's id.
     pub(crate) poll_id: String,

@@ -6,7 +6,7 @@ use super::{Connection, Millis, StoreError, insert_many};
 
 /// The frozen voter list of a poll.
 #[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = voter_lists)]
+#[diesel(table_name = voter_lists, treat_none_as_default_value = false)]
 pub(crate) struct VoterList {
     /// The poll's id.
     pub(crate) poll_id: String,
@@ -30,7 +30,7 @@ pub(crate) struct VoterList {
 
 /// A voter.
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = poll_voters)]
+#[diesel(table_name = poll_voters, treat_none_as_default_value = false)]
 pub(crate) struct Voter {
     /// UUIDv7.
     pub(crate) id: String,
