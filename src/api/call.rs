@@ -4,6 +4,7 @@
 //! Every route checks in the same order: signed in (401); stored reply for the same `Idempotency-Key`; access to the community
 //! (404); role (403); version (428, 412); body (400, 422). So callers without access to an object learn nothing about it.
 
+use std::any::Any;
 use std::future::{Ready, ready};
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -84,6 +85,12 @@ fn key(headers: &HeaderMap) -> Result<Option<String>, Code> {
     let key = one(headers, "idempotency-key").ok_or(Code::BadKey)?;
     let fits = (1..=100).contains(&key.len()) && key.bytes().all(|b| b.is_ascii_graphic());
     if fits { Ok(Some(key.to_owned())) } else { Err(Code::BadKey) }
+}
+
+/// Runs `work` on the thread pool. `None` while the service stops. Work and result are boxed, so that tokio's task is compiled once.
+async fn run_blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> Option<T> {
+    let work: Box<dyn FnOnce() -> Box<dyn Any + Send> + Send> = Box::new(|| Box::new(work()));
+    web::block(work).await.ok()?.downcast().ok().map(|value| *value)
 }
 
 /// Runs `work` unless a reply to the same request is stored; that one is then returned.
@@ -228,7 +235,7 @@ impl Call {
         F: Fn(&mut Context<'_>, &Caller) -> Result<Reply, Failure> + Send + 'static,
     {
         let (service, session) = (self.service.clone(), self.session());
-        let done = web::block(move || {
+        let done = run_blocking(move || {
             transaction::dry_run(&service, |inner| {
                 let (who, _) = access::signed_in(inner, session.as_ref().map_err(|code| *code)?)?;
                 work(inner, &who)
@@ -331,7 +338,7 @@ impl Call {
         F: FnOnce() -> T + Send + 'static,
     {
         let Ok(_turn) = self.service.readers().acquire().await else { return Err(self.problem(Code::Busy.into())) };
-        web::block(work).await.map_err(|_| self.problem(Code::Busy.into()))
+        run_blocking(work).await.ok_or_else(|| self.problem(Code::Busy.into()))
     }
 
     /// Converts the result of a query to a reply.
@@ -365,7 +372,7 @@ impl Call {
         F: FnOnce(&mut ChaCha20Rng) -> Result<T, Failure> + Send + 'static,
     {
         let Ok(_turn) = self.service.hashers().acquire().await else { return Err(self.problem(Code::Busy.into())) };
-        let done = web::block(move || work(&mut transaction::random()?)).await;
+        let done = run_blocking(move || work(&mut transaction::random()?)).await;
         done.unwrap_or(Err(Failure::Code(Code::Busy))).map_err(|failure| self.problem(failure))
     }
 
@@ -383,7 +390,7 @@ impl Call {
     pub(super) async fn redraw(&self, bytes: Bytes, kind: files::Kind) -> Result<files::Clean, Problem> {
         let busy = || self.problem(Code::Busy.into());
         let Ok(_drawing) = self.service.drawing().acquire().await else { return Err(busy()) };
-        let clean = web::block(move || files::clean(&Pictures, kind, &bytes)).await.map_err(|_| busy())?;
+        let clean = run_blocking(move || files::clean(&Pictures, kind, &bytes)).await.ok_or_else(busy)?;
         clean.map_err(|refusal| self.problem(refusal.into()))
     }
 
@@ -400,8 +407,7 @@ impl Call {
     async fn run<T: Send + 'static>(&self, writes: bool, work: Flow<T>) -> Result<T, Problem> {
         let service = self.service.clone();
         let done =
-            web::block(move || if writes { transaction::write(&service, work) } else { transaction::read(&service, work) });
-        // The thread pool is missing only while the service stops.
+            run_blocking(move || if writes { transaction::write(&service, work) } else { transaction::read(&service, work) });
         done.await.unwrap_or(Err(Failure::Code(Code::Busy))).map_err(|failure| self.problem(failure))
     }
 

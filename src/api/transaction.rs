@@ -32,7 +32,7 @@ pub(super) fn read<T, E>(service: &Service, work: impl Fn(&mut Context<'_>) -> R
 where
     E: Contention + From<Error> + From<StoreError>,
 {
-    run(service, |connection, work| store::read(connection, work), work)
+    run(service, false, &work)
 }
 
 /// Runs a flow that changes data. Either all of its changes are stored or none.
@@ -42,7 +42,7 @@ where
 {
     // Before a connection is taken, so that those who wait leave the connections to those who read.
     let _turn = service.turn()?;
-    run(service, |connection, work| store::write(connection, work), work)
+    run(service, true, &work)
 }
 
 /// What a dry run came to. An error in any case, so that the transaction is undone.
@@ -82,11 +82,17 @@ where
     }
 }
 
-fn run<T, E>(
-    service: &Service,
-    begin: impl Fn(&mut Connection, &mut dyn FnMut(&mut Connection) -> Result<T, E>) -> Result<T, E>,
-    work: impl Fn(&mut Context<'_>) -> Result<T, E>,
-) -> Result<T, E>
+fn run<T, E>(service: &Service, writes: bool, work: &dyn Fn(&mut Context<'_>) -> Result<T, E>) -> Result<T, E>
+where
+    E: Contention + From<Error> + From<StoreError>,
+{
+    let mut value = None;
+    retry(service, writes, &mut |context| work(context).map(|done| value = Some(done)))?;
+    value.ok_or_else(|| Error::from(Fault::Impossible("a transaction without a result")).into())
+}
+
+/// Not generic over the flow or its result, so that pool and transaction are not compiled again for each.
+fn retry<E>(service: &Service, writes: bool, work: &mut dyn FnMut(&mut Context<'_>) -> Result<(), E>) -> Result<(), E>
 where
     E: Contention + From<Error> + From<StoreError>,
 {
@@ -94,7 +100,8 @@ where
     loop {
         let mut rng = random()?;
         let done = service.pool().with(|connection| {
-            begin(connection, &mut |connection| work(&mut service.context(connection, service.now(), &mut rng)))
+            let work = |connection: &mut Connection| work(&mut service.context(connection, service.now(), &mut rng));
+            if writes { store::write(connection, work) } else { store::read(connection, work) }
         });
         match done {
             Err(error) if error.is_contention() && tries < TRIES => tries = tries.saturating_add(1),
