@@ -41,17 +41,14 @@ pub(crate) struct PollCard {
     pub(crate) papers: Option<Vec<PaperSummary>>,
 }
 
-/// A unit's voter in a version of the roll. The list is cached, because staff look at one card after another.
+/// A unit's voter in a version of the roll.
 fn voter_of(
     work: &mut Context<'_>,
     within: &CommunityAccess,
     version: &str,
     unit: &UnitAddress,
 ) -> Result<Option<MaskedVoter>, Error> {
-    // Under the name that it has when it is published, so that it is kept once.
-    let (lists, digest) = (work.lists, rolls::version::masked_digest(work, within.community(), version)?);
-    let list = lists.get(&digest, || Ok(rolls::open(work, within.community(), version)?.masked))?;
-    Ok(list.find(unit, 0, 1).pop())
+    Ok(rolls::version::load_masked(work, within.community(), version)?.find(unit, 0, 1).pop())
 }
 
 /// Returns the card of the flat with this address, in any spelling: `3-2-501`, `3栋2单元501`.

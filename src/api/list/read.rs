@@ -172,6 +172,11 @@ impl<R: Listed> Reader<R> {
         self.query.filter()
     }
 
+    /// Whether the query searches for a name, so that [`Listed::names`] may be called.
+    pub(in super::super) fn is_for_name(&self) -> bool {
+        self.query.choice().is_ok_and(|choice| choice.search.is_some_and(|search| search.is_for_name()))
+    }
+
     /// Reads the rows. `page` gives rows in their usual order, after the key of a row ([`Listed::key`]) and at most as many as its
     /// last parameter says; fewer only at the end.
     pub(in super::super) fn read<const N: usize>(

@@ -52,7 +52,7 @@ pub(crate) fn list(work: &mut Context<'_>, within: &CommunityAccess, kept: &Stor
     for finding in kept.roll.findings() {
         let Finding::PartialOverlap { voters, shared } = finding else { continue };
         let pair = pair(kept, *voters)?;
-        let shown = kept.masked.voters.iter().filter(|voter| voters.contains(&voter.number)).cloned().collect();
+        let shown = voters.iter().filter_map(|number| find_voter(&kept.masked.voters, *number)).cloned().collect();
         overlaps.push(Overlap {
             decision: decided.get(&pair).cloned(),
             pair,
@@ -63,10 +63,15 @@ pub(crate) fn list(work: &mut Context<'_>, within: &CommunityAccess, kept: &Stor
     Ok(overlaps)
 }
 
+/// The voter with this number: a roll numbers its voters from 1, in their order.
+fn find_voter<V>(voters: &[V], number: u32) -> Option<&V> {
+    voters.get(usize::try_from(number).ok()?.checked_sub(1)?)
+}
+
 /// Digests both sets of right holders. The input is keyed digests, so the result identifies nobody.
 fn pair(kept: &StoredRoll, voters: [u32; 2]) -> Result<String, Error> {
     let set = |number: u32| -> BTreeSet<&str> {
-        let voter = kept.roll.voters().iter().find(|voter| voter.number == number);
+        let voter = find_voter(kept.roll.voters(), number);
         let holders = voter.into_iter().flat_map(|voter| &voter.holders);
         holders.filter_map(|holder| kept.holder(*holder)).collect()
     };

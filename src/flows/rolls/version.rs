@@ -1,10 +1,12 @@
 //! Lists and opens versions of the roll.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use zeroize::Zeroizing;
 
 use super::super::access::CommunityAccess;
+use super::super::masked_lists::MaskedList;
 use super::super::vault::Place;
 use super::super::{Context, Error, Fault};
 use super::content::{Owner, Unit};
@@ -135,9 +137,12 @@ pub(crate) fn total(work: &mut Context<'_>, community: &str, version: &str) -> R
     Ok(if version.parking_as_area { totals.with_parking } else { totals.without_parking })
 }
 
-/// SHA-256 of a version's public list, without reading its units.
-pub(crate) fn masked_digest(work: &mut Context<'_>, community: &str, version: &str) -> Result<String, Error> {
-    Ok(roll::by_id(work.conn, community, version)?.ok_or(Error::Missing)?.masked_digest)
+/// The public list of a version. It is cached, because staff look at one page or card after another.
+pub(crate) fn load_masked(work: &mut Context<'_>, community: &str, version: &str) -> Result<Arc<MaskedList>, Error> {
+    // Under the name that it has when it is published, so that it is kept once.
+    let digest = roll::by_id(work.conn, community, version)?.ok_or(Error::Missing)?.masked_digest;
+    let lists = work.lists;
+    lists.get(&digest, || Ok(open(work, community, version)?.masked))
 }
 
 /// Decrypts a version and checks it against the digests recorded when it was created. Fails if they differ.

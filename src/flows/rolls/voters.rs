@@ -1,29 +1,54 @@
 //! The voters of a version of the roll, for lists of the staff.
 
+use std::collections::HashMap;
+use std::sync::Arc;
+
 use zeroize::Zeroizing;
 
 use super::super::access::CommunityAccess;
+use super::super::masked_lists::MaskedList;
 use super::super::roles::Right;
 use super::super::{Context, Error};
 use super::version;
-use crate::election::roll::{MaskedVoter, Voter};
+use crate::election::roll::MaskedVoter;
 
 /// A voter in a list.
-#[derive(Clone)]
 pub(crate) struct VoterSummary {
     /// The voter in the public form.
     pub(crate) masked: MaskedVoter,
-    /// The full names; empty for callers who may not look at owners.
+    /// The full names; empty unless somebody who may look at owners searches for a name.
     pub(crate) owners: Vec<Zeroizing<String>>,
 }
 
-/// All voters of a version, ordered by number.
-pub(crate) fn of_version(work: &mut Context<'_>, within: &CommunityAccess, version: &str) -> Result<Vec<VoterSummary>, Error> {
-    let stored = version::open(work, within.community(), version)?;
-    let holders = stored.roll.holders();
-    let names =
-        |voter: &Voter| voter.holders.iter().filter_map(|at| Some(Zeroizing::new(holders.get(*at)?.name.clone()))).collect();
-    let looks = within.may(Right::LookAtOwners);
-    let voters = stored.masked.voters.into_iter().zip(stored.roll.voters());
-    Ok(voters.map(|(masked, voter)| VoterSummary { masked, owners: if looks { names(voter) } else { Vec::new() } }).collect())
+/// The voters of a version, to be read page by page.
+pub(crate) struct Voters {
+    list: Arc<MaskedList>,
+    /// The full names by the voter's number; empty unless they are searched.
+    names: HashMap<u32, Vec<Zeroizing<String>>>,
+}
+
+impl Voters {
+    /// Full names are never cached, and reading them opens the whole roll. So only a search for a name reads them.
+    pub(crate) fn load(
+        work: &mut Context<'_>,
+        within: &CommunityAccess,
+        version: &str,
+        is_for_name: bool,
+    ) -> Result<Self, Error> {
+        let list = version::load_masked(work, within.community(), version)?;
+        if !is_for_name || !within.may(Right::LookAtOwners) {
+            return Ok(Self { list, names: HashMap::new() });
+        }
+        let roll = version::open(work, within.community(), version)?.roll;
+        let name = |holder: &usize| Some(Zeroizing::new(roll.holders().get(*holder)?.name.clone()));
+        let names = roll.voters().iter().map(|voter| (voter.number, voter.holders.iter().filter_map(name).collect())).collect();
+        Ok(Self { list, names })
+    }
+
+    /// At most `limit` voters after a number, ordered by number.
+    pub(crate) fn page(&self, after: u32, limit: usize) -> Vec<VoterSummary> {
+        let summary =
+            |masked: MaskedVoter| VoterSummary { owners: self.names.get(&masked.number).cloned().unwrap_or_default(), masked };
+        self.list.page(None, after, limit).into_iter().map(summary).collect()
+    }
 }

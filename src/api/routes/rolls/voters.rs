@@ -15,7 +15,7 @@ use super::versions::{OfVersion, use_word};
 use crate::assembly::search::Search;
 use crate::election::roll::{MaskedUnit, MaskedVoter};
 use crate::flows::roles::Right;
-use crate::flows::rolls::voters::{self, VoterSummary};
+use crate::flows::rolls::voters::{VoterSummary, Voters};
 use crate::flows::{Context, Error, access};
 
 /// A voter in the public form.
@@ -113,11 +113,10 @@ async fn list_voters(call: Call, path: PathParams<OfVersion>, query: QueryParams
         |voter| RollVoter::from(voter.masked),
         move |work, who, list| {
             let within = access::enter(work, who, &path.community, Right::SeeRoll)?;
-            let all = voters::of_version(work, &within, &path.version)?;
+            let voters = Voters::load(work, &within, &path.version, list.is_for_name())?;
             list.read(work, within, |_, _, [after], rows| {
                 let after: u32 = if after.is_empty() { 0 } else { after.parse().map_err(|_| Code::BadCursor)? };
-                let rows = usize::try_from(rows).unwrap_or_default();
-                Ok(all.iter().filter(|voter| voter.masked.number > after).take(rows).cloned().collect())
+                Ok(voters.page(after, usize::try_from(rows).unwrap_or_default()))
             })
         },
     )
