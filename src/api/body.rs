@@ -47,25 +47,26 @@ impl<T, const MOST: usize> FromRequest for Body<T, MOST> {
     type Future = Pin<Box<dyn Future<Output = Result<Self, Self::Error>>>>;
 
     fn from_request(request: &HttpRequest, payload: &mut dev::Payload) -> Self::Future {
-        let json = request.headers().get("content-type").and_then(|value| value.to_str().ok()).is_some_and(|value| {
-            let kind = value.split(';').next().unwrap_or("").trim();
-            kind.eq_ignore_ascii_case("application/json")
-        });
-        let payload = Payload::from_request(request, payload);
-        let request = request.clone();
-        Box::pin(async move {
-            let read = timeout(within(MOST), payload.await?.to_bytes_limited(MOST)).await;
-            let bytes = match read {
-                Ok(Ok(Ok(bytes))) => Ok(bytes),
-                // The connection ends with a body that breaks off, so nobody hears an answer that waits for the database.
-                Ok(Ok(Err(_))) => return Err(Problem::new(&request, Code::BadRequest).into()),
-                Ok(Err(_)) => Err(Code::TooLarge),
-                Err(_) => Err(Code::TooSlow),
-            };
-            let bytes = bytes.and_then(|bytes| if json { Ok(bytes) } else { Err(Code::NotJson) });
-            Ok(Self { bytes, holds: PhantomData })
-        })
+        let bytes = receive(request.clone(), payload.take(), MOST);
+        Box::pin(async { Ok(Self { bytes: bytes.await?, holds: PhantomData }) })
     }
+}
+
+/// Receives at most `most` bytes. Not generic, so that it is compiled once.
+async fn receive(request: HttpRequest, mut payload: dev::Payload, most: usize) -> actix_web::Result<Result<Bytes, Code>> {
+    let json = request.headers().get("content-type").and_then(|value| value.to_str().ok()).is_some_and(|value| {
+        let kind = value.split(';').next().unwrap_or("").trim();
+        kind.eq_ignore_ascii_case("application/json")
+    });
+    let payload = Payload::from_request(&request, &mut payload).await?;
+    Ok(match timeout(within(most), payload.to_bytes_limited(most)).await {
+        Ok(Ok(Ok(bytes))) if json => Ok(bytes),
+        Ok(Ok(Ok(_))) => Err(Code::NotJson),
+        // The connection ends with a body that breaks off, so nobody hears an answer that waits for the database.
+        Ok(Ok(Err(_))) => return Err(Problem::new(&request, Code::BadRequest).into()),
+        Ok(Err(_)) => Err(Code::TooLarge),
+        Err(_) => Err(Code::TooSlow),
+    })
 }
 
 impl<T: DeserializeOwned, const MOST: usize> Body<T, MOST> {
@@ -77,7 +78,7 @@ impl<T: DeserializeOwned, const MOST: usize> Body<T, MOST> {
             return Err(Failure::Body(String::new()));
         }
         // No valid text contains a null character, and PostgreSQL does not accept one.
-        if bytes.windows(6).any(|window| window == br"\u0000") {
+        if memchr::memmem::find(bytes, br"\u0000").is_some() {
             return Err(Failure::Body(String::new()));
         }
         let mut json = serde_json::Deserializer::from_slice(bytes);

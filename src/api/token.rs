@@ -80,8 +80,8 @@ fn signer(algorithm: &Algorithm, key: &EncodingKey) -> Result<Box<dyn JwtSigner>
 
 fn verifier(algorithm: &Algorithm, key: &DecodingKey) -> Result<Box<dyn JwtVerifier>, Error> {
     let bytes = key_of(*algorithm, key.family(), key.try_get_as_bytes()?)?;
-    let key = VerifyingKey::from_bytes(bytes).map_err(|_| Error::from(ErrorKind::InvalidEddsaKey))?;
-    Ok(Box::new(EdVerifier(key)))
+    // Called for each token, with a key that `Tokens::new` derived from one of the service's own seeds.
+    Ok(Box::new(EdVerifier(VerifyingKey::from_checked_bytes(bytes))))
 }
 
 /// Issues and checks tokens.

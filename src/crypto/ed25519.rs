@@ -46,6 +46,12 @@ impl VerifyingKey {
         Ok(Self(bytes))
     }
 
+    /// The key whose [`Self::as_bytes`] these are. Saves checking the point again, which costs as much as a signature.
+    #[cfg(feature = "service")]
+    pub(crate) const fn from_checked_bytes(bytes: [u8; 32]) -> Self {
+        Self(bytes)
+    }
+
     /// The 32 bytes of RFC 8032.
     pub const fn as_bytes(&self) -> &[u8; 32] {
         &self.0

@@ -78,6 +78,12 @@ impl Scalar {
         (self != Self::ZERO).then(|| Self(self.0.invert()))
     }
 
+    /// The number, little-endian. It is below 2^253.
+    #[cfg(target_arch = "x86_64")]
+    pub(super) const fn as_bytes(&self) -> &[u8; 32] {
+        self.0.as_bytes()
+    }
+
     /// `yes` where the choice is set, else `no`, in constant time.
     pub(crate) fn select(no: Self, yes: Self, choice: Choice) -> Self {
         Self(DalekScalar::conditional_select(&no.0, &yes.0, choice))
@@ -306,6 +312,13 @@ pub enum NotAPoint {
 pub struct NotAnEncoding;
 
 impl Encoding {
+    /// The canonical encoding of the neutral element: y is 1.
+    pub(crate) const IDENTITY: Self = {
+        let mut bytes = [0; 32];
+        bytes[0] = 1;
+        Self(bytes)
+    };
+
     /// The 32 bytes as RFC 8032 orders them.
     pub const fn from_bytes(bytes: [u8; 32]) -> Self {
         Self(bytes)
@@ -369,10 +382,7 @@ impl Encoding {
     pub(crate) fn hex(&self) -> [u8; 64] {
         let mut reversed = self.0;
         reversed.reverse();
-        let mut text = [b'0'; 64];
-        // Cannot fail: the lengths fit.
-        let _ = hex::encode_to_slice(reversed, &mut text);
-        text
+        hash::write_hex_32(&reversed)
     }
 }
 

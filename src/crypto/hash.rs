@@ -76,9 +76,7 @@ impl Hasher {
 
 impl fmt::Display for Digest {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mut text = [0; 64];
-        hex::encode_to_slice(self.0, &mut text).map_err(|_| fmt::Error)?;
-        f.write_str(std::str::from_utf8(&text).map_err(|_| fmt::Error)?)
+        f.write_str(std::str::from_utf8(&write_hex_32(&self.0)).map_err(|_| fmt::Error)?)
     }
 }
 
@@ -101,11 +99,29 @@ impl FromStr for Digest {
     }
 }
 
-/// 32 bytes from exactly 64 lower-case hexadecimal digits. `hex` alone would also take upper case.
+/// 32 bytes from exactly 64 lower-case hexadecimal digits. `hex` would also take upper case.
 pub(crate) fn lower_hex_32(text: &str) -> Option<[u8; 32]> {
-    let mut bytes = [0; 32];
-    let lower = !text.bytes().any(|b| b.is_ascii_uppercase());
-    (lower && hex::decode_to_slice(text, &mut bytes).is_ok()).then_some(bytes)
+    let read = |digit: u8| match digit {
+        b'0'..=b'9' => digit & 15,
+        b'a'..=b'f' => (digit & 15).wrapping_add(9),
+        _ => 16,
+    };
+    let (mut bytes, mut all_bits) = ([0; 32], 0);
+    for (byte, &[high, low]) in bytes.iter_mut().zip(text.as_bytes().as_chunks().0) {
+        *byte = read(high) << 4 | read(low);
+        all_bits |= read(high) | read(low);
+    }
+    (text.len() == 64 && all_bits < 16).then_some(bytes)
+}
+
+/// The reverse of [`lower_hex_32`]. A ballot's check writes some hundred of these, and `hex` takes several times as long.
+pub(super) fn write_hex_32(bytes: &[u8; 32]) -> [u8; 64] {
+    let write = |nibble: u8| b"0123456789abcdef".get(usize::from(nibble)).copied().unwrap_or_default();
+    let mut text = [0; 64];
+    for (pair, byte) in text.as_chunks_mut().0.iter_mut().zip(bytes) {
+        *pair = [write(byte >> 4), write(byte & 15)];
+    }
+    text
 }
 
 impl Serialize for Digest {
@@ -174,6 +190,18 @@ mod tests {
         assert_eq!(digest.to_base64(), "47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU");
         for wrong in ["", "e3b0", &text.to_uppercase(), &format!("{text}00"), &text.replace('e', "+")] {
             assert_eq!(wrong.parse::<Digest>(), Err(NotADigest), "{wrong}");
+        }
+    }
+
+    #[test]
+    fn every_character_in_every_place_is_read_as_the_library_reads_it() {
+        for (place, character) in (0..64).flat_map(|place| (0..128).map(move |character| (place, character))) {
+            let mut text = [b'7'; 64];
+            text[place] = character;
+            let expected = hex::decode(text).ok().filter(|_| !character.is_ascii_uppercase());
+            let read = lower_hex_32(std::str::from_utf8(&text).unwrap());
+            assert_eq!(read.map(Vec::from), expected);
+            assert!(read.is_none_or(|bytes| write_hex_32(&bytes) == text));
         }
     }
 }

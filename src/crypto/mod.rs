@@ -2,13 +2,14 @@
 //!
 //! Why one group and no generic parameter: the wire format fixes it, and a reader who compares the equations with the papers
 //! should not have to follow type parameters. Why our own proofs: Yepiao exists for them. The arithmetic on the curve is
-//! curve25519-dalek's, used in [`group`] only.
+//! curve25519-dalek's, used in [`group`] only. Where the processor has AVX-512, `avx512` computes the public part of a ballot's check.
 //!
 //! | module | what it does | source |
 //! |---|---|---|
 //! | [`group`], [`hash`] | points, scalars, digests and challenges | RFC 8032, Belenios |
 //! | [`elgamal`] | encrypts choices so that they can be added | ElGamal |
 //! | [`proof`] | proves that a ciphertext is an allowed choice | Cramer, Damgård, Schoenmakers |
+//! | `arithmetic`, `avx512` | checks such proofs on eight points at once | RFC 8032 |
 //! | [`signature`] | signs ballots and trustees' messages | Schnorr |
 //! | [`decryption`], [`strong`] | a trustee's share of the decryption, and the proof that binds it | Chaum, Pedersen |
 //! | [`threshold`] | joint keys, of which some members suffice | Shamir, Pedersen |
@@ -20,6 +21,9 @@
 //! public key, `H` SHA-256, `Hq` SHA-256 read as a big-endian integer and reduced mod `q`, `‖` concatenation of texts.
 
 pub mod age;
+pub(crate) mod arithmetic;
+#[cfg(target_arch = "x86_64")]
+mod avx512;
 pub mod channel;
 mod decimal;
 pub mod decryption;

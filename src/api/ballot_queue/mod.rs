@@ -3,8 +3,8 @@
 //! only after the commit.
 //!
 //! Checking a batch with hints costs a third of single checks, and one durable commit for many ballots makes a small machine fast
-//! enough. That is why there is a queue instead of one task per request. No ballot waits for a batch to fill: a checker takes
-//! what is there.
+//! enough. That is why there is a queue instead of one task per request. A checker waits for its batch to fill only while
+//! many people vote at once.
 
 mod lanes;
 mod polls;
@@ -22,6 +22,8 @@ use tokio::sync::oneshot;
 use super::failure::Failure;
 use super::problem::Code;
 use super::service::Service;
+use crate::election::ballot::Ballot;
+use crate::election::ballot::hints::HintedBallot;
 use crate::flows::Refusal;
 use crate::flows::casting::Ready;
 use crate::flows::casting::cast::Incoming;
@@ -36,8 +38,16 @@ const MOST: usize = 2048;
 struct Job {
     ready: Arc<Ready>,
     incoming: Incoming,
+    /// What its bytes say.
+    parsed: Ballot,
     hints: Option<String>,
     answer: oneshot::Sender<Result<String, Failure>>,
+}
+
+impl Job {
+    fn to_hinted(&self) -> HintedBallot<'_> {
+        HintedBallot { ballot: self.incoming.ballot.as_bytes(), hints: self.hints.as_deref().unwrap_or_default() }
+    }
 }
 
 /// The state shared by all threads.
@@ -51,6 +61,12 @@ struct Shared {
     to_tell: Queue<()>,
     /// Credentials with a ballot in progress, so that one voter cannot fill the queue.
     in_flight: Mutex<HashSet<(String, String)>>,
+}
+
+impl Shared {
+    fn count_in_flight(&self) -> usize {
+        self.in_flight.lock().unwrap_or_else(PoisonError::into_inner).len()
+    }
 }
 
 /// The threads that check and log ballots.
@@ -100,7 +116,13 @@ impl BallotQueue {
     }
 
     /// Casts a ballot and returns the signed receipt. Sending the same ballot again is harmless, whatever the first reply was.
-    pub(super) async fn cast(&self, ready: Arc<Ready>, incoming: Incoming, hints: Option<String>) -> Result<String, Failure> {
+    pub(super) async fn cast(
+        &self,
+        ready: Arc<Ready>,
+        incoming: Incoming,
+        parsed: Ballot,
+        hints: Option<String>,
+    ) -> Result<String, Failure> {
         let key = (ready.poll().to_owned(), incoming.credential.to_string());
         if !self.shared.lanes.may_cast(&key) {
             return Err(Code::TooMany.into());
@@ -108,7 +130,7 @@ impl BallotQueue {
         let flight = Flight::begin(&self.shared, key).ok_or(Refusal::CastInFlight)?;
         let hints = hints.filter(|_| !self.shared.lanes.is_slow(&flight.key));
         let (answer, answered) = oneshot::channel();
-        if self.shared.to_check.push(Job { ready, incoming, hints, answer }).is_err() {
+        if self.shared.to_check.push(Job { ready, incoming, parsed, hints, answer }).is_err() {
             return Err(Code::Busy.into());
         }
         answered.await.unwrap_or(Err(Code::Busy.into()))

@@ -2,11 +2,14 @@
 
 use std::collections::VecDeque;
 use std::sync::{Condvar, Mutex, PoisonError};
+use std::time::Duration;
 
 /// A bounded queue.
 pub(super) struct Queue<T> {
     state: Mutex<State<T>>,
     changed: Condvar,
+    /// Held while a batch is gathered, so that two threads do not take half of it each.
+    turn: Mutex<()>,
     most: usize,
 }
 
@@ -18,7 +21,12 @@ struct State<T> {
 impl<T> Queue<T> {
     /// Creates a queue for at most `most` items.
     pub(super) fn new(most: usize) -> Self {
-        Self { state: Mutex::new(State { waiting: VecDeque::new(), closed: false }), changed: Condvar::new(), most }
+        Self {
+            state: Mutex::new(State { waiting: VecDeque::new(), closed: false }),
+            changed: Condvar::new(),
+            turn: Mutex::new(()),
+            most,
+        }
     }
 
     /// Adds an item at the end. Returns it if the queue is full or closed.
@@ -35,24 +43,20 @@ impl<T> Queue<T> {
     /// Waits for an item. Returns it with those directly following that `belong` to it, `most` at most. `None` once the queue is
     /// closed and empty.
     pub(super) fn take(&self, most: usize, belong: impl Fn(&T, &T) -> bool) -> Option<Vec<T>> {
-        let mut state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
-        loop {
-            if let Some(first) = state.waiting.pop_front() {
-                let mut taken = vec![first];
-                while taken.len() < most
-                    && let Some(next) = state.waiting.front()
-                    && taken.first().is_some_and(|first| belong(first, next))
-                    && let Some(next) = state.waiting.pop_front()
-                {
-                    taken.push(next);
-                }
-                return Some(taken);
-            }
-            if state.closed {
-                return None;
-            }
-            state = self.changed.wait(state).unwrap_or_else(PoisonError::into_inner);
-        }
+        self.gather(most, || Duration::ZERO, belong)
+    }
+
+    /// The same, but once there is an item, waits for `most` of them as long as `patience` says.
+    pub(super) fn gather(&self, most: usize, patience: impl Fn() -> Duration, belong: impl Fn(&T, &T) -> bool) -> Option<Vec<T>> {
+        let _turn = self.turn.lock().unwrap_or_else(PoisonError::into_inner);
+        let state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
+        let lacks = |count: usize| move |state: &mut State<T>| state.waiting.len() < count && !state.closed;
+        let state = self.changed.wait_while(state, lacks(1)).unwrap_or_else(PoisonError::into_inner);
+        let (mut state, _) =
+            self.changed.wait_timeout_while(state, patience(), lacks(most)).unwrap_or_else(PoisonError::into_inner);
+        let first = state.waiting.front()?;
+        let more = state.waiting.iter().take(most).skip(1).take_while(|next| belong(first, next)).count();
+        Some(state.waiting.drain(..=more).collect())
     }
 
     /// Closes the queue: nothing more can be added, but waiting items are still handed out.
@@ -78,5 +82,23 @@ mod tests {
         assert_eq!(queue.push(7), Err(7), "closed");
         assert_eq!(queue.take(9, same), Some(vec![2, 4]));
         assert_eq!(queue.take(9, same), None);
+    }
+
+    #[test]
+    fn gathering_ends_with_a_full_batch_with_the_patience_or_with_the_queue() {
+        let queue = Queue::new(5);
+        let gather = |patience: Duration, meanwhile: &(dyn Fn() + Sync)| {
+            queue.push(1).unwrap();
+            std::thread::scope(|scope| {
+                let begin = || {
+                    scope.spawn(meanwhile);
+                    patience
+                };
+                queue.gather(3, begin, |_, _| true)
+            })
+        };
+        assert_eq!(gather(Duration::MAX, &|| (2..=3).for_each(|n| queue.push(n).unwrap())), Some(vec![1, 2, 3]));
+        assert_eq!(gather(Duration::from_millis(1), &|| ()), Some(vec![1]));
+        assert_eq!(gather(Duration::MAX, &|| queue.close()), Some(vec![1]));
     }
 }

@@ -6,14 +6,18 @@ use super::super::failure::Failure;
 use super::super::problem::Code;
 use super::super::transaction;
 use super::{Job, Shared};
+use crate::election::ballot::BallotFault;
 use crate::election::ballot::check::check_listed;
-use crate::election::ballot::hints::{HintedBallot, check_batch};
-use crate::election::ballot::{BallotFault, CheckedBallot};
+use crate::election::ballot::hints::admit_batch;
 use crate::flows::casting::cast::{self, Incoming};
 use crate::flows::{Error, Refusal, log};
 
 /// Ballots checked together. Larger batches gain little and delay the first ballot.
 const BATCH: usize = 32;
+/// With so many ballots in progress the processors have other work, and a checker waits for its batch to fill.
+const CROWD: usize = 16;
+/// How long it waits. Each batch costs two transactions and a weighted sum, however small it is.
+const GATHER: Duration = Duration::from_millis(10);
 /// Most ballots in one transaction.
 const COMMIT: usize = 256;
 /// Most voters notified in one transaction.
@@ -39,7 +43,8 @@ fn answer_all(jobs: Vec<Job>, what: impl Fn() -> Failure) {
 
 /// Checks queued ballots until the queue is closed.
 pub(super) fn check(shared: &Shared) {
-    while let Some(jobs) = shared.to_check.take(BATCH, same_poll) {
+    let patience = || if shared.count_in_flight() >= CROWD { GATHER } else { Duration::ZERO };
+    while let Some(jobs) = shared.to_check.gather(BATCH, patience, same_poll) {
         let jobs = answer_unchecked(shared, jobs);
         let (hinted, compact): (Vec<Job>, Vec<Job>) = jobs.into_iter().partition(|job| job.hints.is_some());
         for (job, verdict) in judged(shared, hinted).into_iter().chain(compact.into_iter().map(judged_alone)) {
@@ -49,7 +54,7 @@ pub(super) fn check(shared: &Shared) {
                     answer(job, Err(Refusal::BallotFalse.into()));
                 }
                 // The write queue holds everything that can be in progress, so it is full only while the service stops.
-                Ok(_) => {
+                Ok(()) => {
                     if let Err(job) = shared.to_write.push(job) {
                         answer(job, Err(Code::Busy.into()));
                     }
@@ -87,30 +92,27 @@ fn answer_unchecked(shared: &Shared, jobs: Vec<Job>) -> Vec<Job> {
 }
 
 /// Checks ballots with hints as one batch.
-fn judged(shared: &Shared, jobs: Vec<Job>) -> Vec<(Job, Result<CheckedBallot, BallotFault>)> {
+fn judged(shared: &Shared, jobs: Vec<Job>) -> Vec<(Job, Result<(), BallotFault>)> {
     let Some(ready) = jobs.first().map(|job| job.ready.clone()) else { return Vec::new() };
     let Ok(mut rng) = transaction::random() else {
         answer_all(jobs, || Code::Busy.into());
         return Vec::new();
     };
-    let batch: Vec<HintedBallot<'_>> = jobs
-        .iter()
-        .map(|job| HintedBallot { ballot: job.incoming.ballot.as_bytes(), hints: job.hints.as_deref().unwrap_or_default() })
-        .collect();
-    let verdicts = check_batch(&ready.election, &ready.area, &batch, &mut rng);
+    let batch: Vec<_> = jobs.iter().map(|job| (job.to_hinted(), &job.parsed)).collect();
+    let verdicts = admit_batch(&ready.election, &ready.area, &batch, &mut rng);
     let mut judged = Vec::new();
-    for (job, verdict) in jobs.into_iter().zip(verdicts) {
-        if verdict.hints.is_err() {
+    for (job, (verdict, hints)) in jobs.into_iter().zip(verdicts) {
+        if hints.is_err() {
             shared.lanes.slow_down((ready.poll().to_owned(), job.incoming.credential.to_string()));
         }
-        judged.push((job, verdict.ballot));
+        judged.push((job, verdict));
     }
     judged
 }
 
-fn judged_alone(job: Job) -> (Job, Result<CheckedBallot, BallotFault>) {
+fn judged_alone(job: Job) -> (Job, Result<(), BallotFault>) {
     let verdict = check_listed(&job.ready.election, &job.ready.area, job.incoming.ballot.as_bytes());
-    (job, verdict)
+    (job, verdict.map(drop))
 }
 
 /// Writes valid ballots to the log until the queue is closed.

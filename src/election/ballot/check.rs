@@ -3,9 +3,10 @@
 use rayon::prelude::*;
 
 use super::claims::{self, Claim, Points, Source};
-use super::{Ballot, BallotFault, CheckedBallot, check_shape};
+use super::{Ballot, BallotFault, CheckedBallot, Part, Place, check_shape};
+use crate::crypto::arithmetic::{Arithmetic, Branch, Library, find_vectors};
 use crate::crypto::elgamal::{Ciphertext, EncodedCiphertext};
-use crate::crypto::group::{DecodedPoints, Encoding, NotAPoint, Point, Scalar};
+use crate::crypto::group::{DecodedPoints, Encoding, NotAPoint, Point};
 use crate::crypto::hash::Digest;
 use crate::crypto::proof;
 use crate::crypto::signature;
@@ -22,9 +23,13 @@ pub fn check(election: &Election, bytes: &[u8]) -> Result<CheckedBallot, BallotF
 /// As [`check`], but a listed credential's point is not checked again: that was done when the list was read. A credential that
 /// is not listed is checked as usual.
 pub fn check_listed(election: &Election, credentials: &CredentialList, bytes: &[u8]) -> Result<CheckedBallot, BallotFault> {
-    let (ballot, digest) = read_signed(election, credentials, bytes)?;
-    check_answers(election, &ballot, digest, read_points(election, &ballot)?)
+    let ballot = DecodedBallot::new(election, read_signed(election, credentials, bytes)?, Encoding::decode)?;
+    let proved = check_proofs(Library, election, &[&ballot]).pop();
+    ballot.finish(proved)
 }
+
+/// Ballots whose proofs are checked together: as many as a vector has lanes, so that each claim fills one.
+const TOGETHER: usize = 8;
 
 /// What [`check_listed`] gives for each ballot, on all processors. The points of all ballots are decoded together.
 pub(crate) fn check_all(
@@ -32,15 +37,30 @@ pub(crate) fn check_all(
     credentials: &CredentialList,
     ballots: &[&[u8]],
 ) -> Vec<Result<CheckedBallot, BallotFault>> {
+    match find_vectors() {
+        Some(vectors) => check_all_with(vectors, election, credentials, ballots),
+        None => check_all_with(Library, election, credentials, ballots),
+    }
+}
+
+pub(super) fn check_all_with(
+    arithmetic: impl Arithmetic,
+    election: &Election,
+    credentials: &CredentialList,
+    ballots: &[&[u8]],
+) -> Vec<Result<CheckedBallot, BallotFault>> {
     let signed: Vec<_> = ballots.par_iter().map(|bytes| read_signed(election, credentials, bytes)).collect();
     let choices = signed.iter().flatten().flat_map(|(ballot, _)| &ballot.answers).flat_map(|answer| &answer.choices);
-    let decoded = DecodedPoints::new(choices.flat_map(EncodedCiphertext::encodings).copied().collect());
-    let check = |signed: Result<(Ballot, Digest), BallotFault>| {
-        let (ballot, digest) = signed?;
-        check_answers(election, &ballot, digest, read_points_by(election, &ballot, |encoding| decoded.get(encoding))?)
+    let points = DecodedPoints::new(choices.flat_map(EncodedCiphertext::encodings).copied().collect());
+    let decode = |signed: Result<_, BallotFault>| DecodedBallot::new(election, signed?, |encoding| points.get(encoding));
+    let check = |signed: Vec<_>| {
+        let decoded: Vec<_> = signed.into_iter().map(decode).collect();
+        let sound: Vec<&DecodedBallot> = decoded.iter().flatten().collect();
+        let mut proved = check_proofs(arithmetic, election, &sound).into_iter();
+        decoded.into_iter().map(move |ballot| ballot?.finish(proved.next()))
     };
-    // One at a time, so that no processor waits while another has several left.
-    signed.into_par_iter().with_max_len(1).map(check).collect()
+    // One group at a time, so that no processor waits while another has several left.
+    signed.into_par_iter().chunks(TOGETHER).with_max_len(1).flat_map_iter(check).collect()
 }
 
 /// A ballot of this election that its credential has signed, and its digest.
@@ -52,16 +72,30 @@ fn read_signed(election: &Election, credentials: &CredentialList, bytes: &[u8]) 
     Ok((ballot, digest))
 }
 
-fn check_answers(
-    election: &Election,
-    ballot: &Ballot,
+/// A ballot of which only the proofs are left to check.
+struct DecodedBallot {
+    ballot: Ballot,
     digest: Digest,
     points: Vec<Points>,
-) -> Result<CheckedBallot, BallotFault> {
-    hide(&points)?;
-    check_proofs(election, ballot, &points)?;
-    let choices = points.into_iter().map(|p| p.choices).collect();
-    Ok(CheckedBallot { credential: ballot.credential, digest, choices })
+}
+
+impl DecodedBallot {
+    fn new(
+        election: &Election,
+        (ballot, digest): (Ballot, Digest),
+        decode: impl Fn(&Encoding) -> Result<Point, NotAPoint>,
+    ) -> Result<Self, BallotFault> {
+        let points = read_points_by(election, &ballot, decode)?;
+        hide(&ballot)?;
+        Ok(Self { ballot, digest, points })
+    }
+
+    /// The verdict, given what [`check_proofs`] said. A ballot of which it said nothing is refused.
+    fn finish(self, proved: Option<Result<(), Place>>) -> Result<CheckedBallot, BallotFault> {
+        proved.unwrap_or(Err(Place { question: 0, part: Part::Overall })).map_err(BallotFault::Proof)?;
+        let choices = self.points.into_iter().map(|own| own.choices).collect();
+        Ok(CheckedBallot { credential: self.ballot.credential, digest: self.digest, choices })
+    }
 }
 
 /// The ciphertexts as points of the group.
@@ -86,27 +120,35 @@ fn read_points_by(
     Ok(all)
 }
 
-/// Randomness 0 is refused in any ciphertext: see the module's decision.
-pub(super) fn hide(points: &[Points]) -> Result<(), BallotFault> {
-    for (question, own) in points.iter().enumerate() {
-        if let Some(choice) = own.choices.iter().position(|ciphertext| ciphertext.alpha.is_identity()) {
+/// Randomness 0 is refused in any ciphertext: see the module's decision. The encodings must be known to be canonical.
+pub(super) fn hide(ballot: &Ballot) -> Result<(), BallotFault> {
+    for (question, answer) in ballot.answers.iter().enumerate() {
+        if let Some(choice) = answer.choices.iter().position(|ciphertext| ciphertext.alpha == Encoding::IDENTITY) {
             return Err(BallotFault::NotHidden { question, choice });
         }
     }
     Ok(())
 }
 
-fn check_proofs(election: &Election, ballot: &Ballot, points: &[Points]) -> Result<(), BallotFault> {
-    let claims = claims::of_ballot(election, ballot, &encode_sums(points));
-    let commitments = recompute_all(election, &claims, points);
-    // One inversion for all commitments of the ballot instead of one each.
-    let encoded = Encoding::of_all(&commitments.concat());
-    let mut rest = encoded.as_slice();
-    for (claim, commitments) in claims.iter().zip(&commitments) {
-        let (own, others) = rest.split_at_checked(commitments.len()).unwrap_or_default();
-        rest = others;
+/// For each ballot, the place of its first false proof, if it has one.
+fn check_proofs(arithmetic: impl Arithmetic, election: &Election, ballots: &[&DecodedBallot]) -> Vec<Result<(), Place>> {
+    let (mut branches, mut claimed) = (Vec::new(), Vec::with_capacity(ballots.len()));
+    for DecodedBallot { ballot, points, .. } in ballots {
+        let (claims, before) = (claims::of_ballot(election, ballot, &encode_sums(points)), branches.len());
+        branches.extend(claims.iter().flat_map(|claim| list_branches(claim, points)));
+        claimed.push((claims, before.saturating_mul(2)..branches.len().saturating_mul(2)));
+    }
+    let commitments = arithmetic.encode_commitments(election.public_key(), &branches);
+    claimed.into_iter().map(|(claims, own)| check_challenges(&claims, commitments.get(own).unwrap_or_default())).collect()
+}
+
+/// The challenges of each claim add up to the hash of its commitments, which are given for all claims together. The error is the place
+/// of the first claim for which they do not.
+pub(super) fn check_challenges(claims: &[Claim<'_>], mut commitments: &[Encoding]) -> Result<(), Place> {
+    for claim in claims {
+        let own = commitments.split_off(..claim.proofs.len().saturating_mul(2)).ok_or(claim.place)?;
         if !proof::challenges_add_up(&claim.prefix, own, claim.proofs) {
-            return Err(BallotFault::Proof(claim.place));
+            return Err(claim.place);
         }
     }
     Ok(())
@@ -117,32 +159,16 @@ pub(super) fn encode_sums(points: &[Points]) -> Vec<EncodedCiphertext> {
     EncodedCiphertext::of_all(&points.iter().map(|own| own.sum).collect::<Vec<_>>())
 }
 
-/// A_0, B_0, A_1, B_1, … of every claim.
-pub(super) fn recompute_all(election: &Election, claims: &[Claim<'_>], points: &[Points]) -> Vec<Vec<Point>> {
-    claims.iter().map(|claim| points.get(claim.place.question).map_or_else(Vec::new, |p| recompute(election, claim, p))).collect()
-}
-
-fn recompute(election: &Election, claim: &Claim<'_>, points: &Points) -> Vec<Point> {
-    let mut commitments = Vec::with_capacity(claim.proofs.len().saturating_mul(2));
-    // value·G of the branch before: values rise by one within a claim, so the next is one addition away.
-    let (mut value, mut shift) = (0_u64, Point::identity());
-    for (branch, proof) in claim.branches.iter().zip(claim.proofs) {
-        if branch.value == value.wrapping_add(1) {
-            shift = shift + Point::generator();
-        } else if branch.value != value {
-            shift = Point::generator().times_public(&Scalar::from(branch.value));
-        }
-        value = branch.value;
-        let source = match branch.source {
-            Source::Choice(index) => points.choices.get(index),
-            Source::Sum => Some(&points.sum),
+/// The branches of a claim, each with its ciphertext and its proof.
+pub(super) fn list_branches<'b>(claim: &Claim<'b>, points: &'b [Points]) -> impl Iterator<Item = Branch<'b>> {
+    let points = points.get(claim.place.question);
+    claim.branches.iter().zip(claim.proofs).filter_map(move |(branch, proof)| {
+        let ciphertext = match branch.source {
+            Source::Choice(index) => points?.choices.get(index)?,
+            Source::Sum => &points?.sum,
         };
-        if let Some(Ciphertext { alpha, beta }) = source {
-            let claimed_zero = Ciphertext { alpha: *alpha, beta: *beta - shift };
-            commitments.extend(proof::commitments(election.public_key(), &claimed_zero, proof));
-        }
-    }
-    commitments
+        Some(Branch { ciphertext, value: branch.value, proof })
+    })
 }
 
 /// The hash is of this ballot, and the credential's owner signed it. Returns the digest of the whole ballot.

@@ -9,17 +9,15 @@ use crate::election::parameters::{Election, Question};
 pub(super) struct Points {
     /// As in the ballot.
     pub(super) choices: Vec<Ciphertext>,
-    /// Index of the first choice that is an answer: 1 where "blank" stands before it.
-    pub(super) first_answer: usize,
     /// The sum of the choices that are answers.
     pub(super) sum: Ciphertext,
 }
 
 impl Points {
     pub(super) fn new(choices: Vec<Ciphertext>, allows_blank: bool) -> Self {
-        let first_answer = usize::from(allows_blank);
-        let sum = choices.iter().skip(first_answer).copied().sum();
-        Self { choices, first_answer, sum }
+        // "Blank" stands before the answers.
+        let sum = choices.iter().skip(usize::from(allows_blank)).copied().sum();
+        Self { choices, sum }
     }
 }
 

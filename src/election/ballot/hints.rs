@@ -17,18 +17,22 @@
 //! If the batch fails, each ballot is checked alone with its hints, and if that fails, compactly. Bad hints never decide about
 //! a ballot: a ballot is admitted here if and only if [`check`](super::check::check) admits it.
 
+use std::borrow::Borrow;
+
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use rand_core::CryptoRng;
 
-use super::check::{check_listed, check_signature, encode_sums, hide, read_points, recompute_all};
-use super::claims::{self, Branch, Points, Source};
+use super::check::{check_challenges, check_listed, check_signature, encode_sums, hide, list_branches, read_points};
+use super::claims::{self, Branch, Source};
 use super::{Ballot, BallotFault, CheckedBallot, check_shape};
+use crate::crypto::arithmetic::{Arithmetic, Library, find_vectors, recompute};
 use crate::crypto::elgamal::{Ciphertext, EncodedCiphertext};
 use crate::crypto::group::{Encoding, Point, Scalar};
 use crate::crypto::hash::Digest;
-use crate::crypto::proof::{self, Proof};
+use crate::crypto::proof::Proof;
 use crate::election::credential::CredentialList;
+use crate::election::json::JsonFault;
 use crate::election::parameters::Election;
 
 /// A ballot's hints, in the order above.
@@ -79,12 +83,12 @@ impl Hints {
         check_shape(election, &ballot)?;
         let points = read_points(election, &ballot)?;
         let claims = claims::of_ballot(election, &ballot, &encode_sums(&points));
-        let commitments = recompute_all(election, &claims, &points);
         let mut all = Vec::new();
         for (question, own) in points.iter().enumerate() {
             all.extend(own.choices.iter().flat_map(|c| [c.alpha, c.beta]));
-            let of_question = claims.iter().zip(&commitments).filter(|(claim, _)| claim.place.question == question);
-            all.extend(of_question.flat_map(|(_, commitments)| commitments));
+            let of_question = claims.iter().filter(|claim| claim.place.question == question);
+            let branches: Vec<_> = of_question.flat_map(|claim| list_branches(claim, &points)).collect();
+            all.extend(recompute(election.public_key(), &branches));
         }
         let eighth = Scalar::from(8).invert().unwrap_or_default();
         let eighths: Vec<Point> = all.iter().map(|point| point.times_public(&eighth)).collect();
@@ -123,30 +127,94 @@ pub fn check_batch<R: CryptoRng + ?Sized>(
     batch: &[HintedBallot<'_>],
     rng: &mut R,
 ) -> Vec<Verdict> {
-    let staged: Vec<Result<PreparedBallot, Stop>> = batch.iter().map(|hinted| stage(election, credentials, hinted)).collect();
-    let ready: Vec<&PreparedBallot> = staged.iter().flatten().collect();
-    let together = equations_hold(election, &ready, rng);
-    let alone = ready.len() == 1;
-    let mut verdict = |(hinted, staged): (&HintedBallot<'_>, Result<PreparedBallot, Stop>)| match staged {
-        Ok(staged) if together || (!alone && equations_hold(election, &[&staged], rng)) => {
-            Verdict { ballot: Ok(staged.checked()), hints: Ok(()) }
-        }
-        Ok(_) => Verdict { ballot: check_listed(election, credentials, hinted.ballot), hints: Err(HintsFault::Proofs) },
-        Err(Stop::Hints(fault)) => Verdict { ballot: check_listed(election, credentials, hinted.ballot), hints: Err(fault) },
-        Err(Stop::Ballot(fault)) => Verdict { ballot: Err(fault), hints: Ok(()) },
+    match find_vectors() {
+        Some(vectors) => check_batch_with(vectors, election, credentials, batch, rng),
+        None => check_batch_with(Library, election, credentials, batch, rng),
+    }
+}
+
+pub(super) fn check_batch_with<R: CryptoRng + ?Sized>(
+    arithmetic: impl Arithmetic,
+    election: &Election,
+    credentials: &CredentialList,
+    batch: &[HintedBallot<'_>],
+    rng: &mut R,
+) -> Vec<Verdict> {
+    let parsed = batch.iter().map(|hinted| (hinted, Ballot::parse(hinted.ballot)));
+    let verdicts = judge(arithmetic, election, credentials, parsed, rng, |ballot| ballot.to_checked(arithmetic));
+    let verdict = |(hinted, verdict): (&HintedBallot<'_>, Result<CheckedBallot, Stop>)| match verdict {
+        Ok(checked) => Verdict { ballot: Ok(checked), hints: Ok(()) },
+        Err(stop) => stop.decide(election, credentials, hinted),
     };
-    batch.iter().zip(staged).map(&mut verdict).collect()
+    batch.iter().zip(verdicts).map(verdict).collect()
+}
+
+/// The verdicts of [`check_batch`] on each ballot and on its hints, without the ciphertexts as points: the service stores only bytes, and
+/// converting the points would cost it much time. Each ballot comes with what [`Ballot::parse`] made of its bytes.
+#[cfg(feature = "service")]
+pub(crate) fn admit_batch<R: CryptoRng + ?Sized>(
+    election: &Election,
+    credentials: &CredentialList,
+    batch: &[(HintedBallot<'_>, &Ballot)],
+    rng: &mut R,
+) -> Vec<(Result<(), BallotFault>, Result<(), HintsFault>)> {
+    let parsed = batch.iter().map(|(hinted, ballot)| (hinted, Ok(*ballot)));
+    let verdicts = match find_vectors() {
+        Some(vectors) => judge(vectors, election, credentials, parsed, rng, |_| Ok(())),
+        None => judge(Library, election, credentials, parsed, rng, |_| Ok(())),
+    };
+    let verdict = |(hinted, verdict): (&HintedBallot<'_>, Result<(), Stop>)| match verdict {
+        Ok(()) => (Ok(()), Ok(())),
+        Err(stop) => {
+            let Verdict { ballot, hints } = stop.decide(election, credentials, hinted);
+            (ballot.map(drop), hints)
+        }
+    };
+    batch.iter().map(|(hinted, _)| hinted).zip(verdicts).map(verdict).collect()
+}
+
+/// All steps. `admit` is called for each ballot that passes them.
+fn judge<'b, A: Arithmetic, R: CryptoRng + ?Sized, T>(
+    arithmetic: A,
+    election: &Election,
+    credentials: &CredentialList,
+    batch: impl Iterator<Item = (&'b HintedBallot<'b>, Result<impl Borrow<Ballot>, JsonFault>)>,
+    rng: &mut R,
+    admit: impl Fn(&PreparedBallot<A>) -> Result<T, HintsFault>,
+) -> Vec<Result<T, Stop>> {
+    let staged: Vec<_> = batch
+        .map(|(hinted, parsed)| stage(arithmetic, election, credentials, hinted, parsed.map_err(BallotFault::from)?.borrow()))
+        .collect();
+    let ready: Vec<&PreparedBallot<A>> = staged.iter().flatten().collect();
+    let together = equations_hold(arithmetic, election, &ready, rng);
+    let alone = ready.len() == 1;
+    let verdict = |staged: Result<PreparedBallot<A>, Stop>| {
+        let staged = staged?;
+        let holds = together || (!alone && equations_hold(arithmetic, election, &[&staged], rng));
+        Ok(if holds { admit(&staged) } else { Err(HintsFault::Proofs) }?)
+    };
+    staged.into_iter().map(verdict).collect()
 }
 
 /// A ballot after steps 0 to 4.
-struct PreparedBallot {
+struct PreparedBallot<A: Arithmetic> {
     credential: Encoding,
     digest: Digest,
-    points: Vec<Points>,
+    answers: Vec<PreparedAnswer<A>>,
     /// One for each branch, in the order of the commitments.
     equations: Vec<Equation>,
     /// A_0, B_0, A_1, B_1, …
-    commitments: Vec<Point>,
+    commitments: Vec<A::Point>,
+}
+
+/// The ciphertexts of one question.
+struct PreparedAnswer<A: Arithmetic> {
+    /// Alpha and beta of each choice.
+    choices: Vec<[A::Point; 2]>,
+    /// Their hints.
+    eighths: Vec<[Encoding; 2]>,
+    /// Index of the first choice that is an answer: 1 where "blank" stands before it.
+    first_answer: usize,
 }
 
 /// A branch: two equations about its commitments.
@@ -164,6 +232,16 @@ enum Stop {
     Hints(HintsFault),
 }
 
+impl Stop {
+    /// The verdict, by the compact check if the hints were at fault.
+    fn decide(self, election: &Election, credentials: &CredentialList, hinted: &HintedBallot<'_>) -> Verdict {
+        match self {
+            Self::Ballot(fault) => Verdict { ballot: Err(fault), hints: Ok(()) },
+            Self::Hints(fault) => Verdict { ballot: check_listed(election, credentials, hinted.ballot), hints: Err(fault) },
+        }
+    }
+}
+
 impl From<BallotFault> for Stop {
     fn from(fault: BallotFault) -> Self {
         Self::Ballot(fault)
@@ -177,62 +255,57 @@ impl From<HintsFault> for Stop {
 }
 
 /// Steps 0 to 4 for one ballot.
-fn stage(election: &Election, credentials: &CredentialList, hinted: &HintedBallot<'_>) -> Result<PreparedBallot, Stop> {
-    let ballot = Ballot::parse(hinted.ballot).map_err(BallotFault::from)?;
-    check_shape(election, &ballot)?;
-    let digest = check_signature(credentials, &ballot, hinted.ballot)?;
+fn stage<A: Arithmetic>(
+    arithmetic: A,
+    election: &Election,
+    credentials: &CredentialList,
+    hinted: &HintedBallot<'_>,
+    ballot: &Ballot,
+) -> Result<PreparedBallot<A>, Stop> {
+    check_shape(election, ballot)?;
+    let digest = check_signature(credentials, ballot, hinted.ballot)?;
     let hints = Hints::parse(hinted.hints)?.0;
     let expected = ballot.answers.iter().map(hints_of_answer).fold(0, usize::saturating_add);
     if hints.len() != expected {
         return Err(HintsFault::Count { found: hints.len(), expected }.into());
     }
+    let points = arithmetic.decode_times_eight(&hints).map_err(HintsFault::Point)?;
 
     // Deal the points out, question by question: ciphertexts first, then commitments.
-    let mut eighths = hints.iter().enumerate();
-    let mut next = || {
-        let (index, hint) = eighths.next().ok_or(HintsFault::Proofs)?;
-        hint.decode_times_eight().map_err(|_| HintsFault::Point(index))
-    };
-    let mut points = Vec::with_capacity(ballot.answers.len());
+    let (mut points, mut hints) = (points.as_slice(), hints.as_slice());
+    let mut answers = Vec::with_capacity(ballot.answers.len());
     let mut commitments = Vec::with_capacity(expected);
     for (answer, asked) in ballot.answers.iter().zip(&election.parameters().questions) {
-        let mut choices = Vec::with_capacity(answer.choices.len());
-        for _ in &answer.choices {
-            choices.push(Ciphertext { alpha: next()?, beta: next()? });
-        }
-        points.push(Points::new(choices, asked.allows_blank()));
-        for _ in answer.choices.len().saturating_mul(2)..hints_of_answer(answer) {
-            commitments.push(next()?);
-        }
+        let (all, of_choices) = (..hints_of_answer(answer), ..answer.choices.len().saturating_mul(2));
+        let (mut points, mut hints) = points.split_off(all).zip(hints.split_off(all)).ok_or(HintsFault::Proofs)?;
+        let (choices, eighths) = points.split_off(of_choices).zip(hints.split_off(of_choices)).ok_or(HintsFault::Proofs)?;
+        let (choices, eighths) = (choices.as_chunks().0.to_vec(), eighths.as_chunks().0.to_vec());
+        answers.push(PreparedAnswer { choices, eighths, first_answer: usize::from(asked.allows_blank()) });
+        commitments.extend_from_slice(points);
     }
 
-    // One inversion for all encodings: commitments, ciphertexts, sums.
-    let ciphertexts = points.iter().flat_map(|own| &own.choices);
-    let sums = points.iter().map(|own| &own.sum);
-    let all: Vec<&Point> = commitments.iter().chain(ciphertexts.chain(sums).flat_map(both)).collect();
-    let encoded = Encoding::of_all(&all);
-    let (mut rest, others) = encoded.split_at_checked(commitments.len()).unwrap_or_default();
-    let (ciphertexts, sums) =
-        others.split_at_checked(others.len().saturating_sub(points.len().saturating_mul(2))).unwrap_or_default();
+    // One inversion for all encodings: commitments, sums, ciphertexts.
+    let sums: Vec<A::Point> = answers.iter().flat_map(|answer| answer.sum(arithmetic)).collect();
+    let mut all = [commitments.as_slice(), &sums].concat();
+    all.extend(answers.iter().flat_map(|answer| answer.choices.as_flattened()));
+    let encoded = arithmetic.encode_all(&all);
+    let (encoded_commitments, others) = encoded.split_at_checked(commitments.len()).unwrap_or_default();
+    let (sums, ciphertexts) = others.split_at_checked(sums.len()).unwrap_or_default();
     let texts = ballot.answers.iter().flat_map(|answer| answer.choices.iter().flat_map(EncodedCiphertext::encodings));
     if !ciphertexts.iter().eq(texts) {
         return Err(HintsFault::Ciphertexts.into());
     }
     // From here on the points are proved to be the ballot's own: a fault in them is the ballot's, not the hints'.
-    hide(&points)?;
-    let sums = EncodedCiphertext::from_pairs(sums);
+    hide(ballot)?;
+    let claims = claims::of_ballot(election, ballot, &EncodedCiphertext::from_pairs(sums));
+    check_challenges(&claims, encoded_commitments).map_err(|_| HintsFault::Proofs)?;
     let mut equations = Vec::with_capacity(commitments.len());
-    for claim in claims::of_ballot(election, &ballot, &sums) {
-        let (own, others) = rest.split_at_checked(claim.proofs.len().saturating_mul(2)).unwrap_or_default();
-        rest = others;
-        if !proof::challenges_add_up(&claim.prefix, own, claim.proofs) {
-            return Err(HintsFault::Proofs.into());
-        }
+    for claim in claims {
         let question = claim.place.question;
         let branches = claim.branches.iter().zip(claim.proofs);
         equations.extend(branches.map(|(branch, proof)| Equation { question, branch: *branch, proof: *proof }));
     }
-    Ok(PreparedBallot { credential: ballot.credential, digest, points, equations, commitments })
+    Ok(PreparedBallot { credential: ballot.credential, digest, answers, equations, commitments })
 }
 
 /// Two hints for each ciphertext and for each branch of each proof.
@@ -245,46 +318,55 @@ fn hints_of_answer(answer: &super::Answer) -> usize {
         .saturating_mul(2)
 }
 
-/// Alpha and beta.
-const fn both(ciphertext: &Ciphertext) -> [&Point; 2] {
-    [&ciphertext.alpha, &ciphertext.beta]
+impl<A: Arithmetic> PreparedAnswer<A> {
+    /// Alpha and beta of the sum of the choices that are answers.
+    fn sum(&self, arithmetic: A) -> [A::Point; 2] {
+        let answers = self.choices.iter().skip(self.first_answer);
+        let (alphas, betas): (Vec<_>, Vec<_>) = answers.map(|[alpha, beta]| (*alpha, *beta)).unzip();
+        [arithmetic.sum(&alphas), arithmetic.sum(&betas)]
+    }
 }
 
-impl PreparedBallot {
-    /// Points in its equations, without the generator and the key.
-    fn terms(&self) -> usize {
-        let ciphertexts = self.points.iter().map(|own| own.choices.len()).fold(0, usize::saturating_add);
-        self.commitments.len().saturating_add(ciphertexts.saturating_mul(2))
-    }
-
-    fn checked(self) -> CheckedBallot {
-        CheckedBallot {
-            credential: self.credential,
-            digest: self.digest,
-            choices: self.points.into_iter().map(|points| points.choices).collect(),
+impl<A: Arithmetic> PreparedBallot<A> {
+    fn to_checked(&self, arithmetic: A) -> Result<CheckedBallot, HintsFault> {
+        let export = |point, eighth| arithmetic.export(point, eighth).map_err(|_| HintsFault::Ciphertexts);
+        let mut choices = Vec::with_capacity(self.answers.len());
+        for answer in &self.answers {
+            let mut own = Vec::with_capacity(answer.choices.len());
+            for ([alpha, beta], [of_alpha, of_beta]) in answer.choices.iter().zip(&answer.eighths) {
+                own.push(Ciphertext { alpha: export(alpha, of_alpha)?, beta: export(beta, of_beta)? });
+            }
+            choices.push(own);
         }
+        Ok(CheckedBallot { credential: self.credential, digest: self.digest, choices })
     }
 }
 
 /// Step 5: whether the weighted sum of all equations of these ballots is the identity.
-fn equations_hold<R: CryptoRng + ?Sized>(election: &Election, ballots: &[&PreparedBallot], rng: &mut R) -> bool {
-    let total = ballots.iter().map(|ballot| ballot.terms()).fold(2, usize::saturating_add);
-    let mut scalars: Vec<Scalar> = Vec::with_capacity(total);
-    let mut points: Vec<&Point> = Vec::with_capacity(total);
-    let (generator, key) = (Point::generator(), election.public_key().point());
+fn equations_hold<A: Arithmetic, R: CryptoRng + ?Sized>(
+    arithmetic: A,
+    election: &Election,
+    ballots: &[&PreparedBallot<A>],
+    rng: &mut R,
+) -> bool {
+    let mut terms: Vec<(Scalar, &A::Point)> = Vec::new();
+    // The generator and the key are on the other side of the equation.
     let (mut of_generator, mut of_key) = (Scalar::ZERO, Scalar::ZERO);
     for ballot in ballots {
         // Coefficients of alpha and beta: of each choice, and of the sum, which in the end is added to every choice in it.
-        let choices = ballot.points.iter().map(|own| vec![[Scalar::ZERO; 2]; own.choices.len()]);
+        let choices = ballot.answers.iter().map(|own| vec![[Scalar::ZERO; 2]; own.choices.len()]);
         let mut of_choices: Vec<Vec<[Scalar; 2]>> = choices.collect();
-        let mut of_sums = vec![[Scalar::ZERO; 2]; ballot.points.len()];
-        for Equation { question, branch, proof } in &ballot.equations {
+        let mut of_sums = vec![[Scalar::ZERO; 2]; ballot.answers.len()];
+        for (Equation { question, branch, proof }, [a, b]) in ballot.equations.iter().zip(ballot.commitments.as_chunks().0) {
             let Proof { challenge: c, response: t } = *proof;
             let [weight_a, weight_b] = [Scalar::random_128(rng), Scalar::random_128(rng)];
-            scalars.extend([weight_a, weight_b]);
+            terms.extend([(weight_a, a), (weight_b, b)]);
             let (weight_a_c, weight_b_c) = (weight_a * c, weight_b * c);
-            of_generator = of_generator - weight_a * t + weight_b_c * Scalar::from(branch.value);
-            of_key = of_key - weight_b * t;
+            of_generator = of_generator + weight_a * t;
+            if branch.value != 0 {
+                of_generator = of_generator - weight_b_c * Scalar::from(branch.value);
+            }
+            of_key = of_key + weight_b * t;
             let coefficients = match branch.source {
                 Source::Sum => of_sums.get_mut(*question),
                 Source::Choice(choice) => of_choices.get_mut(*question).and_then(|row| row.get_mut(choice)),
@@ -292,16 +374,14 @@ fn equations_hold<R: CryptoRng + ?Sized>(election: &Election, ballots: &[&Prepar
             let Some([alpha, beta]) = coefficients else { return false };
             (*alpha, *beta) = (*alpha - weight_a_c, *beta - weight_b_c);
         }
-        points.extend(&ballot.commitments);
-        for ((own, of_choices), [sum_alpha, sum_beta]) in ballot.points.iter().zip(of_choices).zip(of_sums) {
-            for (choice, (ciphertext, [alpha, beta])) in own.choices.iter().zip(of_choices).enumerate() {
+        for ((own, of_choices), [sum_alpha, sum_beta]) in ballot.answers.iter().zip(of_choices).zip(of_sums) {
+            for (choice, (points, [alpha, beta])) in own.choices.iter().zip(of_choices).enumerate() {
                 let in_sum = choice >= own.first_answer;
-                scalars.extend(if in_sum { [alpha + sum_alpha, beta + sum_beta] } else { [alpha, beta] });
-                points.extend(both(ciphertext));
+                let scalars = if in_sum { [alpha + sum_alpha, beta + sum_beta] } else { [alpha, beta] };
+                terms.extend(scalars.into_iter().zip(points));
             }
         }
     }
-    scalars.extend([of_generator, of_key]);
-    points.extend([&generator, &key]);
-    Point::weighted_sum(&scalars, &points).is_identity()
+    let expected = election.public_key().point().times_plus_generator_times(&of_key, &of_generator);
+    arithmetic.encode_all(&[arithmetic.weighted_sum(&terms)]) == [expected.encode()]
 }

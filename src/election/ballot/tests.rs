@@ -4,10 +4,11 @@ use chacha20::ChaCha20Rng;
 use proptest::prelude::*;
 use rand_core::SeedableRng as _;
 
-use super::check::{check, check_all};
-use super::hints::{HintedBallot, Hints, HintsFault, check_batch};
+use super::check::{check, check_all, check_all_with};
+use super::hints::{HintedBallot, Hints, HintsFault, check_batch, check_batch_with};
 use super::make::{SealFault, Sealer, Selection};
 use super::*;
+use crate::crypto::arithmetic::detect_vectors;
 use crate::crypto::group::{NotAPoint, Point, Scalar};
 use crate::crypto::seed::Seed;
 use crate::election::credential::CredentialList;
@@ -243,7 +244,12 @@ proptest! {
         let entries = if listed { vec![(Ballot::parse(&other).unwrap().credential, 1)] } else { Vec::new() };
         let (credentials, _) = CredentialList::parse(&CredentialList::to_json(&entries).unwrap());
         let verdicts = check_batch(&election, &credentials, &batch, &mut ChaCha20Rng::from_seed(weights));
-        let together = check_all(&election, &credentials, &batch.iter().map(|hinted| hinted.ballot).collect::<Vec<_>>());
+        let ballots: Vec<_> = batch.iter().map(|hinted| hinted.ballot).collect();
+        let together = check_all(&election, &credentials, &ballots);
+        if let Some(vectors) = detect_vectors() {
+            prop_assert_eq!(&check_batch_with(vectors, &election, &credentials, &batch, &mut ChaCha20Rng::from_seed(weights)), &verdicts);
+            prop_assert_eq!(&check_all_with(vectors, &election, &credentials, &ballots), &together);
+        }
         prop_assert!(together.iter().eq(verdicts.iter().map(|verdict| &verdict.ballot)));
         for ((hinted, verdict), (fault, _)) in batch.iter().zip(verdicts).zip(&faults) {
             prop_assert_eq!(&verdict.ballot, &check(&election, hinted.ballot), "the verdict, and the fault it names");

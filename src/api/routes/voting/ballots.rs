@@ -13,7 +13,7 @@ use super::super::super::problem::Code;
 use super::super::super::reply;
 use super::InPoll;
 use crate::crypto::hash::Digest;
-use crate::election::ballot::{Ballot, tracker};
+use crate::election::ballot::Ballot;
 use crate::flows::casting::cast::{self, Incoming};
 use crate::flows::{Error, Refusal};
 
@@ -69,9 +69,9 @@ async fn cast_ballot(call: Call, path: PathParams<InPoll>, body: Body<NewBallot,
             return Err(Refusal::BallotOfAnother.into());
         }
         let digest = Digest::of(ballot.as_bytes());
-        let tracker = tracker(ballot.as_bytes());
+        let tracker = digest.to_base64();
         let incoming = Incoming { session: claims.sid, credential: read.credential, digest, ballot };
-        let receipt = call.ballot_queue()?.cast(ready, incoming, hints).await?;
+        let receipt = call.ballot_queue()?.cast(ready, incoming, read, hints).await?;
         reply::json(201, &Receipt { receipt, tracker })
     };
     let done: Result<_, Failure> = done.await;
