@@ -1,5 +1,6 @@
 //! What holds for whole archives. `mini.bel` was made by the independent tool (3.3, with single and threshold trustees).
 
+mod samples;
 mod tampered;
 
 use std::io::{self, Read};
@@ -10,46 +11,7 @@ use super::member::{Member, MemberName, Members, write_member};
 use super::*;
 use crate::crypto::hash::Digest;
 use crate::election::count::Count;
-
-const MINI: &[u8] = include_bytes!("../../../tests/vectors/archives/mini.bel");
-
-const SETUP: SetupFiles<'_> = SetupFiles { election: b"{}", trustees: b"[]", credentials: b"[]" };
-
-fn time() -> Timestamp {
-    Timestamp::new(1_795_375_819).unwrap()
-}
-
-/// An archive with every kind of event. Trustees and credentials have the same bytes, as have two of the ballots.
-fn ours() -> Vec<u8> {
-    let mut writer = Writer::create(Vec::new(), time(), SETUP).unwrap();
-    writer.ballot(b"one").unwrap();
-    writer.ballot(&[b'2'; 512]).unwrap();
-    writer.ballot(b"one").unwrap();
-    writer.end_ballots().unwrap();
-    writer.encrypted_tally(b"[[]]", 2, Count(1 << 30)).unwrap();
-    writer.partial_decryption(b"first", 1).unwrap();
-    writer.partial_decryption(b"", 2).unwrap();
-    writer.result(b"{\"result\":[]}").unwrap();
-    writer.into_inner()
-}
-
-fn faults(bytes: &[u8]) -> Vec<ArchiveFault> {
-    Reader::new(bytes).flat_map(|entry| entry.faults).collect()
-}
-
-fn is_faulty(bytes: &[u8]) -> bool {
-    Reader::new(bytes).any(|entry| !entry.faults.is_empty())
-}
-
-/// Where the archive may end: behind each event.
-fn event_ends(bytes: &[u8]) -> Vec<u64> {
-    let mut reader = Reader::new(bytes);
-    let mut ends = Vec::new();
-    while reader.next().is_some() {
-        ends.push(reader.bytes_read());
-    }
-    ends
-}
+use samples::{MINI, SETUP, event_ends, faults, is_faulty, ours, time};
 
 fn rewrite(bytes: &[u8]) -> Vec<u8> {
     let mut reader = Reader::new(bytes);
@@ -114,46 +76,6 @@ fn entries_say_where_and_what() {
     assert_eq!(content(7).payload, Payload::PartialDecryption { partial_decryption: Some(Vec::new()), owner: Some(2) });
     let Payload::EncryptedTally { sized: Some(sized), .. } = &content(5).payload else { panic!() };
     assert_eq!((sized.num_tallied, sized.total_weight), (2, Count(1 << 30)));
-}
-
-#[test]
-fn every_flipped_bit_is_noticed() {
-    let mut archive = ours();
-    for at in 0..archive.len() {
-        for bit in 0..8 {
-            archive[at] ^= 1 << bit;
-            assert!(is_faulty(&archive), "byte {at}, bit {bit}");
-            archive[at] ^= 1 << bit;
-        }
-    }
-}
-
-#[test]
-fn every_flipped_byte_of_a_real_archive_is_noticed() {
-    let mut archive = MINI.to_vec();
-    for at in 0..archive.len() {
-        archive[at] ^= 1 << (at % 8);
-        assert!(is_faulty(&archive), "byte {at}");
-        archive[at] ^= 1 << (at % 8);
-    }
-}
-
-#[test]
-fn every_truncation_is_noticed() {
-    for archive in [MINI, &ours()] {
-        let ends = event_ends(archive);
-        for length in 0..archive.len() {
-            let found = faults(&archive[..length]);
-            if ends.contains(&(length as u64)) {
-                assert_eq!(found, [], "{length}");
-            } else if length == 1024 {
-                // The head alone: no byte is wrong, but there is no election.
-                assert_eq!(found, [ArchiveFault::NoSetup { offset: 1024 }]);
-            } else {
-                assert!(found.iter().any(|fault| fault.class() == FaultClass::Bytes), "{length}: {found:?}");
-            }
-        }
-    }
 }
 
 #[test]
