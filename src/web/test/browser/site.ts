@@ -65,7 +65,7 @@ const QUIET = ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-b
 function settings(more: readonly string[] = []) {
   if (!executable) throw new Error('there is no chromium; its path can be given as CHROMIUM');
   // A browser that runs as root cannot have its sandbox; nothing but our own pages is opened.
-  return { executablePath: executable, chromiumSandbox: process.getuid?.() !== 0, args: [...QUIET, ...more] };
+  return { executablePath: executable, chromiumSandbox: process.getuid?.() !== 0, args: [...QUIET, '--js-flags=--min-semi-space-size=16 --single-threaded-gc --no-maglev', ...more] };
 }
 
 export const launch = (): Promise<Browser> => chromium.launch(settings());
@@ -166,7 +166,11 @@ export async function axeViolations(page: Page): Promise<string[]> {
   // A screen that is loaded on demand may not be there yet.
   await page.locator('h1').first().waitFor({ state: 'attached' });
   // The pages' policy refuses a script that is put into the page, but not one that the browser itself runs.
-  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe);
+  if (!(await page.evaluate(() => 'axe' in window))) {
+    // `page.evaluate` would wrap and copy its 600 kB several times.
+    const session = await page.context().newCDPSession(page);
+    await session.send('Runtime.evaluate', { expression: axe });
+  }
   return page.evaluate(async () => {
     const { violations } = await (window as unknown as { axe: typeof import('axe-core') }).axe.run(document, {
       runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'],
