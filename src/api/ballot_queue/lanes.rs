@@ -8,7 +8,7 @@ use std::sync::{Mutex, PoisonError};
 use governor::{DefaultKeyedRateLimiter, Quota, RateLimiter};
 
 /// A poll's id and a credential.
-type Key = (String, String);
+pub(super) type Key = (String, String);
 
 /// Ballots per minute for one credential, including refused ones.
 const PER_MINUTE: u32 = 20;

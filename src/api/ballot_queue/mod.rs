@@ -6,14 +6,14 @@
 //! enough. That is why there is a queue instead of one task per request. A checker waits for its batch to fill only while
 //! many people vote at once.
 
+mod flights;
 mod lanes;
 mod polls;
 mod queue;
 mod work;
 
-use std::collections::HashSet;
 use std::fmt;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::thread::JoinHandle;
 
 use actix_web::web;
@@ -27,6 +27,7 @@ use crate::election::ballot::hints::HintedBallot;
 use crate::flows::Refusal;
 use crate::flows::casting::Ready;
 use crate::flows::casting::cast::Incoming;
+use flights::Flights;
 use lanes::Lanes;
 use polls::Polls;
 use queue::Queue;
@@ -60,13 +61,7 @@ struct Shared {
     /// Signals that new ballots were logged, so that their voters can be notified.
     to_tell: Queue<()>,
     /// Credentials with a ballot in progress, so that one voter cannot fill the queue.
-    in_flight: Mutex<HashSet<(String, String)>>,
-}
-
-impl Shared {
-    fn count_in_flight(&self) -> usize {
-        self.in_flight.lock().unwrap_or_else(PoisonError::into_inner).len()
-    }
+    in_flight: Flights,
 }
 
 /// The threads that check and log ballots.
@@ -91,7 +86,7 @@ impl BallotQueue {
             to_check: Queue::new(MOST),
             to_write: Queue::new(MOST.saturating_mul(2)),
             to_tell: Queue::new(1),
-            in_flight: Mutex::default(),
+            in_flight: Flights::default(),
         });
         let checkers = std::thread::available_parallelism().map_or(1, usize::from);
         let mut threads = Vec::new();
@@ -127,8 +122,8 @@ impl BallotQueue {
         if !self.shared.lanes.may_cast(&key) {
             return Err(Code::TooMany.into());
         }
-        let flight = Flight::begin(&self.shared, key).ok_or(Refusal::CastInFlight)?;
-        let hints = hints.filter(|_| !self.shared.lanes.is_slow(&flight.key));
+        let _flight = self.shared.in_flight.begin(key.clone()).ok_or(Refusal::CastInFlight)?;
+        let hints = hints.filter(|_| !self.shared.lanes.is_slow(&key));
         let (answer, answered) = oneshot::channel();
         if self.shared.to_check.push(Job { ready, incoming, parsed, hints, answer }).is_err() {
             return Err(Code::Busy.into());
@@ -151,24 +146,5 @@ impl Drop for BallotQueue {
         if let Some(writer) = writer {
             let _ = writer.join();
         }
-    }
-}
-
-/// Marks a credential as having a ballot in progress, until dropped.
-struct Flight<'s> {
-    shared: &'s Shared,
-    key: (String, String),
-}
-
-impl<'s> Flight<'s> {
-    fn begin(shared: &'s Shared, key: (String, String)) -> Option<Self> {
-        let mut flying = shared.in_flight.lock().unwrap_or_else(PoisonError::into_inner);
-        flying.insert(key.clone()).then_some(Self { shared, key })
-    }
-}
-
-impl Drop for Flight<'_> {
-    fn drop(&mut self) {
-        self.shared.in_flight.lock().unwrap_or_else(PoisonError::into_inner).remove(&self.key);
     }
 }

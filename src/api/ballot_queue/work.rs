@@ -14,7 +14,7 @@ use crate::flows::{Error, Refusal, log};
 
 /// Ballots checked together. Larger batches gain little and delay the first ballot.
 const BATCH: usize = 32;
-/// With so many ballots in progress the processors have other work, and a checker waits for its batch to fill.
+/// With at least this many ballots in progress the processors have other work, and a checker waits for its batch to fill.
 const CROWD: usize = 16;
 /// How long it waits. Each batch costs two transactions and a weighted sum, however small it is.
 const GATHER: Duration = Duration::from_millis(10);
@@ -43,7 +43,7 @@ fn answer_all(jobs: Vec<Job>, what: impl Fn() -> Failure) {
 
 /// Checks queued ballots until the queue is closed.
 pub(super) fn check(shared: &Shared) {
-    let patience = || if shared.count_in_flight() >= CROWD { GATHER } else { Duration::ZERO };
+    let patience = || if shared.in_flight.count() >= CROWD { GATHER } else { Duration::ZERO };
     while let Some(jobs) = shared.to_check.gather(BATCH, patience, same_poll) {
         let jobs = answer_unchecked(shared, jobs);
         let (hinted, compact): (Vec<Job>, Vec<Job>) = jobs.into_iter().partition(|job| job.hints.is_some());

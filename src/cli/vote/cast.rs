@@ -21,7 +21,7 @@ const PAUSES: [u64; 7] = [1, 2, 4, 8, 15, 30, 30];
 
 /// Whether the same request may succeed later: nobody answered, or the service was not able to.
 fn is_passing(refused: &Refused) -> bool {
-    matches!(refused.code.as_str(), "" | "busy" | "too_many_requests" | "internal")
+    matches!(refused.code.as_str(), "" | "busy" | "cast_in_flight" | "too_many_requests" | "internal")
 }
 
 /// The receipt of the ballot with this tracker; `None` if the log has no such ballot.

@@ -116,6 +116,22 @@ stories! {
         open.keeps(&open.promise(&first));
     }
 
+    fn a_ballot_that_is_sent_several_times_at_once_counts_once_and_holds_nobody_up(server) {
+        let open = Open::new(server, 3);
+        let ready = ready(&open);
+        let ((token, ballot, hints), together) = (&ready[0], std::sync::Barrier::new(8));
+        let send = || {
+            together.wait();
+            open.cast(token, ballot, Some(hints))
+        };
+        let answers = std::thread::scope(|scope| [(); 8].map(|()| scope.spawn(send)).map(|sent| sent.join().unwrap()));
+        let (taken, refused): (Vec<_>, Vec<_>) = answers.into_iter().partition(|answer| answer.status == 201);
+        for answer in refused {
+            assert!(answer.status == 409 && answer.text.contains("cast_in_flight"), "{} {}", answer.status, answer.text);
+        }
+        all_is_well(&open, &ready, &BTreeMap::from([(0, taken.into_iter().next().unwrap().ok(201))]));
+    }
+
     fn slow_clients_hold_nobody_up(server) {
         let open = Open::new(server, 3);
         let ready = ready(&open);

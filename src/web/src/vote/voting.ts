@@ -437,8 +437,10 @@ async function sendBallot(): Promise<void> {
       return replaceSession();
     }
     const retry = (): Promise<void> => attempt(sendBallot, sendBallot);
+    // In flight: an earlier attempt has arrived and is still being checked.
+    const isBusy = reason.status === 429 || reason.status >= 500 || reason.code === 'cast_in_flight';
     if (reason.status === 0) state.trouble = { code: 'unknown_fate', refused: reason, retry };
-    else if (reason.status === 429 || reason.status >= 500) state.trouble = { code: 'sending_busy', refused: reason, retry };
+    else if (isBusy) state.trouble = { code: 'sending_busy', refused: reason, retry };
     else return stop(reason, retry);
     state.screen = 'trouble';
   }

@@ -295,6 +295,12 @@ const OFTEN = {
   headers: { 'Retry-After': '240' },
   body: JSON.stringify({ type: 'about:blank', title: '请求太频繁', status: 429, code: 'too_many_requests', instance: 'urn:uuid:0190a1b2-0000-7000-8000-000000000000' }),
 };
+/** What the service says while it checks the same voter's earlier attempt. */
+const IN_FLIGHT = {
+  status: 409,
+  contentType: 'application/problem+json',
+  body: JSON.stringify({ type: 'about:blank', title: '您的选票正在处理，请稍等', status: 409, code: 'cast_in_flight' }),
+};
 
 it('busy: before anything is chosen, and with a ballot on its way', async () => {
   for (const [answer, name] of [
@@ -317,7 +323,7 @@ it('busy: before anything is chosen, and with a ballot on its way', async () => 
       },
     );
   }
-  for (const answer of [BUSY, OFTEN]) {
+  for (const answer of [BUSY, OFTEN, IN_FLIGHT]) {
     const voter = await openSlip(browser, voting.slip(4));
     const { page } = voter;
     await recogniseByDigits(voter, lastFour(4));
