@@ -50,13 +50,16 @@ impl<T> Queue<T> {
     pub(super) fn gather(&self, most: usize, patience: impl Fn() -> Duration, belong: impl Fn(&T, &T) -> bool) -> Option<Vec<T>> {
         let _turn = self.turn.lock().unwrap_or_else(PoisonError::into_inner);
         let state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
-        let lacks = |count: usize| move |state: &mut State<T>| state.waiting.len() < count && !state.closed;
-        let state = self.changed.wait_while(state, lacks(1)).unwrap_or_else(PoisonError::into_inner);
-        let (mut state, _) =
-            self.changed.wait_timeout_while(state, patience(), lacks(most)).unwrap_or_else(PoisonError::into_inner);
-        let first = state.waiting.front()?;
-        let more = state.waiting.iter().take(most).skip(1).take_while(|next| belong(first, next)).count();
-        Some(state.waiting.drain(..=more).collect())
+        let is_idle = |state: &mut State<T>| state.waiting.is_empty() && !state.closed;
+        let state = self.changed.wait_while(state, is_idle).unwrap_or_else(PoisonError::into_inner);
+        let count = |State { waiting, .. }: &State<T>| {
+            waiting.front().map_or(0, |first| waiting.iter().take(most).take_while(|next| belong(first, next)).count().max(1))
+        };
+        // Behind an item that does not belong to it, a batch cannot grow.
+        let can_grow = |state: &mut State<T>| !state.closed && state.waiting.len() < most && count(state) == state.waiting.len();
+        let (mut state, _) = self.changed.wait_timeout_while(state, patience(), can_grow).unwrap_or_else(PoisonError::into_inner);
+        let count = count(&state);
+        (count > 0).then(|| state.waiting.drain(..count).collect())
     }
 
     /// Closes the queue: nothing more can be added, but waiting items are still handed out.
@@ -85,7 +88,7 @@ mod tests {
     }
 
     #[test]
-    fn gathering_ends_with_a_full_batch_with_the_patience_or_with_the_queue() {
+    fn gathering_ends_when_the_batch_cannot_grow_or_the_patience_is_over() {
         let queue = Queue::new(5);
         let gather = |patience: Duration, meanwhile: &(dyn Fn() + Sync)| {
             queue.push(1).unwrap();
@@ -94,11 +97,13 @@ mod tests {
                     scope.spawn(meanwhile);
                     patience
                 };
-                queue.gather(3, begin, |_, _| true)
+                queue.gather(3, begin, |_, next| *next > 0)
             })
         };
         assert_eq!(gather(Duration::MAX, &|| (2..=3).for_each(|n| queue.push(n).unwrap())), Some(vec![1, 2, 3]));
         assert_eq!(gather(Duration::from_millis(1), &|| ()), Some(vec![1]));
+        assert_eq!(gather(Duration::MAX, &|| queue.push(0).unwrap()), Some(vec![1]));
+        assert_eq!(queue.take(3, |_, _| true), Some(vec![0]));
         assert_eq!(gather(Duration::MAX, &|| queue.close()), Some(vec![1]));
     }
 }
