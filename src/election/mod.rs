@@ -5,15 +5,15 @@
 //!
 //! # Reading order for an auditor
 //!
-//! These 29 files carry the argument. The others contain formats, limits and reports; read them when a question leads there.
+//! These 30 files carry the argument. The others contain formats, limits and reports; read them when a question leads there.
 //!
 //! 1. All questions that the audit asks, and where each is answered: `record/check.rs`; `record/audit/mod.rs`, `setup.rs`,
 //!    `votes.rs`, `rebuild.rs` and `count.rs`; `audit/run.rs` for a single archive.
 //! 2. Which ballots count: `log/leaf.rs`, `log/tree.rs`, `log/stage.rs`, `log/replay.rs`.
 //! 3. What a ballot proves, how ballots are added, and who decrypts the sum: `ballot/mod.rs`, `ballot/claims.rs`,
 //!    `ballot/check.rs`; `ballot_box.rs`; `trustees.rs`; `tally.rs`.
-//! 4. The cryptography below: `group.rs`, `hash.rs`, `elgamal.rs`, `proof.rs`, `signature.rs`, `decryption.rs`, `strong.rs` and
-//!    `threshold.rs` in `src/crypto`.
+//! 4. The cryptography below: `group.rs`, `hash.rs`, `elgamal.rs`, `proof.rs`, `arithmetic.rs`, `signature.rs`, `decryption.rs`,
+//!    `strong.rs` and `threshold.rs` in `src/crypto`. Read `avx512/` too, unless you build without it, as `arithmetic.rs` says.
 //! 5. Who is elected and what is carried by these numbers: `outcome/majority.rs`, `committee.rs`, `matter.rs` and `turnout.rs`.
 //!
 //! # What the audit does not use

@@ -53,7 +53,7 @@ impl Arithmetic for Vectors {
     }
 
     fn encode_commitments(self, y: &PublicBase, branches: &[Branch<'_>]) -> Vec<Encoding> {
-        // It fails only if a point does not decode from its own encoding.
+        // No input makes it fail. Should a change to the code do so, the library decides.
         encode_commitments(self.0, y, branches).unwrap_or_else(|| Library.encode_commitments(y, branches))
     }
 }
@@ -137,8 +137,8 @@ kernel! {
                 let (c, t) = (scalars(|branch| branch.proof.challenge), scalars(|branch| branch.proof.response));
                 let shift = scalars(|branch| -(branch.proof.challenge * Scalar::from(branch.value)));
                 // A = t·G + c·alpha, and B = t·y + c·(beta − value·G).
-                commitments.push(alpha.combine(&c, &[(&generator, t)]));
-                commitments.push(beta.combine(&c, &[(&key, t), (&generator, shift)]));
+                commitments.push(alpha.combine(&c, &[(&generator, t)])?);
+                commitments.push(beta.combine(&c, &[(&key, t), (&generator, shift)])?);
                 rounds.push(round);
             }
         }

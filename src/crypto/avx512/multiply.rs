@@ -8,8 +8,8 @@ use std::arch::x86_64::{
 use super::curve::{Coordinates, Points, load_fields, negate, store_fields};
 use super::field::{Bytes, Field, load_words};
 
-/// `scalar` plus the number whose bytes are all `half`. If that has half the base as each digit, the digits of the sum less half the base
-/// are signed digits of `scalar`. A scalar is below 2^253, so the sum fits.
+/// Adds `half` to each byte of `scalar`, with carries. Taking half the base off each digit of the result gives the scalar's signed digits.
+/// A scalar is below 2^253, so the sum fits.
 fn add_halves(scalar: &Bytes, half: u8) -> Bytes {
     let (mut sum, halves) = (*scalar, u128::from_le_bytes([half; 16]));
     if let ([low, high], _) = sum.as_chunks_mut() {
@@ -88,9 +88,9 @@ impl SharedPoints {
         }
     }
 
-    /// `scalar·point + Σ factor·base` in each lane.
+    /// `scalar·point + Σ factor·base` in each lane. `None` would be an index outside its table.
     #[target_feature(enable = "avx512ifma,avx512dq")]
-    pub(super) fn combine(&self, scalars: &[Bytes; 8], bases: &[(&FixedBase, [Bytes; 8])]) -> Points {
+    pub(super) fn combine(&self, scalars: &[Bytes; 8], bases: &[(&FixedBase, [Bytes; 8])]) -> Option<Points> {
         let digits = split_digits(scalars);
         let bases = bases.iter().filter(|(_, factors)| *factors != [[0; 32]; 8]);
         let bases: Vec<_> = bases.map(|(base, factors)| (base, factors.map(|factor| add_halves(&factor, 0x80)))).collect();
@@ -98,15 +98,15 @@ impl SharedPoints {
         for place in (0..16).rev() {
             sum.double(if place == 15 { 0 } else { 4 });
             for (multiples, digits) in self.0.iter().zip(&digits) {
-                multiples.add_to(&mut sum, digits.get(place).copied().unwrap_or(splat(0)));
+                multiples.add_to(&mut sum, *digits.get(place)?);
             }
             if place % 2 == 0 {
                 for (base, factors) in &bases {
-                    base.add_to(&mut sum, factors, place / 2);
+                    base.add_to(&mut sum, factors, place / 2)?;
                 }
             }
         }
-        sum
+        Some(sum)
     }
 }
 
@@ -137,17 +137,18 @@ impl FixedBase {
 
     /// Adds the multiples for one byte of each word. The bytes of `factors`, less 128, are signed digits.
     #[target_feature(enable = "avx512ifma,avx512dq")]
-    fn add_to(&self, sum: &mut Points, factors: &[Bytes; 8], place: usize) {
+    fn add_to(&self, sum: &mut Points, factors: &[Bytes; 8], place: usize) -> Option<()> {
         for (table, index) in self.0.iter().zip((place..32).step_by(8)) {
             let (mut entries, mut negative) = ([&[[0; 32]; 4]; 8], 0);
             for (entry, factor) in entries.iter_mut().zip(factors).rev() {
-                let byte = factor.get(index).copied().unwrap_or(128);
-                *entry = table.get(usize::from(byte.abs_diff(128))).unwrap_or(entry);
+                let byte = *factor.get(index)?;
+                *entry = table.get(usize::from(byte.abs_diff(128)))?;
                 negative = negative << 1 | u8::from(byte < 128);
             }
             let mut summands = load_fields(entries);
             negate(&mut summands, negative);
             sum.add(&summands);
         }
+        Some(())
     }
 }

@@ -28,7 +28,7 @@ pub fn check_listed(election: &Election, credentials: &CredentialList, bytes: &[
     ballot.finish(proved)
 }
 
-/// Ballots whose proofs are checked together: as many as a vector has lanes, so that each claim fills one.
+/// Ballots whose proofs are checked together: eight, so that the same ciphertext of each ballot fills a vector's lanes.
 const TOGETHER: usize = 8;
 
 /// What [`check_listed`] gives for each ballot, on all processors. The points of all ballots are decoded together.

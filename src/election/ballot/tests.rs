@@ -116,6 +116,8 @@ enum Fault {
     FalseProof(usize),
     /// An encryption of 2 is added to a choice and the ballot signed again.
     TwoVotes(usize),
+    /// The alpha of a choice becomes the identity and the ballot is signed again.
+    NotHidden(usize),
 }
 
 fn fault() -> impl Strategy<Value = Fault> {
@@ -131,6 +133,7 @@ fn fault() -> impl Strategy<Value = Fault> {
         "[A-Za-z0-9+/=]{0,40}".prop_map(Fault::HintsGarbage),
         any::<usize>().prop_map(Fault::FalseProof),
         any::<usize>().prop_map(Fault::TwoVotes),
+        any::<usize>().prop_map(Fault::NotHidden),
     ]
 }
 
@@ -192,6 +195,14 @@ fn spoil(election: &Election, good: &[u8], other_hints: &Hints, seed: u8, fault:
             ballot = sign_again(&mut parsed, seed);
             hints = Hints::of_ballot(election, &ballot).unwrap();
         }
+        Fault::NotHidden(at) => {
+            let mut parsed = Ballot::parse(good).unwrap();
+            let choices = &mut parsed.answers[0].choices;
+            let count = choices.len();
+            choices[at % count].alpha = Point::identity().encode();
+            ballot = sign_again(&mut parsed, seed);
+            hints = Hints::of_ballot(election, &ballot).unwrap();
+        }
         Fault::TwoVotes(at) => {
             let mut parsed = Ballot::parse(good).unwrap();
             let choices = &mut parsed.answers[0].choices;
@@ -246,6 +257,16 @@ proptest! {
         let verdicts = check_batch(&election, &credentials, &batch, &mut ChaCha20Rng::from_seed(weights));
         let ballots: Vec<_> = batch.iter().map(|hinted| hinted.ballot).collect();
         let together = check_all(&election, &credentials, &ballots);
+        #[cfg(feature = "service")]
+        {
+            let parse = |(hinted, verdict): (&HintedBallot<'_>, &hints::Verdict)| {
+                Some((Ballot::parse(hinted.ballot).ok()?, (verdict.ballot.clone().map(drop), verdict.hints)))
+            };
+            let (parsed, expected): (Vec<_>, Vec<_>) = batch.iter().zip(&verdicts).filter_map(parse).unzip();
+            let readable = batch.iter().filter(|hinted| Ballot::parse(hinted.ballot).is_ok());
+            let readable: Vec<_> = readable.copied().zip(&parsed).collect();
+            prop_assert_eq!(hints::admit_batch(&election, &credentials, &readable, &mut ChaCha20Rng::from_seed(weights)), expected);
+        }
         if let Some(vectors) = detect_vectors() {
             prop_assert_eq!(&check_batch_with(vectors, &election, &credentials, &batch, &mut ChaCha20Rng::from_seed(weights)), &verdicts);
             prop_assert_eq!(&check_all_with(vectors, &election, &credentials, &ballots), &together);
@@ -263,6 +284,10 @@ proptest! {
                     prop_assert!(verdict.hints.is_err());
                 }
                 Fault::FalseProof(_) | Fault::TwoVotes(_) => prop_assert!(verdict.ballot.is_err()),
+                Fault::NotHidden(_) => {
+                    let is_named = matches!(verdict.ballot, Err(BallotFault::NotHidden { question: 0, .. }));
+                    prop_assert!(is_named && verdict.hints.is_ok());
+                }
                 Fault::BallotByte(..) | Fault::HintsSwapped(..) => {}
             }
         }
@@ -285,6 +310,24 @@ fn a_point_of_another_order_is_named_among_many_ballots() {
     ballots[6] = sign_again(&mut spoiled, 6);
     expected[6] = Err(BallotFault::Ciphertext { question: 0, choice: 13, fault: NotAPoint::NotPrimeOrder });
     assert_eq!(judge(&ballots), expected);
+}
+
+/// More ballots than are checked together, and one that leaves its group before the proofs.
+#[test]
+fn a_false_proof_is_named_in_its_own_ballot() {
+    let election = election(&[question(3, Some(true), 1, 2)]);
+    let mut ballots: Vec<_> = (0..12).map(|seed| cast(&election, &[marks(3, 1)], seed)).collect();
+    let hints = Hints::of_ballot(&election, &ballots[0]).unwrap();
+    for (at, fault) in [(2, Fault::NotHidden(0)), (5, Fault::FalseProof(1)), (10, Fault::FalseProof(3))] {
+        ballots[usize::from(at)] = spoil(&election, &ballots[usize::from(at)], &hints, at, &fault).0;
+    }
+    let ballots: Vec<_> = ballots.iter().map(Vec::as_slice).collect();
+    let expected: Vec<_> = ballots.iter().map(|ballot| check(&election, ballot)).collect();
+    assert_eq!((0..12).filter(|at| expected[*at].is_err()).collect::<Vec<_>>(), [2, 5, 10]);
+    assert_eq!(check_all(&election, &CredentialList::default(), &ballots), expected);
+    if let Some(vectors) = detect_vectors() {
+        assert_eq!(check_all_with(vectors, &election, &CredentialList::default(), &ballots), expected);
+    }
 }
 
 /// Once the identity as eight times a hint was taken for the ballot's own alpha, and a valid ballot refused.
