@@ -15,7 +15,8 @@ type Limbs = [i64; 5];
 fn limbs() -> impl Strategy<Value = Limbs> {
     let limb = prop_oneof![0..LIMIT, 0..20_i64, LIMB - 20..LIMB + 3, Just(LIMB), Just(LIMIT - 1)];
     let near_p = (LIMB - 20..LIMB + 3).prop_map(|lowest| [lowest, LIMB, LIMB, LIMB, LIMB]);
-    prop_oneof![6 => prop::array::uniform5(limb), 2 => near_p, 1 => Just([LIMIT - 1; 5]), 1 => Just([0; 5])]
+    // Boxed, because sixteen of these would not fit the stack of a debug build.
+    prop_oneof![6 => prop::array::uniform5(limb.boxed()), 2 => near_p, 1 => Just([LIMIT - 1; 5]), 1 => Just([0; 5])].boxed()
 }
 
 fn to_number(limbs: &Limbs) -> BigUint {
