@@ -74,6 +74,22 @@ stories! {
         assert!(page("limit=1")["count"].is_null());
     }
 
+    fn a_voter_is_found_by_the_full_name_only_by_those_who_may_look(server) {
+        let operator = server.operator();
+        let community = operator.founds("湖光小区");
+        let (chair, teller) = (operator.brings(&community, "chair"), operator.brings(&community, "teller"));
+        let version = chair.takes(&community, ROLL.as_bytes());
+        let voters = format!("/api/v1/communities/{community}/roll/versions/{}/voters", version["id"].as_str().unwrap());
+        let found = |person: &Person<'_>, words: &str| all(&person.get(&format!("{voters}?q={}", escaped(words))).ok(200), "number");
+        // The first of these fills the cache, which has masked names only.
+        for (words, by_chair, by_teller) in [("501", "3", "3"), ("王小明", "3", ""), ("李", "2", "2"), ("李五", "", "")] {
+            assert_eq!([found(&chair, words).concat(), found(&teller, words).concat()], [by_chair, by_teller], "{words}");
+        }
+        let first = chair.get(&format!("{voters}?limit=2&count=true")).ok(200);
+        let rest = chair.get(&format!("{voters}?limit=2&count=true&cursor={}", first["next"].as_str().unwrap())).ok(200);
+        assert_eq!(([all(&first, "number"), all(&rest, "number")].concat().concat(), &rest["count"]), ("123".to_owned(), &json!(3)));
+    }
+
     fn claims_are_worked_off_from_a_filter_and_pages_follow_one_another(server) {
         let operator = server.operator();
         let community = operator.founds("湖光小区");
