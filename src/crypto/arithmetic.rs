@@ -15,7 +15,7 @@ pub(crate) trait Arithmetic: Copy + Sync {
     /// [`Encoding::decode_times_eight`] of each. The error is the index of the first that is not on the curve.
     fn decode_times_eight(self, eighths: &[Encoding]) -> Result<Vec<Self::Point>, usize>;
 
-    /// `point` for the rest of the program. `eighth` is what it was decoded from.
+    /// Converts `point` to the library's type. `eighth` is the encoding that it was decoded from.
     fn export(self, point: &Self::Point, eighth: &Encoding) -> Result<Point, NotAPoint>;
 
     fn sum(self, points: &[Self::Point]) -> Self::Point;

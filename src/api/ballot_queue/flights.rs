@@ -21,7 +21,7 @@ impl Flights {
 
     /// `None` if this credential has a ballot in progress already.
     pub(super) fn begin(&self, key: Key) -> Option<Flight<'_>> {
-        // A `Flight` must not be made unless it is returned: dropping it would end the other one.
+        // Make a `Flight` only for the first ballot: dropping a second one would remove the first one's mark.
         let is_first = self.lock().insert(key.clone());
         if is_first { Some(Flight { flights: self, key }) } else { None }
     }

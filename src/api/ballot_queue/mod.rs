@@ -39,7 +39,7 @@ const MOST: usize = 2048;
 struct Job {
     ready: Arc<Ready>,
     incoming: Incoming,
-    /// What its bytes say.
+    /// The ballot as the route parsed it, so that the checker need not parse it again.
     parsed: Ballot,
     hints: Option<String>,
     answer: oneshot::Sender<Result<String, Failure>>,

@@ -55,7 +55,7 @@ impl<T> Queue<T> {
         let count = |State { waiting, .. }: &State<T>| {
             waiting.front().map_or(0, |first| waiting.iter().take(most).take_while(|next| belong(first, next)).count().max(1))
         };
-        // Behind an item that does not belong to it, a batch cannot grow.
+        // A batch can grow only while every waiting item belongs to it.
         let can_grow = |state: &mut State<T>| !state.closed && state.waiting.len() < most && count(state) == state.waiting.len();
         let (mut state, _) = self.changed.wait_timeout_while(state, patience(), can_grow).unwrap_or_else(PoisonError::into_inner);
         let count = count(&state);

@@ -26,7 +26,7 @@ pub(super) fn sum_weighted(scalars: &[&Bytes], points: impl Iterator<Item = Coor
 /// Summands with their factors, the greatest first. None has the factor 0.
 type Lane<'s> = Vec<(u8, &'s Coordinates)>;
 
-/// Each summand with this byte of its scalar. A counting sort: comparing would take half as long as adding.
+/// Each summand with this byte of its scalar. A counting sort, because it runs 32 times for each sum.
 fn sort_by_byte<'s>(scalars: &[&Bytes], summands: &'s [Coordinates], index: usize) -> Lane<'s> {
     let read = |scalar: &Bytes| scalar.get(index).copied().unwrap_or(0);
     // First how many have each factor, then where the next of them goes.
@@ -40,7 +40,7 @@ fn sort_by_byte<'s>(scalars: &[&Bytes], summands: &'s [Coordinates], index: usiz
     for place in places.iter_mut().rev() {
         (*place, end) = (end, end.wrapping_add(*place));
     }
-    // Those with the factor 0 fall behind the end.
+    // The places for the factor 0 begin at the lane's end, so those summands are left out.
     let mut lane = vec![(0, &IDENTITY); places[0]];
     for (scalar, summand) in scalars.iter().zip(summands) {
         let factor = read(scalar);
