@@ -24,7 +24,8 @@ spreadsheet, from 1; with several tables, "sheet" and "table" say which.
   corrected   [{line, column, from, to, code}]: put right, and in
   overlaps    [{voters: [n, n], shared: [name], units: [[unit], [unit]]}]:
               voters that share some of their right holders: a decision is
-              to be recorded; until then they are two
+              to be recorded; until then they are two. Where more than ten
+              share one, each is paired only with the next
   findings    [{finding, ...}]: what else a person should look at
   layouts     [{sheet, heading_line, columns: [{letter, heading, field}]}]
   notes       [{code, check, zh, en}]: what was assumed or left out;

@@ -1,12 +1,12 @@
 //! Builds the roll: rows become units, right holders and voters.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use serde::Serialize;
 
 use super::finding::{Finding, RollFault};
-use super::order;
 use super::row::{AreaBasis, DeveloperHolding, HolderRow, Identity, IdentityKind, UnitAddress, UnitUse};
+use super::{order, related};
 use crate::election::weight::Weight;
 
 /// Which units count as area; from the rule set, frozen with the poll.
@@ -92,7 +92,7 @@ pub struct Roll {
 }
 
 /// The identity of a right holder: the number. Without a number it is the unit and name of the row, so that nothing merges.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 enum Key<'r> {
     Number(&'r String),
     Unknown(&'r String, [&'r String; 3]),
@@ -109,7 +109,7 @@ impl<'r> Key<'r> {
 }
 
 /// Which units are one voter's: the developer's, or those of one set of right holders.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
+#[derive(PartialEq, Eq, PartialOrd, Ord, Hash)]
 enum Owner {
     Developer,
     Holders(Vec<usize>),
@@ -161,7 +161,7 @@ impl Roll {
     /// People and area of all voters, if units counted by this rule.
     pub(super) fn total_by(&self, counting: Counting) -> Weight {
         let (unsold, counted) = (self.find_developers(), self.units.iter().filter(|unit| counting.counts(unit.purpose)));
-        let owners: BTreeSet<Owner> = counted.clone().map(|unit| unit.find_owner(&unsold)).collect();
+        let owners: HashSet<Owner> = counted.clone().map(|unit| unit.find_owner(&unsold)).collect();
         let area = counted.fold(0_u64, |sum, unit| sum.saturating_add(unit.area));
         Weight { people: u64::try_from(owners.len()).unwrap_or(u64::MAX), area }
     }
@@ -175,7 +175,9 @@ impl Roll {
         }
         let mut voters: Vec<(Owner, Vec<usize>)> = owners.into_iter().collect();
         // Units are in order already, so the first position orders the voters.
-        voters.sort_by_key(|(_, units)| units.iter().copied().find(|unit| self.unit_counts(*unit)).or(units.first().copied()));
+        voters.sort_by_cached_key(|(_, units)| {
+            units.iter().copied().find(|unit| self.unit_counts(*unit)).or(units.first().copied())
+        });
         for (owner, units) in voters {
             self.add_voter(owner, units);
         }
@@ -186,8 +188,8 @@ impl Roll {
             let names: BTreeSet<String> = unsold.iter().flatten().filter_map(|holder| self.name(*holder)).collect();
             self.findings.push(Finding::SeveralDevelopers { names: names.into_iter().collect() });
         }
-        self.find_overlaps();
-        self.find_unidentified();
+        self.findings.extend(related::find_overlaps(&self.voters, &self.holders));
+        self.findings.extend(related::find_unidentified(&self.voters, &self.holders));
     }
 
     fn add_voter(&mut self, owner: Owner, units: Vec<usize>) {
@@ -221,46 +223,6 @@ impl Roll {
             self.findings.push(Finding::RepresentativeMissing { voter: number });
         }
         self.voters.push(Voter { number, units, holders, area, developer, representative });
-    }
-
-    /// Only voters that share a holder are compared, so a large roll stays cheap.
-    fn find_overlaps(&mut self) {
-        let mut of_holder: HashMap<usize, Vec<u32>> = HashMap::new();
-        for voter in &self.voters {
-            for holder in &voter.holders {
-                of_holder.entry(*holder).or_default().push(voter.number);
-            }
-        }
-        let mut overlaps: BTreeMap<[u32; 2], BTreeSet<usize>> = BTreeMap::new();
-        for (holder, voters) in &of_holder {
-            for (position, first) in voters.iter().enumerate() {
-                for second in voters.iter().skip(position.saturating_add(1)) {
-                    overlaps.entry([*first, *second]).or_default().insert(*holder);
-                }
-            }
-        }
-        for (voters, shared) in overlaps {
-            let shared = shared.into_iter().filter_map(|holder| self.name(holder)).collect();
-            self.findings.push(Finding::PartialOverlap { voters, shared });
-        }
-    }
-
-    fn find_unidentified(&mut self) {
-        let mut of_name: BTreeMap<&str, BTreeSet<u32>> = BTreeMap::new();
-        let pairs = || self.voters.iter().flat_map(|voter| voter.holders.iter().map(move |holder| (voter, *holder)));
-        for (voter, holder) in pairs() {
-            if let Some(holder) = self.holders.get(holder) {
-                of_name.entry(&holder.name).or_default().insert(voter.number);
-            }
-        }
-        let mut found = Vec::new();
-        for (voter, holder) in pairs().filter(|(voter, _)| !voter.developer) {
-            let Some(holder) = self.holders.get(holder).filter(|holder| holder.identity.is_none()) else { continue };
-            let same = of_name.get(holder.name.as_str()).into_iter().flatten().copied();
-            let same_name = same.filter(|other| *other != voter.number).collect();
-            found.push(Finding::Unidentified { voter: voter.number, name: holder.name.clone(), same_name });
-        }
-        self.findings.extend(found);
     }
 
     fn name(&self, holder: usize) -> Option<String> {
@@ -326,9 +288,14 @@ type Grouped<'a> = Vec<(&'a UnitAddress, Vec<(usize, &'a HolderRow)>)>;
 
 /// The rows of each unit, units in order.
 fn group<'a>(rows: &[&'a HolderRow], faults: &mut Vec<RollFault>) -> Grouped<'a> {
-    let mut units: HashMap<&UnitAddress, Vec<(usize, &HolderRow)>> = HashMap::new();
+    // Units keep the order of their rows, because most rolls are sorted already and sorting them again is then quick.
+    let (mut units, mut places): (Grouped<'a>, _) = (Vec::with_capacity(rows.len()), HashMap::with_capacity(rows.len()));
     for (row, content) in rows.iter().enumerate() {
-        let unit = units.entry(&content.address).or_default();
+        let place = *places.entry(&content.address).or_insert_with(|| {
+            units.push((&content.address, Vec::with_capacity(1)));
+            units.len().saturating_sub(1)
+        });
+        let Some((_, unit)) = units.get_mut(place) else { continue };
         if let Some((first, other)) = unit.first().copied() {
             let differences = [
                 ("use", other.purpose != content.purpose),
@@ -349,12 +316,11 @@ fn group<'a>(rows: &[&'a HolderRow], faults: &mut Vec<RollFault>) -> Grouped<'a>
         }
         unit.push((row, content));
     }
-    let mut units: Grouped<'a> = units.into_iter().collect();
-    units.sort_unstable_by(|(one, _), (other, _)| order::compare(one, other));
+    units.sort_by(|(one, _), (other, _)| order::compare(one, other));
     units
 }
 
-fn holders_of<'r>(rows: &[&'r HolderRow]) -> (Vec<Holder>, BTreeMap<Key<'r>, usize>) {
+fn holders_of<'r>(rows: &[&'r HolderRow]) -> (Vec<Holder>, HashMap<Key<'r>, usize>) {
     let mut holders: BTreeMap<(&String, Key<'r>), Holder> = BTreeMap::new();
     for row in rows {
         let new = || Holder { name: row.name.clone(), identity: row.identity.clone(), guardian: None };
@@ -369,7 +335,7 @@ fn holders_of<'r>(rows: &[&'r HolderRow]) -> (Vec<Holder>, BTreeMap<Key<'r>, usi
     (holders.into_values().collect(), positions)
 }
 
-fn unit(rows: &[(usize, &HolderRow)], positions: &BTreeMap<Key<'_>, usize>) -> Option<Unit> {
+fn unit(rows: &[(usize, &HolderRow)], positions: &HashMap<Key<'_>, usize>) -> Option<Unit> {
     let (_, first) = rows.first()?;
     let mut holders: Vec<(usize, Option<String>)> =
         rows.iter().filter_map(|(_, row)| Some((*positions.get(&Key::of(row))?, row.share.clone()))).collect();

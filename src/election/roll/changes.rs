@@ -62,25 +62,25 @@ impl Roll {
     /// The differences from `older`, by building, stair and room. If there are none, both have the same voters, provided that
     /// they count by the same rule.
     pub fn changes_since(&self, older: &Self) -> Vec<Change> {
-        let find = |roll: &Self, address: &UnitAddress| {
-            let found = roll.units.binary_search_by(|unit| order::compare(&unit.address, address));
-            found.ok().and_then(|position| roll.units.get(position)).cloned()
-        };
-        let addresses = older.units.iter().chain(&self.units).map(|unit| &unit.address);
-        let mut addresses: Vec<&UnitAddress> = addresses.collect();
-        addresses.sort_by(|one, other| order::compare(one, other));
-        addresses.dedup();
+        let (mut old, mut new) = (older.units.iter().peekable(), self.units.iter().peekable());
         let mut changes = Vec::new();
-        for address in addresses {
-            let (before, after) = (find(older, address), find(self, address));
-            let facets = match (&before, &after) {
+        // Both lists are in order.
+        while let Some(address) = [old.peek(), new.peek()]
+            .into_iter()
+            .flatten()
+            .map(|unit| &unit.address)
+            .min_by(|one, other| order::compare(one, other))
+        {
+            let (before, after) = (old.next_if(|unit| unit.address == *address), new.next_if(|unit| unit.address == *address));
+            let facets = match (before, after) {
+                (Some(before), Some(after)) if older.to_plain(before) == self.to_plain(after) => continue,
                 (Some(before), Some(after)) => facets(&older.facts(before), &self.facts(after)),
                 _ => BTreeSet::new(),
             };
             if facets.is_empty() && before.is_some() && after.is_some() {
                 continue;
             }
-            let (before, after) = (before.map(|unit| older.shown(&unit)), after.map(|unit| self.shown(&unit)));
+            let (before, after) = (before.map(|unit| older.shown(unit)), after.map(|unit| self.shown(unit)));
             changes.push(Change { address: address.clone(), before, after, facets });
         }
         changes
@@ -91,6 +91,14 @@ impl Roll {
         let mut names: Vec<String> = holders.map(|holder| masked_name(&holder.name, holder.kind())).collect();
         names.sort();
         Shown { purpose: unit.purpose, area: unit.area, name: names.join("、") }
+    }
+
+    /// A unit with its right holders in the place of their positions. Most units are unchanged, and this shows it sooner than their facts.
+    fn to_plain(&self, unit: &Unit) -> (Unit, Vec<Option<&super::Holder>>) {
+        let holders = unit.holders.iter().map(|(holder, _)| self.holders.get(*holder)).collect();
+        let mut unit = unit.clone();
+        unit.holders.iter_mut().for_each(|(holder, _)| *holder = 0);
+        (unit, holders)
     }
 
     /// All facts of a unit as texts to compare, with holders by identity instead of position.

@@ -54,7 +54,8 @@ pub enum RollFault {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "finding", rename_all = "snake_case")]
 pub enum Finding {
-    /// Two voters share some right holders, but not all. They stay two voters until a recorded decision says otherwise.
+    /// Two voters share some right holders, but not all. They stay two voters until a recorded decision says otherwise. Where more than ten
+    /// voters share a right holder, each is paired with the next only.
     PartialOverlap {
         /// The two voters, the smaller number first.
         voters: [u32; 2],
@@ -67,7 +68,7 @@ pub enum Finding {
         voter: u32,
         /// The name.
         name: String,
-        /// Other voters with a holder of exactly this name.
+        /// Other voters with a holder of exactly this name; the first ten at most.
         same_name: Vec<u32>,
     },
     /// A co-owned unit without a named representative.

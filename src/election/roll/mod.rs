@@ -12,6 +12,7 @@ mod finding;
 mod mask;
 mod order;
 mod publish;
+mod related;
 mod row;
 
 #[cfg(test)]

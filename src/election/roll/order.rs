@@ -15,7 +15,7 @@ enum Part<'t> {
 /// Orders addresses as people do. Addresses that only differ in leading zeros keep an order by their texts.
 pub(super) fn compare(one: &UnitAddress, other: &UnitAddress) -> Ordering {
     let [one, other] = [one, other].map(|address| [&address.building, &address.stair, &address.room]);
-    let mut natural = one.iter().zip(other).map(|(one, other)| parts(one).cmp(parts(other)));
+    let mut natural = one.iter().zip(other).filter(|(one, other)| *one != other).map(|(one, other)| parts(one).cmp(parts(other)));
     natural.find(|order| order.is_ne()).unwrap_or_else(|| one.cmp(&other))
 }
 

@@ -76,6 +76,49 @@ fn a_co_owned_unit_is_one_person_and_overlaps_stay_apart() {
     assert_eq!(roll.findings(), [Finding::PartialOverlap { voters: [1, 2], shared: vec!["张三".into()] }]);
 }
 
+/// Flats that an agency owns together with each buyer.
+fn share_with_agency(flats: u32) -> Vec<HolderRow> {
+    let owners = |flat: u32| [(format!("王{flat}"), flat.to_string()), ("保障房中心".into(), "agency".into())];
+    let rows = |flat| owners(flat).map(|(name, number)| row(&format!("1-1-{flat}"), 8000, &name, person(&number)));
+    (1..=flats).flat_map(rows).collect()
+}
+
+fn list_overlaps(rows: &[HolderRow]) -> Vec<([u32; 2], String)> {
+    let overlap = |finding: &Finding| match finding {
+        Finding::PartialOverlap { voters, shared } => Some((*voters, shared.join("、"))),
+        _ => None,
+    };
+    Roll::build(rows, NO_PARKING).unwrap().findings().iter().filter_map(overlap).collect()
+}
+
+#[test]
+fn ten_voters_with_one_co_owner_are_all_paired_and_more_each_with_the_next() {
+    assert_eq!(list_overlaps(&share_with_agency(10)).len(), 45);
+    for flats in [11, 5000] {
+        let chain: Vec<_> = (1..flats).map(|voter| ([voter, voter + 1], "保障房中心".to_owned())).collect();
+        assert_eq!(list_overlaps(&share_with_agency(flats)), chain);
+    }
+}
+
+#[test]
+fn a_pair_among_many_is_found_by_its_other_co_owner_and_names_both() {
+    let mut rows = share_with_agency(20);
+    rows.push(row("1-1-17", 8000, "王3", person("3")));
+    let found = list_overlaps(&rows);
+    assert_eq!(found.len(), 20);
+    assert!(found.contains(&([3, 17], "保障房中心、王3".into())), "{found:?}");
+}
+
+#[test]
+fn thousands_of_rows_with_one_name_and_no_number_each_name_ten_others() {
+    let rows: Vec<_> = (1..=5000).map(|flat| row(&format!("1-1-{flat}"), 8000, "湖光置业", None)).collect();
+    let roll = Roll::build(&rows, NO_PARKING).unwrap();
+    let finding = |voter, same_name| Finding::Unidentified { voter, name: "湖光置业".into(), same_name };
+    assert_eq!(roll.findings().len(), 5000);
+    assert_eq!(roll.findings()[0], finding(1, (2..=11).collect()));
+    assert_eq!(roll.findings()[4999], finding(5000, (1..=10).collect()));
+}
+
 #[test]
 fn co_owners_need_one_representative() {
     let holder = |at: &str, name, number: &str, representative: Option<&str>| HolderRow {
