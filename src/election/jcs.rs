@@ -7,7 +7,6 @@
 
 use std::borrow::Cow;
 use std::cell::RefCell;
-use std::cmp::Ordering;
 use std::io;
 
 use serde::{Serialize, de::DeserializeOwned};
@@ -38,6 +37,10 @@ impl io::Write for Text<'_> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         self.0.borrow_mut().extend_from_slice(bytes);
         Ok(bytes.len())
+    }
+
+    fn write_all(&mut self, bytes: &[u8]) -> io::Result<()> {
+        self.write(bytes).map(drop)
     }
 
     fn flush(&mut self) -> io::Result<()> {
@@ -154,22 +157,15 @@ fn put_in_order(text: &mut Vec<u8>, members: &[Member]) -> io::Result<()> {
     let Some(begins) = members.first().map(|first| first.begins) else { return Ok(()) };
     let mut named = Vec::with_capacity(members.len());
     for member in members {
-        named.push((name(text.get(member.begins..member.name_ends).unwrap_or_default())?, member));
+        named.push((to_sort_key(text.get(member.begins..member.name_ends).unwrap_or_default())?, member));
     }
-    // RFC 8785, 3.2.3: by UTF-16 code units, which is not the order of the UTF-8 bytes beyond U+FFFF.
-    let order = |(a, _): &(Cow<'_, str>, &Member), (b, _): &(Cow<'_, str>, &Member)| a.encode_utf16().cmp(b.encode_utf16());
-    let pairs = |named: &[(Cow<'_, str>, &Member)], are: Ordering| {
-        named.iter().zip(named.iter().skip(1)).any(|(a, b)| order(a, b) == are)
-    };
-    let sorted = !pairs(&named, Ordering::Greater);
-    if !sorted {
-        named.sort_by(order);
-    }
-    if pairs(&named, Ordering::Equal) {
-        return Err(io::Error::other("a name stands twice"));
-    }
-    if sorted {
+    let ascend = |named: &[(Cow<'_, [u8]>, &Member)]| named.is_sorted_by(|(a, _), (b, _)| a < b);
+    if ascend(&named) {
         return Ok(());
+    }
+    named.sort_by(|(a, _), (b, _)| a.cmp(b));
+    if !ascend(&named) {
+        return Err(io::Error::other("a name stands twice"));
     }
     let mut again = Vec::with_capacity(text.len().saturating_sub(begins));
     for (index, (_, member)) in named.iter().enumerate() {
@@ -183,12 +179,22 @@ fn put_in_order(text: &mut Vec<u8>, members: &[Member]) -> io::Result<()> {
     Ok(())
 }
 
-/// A name as it was before it was escaped.
-fn name(written: &[u8]) -> io::Result<Cow<'_, str>> {
-    Ok(match serde_json::from_slice::<&str>(written) {
-        Ok(plain) => Cow::Borrowed(plain),
-        Err(_) => Cow::Owned(serde_json::from_slice::<String>(written)?),
-    })
+/// Bytes that order names by their UTF-16 code units (RFC 8785, 3.2.3): ASCII as it is, any other unit as 0x80 and its two bytes. So
+/// a plain name is its own key.
+fn to_sort_key(written: &[u8]) -> io::Result<Cow<'_, [u8]>> {
+    if let [b'"', plain @ .., b'"'] = written
+        && plain.iter().all(|byte| byte.is_ascii() && *byte != b'\\')
+    {
+        return Ok(Cow::Borrowed(plain));
+    }
+    let mut key = Vec::new();
+    for unit in serde_json::from_slice::<String>(written)?.encode_utf16() {
+        match unit.to_be_bytes() {
+            [0, ascii @ ..0x80] => key.push(ascii),
+            [high, low] => key.extend([0x80, high, low]),
+        }
+    }
+    Ok(Cow::Owned(key))
 }
 
 fn shape(reason: String) -> JsonFault {
