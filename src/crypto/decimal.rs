@@ -11,28 +11,16 @@ const CHUNK_VALUE: u64 = 10_000_000_000_000_000_000;
 /// The number that `text` writes, little-endian, or `None` unless `text` is one or more ASCII digits without leading zeros
 /// and the number is below 2^256.
 pub(crate) fn parse(text: &str) -> Option<[u8; 32]> {
-    let digits = text.as_bytes();
-    let canonical = match digits {
-        [] => false,
-        [b'0'] => true,
-        [b'0', ..] => false,
-        _ => digits.len() <= 78 && digits.iter().all(u8::is_ascii_digit),
-    };
-    if !canonical {
+    if matches!(text.as_bytes(), [] | [b'0', _, ..]) {
         return None;
     }
+    let mut digits = [b'0'; 80];
+    digits.get_mut(80_usize.checked_sub(text.len())?..)?.copy_from_slice(text.as_bytes());
     let mut limbs = [0_u64; 4];
-    for chunk in digits.chunks(CHUNK) {
-        let mut scale = 1_u64;
-        let mut value = 0_u64;
-        for digit in chunk {
-            scale = scale.wrapping_mul(10);
-            value = value.wrapping_mul(10).wrapping_add(u64::from(digit.wrapping_sub(b'0')));
-        }
-        // 19 digits and 10^19 both fit 64 bits, so neither loop above wraps.
-        let mut carry = value;
+    for eight in digits.as_chunks().0 {
+        let mut carry = parse_eight(*eight)?;
         for limb in &mut limbs {
-            let wide = u128::from(*limb).wrapping_mul(u128::from(scale)).wrapping_add(u128::from(carry));
+            let wide = u128::from(*limb).wrapping_mul(100_000_000).wrapping_add(u128::from(carry));
             (*limb, carry) = split(wide);
         }
         if carry != 0 {
@@ -44,6 +32,19 @@ pub(crate) fn parse(text: &str) -> Option<[u8; 32]> {
         eight.copy_from_slice(&limb.to_le_bytes());
     }
     Some(bytes)
+}
+
+/// The value of eight digits, all handled in one word: a ballot has eight thousand.
+fn parse_eight(digits: [u8; 8]) -> Option<u64> {
+    let ones = u64::from_le_bytes(digits) ^ 0x3030_3030_3030_3030;
+    // A digit is now below 16, and stays so if 6 is added.
+    if (ones | ones.wrapping_add(0x0606_0606_0606_0606)) & 0xf0f0_f0f0_f0f0_f0f0 != 0 {
+        return None;
+    }
+    // Each step joins neighbours; the first digit is the lowest byte.
+    let twos = ones.wrapping_mul(10).wrapping_add(ones >> 8) & 0x00ff_00ff_00ff_00ff;
+    let fours = twos.wrapping_mul(100).wrapping_add(twos >> 16) & 0x0000_ffff_0000_ffff;
+    Some(fours.wrapping_mul(10_000).wrapping_add(fours >> 32) & 0xffff_ffff)
 }
 
 /// The decimal text of a number.
@@ -115,6 +116,15 @@ mod tests {
         let too_large = "115792089237316195423570985008687907853269984665640564039457584007913129639936";
         for wrong in ["", "00", "01", "-1", "+1", "1_0", "0x1", " 1", "1 ", "1.0", "１", too_large, &"9".repeat(79)] {
             assert_eq!(parse(wrong), None, "{wrong}");
+        }
+    }
+
+    #[test]
+    fn every_character_in_every_place_is_a_digit_or_refused() {
+        for (place, character) in (1..30).flat_map(|place| (0..=255).map(move |code| (place, char::from(code)))) {
+            let text = format!("{}{character}{}", "7".repeat(place), "7".repeat(30 - place));
+            let found = parse(&text).map(|bytes| u128::from_le_bytes(bytes[..16].try_into().unwrap()));
+            assert_eq!(found, text.parse().ok(), "{text:?}");
         }
     }
 

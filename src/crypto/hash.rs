@@ -101,17 +101,13 @@ impl FromStr for Digest {
 
 /// 32 bytes from exactly 64 lower-case hexadecimal digits. `hex` would also take upper case.
 pub(crate) fn lower_hex_32(text: &str) -> Option<[u8; 32]> {
-    let read = |digit: u8| match digit {
-        b'0'..=b'9' => digit & 15,
-        b'a'..=b'f' => (digit & 15).wrapping_add(9),
-        _ => 16,
-    };
-    let (mut bytes, mut all_bits) = ([0; 32], 0);
+    // Without a branch, which the processor could not predict. Other characters give some value too, but are not written back.
+    let read = |digit: u8| digit.wrapping_add((digit >> 6).wrapping_mul(9)) & 15;
+    let mut bytes = [0; 32];
     for (byte, &[high, low]) in bytes.iter_mut().zip(text.as_bytes().as_chunks().0) {
         *byte = read(high) << 4 | read(low);
-        all_bits |= read(high) | read(low);
     }
-    (text.len() == 64 && all_bits < 16).then_some(bytes)
+    (write_hex_32(&bytes) == text.as_bytes()).then_some(bytes)
 }
 
 /// The reverse of [`lower_hex_32`]. A ballot's check writes some hundred of these, and `hex` takes several times as long.

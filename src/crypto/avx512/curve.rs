@@ -49,7 +49,7 @@ impl Points {
     }
 
     #[target_feature(enable = "avx512ifma,avx512dq")]
-    pub(super) fn store(&self) -> impl Iterator<Item = Coordinates> + use<> {
+    pub(super) fn store(&self) -> [Coordinates; 8] {
         store_fields([&self.x, &self.y, &self.z, &self.t])
     }
 
@@ -163,7 +163,12 @@ pub(super) fn load_fields([a, b, c, d, e, f, g, h]: [&Coordinates; 8]) -> [Field
 
 /// The reverse of [`load_fields`].
 #[target_feature(enable = "avx512ifma,avx512dq")]
-pub(super) fn store_fields([a, b, c, d]: [&Field; 4]) -> impl Iterator<Item = Coordinates> + use<> {
-    let all = a.to_bytes().into_iter().zip(b.to_bytes()).zip(c.to_bytes()).zip(d.to_bytes());
-    all.map(|(((a, b), c), d)| [a, b, c, d])
+pub(super) fn store_fields([a, b, c, d]: [&Field; 4]) -> [Coordinates; 8] {
+    let (a, b, c, d) = (a.to_bytes(), b.to_bytes(), c.to_bytes(), d.to_bytes());
+    macro_rules! lanes {
+        ($($lane:literal)+) => {
+            [$([a[$lane], b[$lane], c[$lane], d[$lane]]),+]
+        };
+    }
+    lanes!(0 1 2 3 4 5 6 7)
 }

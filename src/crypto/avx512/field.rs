@@ -6,9 +6,9 @@
 //! Where time counts, macros write the limbs out: a release is optimised for size, and would neither unroll loops nor inline much.
 
 use std::arch::x86_64::{
-    __m512i as Vector, __mmask8 as Mask, _mm_cvtsi128_si64, _mm512_add_epi64 as add, _mm512_and_si512 as and,
-    _mm512_castsi512_si128, _mm512_cmpeq_epi64_mask, _mm512_madd52hi_epu64 as add_high, _mm512_madd52lo_epu64 as add_low,
-    _mm512_mask_blend_epi64 as blend, _mm512_or_si512 as or, _mm512_permutexvar_epi64, _mm512_set1_epi64 as splat,
+    __m256i, __m512i as Vector, __mmask8 as Mask, _mm256_extract_epi64 as word, _mm512_add_epi64 as add, _mm512_and_si512 as and,
+    _mm512_cmpeq_epi64_mask, _mm512_extracti64x4_epi64, _mm512_madd52hi_epu64 as add_high, _mm512_madd52lo_epu64 as add_low,
+    _mm512_mask_blend_epi64 as blend, _mm512_or_si512 as or, _mm512_permutex2var_epi64 as pick, _mm512_set1_epi64 as splat,
     _mm512_setr_epi64, _mm512_slli_epi64 as left, _mm512_srli_epi64 as right, _mm512_sub_epi64 as sub, _mm512_test_epi64_mask,
 };
 
@@ -269,24 +269,54 @@ fn times_19(number: Vector) -> Vector {
 #[target_feature(enable = "avx512ifma,avx512dq")]
 pub(super) fn load_words([a, b, c, d, e, f, g, h]: [&Bytes; 8]) -> [Vector; 4] {
     let read = |number: &Bytes, index| number.as_chunks().0.get(index).copied().map_or(0, i64::from_le_bytes);
-    macro_rules! words {
-        ($($i:literal)+) => {
-            [$(_mm512_setr_epi64(read(a, $i), read(b, $i), read(c, $i), read(d, $i), read(e, $i), read(f, $i), read(g, $i), read(h, $i))),+]
+    // The compiler makes two loads of this.
+    macro_rules! load_two {
+        ($a:ident $b:ident) => {
+            _mm512_setr_epi64(
+                read($a, 0),
+                read($a, 1),
+                read($a, 2),
+                read($a, 3),
+                read($b, 0),
+                read($b, 1),
+                read($b, 2),
+                read($b, 3),
+            )
         };
     }
-    words!(0 1 2 3)
+    deal(deal([load_two!(a b), load_two!(c d), load_two!(e f), load_two!(g h)]))
 }
 
 /// The reverse of [`load_words`].
 #[target_feature(enable = "avx512ifma,avx512dq")]
 fn store_words(words: [Vector; 4]) -> [Bytes; 8] {
-    let mut numbers = [[0; 32]; 8];
-    for (number, lane) in numbers.iter_mut().zip(0..8) {
-        for (bytes, word) in number.as_chunks_mut().0.iter_mut().zip(&words) {
-            *bytes = _mm_cvtsi128_si64(_mm512_castsi512_si128(_mm512_permutexvar_epi64(splat(lane), *word))).to_le_bytes();
-        }
+    let [ab, cd, ef, gh] = deal(deal(deal(words)));
+    macro_rules! store {
+        ($($pair:ident $half:literal),+) => {
+            [$(store_half(_mm512_extracti64x4_epi64::<$half>($pair))),+]
+        };
     }
-    numbers
+    store!(ab 0, ab 1, cd 0, cd 1, ef 0, ef 1, gh 0, gh 1)
+}
+
+/// Of 32 words, first those at even places, then those at odd places. That rotates the five bits of each word's place to the right. So
+/// twice turns eight numbers of four words into four words of eight numbers, and three times more turns them back.
+#[inline]
+#[target_feature(enable = "avx512ifma,avx512dq")]
+fn deal([a, b, c, d]: [Vector; 4]) -> [Vector; 4] {
+    let (even, odd) = (_mm512_setr_epi64(0, 2, 4, 6, 8, 10, 12, 14), _mm512_setr_epi64(1, 3, 5, 7, 9, 11, 13, 15));
+    [pick(a, even, b), pick(c, even, d), pick(a, odd, b), pick(c, odd, d)]
+}
+
+#[inline]
+#[target_feature(enable = "avx512ifma,avx512dq")]
+fn store_half(words: __m256i) -> Bytes {
+    let mut number = [0; 32];
+    if let [a, b, c, d] = number.as_chunks_mut().0 {
+        (*a, *b) = (word::<0>(words).to_le_bytes(), word::<1>(words).to_le_bytes());
+        (*c, *d) = (word::<2>(words).to_le_bytes(), word::<3>(words).to_le_bytes());
+    }
+    number
 }
 
 #[cfg(test)]

@@ -79,7 +79,7 @@ kernel! {
         for group in group_encodings(eighths) {
             let mut points = Points::decode(&group).map_err(|lane| all.len().saturating_add(lane.try_into().unwrap_or(0)))?;
             points.double(3);
-            all.extend(points.store());
+            all.extend_from_slice(&points.store());
         }
         all.truncate(eighths.len());
         Ok(all)
@@ -93,7 +93,7 @@ kernel! {
         for point in points {
             sum.add(&Points::load(&[*point; 8]).prepare());
         }
-        sum.store().next().unwrap_or(IDENTITY)
+        sum.store()[0]
     }
 }
 
@@ -107,7 +107,7 @@ kernel! {
 kernel! {
     fn weighted_sum(_proof: Avx512, terms: &[(Scalar, &Coordinates)]) -> Coordinates {
         let scalars: Vec<&Bytes> = terms.iter().map(|(scalar, _)| scalar.as_bytes()).collect();
-        sum_weighted(&scalars, terms.iter().map(|(_, point)| **point)).store().next().unwrap_or(IDENTITY)
+        sum_weighted(&scalars, terms.iter().map(|(_, point)| **point)).store()[0]
     }
 }
 

@@ -1,5 +1,8 @@
 //! `Σ scalar·point` for many points (Pippenger's method). Each lane takes one byte of the scalars, so it adds each point once.
 
+use std::arch::x86_64::{_MM_HINT_T0, _mm_prefetch};
+use std::ptr;
+
 use super::curve::{Coordinates, IDENTITY, Points, load_fields, store_fields};
 use super::field::Bytes;
 use super::group_by_eight;
@@ -9,13 +12,12 @@ use super::group_by_eight;
 pub(super) fn sum_weighted(scalars: &[&Bytes], points: impl Iterator<Item = Coordinates>) -> Points {
     let mut summands = Vec::with_capacity(scalars.len().next_multiple_of(8));
     for group in group_by_eight(points, IDENTITY) {
-        summands.extend(store_fields(Points::load(&group).prepare().each_ref()));
+        summands.extend_from_slice(&store_fields(Points::load(&group).prepare().each_ref()));
     }
     let mut total = Points::identity();
     for word in [24, 16, 8, 0] {
         let lanes = [0, 1, 2, 3, 4, 5, 6, 7].map(|byte| sort_by_byte(scalars, &summands, word | byte));
-        let sums: Vec<Coordinates> = sum_lanes(&lanes).store().collect();
-        for sum in sums.into_iter().rev() {
+        for sum in sum_lanes(&lanes).store().into_iter().rev() {
             total.double(8);
             total.add(&Points::load(&[sum; 8]).prepare());
         }
@@ -56,7 +58,7 @@ fn sort_by_byte<'s>(scalars: &[&Bytes], summands: &'s [Coordinates], index: usiz
 /// `Σ factor·summand` in each lane, as the sum over f from 1 to 255 of all summands whose factor is f or more.
 #[target_feature(enable = "avx512ifma,avx512dq")]
 fn sum_lanes(lanes: &[Lane<'_>; 8]) -> Points {
-    let nothing = store_fields(Points::identity().prepare().each_ref()).next().unwrap_or_default();
+    let nothing = store_fields(Points::identity().prepare().each_ref())[0];
     // At index f − 1, the sum of the summands whose factor is f or more.
     let mut partial_sums = vec![Points::identity(); 255];
     let (mut running, mut factors_before) = (Points::identity(), [0; 8]);
@@ -71,6 +73,12 @@ fn sum_lanes(lanes: &[Lane<'_>; 8]) -> Points {
                 }
             }
             (*before, *summand, mask) = (factor, next, mask << 1);
+            // A lane jumps about in half a megabyte of summands.
+            if let Some((_, [first, _, third, [.., last]])) = lane.get(step.wrapping_add(1)) {
+                _mm_prefetch::<_MM_HINT_T0>(first.as_ptr().cast());
+                _mm_prefetch::<_MM_HINT_T0>(third.as_ptr().cast());
+                _mm_prefetch::<_MM_HINT_T0>(ptr::from_ref(last).cast());
+            }
         }
         running.add(&load_fields(summands));
     }

@@ -41,21 +41,24 @@ impl<'a> Scan<'a> {
     /// A text in quotation marks, of printable ASCII without a backslash: anything else would have to be unescaped or might have
     /// been escaped, and is left to the other parser.
     fn text(&mut self) -> Option<&'a str> {
+        self.quoted().filter(|text| text.bytes().all(|byte| matches!(byte, b' '..=b'~') && byte != b'\\'))
+    }
+
+    /// Whatever stands between two quotation marks. Points and scalars refuse every character but their digits.
+    fn quoted(&mut self) -> Option<&'a str> {
         self.literal("\"")?;
-        let plain = |byte: &u8| matches!(byte, b' '..=b'~') && !matches!(byte, b'"' | b'\\');
-        let length = self.0.iter().position(|byte| !plain(byte))?;
-        let (text, rest) = self.0.split_at_checked(length)?;
+        let (text, rest) = self.0.split_at_checked(memchr::memchr(b'"', self.0)?)?;
         self.0 = rest;
         self.literal("\"")?;
         std::str::from_utf8(text).ok()
     }
 
     fn point(&mut self) -> Option<Encoding> {
-        self.text()?.parse().ok()
+        self.quoted()?.parse().ok()
     }
 
     fn scalar(&mut self) -> Option<Scalar> {
-        self.text()?.parse().ok()
+        self.quoted()?.parse().ok()
     }
 
     /// `[]`, or items with commas between.
