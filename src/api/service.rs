@@ -1,6 +1,7 @@
 //! The service's settings, and the state that all requests share.
 
 use std::fmt;
+use std::time::Duration;
 
 use chacha20::ChaCha20Rng;
 use tokio::sync::Semaphore;
@@ -24,10 +25,14 @@ use crate::flows::roles::Role;
 use crate::flows::secrets::{Secrets, SecretsFault};
 use crate::flows::vault::{Vault, VaultFault};
 use crate::flows::{self, Context, Error, Fault, Refusal, invite};
-use crate::store::{self, Connection, MigrationFault, PATIENCE, Pool, StoreError};
+use crate::store::{self, Connection, MigrationFault, Pool, StoreError};
 
 /// How often a command tries to write while a running service is busy.
 const TRIES: u8 = 10;
+/// How long a request waits for the database. Afterwards it is refused, and can be sent again.
+const PATIENCE: Duration = Duration::from_secs(1);
+/// The same in a debug build, and with a clock that can be set: tests and the demo share their machine with compilers and browsers.
+const TEST_PATIENCE: Duration = Duration::from_secs(10);
 
 /// The source of the keys.
 pub enum Keys {
@@ -208,7 +213,8 @@ impl Service {
         for name in store::migrate(&mut Connection::open(&settings.database)?)? {
             tracing::info!(name, "migration applied");
         }
-        let pool = Pool::open(&settings.database, settings.connections)?;
+        let patience = if cfg!(debug_assertions) || settings.time != Time::Machine { TEST_PATIENCE } else { PATIENCE };
+        let pool = Pool::open(&settings.database, settings.connections, patience)?;
         let service = Self {
             turns: store::sqlite_path(&settings.database).map(|_| Turns::default()),
             database: settings.database,
@@ -384,7 +390,7 @@ impl Service {
 
     /// Waits until this thread may write.
     pub(super) fn turn(&self) -> Result<Option<Turn<'_>>, StoreError> {
-        self.turns.as_ref().map(|turns| turns.wait(PATIENCE).ok_or(StoreError::Busy)).transpose()
+        self.turns.as_ref().map(|turns| turns.wait(self.pool.patience()).ok_or(StoreError::Busy)).transpose()
     }
 
     pub(super) const fn tokens(&self) -> &Tokens {

@@ -21,12 +21,8 @@ pub(crate) enum AnyConnection {
     Sqlite(SqliteConnection),
 }
 
-/// How long a request waits for other transactions, and for a free connection. Afterwards it is refused, and can be sent again.
-/// Programs that are compiled for tests compute ten times slower.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(if cfg!(debug_assertions) { 10 } else { 1 });
-
 /// Settings for every SQLite connection. `synchronous = FULL`, because a log must not lose acknowledged entries in a power
-/// failure. The busy timeout is that of commands; a service waits for [`PATIENCE`].
+/// failure. The busy timeout is that of commands; a [`Pool`] sets its own.
 const PRAGMAS: &str = "PRAGMA busy_timeout = 10000; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON; \
      PRAGMA trusted_schema = OFF;";
 
@@ -162,6 +158,7 @@ pub(crate) fn read<T, E: From<StoreError>>(
 /// Opens connections for the pool. The derived `establish` tries one engine after the other and hides the first one's error.
 struct Manager {
     url: String,
+    patience: Duration,
 }
 
 impl ManageConnection for Manager {
@@ -170,7 +167,7 @@ impl ManageConnection for Manager {
 
     fn connect(&self) -> Result<AnyConnection, StoreError> {
         let mut connection = AnyConnection::open(&self.url)?;
-        connection.set_patience(PATIENCE)?;
+        connection.set_patience(self.patience)?;
         if let AnyConnection::Postgres(inner) = &mut connection {
             // The default is for spinning disks: with it, PostgreSQL reads all voters of an estate to find the few of one batch.
             inner.batch_execute("SET random_page_cost = 1.1").map_err(StoreError::from)?;
@@ -189,7 +186,10 @@ impl ManageConnection for Manager {
 
 /// A pool of open connections. Cheap to clone.
 #[derive(Clone)]
-pub(crate) struct Pool(r2d2::Pool<Manager>);
+pub(crate) struct Pool {
+    connections: r2d2::Pool<Manager>,
+    patience: Duration,
+}
 
 impl fmt::Debug for Pool {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -198,24 +198,30 @@ impl fmt::Debug for Pool {
 }
 
 impl Pool {
-    /// Opens the pool, and fails at once if the database cannot be reached.
-    pub(crate) fn open(url: &str, size: u32) -> Result<Self, StoreError> {
+    /// Opens the pool, and fails at once if the database cannot be reached. `patience` is how long work waits for a free connection, and
+    /// for other transactions.
+    pub(crate) fn open(url: &str, size: u32, patience: Duration) -> Result<Self, StoreError> {
         // r2d2 would retry for a long time and then not give the reason.
         drop(AnyConnection::open(url)?);
         let builder = r2d2::Pool::builder().max_size(size).min_idle(Some(1)).connection_timeout(Duration::from_secs(10));
-        let pool = builder.build(Manager { url: url.to_owned() });
-        Ok(Self(pool.map_err(|error| StoreError::NoConnection(error.to_string()))?))
+        let pool = builder.build(Manager { url: url.to_owned(), patience });
+        Ok(Self { connections: pool.map_err(|error| StoreError::NoConnection(error.to_string()))?, patience })
     }
 
-    /// Runs `work` with a free connection, for which it waits for [`PATIENCE`].
+    pub(crate) const fn patience(&self) -> Duration {
+        self.patience
+    }
+
+    /// Runs `work` with a free connection.
     pub(crate) fn with<T, E: From<StoreError>>(&self, work: impl FnOnce(&mut AnyConnection) -> Result<T, E>) -> Result<T, E> {
-        let mut connection = self.0.get_timeout(PATIENCE).map_err(|error| StoreError::NoConnection(error.to_string()))?;
+        let mut connection =
+            self.connections.get_timeout(self.patience).map_err(|error| StoreError::NoConnection(error.to_string()))?;
         work(&mut connection)
     }
 
     /// The number of open connections and of free ones.
     pub(crate) fn count(&self) -> (u32, u32) {
-        let state = self.0.state();
+        let state = self.connections.state();
         (state.connections, state.idle_connections)
     }
 }

@@ -116,7 +116,8 @@ stories! {
 /// Somebody else has the database for longer than anybody should wait.
 #[test]
 fn who_would_wait_too_long_is_told_when_to_try_again() {
-    let server = Server::on_sqlite();
+    let first = Server::on_sqlite();
+    let server = first.beside_with_real_clock();
     let operator = server.operator();
     let path = server.database().strip_prefix("sqlite:").unwrap();
     let mut other = diesel::SqliteConnection::establish(path).unwrap();

@@ -211,6 +211,11 @@ impl Server {
         self.next_to(Settings { identity_url: None, ..settings(&self.database, FREELY, None) })
     }
 
+    /// The same, with the machine's clock, as in production.
+    pub(crate) fn beside_with_real_clock(&self) -> Self {
+        self.next_to(Settings { time: Time::Machine, ..settings(&self.database, FREELY, None) })
+    }
+
     fn next_to(&self, settings: Settings) -> Self {
         let (running, url) = start(settings);
         let (runs, database) = (Runs::Here(Some(running)), self.database.clone());
