@@ -77,9 +77,7 @@ pub(crate) mod visit;
 pub(crate) mod voter;
 pub(crate) mod wipe;
 
-pub(crate) use connection::{
-    AnyConnection as Connection, BESIDE, PATIENCE, Pool, is_missing, lone_journal, read, sqlite_path, write,
-};
+pub(crate) use connection::{AnyConnection as Connection, BESIDE, Pool, is_missing, lone_journal, read, sqlite_path, write};
 pub(crate) use copy::{CopyFault, copy_to, open_copy};
 pub(crate) use error::StoreError;
 pub(crate) use guards::missing as missing_guards;
@@ -92,13 +90,13 @@ pub(crate) type Millis = i64;
 const BATCH: usize = 500;
 
 /// Inserts a slice of rows, many in one statement, because thousands of separate statements would take longer than everything
-/// else.
+/// else. PostgreSQL gets them by `COPY`, which it need not parse and plan value by value.
 macro_rules! insert_many {
     ($connection:expr, $table:expr, $rows:expr) => {{
         for rows in $rows.chunks($crate::store::BATCH) {
             match $connection {
                 $crate::store::Connection::Postgres(inner) => {
-                    diesel::RunQueryDsl::execute(diesel::insert_into($table).values(rows), inner)?
+                    diesel::ExecuteCopyFromDsl::execute(diesel::copy_from($table).from_insertable(rows), inner)?
                 }
                 $crate::store::Connection::Sqlite(inner) => {
                     diesel::RunQueryDsl::execute(diesel::insert_into($table).values(rows), inner)?

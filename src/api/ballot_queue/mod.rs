@@ -3,8 +3,8 @@
 //! only after the commit.
 //!
 //! Checking a batch with hints costs a third of single checks, and one durable commit for many ballots makes a small machine fast
-//! enough. That is why there is a queue instead of one task per request. A checker waits for its batch to fill only while
-//! many people vote at once.
+//! enough. That is why there is a queue instead of one task per request. A ballot waits for others only while many people
+//! vote at once.
 
 mod flights;
 mod lanes;

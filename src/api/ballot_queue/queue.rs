@@ -43,11 +43,18 @@ impl<T> Queue<T> {
     /// Waits for an item. Returns it with those directly following that `belong` to it, `most` at most. `None` once the queue is
     /// closed and empty.
     pub(super) fn take(&self, most: usize, belong: impl Fn(&T, &T) -> bool) -> Option<Vec<T>> {
-        self.gather(most, || Duration::ZERO, belong)
+        self.gather(most, Duration::ZERO, || 1, belong)
     }
 
-    /// The same, but once there is an item, waits for `most` of them as long as `patience` says.
-    pub(super) fn gather(&self, most: usize, patience: impl Fn() -> Duration, belong: impl Fn(&T, &T) -> bool) -> Option<Vec<T>> {
+    /// The same, but once there is an item, waits until there are `enough`, or for `patience` at most. It asks again with each
+    /// new item how many are enough.
+    pub(super) fn gather(
+        &self,
+        most: usize,
+        patience: Duration,
+        enough: impl Fn() -> usize,
+        belong: impl Fn(&T, &T) -> bool,
+    ) -> Option<Vec<T>> {
         let _turn = self.turn.lock().unwrap_or_else(PoisonError::into_inner);
         let state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
         let is_idle = |state: &mut State<T>| state.waiting.is_empty() && !state.closed;
@@ -56,8 +63,10 @@ impl<T> Queue<T> {
             waiting.front().map_or(0, |first| waiting.iter().take(most).take_while(|next| belong(first, next)).count().max(1))
         };
         // A batch can grow only while every waiting item belongs to it.
-        let can_grow = |state: &mut State<T>| !state.closed && state.waiting.len() < most && count(state) == state.waiting.len();
-        let (mut state, _) = self.changed.wait_timeout_while(state, patience(), can_grow).unwrap_or_else(PoisonError::into_inner);
+        let can_grow = |state: &mut State<T>| {
+            !state.closed && state.waiting.len() < enough().min(most) && count(state) == state.waiting.len()
+        };
+        let (mut state, _) = self.changed.wait_timeout_while(state, patience, can_grow).unwrap_or_else(PoisonError::into_inner);
         let count = count(&state);
         (count > 0).then(|| state.waiting.drain(..count).collect())
     }
@@ -93,17 +102,20 @@ mod tests {
         let gather = |patience: Duration, meanwhile: &(dyn Fn() + Sync)| {
             queue.push(1).unwrap();
             std::thread::scope(|scope| {
+                let once = std::sync::Once::new();
                 let begin = || {
-                    scope.spawn(meanwhile);
-                    patience
+                    once.call_once(|| drop(scope.spawn(meanwhile)));
+                    3
                 };
-                queue.gather(3, begin, |_, next| *next > 0)
+                queue.gather(4, patience, begin, |_, next| *next > 0)
             })
         };
         assert_eq!(gather(Duration::MAX, &|| (2..=3).for_each(|n| queue.push(n).unwrap())), Some(vec![1, 2, 3]));
         assert_eq!(gather(Duration::from_millis(1), &|| ()), Some(vec![1]));
         assert_eq!(gather(Duration::MAX, &|| queue.push(0).unwrap()), Some(vec![1]));
         assert_eq!(queue.take(3, |_, _| true), Some(vec![0]));
-        assert_eq!(gather(Duration::MAX, &|| queue.close()), Some(vec![1]));
+        (2..=5).for_each(|n| queue.push(n).unwrap());
+        assert_eq!(gather(Duration::MAX, &|| ()), Some(vec![2, 3, 4, 5]), "more than enough, up to the most");
+        assert_eq!(gather(Duration::MAX, &|| queue.close()), Some(vec![1, 1]));
     }
 }

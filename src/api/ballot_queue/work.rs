@@ -14,12 +14,14 @@ use crate::flows::{Error, Refusal, log};
 
 /// Ballots checked together. Larger batches gain little and delay the first ballot.
 const BATCH: usize = 32;
-/// With at least this many ballots in progress the processors have other work, and a checker waits for its batch to fill.
+/// With at least this many ballots in progress the processors have other work, so checkers and writer wait for more ballots.
 const CROWD: usize = 16;
-/// How long it waits. Each batch costs two transactions and a weighted sum, however small it is.
+/// How long a checker waits. Each batch costs a transaction and a weighted sum, however small it is.
 const GATHER: Duration = Duration::from_millis(10);
 /// Most ballots in one transaction.
 const COMMIT: usize = 256;
+/// How long the writer waits. Each commit costs a dozen statements and a write to the disk.
+const LINGER: Duration = Duration::from_millis(40);
 /// Most voters notified in one transaction.
 const TELL: i64 = 256;
 /// Delay before voters are notified, so that many are handled together and the database stays free for ballots.
@@ -43,8 +45,8 @@ fn answer_all(jobs: Vec<Job>, what: impl Fn() -> Failure) {
 
 /// Checks queued ballots until the queue is closed.
 pub(super) fn check(shared: &Shared) {
-    let patience = || if shared.in_flight.count() >= CROWD { GATHER } else { Duration::ZERO };
-    while let Some(jobs) = shared.to_check.gather(BATCH, patience, same_poll) {
+    let enough = || if shared.in_flight.count() >= CROWD { BATCH } else { 1 };
+    while let Some(jobs) = shared.to_check.gather(BATCH, GATHER, enough, same_poll) {
         let jobs = answer_unchecked(shared, jobs);
         let (hinted, compact): (Vec<Job>, Vec<Job>) = jobs.into_iter().partition(|job| job.hints.is_some());
         for (job, verdict) in judged(shared, hinted).into_iter().chain(compact.into_iter().map(judged_alone)) {
@@ -117,7 +119,9 @@ fn judged_alone(job: Job) -> (Job, Result<(), BallotFault>) {
 
 /// Writes valid ballots to the log until the queue is closed.
 pub(super) fn write(shared: &Shared) {
-    while let Some(jobs) = shared.to_write.take(COMMIT, same_poll) {
+    // The other half keeps the checkers busy meanwhile.
+    let enough = || Some(shared.in_flight.count()).filter(|count| *count >= CROWD).map_or(1, |count| count / 2);
+    while let Some(jobs) = shared.to_write.gather(COMMIT, LINGER, enough, same_poll) {
         let Some(ready) = jobs.first().map(|job| job.ready.clone()) else { continue };
         let batch: Vec<&Incoming> = jobs.iter().map(|job| &job.incoming).collect();
         match transaction::write(&shared.service, |work| cast::commit(work, &ready, &batch)) {

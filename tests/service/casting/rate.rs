@@ -172,7 +172,11 @@ pub(super) fn at_once<T: Sync, O>(
 
 fn made(open: &Open<'_>, teller: &Person<'_>, voters: &[Voter], hinted: bool) -> Vec<Ready> {
     let made = std::sync::Mutex::new(Vec::new());
-    at_once(8, voters, || (), |(), _, voter| made.lock().unwrap().push(ready(open, teller, voter, hinted)));
+    let make = |(): &mut (), _, voter: &Voter| {
+        let ready = ready(open, teller, voter, hinted);
+        made.lock().unwrap().push(ready);
+    };
+    at_once(4, voters, || (), make);
     made.into_inner().unwrap()
 }
 
