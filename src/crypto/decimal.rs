@@ -34,7 +34,7 @@ pub(crate) fn parse(text: &str) -> Option<[u8; 32]> {
     Some(bytes)
 }
 
-/// The value of eight digits, all handled in one word: a ballot has eight thousand.
+/// The value of eight digits, all handled in one word: a ballot has eight thousand digits.
 fn parse_eight(digits: [u8; 8]) -> Option<u64> {
     let ones = u64::from_le_bytes(digits) ^ 0x3030_3030_3030_3030;
     // A digit is now below 16, and stays so if 6 is added.

@@ -101,7 +101,7 @@ impl FromStr for Digest {
 
 /// 32 bytes from exactly 64 lower-case hexadecimal digits. `hex` would also take upper case.
 pub(crate) fn lower_hex_32(text: &str) -> Option<[u8; 32]> {
-    // Without a branch, which the processor could not predict. Other characters give some value too, but are not written back.
+    // Without a branch, which the processor could not predict. Other characters give some value too; the comparison refuses them.
     let read = |digit: u8| digit.wrapping_add((digit >> 6).wrapping_mul(9)) & 15;
     let mut bytes = [0; 32];
     for (byte, &[high, low]) in bytes.iter_mut().zip(text.as_bytes().as_chunks().0) {

@@ -269,7 +269,7 @@ fn times_19(number: Vector) -> Vector {
 #[target_feature(enable = "avx512ifma,avx512dq")]
 pub(super) fn load_words([a, b, c, d, e, f, g, h]: [&Bytes; 8]) -> [Vector; 4] {
     let read = |number: &Bytes, index| number.as_chunks().0.get(index).copied().map_or(0, i64::from_le_bytes);
-    // The compiler makes two loads of this.
+    // The compiler joins neighbouring words into wider loads.
     macro_rules! load_two {
         ($a:ident $b:ident) => {
             _mm512_setr_epi64(

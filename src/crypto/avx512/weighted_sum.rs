@@ -73,7 +73,7 @@ fn sum_lanes(lanes: &[Lane<'_>; 8]) -> Points {
                 }
             }
             (*before, *summand, mask) = (factor, next, mask << 1);
-            // A lane jumps about in half a megabyte of summands.
+            // Prefetches the next summand: a lane reads half a megabyte in random order.
             if let Some((_, [first, _, third, [.., last]])) = lane.get(step.wrapping_add(1)) {
                 _mm_prefetch::<_MM_HINT_T0>(first.as_ptr().cast());
                 _mm_prefetch::<_MM_HINT_T0>(third.as_ptr().cast());

@@ -288,7 +288,7 @@ type Grouped<'a> = Vec<(&'a UnitAddress, Vec<(usize, &'a HolderRow)>)>;
 
 /// The rows of each unit, units in order.
 fn group<'a>(rows: &[&'a HolderRow], faults: &mut Vec<RollFault>) -> Grouped<'a> {
-    // Units keep the order of their rows, because most rolls are sorted already and sorting them again is then quick.
+    // Collected in row order, because sorting is quick if the roll is sorted already.
     let (mut units, mut places): (Grouped<'a>, _) = (Vec::with_capacity(rows.len()), HashMap::with_capacity(rows.len()));
     for (row, content) in rows.iter().enumerate() {
         let place = *places.entry(&content.address).or_insert_with(|| {

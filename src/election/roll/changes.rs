@@ -93,7 +93,7 @@ impl Roll {
         Shown { purpose: unit.purpose, area: unit.area, name: names.join("、") }
     }
 
-    /// A unit with its right holders in the place of their positions. Most units are unchanged, and this shows it sooner than their facts.
+    /// A unit with its right holders resolved, comparable across versions. Most units are unchanged, and this is cheaper than their facts.
     fn to_plain(&self, unit: &Unit) -> (Unit, Vec<Option<&super::Holder>>) {
         let holders = unit.holders.iter().map(|(holder, _)| self.holders.get(*holder)).collect();
         let mut unit = unit.clone();

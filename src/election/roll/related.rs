@@ -8,7 +8,7 @@ use std::collections::{BTreeSet, HashMap};
 use super::build::{Holder, Voter};
 use super::finding::Finding;
 
-/// Up to so many voters with the same right holder or name, each is related to every other.
+/// Up to this many voters with the same right holder are all paired with each other. A finding also names at most this many namesakes.
 const FEW: usize = 10;
 
 /// The pairs of voters who share a right holder, in the order of their numbers.
@@ -18,7 +18,7 @@ pub(super) fn find_overlaps(voters: &[Voter], holders: &[Holder]) -> Vec<Finding
     memberships.sort_unstable_by_key(|(holder, voter)| (*holder, voter.number));
     let mut pairs = Vec::new();
     for sharing in memberships.chunk_by(|(one, _), (other, _)| one == other) {
-        // Among many, each is paired with the next only. A voter who comes or goes then changes two pairs, and other decisions stand.
+        // Among many, each is paired with the next only. While they stay many, a voter who comes or goes changes two pairs.
         let reach = if sharing.len() <= FEW { FEW } else { 1 };
         for (next, (_, first)) in (1..).zip(sharing) {
             pairs.extend(sharing.iter().skip(next).take(reach).map(|(_, second)| [*first, *second]));
@@ -37,7 +37,7 @@ pub(super) fn find_overlaps(voters: &[Voter], holders: &[Holder]) -> Vec<Finding
     pairs.iter().map(to_finding).collect()
 }
 
-/// The right holders without a number, each with the first other voters who have one of that name.
+/// The right holders without a number, each with the first other voters who have a right holder of the same name.
 pub(super) fn find_unidentified(voters: &[Voter], holders: &[Holder]) -> Vec<Finding> {
     let memberships =
         || voters.iter().flat_map(|voter| voter.holders.iter().filter_map(move |holder| Some((voter, holders.get(*holder)?))));
