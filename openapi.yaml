@@ -9633,7 +9633,7 @@ paths:
       tags:
       - rolls
       summary: List pairs of voters who share some right holders, but not all.
-      description: They stay separate voters, but somebody has to check each pair.
+      description: They stay separate voters, but somebody has to check each pair. Where more than ten share one right holder, each is paired only with the next.
       operationId: rolls_list_overlaps
       parameters:
       - name: community

@@ -86,7 +86,7 @@ pub(crate) use migrate::{MigrationFault, migrate, pending};
 /// Milliseconds since 1970, UTC.
 pub(crate) type Millis = i64;
 
-/// Rows per statement. Far below the number of values that either engine accepts.
+/// Rows per statement. Far below the number of values that a statement may have.
 const BATCH: usize = 500;
 
 /// Inserts a slice of rows, many in one statement, because thousands of separate statements would take longer than everything

@@ -118,7 +118,7 @@ stories! {
 fn who_would_wait_too_long_is_told_when_to_try_again() {
     let first = Server::on_sqlite();
     let server = first.beside_with_real_clock();
-    let operator = server.operator();
+    let operator = server.signs_in(&first.operator().login, PASSWORD);
     let path = server.database().strip_prefix("sqlite:").unwrap();
     let mut other = diesel::SqliteConnection::establish(path).unwrap();
     other.batch_execute("PRAGMA busy_timeout = 10000; BEGIN IMMEDIATE").unwrap();

@@ -303,7 +303,7 @@ async fn list_changes(call: Call, path: PathParams<OfVersion>, asked: QueryParam
 
 /// List pairs of voters who share some right holders, but not all.
 ///
-/// They stay separate voters, but somebody has to check each pair.
+/// They stay separate voters, but somebody has to check each pair. Where more than ten share one right holder, each is paired only with the next.
 #[utoipa::path(tag = "rolls", params(OfVersion, PageQuery),
     responses((status = 200, description = "A page, ordered by voter", body = inline(Page<Overlap>))))]
 #[get("/api/v1/communities/{community}/roll/versions/{version}/overlaps")]

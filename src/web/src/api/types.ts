@@ -2774,7 +2774,7 @@ export interface paths {
         };
         /**
          * List pairs of voters who share some right holders, but not all.
-         * @description They stay separate voters, but somebody has to check each pair.
+         * @description They stay separate voters, but somebody has to check each pair. Where more than ten share one right holder, each is paired only with the next.
          */
         get: operations["rolls_list_overlaps"];
         put?: never;

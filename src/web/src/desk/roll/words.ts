@@ -134,8 +134,8 @@ export const T = {
   same: said('两版没有不同。', 'The two versions do not differ.'),
   why: said('原因', 'Reason'),
   overlapsNote: said(
-    '这些业主有一部分人相同，但不是完全相同，所以各算各的票。请核对权证，写下为什么是两票；如果其实是同一批人，请改名册。',
-    'These voters share some owners, but not all, so each has a vote of their own. Check the certificates and write down why they are two; if the owners are in fact the same, correct the roll.',
+    '这些业主有一部分人相同，但不是完全相同，所以各算各的票。请核对权证，写下为什么是两票；如果其实是同一批人，请改名册。同一位共有人超过十户的，每户只和下一户核对。',
+    'These voters share some owners, but not all, so each has a vote of their own. Check the certificates and write down why they are two; if the owners are in fact the same, correct the roll. Where more than ten share one owner, each is compared only with the next.',
   ),
   inBoth: said('两边都有', 'In both'),
   noOverlap: said('没有这样的业主，不用核对。', 'There are no such voters, so there is nothing to check.'),
