@@ -3,7 +3,7 @@
 use super::super::access::CommunityAccess;
 use super::super::{Context, Error, Refusal};
 use super::content::Unit;
-use super::version::{Version, latest, open};
+use super::version::{Version, latest, load_roll};
 use crate::assembly::roll_import::Preview;
 use crate::election::roll::{Change, Counting};
 
@@ -31,7 +31,7 @@ pub(crate) fn import_changes(
     // Both sides have keyed digests in the place of ID numbers.
     let units = Unit::of_rows(work.vault, community, preview.taken.iter().map(|taken| taken.row.clone()));
     let new = Unit::roll(&units, counting).map_err(|_| Refusal::RollContradicts)?;
-    let old = open(work, community, &base.id)?.roll;
+    let old = load_roll(work, community, &base.id)?.1;
     let waiting: std::collections::BTreeSet<String> = preview.rows.iter().map(|row| row.unit.sort_key()).collect();
     let mut changes = new.changes_since(&old);
     changes.retain(|change| change.after.is_some() || !waiting.contains(&change.address.sort_key()));

@@ -75,16 +75,16 @@ pub(crate) fn changes(
     since: Option<&str>,
 ) -> Result<Vec<Change>, Error> {
     let community = within.community();
-    let newer = open(work, community, version)?;
+    let (version, newer) = load_roll(work, community, version)?;
     let older = match since {
-        Some(since) => open(work, community, since)?.roll,
-        None => match roll::by_number(work.conn, community, newer.version.number.saturating_sub(1))? {
-            Some(before) => open(work, community, &before.id)?.roll,
+        Some(since) => load_roll(work, community, since)?.1,
+        None => match roll::by_number(work.conn, community, version.number.saturating_sub(1))? {
+            Some(before) => load_roll(work, community, &before.id)?.1,
             // For the first version, everything is new.
-            None => Roll::build(&[], newer.version.counting()).map_err(|_| Fault::Impossible("no rows are no roll"))?,
+            None => Roll::build(&[], version.counting()).map_err(|_| Fault::Impossible("no rows are no roll"))?,
         },
     };
-    Ok(newer.roll.changes_since(&older))
+    Ok(newer.changes_since(&older))
 }
 
 /// A version with its decrypted content.
@@ -145,25 +145,35 @@ pub(crate) fn load_masked(work: &mut Context<'_>, community: &str, version: &str
     lists.get(&digest, || Ok(open(work, community, version)?.masked))
 }
 
-/// Decrypts a version and checks it against the digests recorded when it was created. Fails if they differ.
+const DIFFERS: Fault = Fault::Impossible("a version of a roll is not what it was when it was made");
+
+/// Decrypts a version with its public list, and checks both against the digests recorded when it was created. Fails if they differ.
 pub(crate) fn open(work: &mut Context<'_>, community: &str, version: &str) -> Result<StoredRoll, Error> {
+    let (version, roll) = load_roll(work, community, version)?;
+    let masked = roll.masked();
+    let (digest, masked_digest) = (version.digest.parse().map_err(|_| DIFFERS)?, masked.digest().map_err(|_| DIFFERS)?);
+    if masked_digest.to_string() != version.masked_digest {
+        return Err(DIFFERS.into());
+    }
+    let holders = holders(work, community, &roll);
+    Ok(StoredRoll { version, roll, digest, masked, masked_digest, holders })
+}
+
+/// Decrypts a version and checks its digest, for callers who do not need the public list.
+pub(crate) fn load_roll(work: &mut Context<'_>, community: &str, version: &str) -> Result<(Version, Roll), Error> {
     let version = roll::by_id(work.conn, community, version)?.ok_or(Error::Missing)?;
-    let differs = || Fault::Impossible("a version of a roll is not what it was when it was made");
     // Free the rows before digesting: otherwise a large roll needs twice the memory.
     let roll = {
         let mut rows = Vec::new();
         Unit::read_each(work, community, version.number, |_, unit| rows.extend(unit.rows()))?;
-        Roll::build(&rows, version.counting()).map_err(|_| differs())?
+        Roll::build(&rows, version.counting()).map_err(|_| DIFFERS)?
     };
     let plain = work.vault.open(Place(SALT, &version.id), &version.salt)?;
-    let salt = Zeroizing::new(<[u8; SALT_BYTES]>::try_from(plain.as_slice()).map_err(|_| differs())?);
-    let masked = roll.masked();
-    let (digest, masked_digest) = (roll.digest(&salt).map_err(|_| differs())?, masked.digest().map_err(|_| differs())?);
-    if digest.to_string() != version.digest || masked_digest.to_string() != version.masked_digest {
-        return Err(differs().into());
+    let salt = Zeroizing::new(<[u8; SALT_BYTES]>::try_from(plain.as_slice()).map_err(|_| DIFFERS)?);
+    if roll.digest(&salt).map_err(|_| DIFFERS)?.to_string() != version.digest {
+        return Err(DIFFERS.into());
     }
-    let holders = holders(work, community, &roll);
-    Ok(StoredRoll { version, roll, digest, masked, masked_digest, holders })
+    Ok((version, roll))
 }
 
 /// The keys of the roll's right holders: by ID number, or by their unit if they have none.

@@ -270,14 +270,14 @@ async fn list_versions(call: Call, path: PathParams<InCommunity>, page: QueryPar
 async fn show_version(call: Call, path: PathParams<OfVersion>) -> Answer {
     call.query_signed_in(move |work, who| {
         access::enter(work, who, &path.community, Right::SeeRoll)?;
-        let kept = rolls::open(work, &path.community, &path.version)?;
+        let (row, roll) = version::load_roll(work, &path.community, &path.version)?;
         let mut findings = std::collections::BTreeMap::new();
-        for finding in kept.roll.findings() {
+        for finding in roll.findings() {
             let count: &mut usize = findings.entry(finding_word(finding)).or_default();
             *count = count.saturating_add(1);
         }
-        let reason = version::reason(work, &kept.version)?;
-        reply::json(200, &RollVersionLooked { version: RollVersion::of(&kept.version)?, findings, reason })
+        let reason = version::reason(work, &row)?;
+        reply::json(200, &RollVersionLooked { version: RollVersion::of(&row)?, findings, reason })
     })
     .await
 }
