@@ -159,7 +159,7 @@ pub(crate) fn open(work: &mut Context<'_>, community: &str, version: &str) -> Re
     Ok(StoredRoll { version, roll, digest, masked, masked_digest, holders })
 }
 
-/// Decrypts a version and checks its digest, for callers who do not need the public list.
+/// Decrypts a version and checks its digest. Faster than [`open`], which also builds the public list.
 pub(crate) fn load_roll(work: &mut Context<'_>, community: &str, version: &str) -> Result<(Version, Roll), Error> {
     let version = roll::by_id(work.conn, community, version)?.ok_or(Error::Missing)?;
     // Free the rows before digesting: otherwise a large roll needs twice the memory.

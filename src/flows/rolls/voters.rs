@@ -9,7 +9,7 @@ use super::super::access::CommunityAccess;
 use super::super::masked_lists::MaskedList;
 use super::super::roles::Right;
 use super::super::{Context, Error};
-use super::version::{self, StoredRoll};
+use super::version;
 use crate::election::roll::MaskedVoter;
 
 /// A voter in a list.
@@ -35,11 +35,11 @@ impl Voters {
         version: &str,
         is_for_name: bool,
     ) -> Result<Self, Error> {
+        let list = version::load_masked(work, within.community(), version)?;
         if !is_for_name || !within.may(Right::LookAtOwners) {
-            return Ok(Self { list: version::load_masked(work, within.community(), version)?, names: HashMap::new() });
+            return Ok(Self { list, names: HashMap::new() });
         }
-        let StoredRoll { version, roll, masked, .. } = version::open(work, within.community(), version)?;
-        let list = work.lists.get(&version.masked_digest, || Ok(masked))?;
+        let (_, roll) = version::load_roll(work, within.community(), version)?;
         let name = |holder: &usize| Some(Zeroizing::new(roll.holders().get(*holder)?.name.clone()));
         let names = roll.voters().iter().map(|voter| (voter.number, voter.holders.iter().filter_map(name).collect())).collect();
         Ok(Self { list, names })
