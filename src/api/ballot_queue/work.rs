@@ -120,7 +120,10 @@ fn judged_alone(job: Job) -> (Job, Result<(), BallotFault>) {
 /// Writes valid ballots to the log until the queue is closed.
 pub(super) fn write(shared: &Shared) {
     // Waits for half of the ballots in progress; the rest keep the checkers busy.
-    let enough = || Some(shared.in_flight.count()).filter(|count| *count >= CROWD).map_or(1, |count| count / 2);
+    let enough = || match shared.in_flight.count() {
+        ..CROWD => 1,
+        count => count / 2,
+    };
     while let Some(jobs) = shared.to_write.gather(COMMIT, LINGER, enough, same_poll) {
         let Some(ready) = jobs.first().map(|job| job.ready.clone()) else { continue };
         let batch: Vec<&Incoming> = jobs.iter().map(|job| &job.incoming).collect();

@@ -18,7 +18,7 @@ pub(super) fn find_overlaps(voters: &[Voter], holders: &[Holder]) -> Vec<Finding
     memberships.sort_unstable_by_key(|(holder, voter)| (*holder, voter.number));
     let mut pairs = Vec::new();
     for sharing in memberships.chunk_by(|(one, _), (other, _)| one == other) {
-        // Among many, each is paired with the next only. While they stay many, a voter who comes or goes changes two pairs.
+        // A chain keeps most pairs, and their decisions, when one voter is added or removed.
         let reach = if sharing.len() <= FEW { FEW } else { 1 };
         for (next, (_, first)) in (1..).zip(sharing) {
             pairs.extend(sharing.iter().skip(next).take(reach).map(|(_, second)| [*first, *second]));
