@@ -122,7 +122,10 @@ fn who_would_wait_too_long_is_told_when_to_try_again() {
     let path = server.database().strip_prefix("sqlite:").unwrap();
     let mut other = diesel::SqliteConnection::establish(path).unwrap();
     other.batch_execute("PRAGMA busy_timeout = 10000; BEGIN IMMEDIATE").unwrap();
+    let begun = Instant::now();
     let refused = server.try_sign_in(&operator.login, PASSWORD);
+    // Only a debug build, or a service whose clock can be set, waits ten seconds.
+    assert!(cfg!(debug_assertions) || begun.elapsed() < Duration::from_secs(10));
     refused.problem(503, "busy");
     assert!(refused.header("retry-after").unwrap().parse::<u32>().unwrap() > 0);
     // Who only reads does not notice.
