@@ -60,6 +60,8 @@ const INSTALL: [&str; 8] = [
     "--fetch-retries=1",
     "--fetch-retry-mintimeout=1000",
 ];
+/// The value of `YEPIAO_PAGES` for a program without pages.
+const NONE: &str = "none";
 /// What to do where the pages cannot be had.
 const ADVICE: [&str; 3] = [
     "Install Node.js 20.19 or later with npm (Debian: apt-get install nodejs npm), and build again with a network.",
@@ -69,16 +71,22 @@ const ADVICE: [&str; 3] = [
 
 fn main() {
     println!("cargo::rerun-if-env-changed=YEPIAO_PAGES");
+    // The code written below names a folder by its whole path. With a whole path here, cargo runs this again when the checkout has moved.
+    println!(
+        "cargo::rerun-if-changed={}",
+        Path::new(&env::var_os("CARGO_MANIFEST_DIR").unwrap_or_default()).join("build.rs").display()
+    );
     // The verifier serves nothing.
     if env::var_os("CARGO_FEATURE_SERVICE").is_none() {
-        println!("cargo::rerun-if-changed=build.rs");
         return;
     }
     let out = PathBuf::from(env::var_os("OUT_DIR").unwrap_or_default());
     let done = pages(&out).and_then(|folder| {
+        // If a release's folder is gone when it is compiled, that must be an error.
+        let optional = !is_release() || folder == out.join(NONE);
         let folder = folder.to_str().ok_or("the path of the pages is not UTF-8")?;
         // The derive macro takes a literal only.
-        let code = format!("#[derive(RustEmbed)]\n#[folder = {folder:?}]\n#[allow_missing = true]\nstruct Built;\n");
+        let code = format!("#[derive(RustEmbed)]\n#[folder = {folder:?}]\n#[allow_missing = {optional}]\nstruct Built;\n");
         fs::write(out.join("pages.rs"), code).map_err(|error| format!("{}: {error}", out.display()))
     });
     if let Err(why) = done {
@@ -96,9 +104,9 @@ fn pages(out: &Path) -> Result<PathBuf, String> {
     // A build script runs in the package's folder.
     let package = env::current_dir().map_err(|error| error.to_string())?;
     match env::var_os("YEPIAO_PAGES").filter(|given| !given.is_empty()) {
-        Some(none) if none == "none" => {
+        Some(none) if none == NONE => {
             println!("cargo::warning=YEPIAO_PAGES=none: this program has no pages, so nobody can vote on a phone");
-            Ok(out.join("none"))
+            Ok(out.join(NONE))
         }
         Some(folder) => {
             let folder = package.join(folder);
