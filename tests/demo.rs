@@ -193,6 +193,9 @@ fn an_estate_votes_in_one_command_and_a_newcomer_with_it() {
     assert!(again.json("api/v1/public/service")["now"].as_str().unwrap() > now.as_str());
     assert!(impossible(&["demo", "--data", folder.to_str().unwrap(), "--port", "1"]).contains("another port"));
     again.stopped();
+    // Visitors may type passwords that they use elsewhere.
+    let database = std::fs::read(folder.join("yepiao.db")).unwrap();
+    assert!(String::from_utf8_lossy(&database).contains("$argon2id$v=19$m=19456,t=2,p=1$"));
 
     // And on to the result, whose record says by itself that it is right.
     let counted = yepiao(&["demo", "--data", folder.to_str().unwrap(), "--until", "counted"]).output().unwrap();

@@ -21,6 +21,7 @@ use crate::election::log::note::Note;
 use crate::election::rules::HolidayTable;
 use crate::flows::log::Shown;
 use crate::flows::masked_lists::MaskedLists;
+use crate::flows::password::Cost;
 use crate::flows::roles::Role;
 use crate::flows::secrets::{Secrets, SecretsFault};
 use crate::flows::vault::{Vault, VaultFault};
@@ -38,7 +39,7 @@ const TEST_PATIENCE: Duration = Duration::from_secs(10);
 pub enum Keys {
     /// The output of `yepiao secrets`.
     Text(Zeroizing<String>),
-    /// Publicly known keys, for the demo and for tests.
+    /// Publicly known keys, for the demo and for tests. With [`Time::Movable`], passwords get hashes that are quick to guess.
     Demo,
 }
 
@@ -166,6 +167,7 @@ pub struct Service {
     post: Post,
     identity: Identity,
     pages: Pages,
+    password_cost: Cost,
     hashers: Semaphore,
     uploads: Semaphore,
     drawing: Semaphore,
@@ -215,6 +217,11 @@ impl Service {
         }
         let patience = if cfg!(debug_assertions) || settings.time != Time::Machine { TEST_PATIENCE } else { PATIENCE };
         let pool = Pool::open(&settings.database, settings.connections, patience)?;
+        // No command has this pair: `serve` reads its keys from a file, and the demo, where visitors type passwords, has its own clock.
+        let password_cost = match (&settings.keys, &settings.time) {
+            (Keys::Demo, Time::Movable(_)) => Cost::ForTests,
+            _ => Cost::Full,
+        };
         let service = Self {
             turns: store::sqlite_path(&settings.database).map(|_| Turns::default()),
             database: settings.database,
@@ -229,6 +236,7 @@ impl Service {
             post,
             identity,
             pages,
+            password_cost,
             hashers: Semaphore::new(2),
             uploads: Semaphore::new(16),
             drawing: Semaphore::new(1),
@@ -386,6 +394,11 @@ impl Service {
 
     pub(super) const fn pool(&self) -> &Pool {
         &self.pool
+    }
+
+    /// How much work the hash of a new password takes.
+    pub(super) const fn password_cost(&self) -> Cost {
+        self.password_cost
     }
 
     /// Waits until this thread may write.

@@ -3,9 +3,9 @@
 //! Hashing takes tens of milliseconds and 19 MiB. The caller must therefore hold no database connection and limit how many run at
 //! once.
 
-use argon2::Argon2;
 use argon2::password_hash::phc::PasswordHash;
 use argon2::password_hash::{PasswordHasher as _, PasswordVerifier as _};
+use argon2::{Argon2, Params};
 use chacha20::ChaCha20Rng;
 use rand_core::Rng as _;
 use zeroize::Zeroizing;
@@ -45,11 +45,24 @@ impl Password {
     }
 }
 
+/// How much work a new hash takes. A hash names its own parameters, so [`fits`] needs none.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Cost {
+    /// OWASP's parameters.
+    Full,
+    /// Protects nothing. The stories hash thousands of passwords.
+    ForTests,
+}
+
 /// Hashes a password with a new salt. Returns a hash in PHC format.
-pub(crate) fn hash(rng: &mut ChaCha20Rng, password: &Password) -> Result<String, Error> {
+pub(crate) fn hash(rng: &mut ChaCha20Rng, password: &Password, cost: Cost) -> Result<String, Error> {
     let mut salt = [0; 16];
     rng.fill_bytes(&mut salt);
-    let hash = Argon2::default().hash_password_with_salt(password.0.as_bytes(), &salt);
+    let params = match cost {
+        Cost::Full => Params::default(),
+        Cost::ForTests => Params::new(Params::MIN_M_COST, 1, 1, None).map_err(|error| Fault::Password(error.to_string()))?,
+    };
+    let hash = Argon2::from(params).hash_password_with_salt(password.0.as_bytes(), &salt);
     Ok(hash.map_err(|error| Fault::Password(error.to_string()))?.to_string())
 }
 
@@ -80,7 +93,7 @@ mod tests {
     #[test]
     fn the_password_fits_and_another_does_not() {
         let mut rng = ChaCha20Rng::from_seed([1; 32]);
-        let phc = hash(&mut rng, &password("湖光小区的春天很短")).unwrap();
+        let phc = hash(&mut rng, &password("湖光小区的春天很短"), Cost::Full).unwrap();
         assert!(phc.starts_with("$argon2id$v=19$m=19456,t=2,p=1$"), "{phc}");
         assert!(fits(&password("湖光小区的春天很短"), Some(&phc)));
         assert!(!fits(&password("湖光小区的春天很长"), Some(&phc)));

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::server::{PASSWORD, secret};
+use super::server::{PASSWORD, Server, secret};
 use crate::stories;
 
 const OTHER: &str = "秋天的湖光也好看2021";
@@ -179,4 +179,12 @@ stories! {
         server.post("/api/v1/invitations/reset", &json!({ "secret": invited, "password": OTHER })).problem(422, "invitation_of_other_kind");
         chair.post("/api/v1/invitations/join", &json!({ "secret": secret_of })).problem(422, "invitation_of_other_kind");
     }
+}
+
+/// The stories' own service hashes cheaply. The program must not, even with test secrets and a clock that can be set.
+#[test]
+fn the_program_hashes_passwords_at_full_cost() {
+    let server = Server::of_the_program(None);
+    server.operator();
+    assert!(server.stolen().unwrap().contains("$argon2id$v=19$m=19456,t=2,p=1$"));
 }

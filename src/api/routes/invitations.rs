@@ -103,7 +103,8 @@ async fn accept_invitation(call: Call, body: Body<Accept>) -> Answer {
     let newcomer = Newcomer { login, name, phone };
     let (asked, typed, wanted) = (secret.clone(), password.clone(), newcomer.clone());
     call.query_public_value(move |work| Ok(join::check(work, &asked, Some(&wanted), &typed)?)).await?;
-    let hash = call.hashing(move |rng| Ok(password::hash(rng, &password)?)).await?;
+    let cost = call.service().password_cost();
+    let hash = call.hashing(move |rng| Ok(password::hash(rng, &password, cost)?)).await?;
     let account =
         call.change_public_value(move |work| Ok(join::newcomer(work, &secret, newcomer.clone(), hash.clone())?)).await?;
     let given = reply::json(201, &Accepted { account }).map_err(|failure| call.problem(failure))?;
@@ -121,7 +122,8 @@ async fn reset_password(call: Call, body: Body<Reset>) -> Answer {
     let password = std::sync::Arc::new(Password::new(password));
     let (asked, typed) = (secret.clone(), password.clone());
     call.query_public_value(move |work| Ok(join::check(work, &asked, None, &typed)?)).await?;
-    let hash = call.hashing(move |rng| Ok(password::hash(rng, &password)?)).await?;
+    let cost = call.service().password_cost();
+    let hash = call.hashing(move |rng| Ok(password::hash(rng, &password, cost)?)).await?;
     call.change_public_value(move |work| Ok(join::reset(work, &secret, &hash)?)).await?;
     Ok(reply::send(reply::nothing()))
 }

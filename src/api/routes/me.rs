@@ -76,11 +76,11 @@ async fn change_password(call: Call, body: Body<NewPassword>) -> Answer {
     new.acceptable(&account.login).map_err(|refusal| call.problem(refusal.into()))?;
     let login = account.login.clone();
     let begun = call.change_public_value(move |work| Ok(sign_in::begin(work, &login)?)).await?;
-    let phc = begun.phc.clone();
+    let (phc, cost) = (begun.phc.clone(), call.service().password_cost());
     let (fits, hash) = call
         .hashing(move |rng| {
             let fits = password::fits(&Password::new(old), phc.as_deref());
-            let hash = if fits { password::hash(rng, &new)? } else { String::new() };
+            let hash = if fits { password::hash(rng, &new, cost)? } else { String::new() };
             Ok((fits, hash))
         })
         .await?;
