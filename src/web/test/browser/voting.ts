@@ -62,7 +62,7 @@ export class Voting {
     const { links } = await chair.ok('POST', `${path}/trustees`, { body: { singles: ['街道赵书记'] } });
     const [key, passphrase] = [join(this.#folder, 'trustee.key'), this.#file('passphrase', 'sieben mal sieben')];
     this.#trustee = { secret: (links[0].link as string).split('#')[1] ?? '', own: ['--key', key, '--passphrase-file', passphrase] };
-    const message = this.#trusteeMakes('keygen', 'half.json', ['--name', '街道赵书记']);
+    const message = this.#trusteeMakes('keygen', 'half.json', ['--name', '街道赵书记', '--work-factor', '8']);
     await this.#program.ok('POST', '/api/v1/public/trustee/messages', { body: { secret: this.#trustee.secret, step: 1, message } });
   }
 
