@@ -71,14 +71,18 @@ const ADVICE: [&str; 3] = [
 
 fn main() {
     println!("cargo::rerun-if-env-changed=YEPIAO_PAGES");
-    // The code written below names a folder by its whole path. With a whole path here, cargo runs this again when the checkout has moved.
-    println!(
-        "cargo::rerun-if-changed={}",
-        Path::new(&env::var_os("CARGO_MANIFEST_DIR").unwrap_or_default()).join("build.rs").display()
-    );
     // The verifier serves nothing.
     if env::var_os("CARGO_FEATURE_SERVICE").is_none() {
+        println!("cargo::rerun-if-changed=build.rs");
         return;
+    }
+    // The code written below names a folder in the checkout or in the target folder by its absolute path. An absolute path in
+    // each of them makes cargo run this again when it has moved.
+    for path in [std::path::absolute("build.rs"), env::current_exe()] {
+        match path {
+            Ok(path) => println!("cargo::rerun-if-changed={}", path.display()),
+            Err(error) => println!("cargo::error=build.rs cannot find itself: {error}"),
+        }
     }
     let out = PathBuf::from(env::var_os("OUT_DIR").unwrap_or_default());
     let done = pages(&out).and_then(|folder| {

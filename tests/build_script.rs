@@ -1,33 +1,58 @@
 //! `build.rs`, run by cargo for a package that only prints what it wrote.
 
-#![cfg(test)]
+#![cfg(all(test, unix))]
 
 use std::fs;
+use std::os::unix::fs::{PermissionsExt as _, symlink};
 use std::path::Path;
 use std::process::Command;
+
+use tempfile::TempDir;
 
 const MANIFEST: &str = "[package]\nname = 'stub'\nedition = '2024'\n[features]\nservice = []\n[workspace]\n";
 const MAIN: &str = r#"fn main() { print!("{}", include_str!(concat!(env!("OUT_DIR"), "/pages.rs"))); }"#;
 
+/// Returns a folder with the package in `before`, and an npm that builds nothing.
+fn make_package() -> TempDir {
+    let folder = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
+    let (package, npm) = (folder.path().join("before"), folder.path().join("npm"));
+    fs::create_dir_all(package.join("src")).unwrap();
+    for (name, text) in [("Cargo.toml", MANIFEST), ("build.rs", include_str!("../build.rs")), ("src/main.rs", MAIN)] {
+        fs::write(package.join(name), text).unwrap();
+    }
+    symlink(concat!(env!("CARGO_MANIFEST_DIR"), "/src/web"), package.join("src/web")).unwrap();
+    fs::write(&npm, "#!/bin/sh\n").unwrap();
+    fs::set_permissions(&npm, fs::Permissions::from_mode(0o755)).unwrap();
+    folder
+}
+
 /// Returns the code that makes the pages part of the program.
-fn build(package: &Path) -> String {
+fn build(folder: &Path, package: &str, arguments: &[&str], pages: &str) -> String {
     let mut cargo = Command::new(env!("CARGO"));
-    cargo.args(["run", "--offline", "--features", "service", "--target-dir", "target"]).env_remove("YEPIAO_PAGES");
-    let output = cargo.current_dir(package).output().unwrap();
+    cargo.args(["run", "--offline", "--features", "service"]).args(arguments).current_dir(folder.join(package));
+    cargo.env("PATH", format!("{}:{}", folder.display(), std::env::var("PATH").unwrap())).env("YEPIAO_PAGES", pages);
+    let output = cargo.output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8(output.stdout).unwrap()
 }
 
 #[test]
 fn a_checkout_that_was_moved_takes_its_own_pages() {
-    let folder = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
-    let (before, after) = (folder.path().join("before"), folder.path().join("after"));
-    fs::create_dir_all(before.join("src")).unwrap();
-    for (name, text) in [("Cargo.toml", MANIFEST), ("build.rs", include_str!("../build.rs")), ("src/main.rs", MAIN)] {
-        fs::write(before.join(name), text).unwrap();
-    }
-    assert!(build(&before).contains("before/src/web/dist"));
-    fs::rename(&before, &after).unwrap();
-    let code = build(&after);
+    let folder = make_package();
+    let build = |package| build(folder.path(), package, &["--target-dir", "../target"], "");
+    assert!(build("before").contains("before/src/web/dist"));
+    fs::rename(folder.path().join("before"), folder.path().join("after")).unwrap();
+    let code = build("after");
     assert!(code.contains("after/src/web/dist"), "{code}");
+}
+
+#[test]
+fn a_release_follows_its_target_folder_and_demands_its_pages() {
+    let folder = make_package();
+    let build = |target, pages| build(folder.path(), "before", &["--release", "--target-dir", target], pages);
+    assert!(build("../first", "").contains("first/release/build/"));
+    fs::rename(folder.path().join("first"), folder.path().join("second")).unwrap();
+    let code = build("../second", "");
+    assert!(code.contains("second/release/build/") && code.contains("allow_missing = false"), "{code}");
+    assert!(build("../second", "none").contains("allow_missing = true"));
 }
