@@ -540,3 +540,13 @@ fn every_page_of_help_fits_the_screen_in_both_languages() {
         }
     }
 }
+
+#[test]
+fn a_key_file_is_costly_to_guess_by_default() {
+    let office = Office::new();
+    office.trustee(&["keygen", "--key", "officer.key", "--out", "officer.json"]).done();
+    let file = office.read("officer.key");
+    let file = String::from_utf8_lossy(&file);
+    let stanza = file.lines().find(|line| line.starts_with("-> scrypt ")).unwrap();
+    assert!(stanza.ends_with(" 18"), "{stanza}");
+}

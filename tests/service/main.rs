@@ -63,7 +63,7 @@ mod tls;
 mod tool;
 mod whole;
 
-// As in the program. The system's allocator asks the kernel anew for the 19 MiB of each password's hash.
+// As in the program.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 

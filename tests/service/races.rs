@@ -8,8 +8,8 @@ use diesel::sql_types::BigInt;
 use diesel::{Connection as _, PgConnection, QueryableByName, RunQueryDsl as _};
 use serde_json::json;
 
+use super::cluster::Database;
 use super::server::{Answer, PASSWORD, Server, program};
-use crate::stories;
 
 const OTHER: &str = "秋天的湖光也好看2021";
 
@@ -56,19 +56,29 @@ pub(crate) fn meets<T: Send>(server: &Server, holds: &str, ask: impl Fn() -> T +
     meet(server, holds, 1, ask, meanwhile).pop().unwrap()
 }
 
-stories! {
-    fn of_many_who_guess_at_once_five_are_judged(server) {
-        let operator = server.operator();
-        for login in [operator.login.as_str(), "nobody-of-this-name"] {
-            let guess = || server.try_sign_in(login, "wrong password").status;
-            let statuses: Vec<u16> = std::thread::scope(|scope| {
-                let all: Vec<_> = (0..16).map(|_| scope.spawn(guess)).collect();
-                all.into_iter().map(|one| one.join().unwrap()).collect()
-            });
-            assert_eq!(statuses.iter().filter(|status| **status == 401).count(), 5, "{statuses:?}");
-            assert!(statuses.iter().all(|status| matches!(status, 401 | 429)), "{statuses:?}");
-        }
+/// Needs the program: its slow hashes keep the guesses under way together.
+fn of_many_who_guess_at_once_five_are_judged(server: &Server) {
+    let operator = server.operator();
+    for login in [operator.login.as_str(), "nobody-of-this-name"] {
+        let guess = || server.try_sign_in(login, "wrong password").status;
+        let statuses: Vec<u16> = std::thread::scope(|scope| {
+            let all: Vec<_> = (0..16).map(|_| scope.spawn(guess)).collect();
+            all.into_iter().map(|one| one.join().unwrap()).collect()
+        });
+        assert_eq!(statuses.iter().filter(|status| **status == 401).count(), 5, "{statuses:?}");
+        assert!(statuses.iter().all(|status| matches!(status, 401 | 429)), "{statuses:?}");
     }
+}
+
+#[test]
+fn of_many_who_guess_at_once_five_are_judged_on_sqlite() {
+    of_many_who_guess_at_once_five_are_judged(&Server::of_the_program(None));
+}
+
+#[test]
+fn of_many_who_guess_at_once_five_are_judged_on_postgres() {
+    let Some(database) = Database::migrated() else { return };
+    of_many_who_guess_at_once_five_are_judged(&Server::of_the_program(Some(database)));
 }
 
 #[test]
