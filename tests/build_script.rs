@@ -1,6 +1,7 @@
 //! `build.rs`, run by cargo for a package that only prints what it wrote.
 
-#![cfg(all(test, unix))]
+#![cfg(test)]
+#![cfg(unix)]
 
 use std::fs;
 use std::os::unix::fs::{PermissionsExt as _, symlink};
