@@ -76,8 +76,8 @@ fn main() {
         println!("cargo::rerun-if-changed=build.rs");
         return;
     }
-    // The code written below names a folder in the checkout or in the target folder by its absolute path. An absolute path in
-    // each of them makes cargo run this again when it has moved.
+    // `pages.rs` holds an absolute path, which is wrong once the checkout or the target folder has moved. Cargo watches one file
+    // in each by its absolute path, and so runs this script again after a move.
     for path in [std::path::absolute("build.rs"), env::current_exe()] {
         match path {
             Ok(path) => println!("cargo::rerun-if-changed={}", path.display()),

@@ -217,7 +217,7 @@ impl Service {
         }
         let patience = if cfg!(debug_assertions) || settings.time != Time::Machine { TEST_PATIENCE } else { PATIENCE };
         let pool = Pool::open(&settings.database, settings.connections, patience)?;
-        // No command has this pair: `serve` reads its keys from a file, and the demo, where visitors type passwords, has its own clock.
+        // Only tests use this pair. `serve` has `Keys::Text`, and the demo has `Time::Demo`: both hash at full cost.
         let password_cost = match (&settings.keys, &settings.time) {
             (Keys::Demo, Time::Movable(_)) => Cost::ForTests,
             _ => Cost::Full,

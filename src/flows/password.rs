@@ -50,7 +50,7 @@ impl Password {
 pub(crate) enum Cost {
     /// OWASP's parameters.
     Full,
-    /// Protects nothing. The stories hash thousands of passwords.
+    /// The smallest parameters, because the stories hash thousands of passwords. Such a hash is quick to guess.
     ForTests,
 }
 
