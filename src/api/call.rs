@@ -29,6 +29,7 @@ use super::transaction;
 use crate::flows::access::{self, Caller};
 use crate::flows::answers::{self, RepeatableRequest, Reply};
 use crate::flows::casting;
+use crate::flows::password::{self, Password};
 use crate::flows::{Context, Error, Fault, Refusal, files};
 use crate::store::StoreError;
 
@@ -365,8 +366,19 @@ impl Call {
         }
     }
 
+    /// Returns the hash to store for a new password.
+    pub(super) async fn hash_password(&self, new: Arc<Password>) -> Result<String, Problem> {
+        let cost = self.service.password_cost();
+        self.hashing(move |rng| Ok(password::hash(rng, &new, cost)?)).await
+    }
+
+    /// Whether a typed password matches the stored hash. Takes as long where there is none.
+    pub(super) async fn check_password(&self, typed: Password, phc: Option<String>) -> Result<bool, Problem> {
+        self.hashing(move |_| Ok(password::fits(&typed, phc.as_deref()))).await
+    }
+
     /// Hashes passwords without a database connection. Few run at once, because each needs 19 MiB.
-    pub(super) async fn hashing<T, F>(&self, work: F) -> Result<T, Problem>
+    async fn hashing<T, F>(&self, work: F) -> Result<T, Problem>
     where
         T: Send + 'static,
         F: FnOnce(&mut ChaCha20Rng) -> Result<T, Failure> + Send + 'static,

@@ -11,7 +11,7 @@ use super::super::call::{Answer, Call};
 use super::super::clock::rfc3339;
 use super::super::reply;
 use crate::flows::join::{self, Newcomer};
-use crate::flows::password::{self, Password};
+use crate::flows::password::Password;
 
 /// A new account for the role in the link.
 #[derive(Deserialize, ToSchema)]
@@ -103,8 +103,7 @@ async fn accept_invitation(call: Call, body: Body<Accept>) -> Answer {
     let newcomer = Newcomer { login, name, phone };
     let (asked, typed, wanted) = (secret.clone(), password.clone(), newcomer.clone());
     call.query_public_value(move |work| Ok(join::check(work, &asked, Some(&wanted), &typed)?)).await?;
-    let cost = call.service().password_cost();
-    let hash = call.hashing(move |rng| Ok(password::hash(rng, &password, cost)?)).await?;
+    let hash = call.hash_password(password).await?;
     let account =
         call.change_public_value(move |work| Ok(join::newcomer(work, &secret, newcomer.clone(), hash.clone())?)).await?;
     let given = reply::json(201, &Accepted { account }).map_err(|failure| call.problem(failure))?;
@@ -122,8 +121,7 @@ async fn reset_password(call: Call, body: Body<Reset>) -> Answer {
     let password = std::sync::Arc::new(Password::new(password));
     let (asked, typed) = (secret.clone(), password.clone());
     call.query_public_value(move |work| Ok(join::check(work, &asked, None, &typed)?)).await?;
-    let cost = call.service().password_cost();
-    let hash = call.hashing(move |rng| Ok(password::hash(rng, &password, cost)?)).await?;
+    let hash = call.hash_password(password).await?;
     call.change_public_value(move |work| Ok(join::reset(work, &secret, &hash)?)).await?;
     Ok(reply::send(reply::nothing()))
 }

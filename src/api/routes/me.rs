@@ -9,7 +9,7 @@ use zeroize::Zeroizing;
 use super::super::body::Body;
 use super::super::call::{Answer, Call};
 use super::super::reply;
-use crate::flows::password::{self, Password};
+use crate::flows::password::Password;
 use crate::flows::{access, me, session, sign_in};
 
 /// The caller's account and roles.
@@ -76,14 +76,8 @@ async fn change_password(call: Call, body: Body<NewPassword>) -> Answer {
     new.acceptable(&account.login).map_err(|refusal| call.problem(refusal.into()))?;
     let login = account.login.clone();
     let begun = call.change_public_value(move |work| Ok(sign_in::begin(work, &login)?)).await?;
-    let (phc, cost) = (begun.phc.clone(), call.service().password_cost());
-    let (fits, hash) = call
-        .hashing(move |rng| {
-            let fits = password::fits(&Password::new(old), phc.as_deref());
-            let hash = if fits { password::hash(rng, &new, cost)? } else { String::new() };
-            Ok((fits, hash))
-        })
-        .await?;
+    let fits = call.check_password(Password::new(old), begun.phc.clone()).await?;
+    let hash = if fits { call.hash_password(new.into()).await? } else { String::new() };
     let done =
         call.change_signed_in_value(move |work, who| Ok(session::change_password(work, who, &begun, fits, &hash)?)).await?;
     done.map_err(|refusal| call.problem(refusal.into()))?;

@@ -17,7 +17,7 @@ use super::super::call::{Answer, Call};
 use super::super::clock::rfc3339;
 use super::super::problem::Code;
 use super::super::token::LIFETIME;
-use crate::flows::password::{self, Password};
+use crate::flows::password::Password;
 use crate::flows::session::{self, SessionTokens};
 use crate::flows::{Refusal, sign_in};
 
@@ -87,8 +87,7 @@ async fn create_session(call: Call, body: Body<SignIn>) -> Answer {
         return Err(call.problem(Refusal::SignInFailed.into()));
     }
     let begun = call.change_public_value(move |work| Ok(sign_in::begin(work, &login)?)).await?;
-    let phc = begun.phc.clone();
-    let fits = call.hashing(move |_| Ok(password::fits(&Password::new(password), phc.as_deref()))).await?;
+    let fits = call.check_password(Password::new(password), begun.phc.clone()).await?;
     let issued = call.change_public_value(move |work| Ok(sign_in::finish(work, &begun, fits)?)).await?;
     opened(&call, issued.map_err(|refusal| call.problem(refusal.into()))?)
 }
