@@ -1,12 +1,12 @@
 /** A PostgreSQL cluster for one test file. It goes when the tests end, however they end. */
 import { spawn } from 'node:child_process';
-import { chownSync, existsSync, mkdtempSync, readdirSync } from 'node:fs';
+import { chownSync, existsSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { fileURLToPath } from 'node:url';
 
-const KEEPER = fileURLToPath(new URL('../../../../tests/tools/keep-postgres', import.meta.url));
+/** The script's text, because the user who runs it may not enter the checkout. */
+const KEEPER = readFileSync(new URL('../../../../tests/tools/keep-postgres', import.meta.url), 'utf8');
 const VERSIONS = '/usr/lib/postgresql';
 /** The server refuses to run as root. */
 const NOBODY = 65_534;
@@ -20,7 +20,7 @@ export function programs(): string | undefined {
 /** Starts a cluster. */
 export async function startPostgres(bin: string): Promise<{ readonly url: string; readonly stop: () => void }> {
   const folder = mkdtempSync(join(tmpdir(), 'yepiao-pg-'));
-  const args = [KEEPER, bin, folder, 'off'];
+  const args = ['-c', KEEPER, 'keep-postgres', bin, folder, 'off'];
   const isRoot = process.getuid?.() === 0;
   if (isRoot) chownSync(folder, NOBODY, NOBODY);
   const keeper = isRoot
