@@ -20,6 +20,8 @@ export default defineConfig({
     expect: { poll: { timeout: 30_000 } },
     // One browser, one page after another: what is measured and drawn is then the same at each run.
     fileParallelism: false,
+    // With its cache, vitest would order the files by the results of the last run.
+    cache: false,
     // Playwright is loaded once, not for each file. Each file still has its own browser and its own service.
     isolate: false,
   },
