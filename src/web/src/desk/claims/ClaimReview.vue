@@ -96,7 +96,7 @@ onMounted(() => heading.value?.focus());
           <p>
             <strong>{{ say(STATES[looked.claim.state] ?? T.state) }}</strong>
             <template v-if="looked.claim.reason"> · {{ say(REASONS[looked.claim.reason] ?? T.state) }}</template>
-            <small v-if="looked.claim.decided_at"> {{ say(moment(looked.claim.decided_at)) }}</small>
+            <small v-if="looked.claim.decided_at">{{ ' ' }}{{ say(moment(looked.claim.decided_at)) }}</small>
           </p>
           <p v-if="looked.claimant?.answer">{{ say(T.answered) }} <span class="text" lang="zh-CN">{{ looked.claimant.answer }}</span></p>
         </template>

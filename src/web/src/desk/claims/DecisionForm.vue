@@ -102,7 +102,7 @@ const decide = (): Promise<void> =>
       <button v-for="own in group.all.filter(possible)" :key="own.value" type="button" class="small-button" :aria-pressed="fields.value === own.value" @click="choose(own)">
         {{ say(own.name) }}<kbd>{{ own.key }}</kbd>
       </button>
-      <small v-if="group.all === CONFIRMATIONS && looked.on_roll"> {{ say(D.areaElsewhere) }}</small>
+      <small v-if="group.all === CONFIRMATIONS && looked.on_roll">{{ ' ' }}{{ say(D.areaElsewhere) }}</small>
     </div>
     <template v-if="chosen">
       <OwnerFields v-if="!rejects && fields.value !== 'contact'" v-model:id-number="idNumber" :fields="fields" :becomes="fields.value" :holders="looked.on_roll?.map(({ name }) => name) ?? []" :wrong="wrong" />

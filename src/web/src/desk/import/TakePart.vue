@@ -88,9 +88,9 @@ const SHRINKS = (own: Schema<'ImportChanges'>) =>
           <ul class="changes">
             <li v-for="row in rows" :key="`${row.building}-${row.stair}-${row.room}`" lang="zh-CN">
               <strong>{{ say(room(row)) }}</strong>
-              <template v-if="row.before"> {{ row.before.name }} {{ say(area(row.before.area_centi_m2)) }}</template>
+              <template v-if="row.before">{{ ' ' }}{{ row.before.name }} {{ say(area(row.before.area_centi_m2)) }}</template>
               <template v-if="row.before && row.after"> →</template>
-              <template v-if="row.after"> {{ row.after.name }} {{ say(area(row.after.area_centi_m2)) }}</template>
+              <template v-if="row.after">{{ ' ' }}{{ row.after.name }} {{ say(area(row.after.area_centi_m2)) }}</template>
             </li>
           </ul>
         </MoreRows>

@@ -73,7 +73,7 @@ const factsOf = ({ building, age_band: age, political_status: status, occupation
             <strong lang="zh-CN">{{ question.most > 0 ? `${place + 1}. ` : '' }}{{ labelOf(candidate, question.candidates) }}</strong><br />
             <small>{{ factsOf(candidate) }}</small>
             <details v-if="candidate.resume || candidate.plans">
-              <summary>{{ say(W.resume) }}<span class="unseen" lang="zh-CN"> {{ candidate.name }}</span></summary>
+              <summary>{{ say(W.resume) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ candidate.name }}</span></summary>
               <p class="full-text" lang="zh-CN" tabindex="0">{{ [candidate.resume, candidate.plans].filter(Boolean).join('\n') }}</p>
             </details>
           </div>

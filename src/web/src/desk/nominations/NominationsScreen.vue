@@ -109,7 +109,7 @@ useKeys({
                 <td v-else class="soft">{{ say(T.unseen) }}</td>
                 <td>
                   <span class="badge">{{ say(standingOf(row)) }}</span>
-                  <small v-if="row.standing === 'in_review' && waitsForOthers(row)"> {{ say(T.mineDone) }}</small>
+                  <small v-if="row.standing === 'in_review' && waitsForOthers(row)">{{ ' ' }}{{ say(T.mineDone) }}</small>
                 </td>
                 <td class="minor">{{ say(ORIGINS[row.origin] ?? T.origin) }}</td>
                 <td class="minor">{{ say(day(row.created_at)) }}</td>

@@ -58,7 +58,7 @@ const strike = (): Promise<void> =>
       <li v-for="(name, index) in labels" :key="name">
         <span lang="zh-CN">{{ name }}</span>
         <strong v-if="struckAt(index)"> · {{ say(struckSaid(struckAt(index)!)) }}</strong>
-        <button v-else-if="acts" type="button" class="small-button" @click="asked = index">{{ say(T.strike) }}<span class="unseen" lang="zh-CN"> {{ name }}</span></button>
+        <button v-else-if="acts" type="button" class="small-button" @click="asked = index">{{ say(T.strike) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ name }}</span></button>
       </li>
     </ul>
     <DialogFrame v-if="asked !== undefined" :heading="`${say(T.strike)}: ${labels[asked]}`" @close="asked = undefined">

@@ -80,7 +80,7 @@ const correct = (): Promise<void> =>
     <h2>{{ say(writes ? T.hangStep : T.hangOnly) }}</h2>
     <AskedPart v-slot="{ value: last }" :asked="asked">
       <p role="status"><strong>{{ say(photosCount(done.length, notice.places.length)) }}</strong></p>
-      <p v-if="missing.length === 0" class="panel good">✓ {{ say(T.allHang) }}<template v-if="notice.hung?.since"> {{ say(T.since) }} {{ say(moment(notice.hung.since)) }}</template></p>
+      <p v-if="missing.length === 0" class="panel good">✓ {{ say(T.allHang) }}<template v-if="notice.hung?.since">{{ ' ' }}{{ say(T.since) }} {{ say(moment(notice.hung.since)) }}</template></p>
       <template v-else>
         <p v-if="posts">{{ say(T.hangNote) }}</p>
         <h3>{{ say(T.missing) }}</h3>

@@ -127,7 +127,7 @@ const write = (kind: string): Promise<void> =>
             <td>{{ say(stateOf(line)) }}</td>
             <td>
               <button v-if="writes && line.kind && line.time !== 'later' && (!line.notice || line.notice.digest)" type="button" class="small-button" :disabled="sending" @click="write(line.kind.kind)">
-                {{ say(line.notice ? T.another : line.time === 'past' ? T.late : T.write) }}<span class="unseen"> {{ say(line.name) }}</span>
+                {{ say(line.notice ? T.another : line.time === 'past' ? T.late : T.write) }}<span class="unseen">{{ ' ' }}{{ say(line.name) }}</span>
               </button>
             </td>
           </tr>

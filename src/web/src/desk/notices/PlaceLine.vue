@@ -72,15 +72,15 @@ onBeforeUnmount(forget);
     <span v-if="sending" role="status">{{ say(kept ? T.sending : SHARED.waiting) }}</span>
     <span v-else-if="posts" class="picks">
       <template v-if="last?.seen === 'hangs'">
-        <button type="button" class="small-button" @click="look">{{ say(T.see) }}<span class="unseen" lang="zh-CN"> {{ place }}</span></button>
+        <button type="button" class="small-button" @click="look">{{ say(T.see) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></button>
         <input :id="`${id}-gone`" class="unseen" type="file" accept="image/*" capture="environment" @change="pick($event, 'gone')" />
-        <label :for="`${id}-gone`" class="small-button">{{ say(T.gone) }}<span class="unseen" lang="zh-CN"> {{ place }}</span></label>
+        <label :for="`${id}-gone`" class="small-button">{{ say(T.gone) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></label>
       </template>
       <template v-else>
         <input :id="`${id}-take`" class="unseen" type="file" accept="image/*" capture="environment" @change="pick($event, 'hangs')" />
-        <label :for="`${id}-take`" class="button">{{ say(T.photo) }}<span class="unseen" lang="zh-CN"> {{ place }}</span></label>
+        <label :for="`${id}-take`" class="button">{{ say(T.photo) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></label>
         <input :id="`${id}-choose`" class="unseen" type="file" accept="image/*" @change="pick($event, 'hangs')" />
-        <label :for="`${id}-choose`" class="small-button">{{ say(T.album) }}<span class="unseen" lang="zh-CN"> {{ place }}</span></label>
+        <label :for="`${id}-choose`" class="small-button">{{ say(T.album) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></label>
       </template>
     </span>
     <p v-if="problem && !sending" class="complaint" role="alert">

@@ -29,7 +29,7 @@ const T = {
 <template>
   <div class="once">
     <div class="field">
-      <p class="panel warn">{{ say(T.once) }}<template v-if="until"> {{ say(T.until) }} {{ say(deadline(until)) }}</template></p>
+      <p class="panel warn">{{ say(T.once) }}<template v-if="until">{{ ' ' }}{{ say(T.until) }} {{ say(deadline(until)) }}</template></p>
       <textarea :value="say(words)" :rows="lines" readonly :aria-label="say(T.message)" />
       <div class="actions">
         <CopyButton class="button main" :text="say(words)">{{ say(T.copy) }}</CopyButton>

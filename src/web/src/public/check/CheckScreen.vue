@@ -71,7 +71,7 @@ if (more) void byTracker();
       <h2>{{ checked.verdict === 'good' ? '✓' : checked.verdict === 'bad' ? '✗' : '?' }} {{ say(checked.verdict === 'good' ? W.good : checked.verdict === 'bad' ? W.bad : W.unclear) }}</h2>
       <p v-for="(own, index) in checked.later" :key="`later-${index}`" class="panel warn"><b>! {{ say(own) }}</b></p>
       <ul class="findings">
-        <li v-for="(own, index) in checked.steps" :key="index" :class="own.ok ? 'passed' : 'failed'"><span aria-hidden="true">{{ own.ok ? '✓' : '✗' }} </span>{{ say(own.said) }}</li>
+        <li v-for="(own, index) in checked.steps" :key="index" :class="own.ok ? 'passed' : 'failed'"><span aria-hidden="true">{{ own.ok ? '✓' : '✗' }}{{ ' ' }}</span>{{ say(own.said) }}</li>
       </ul>
       <template v-if="checked.receipt">
         <p>{{ say(W.at) }} {{ say(moment(checked.receipt.leaf.time)) }}<br />{{ say(W.tracker) }} <code>{{ checked.receipt.tracker }}</code></p>

@@ -73,7 +73,7 @@ const stop = computed(() => poll.state as Stop);
     <h2 id="now"><span class="soft">{{ say(W.now) }}</span> {{ say(STATES[poll.state] ?? poll.state_name) }}</h2>
     <p v-if="ends" class="until">
       <template v-if="Date.parse(ends) > now"><b>{{ say(left(ends, now)) }}</b> · </template>
-      {{ say(until) }}<template v-if="isElsewhere"> {{ say(W.beijing) }}</template>
+      {{ say(until) }}<template v-if="isElsewhere">{{ ' ' }}{{ say(W.beijing) }}</template>
     </p>
     <p>{{ say(MEANING[stop]) }}</p>
     <p v-if="poll.state !== 'roll_published' && rollHangs(poll, now) && takesObjections(poll, now) && !reached(poll, 'announced')">{{ say(MEANING.roll_published) }}</p>

@@ -97,10 +97,10 @@ const failed = computed(() => found.some(({ ok }) => !ok));
         <p class="small">{{ say(W.rootHint) }}</p>
         <p class="small">✓ {{ say(W.signed) }}<template v-if="head.cosigned.length > 0"><br />✓ {{ say(W.cosigned) }}：{{ head.cosigned.map(({ key }) => key.name).join('、') }}</template></p>
         <button type="button" class="button main" :disabled="checking" @click="check(head)">
-          {{ say(checking ? W.checking : W.check) }}<template v-if="checking"> {{ progress }}%</template>
+          {{ say(checking ? W.checking : W.check) }}<template v-if="checking">{{ ' ' }}{{ progress }}%</template>
         </button>
         <div role="status"><ul v-if="found.length > 0" class="findings">
-          <li v-for="(own, index) in found" :key="index" :class="own.ok ? 'passed' : 'failed'"><span aria-hidden="true">{{ own.ok ? '✓' : '✗' }} </span>{{ own.ok ? '' : say(W.wrong) }}{{ say(own.said) }}</li>
+          <li v-for="(own, index) in found" :key="index" :class="own.ok ? 'passed' : 'failed'"><span aria-hidden="true">{{ own.ok ? '✓' : '✗' }}{{ ' ' }}</span>{{ own.ok ? '' : say(W.wrong) }}{{ say(own.said) }}</li>
         </ul></div>
         <p v-if="failed">{{ say(REPORT) }}</p>
       </section>

@@ -32,7 +32,7 @@ const SIGNS = { elected: '✓', alternate: '○', notElected: '–' } as const;
 </script>
 
 <template>
-  <p class="verdict" :class="good ? 'good' : 'warn'"><span aria-hidden="true">{{ good ? '✓' : '!' }} </span>{{ say(VERDICTS[rule.verdict] ?? { zh: rule.verdict, en: rule.verdict }) }}</p>
+  <p class="verdict" :class="good ? 'good' : 'warn'"><span aria-hidden="true">{{ good ? '✓' : '!' }}{{ ' ' }}</span>{{ say(VERDICTS[rule.verdict] ?? { zh: rule.verdict, en: rule.verdict }) }}</p>
   <VotesTable :rows="rows" :whole="rule.took_part" mark="half" />
   <h3>{{ say(W.law) }}</h3>
   <SentenceList :sentences="item.sentences.slice(0, ABOUT_ALL)" :is-same="isSame" />

@@ -18,7 +18,7 @@ const rows = computed(() => item.options.map(({ name, both: votes }) => ({ name:
 
 <template>
   <p class="verdict" :class="rule.verdict === 'carried' ? 'good' : 'warn'">
-    <span aria-hidden="true">{{ rule.verdict === 'carried' ? '✓' : '–' }} </span>{{ say(VERDICTS[rule.verdict] ?? { zh: rule.verdict, en: rule.verdict }) }}
+    <span aria-hidden="true">{{ rule.verdict === 'carried' ? '✓' : '–' }}{{ ' ' }}</span>{{ say(VERDICTS[rule.verdict] ?? { zh: rule.verdict, en: rule.verdict }) }}
   </p>
   <VotesTable :rows="rows" :whole="rule.took_part" :mark="item.majority === 'special' ? 'three-quarters' : 'half'" />
   <h3>{{ say(W.law) }}</h3>

@@ -36,7 +36,7 @@ const facts = computed(() => [candidate.building, `${candidate.age_band} ${W.age
       <span v-if="chosen" class="told">{{ say(W.chosen) }}</span>
     </component>
     <details v-if="candidate.resume || candidate.plans">
-      <summary>{{ say(W.resume) }}<span class="unseen" lang="zh-CN"> {{ label }}</span></summary>
+      <summary>{{ say(W.resume) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ label }}</span></summary>
       <p class="text" lang="zh-CN">{{ candidate.resume }}</p>
       <template v-if="candidate.plans">
         <p><strong>{{ say(W.plans) }}</strong></p>

@@ -8,6 +8,6 @@ const { problem, words } = defineProps<{ problem: Refused; words?: string }>();
 
 <template>
   <div class="panel bad" role="alert">
-    <p class="last">{{ words ?? problem.message }}<template v-if="problem.status === 0 || problem.status >= 429"> {{ say(nextStep(problem)) }}</template></p>
+    <p class="last">{{ words ?? problem.message }}<template v-if="problem.status === 0 || problem.status >= 429">{{ ' ' }}{{ say(nextStep(problem)) }}</template></p>
   </div>
 </template>

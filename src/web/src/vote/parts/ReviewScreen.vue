@@ -21,7 +21,7 @@ const ready = computed(() => state.signed || state.hash !== '');
     <ul>
       <li v-for="own in choiceSaid(ask, state.choices[index] ?? null)" :key="own.zh"><span aria-hidden="true">✓ </span><span :lang="langOf(own)">{{ say(own) }}</span></li>
     </ul>
-    <button type="button" class="button" @click="correct(index)">{{ say(W.change) }}<span class="unseen" lang="zh-CN"> {{ ask.title }}</span></button>
+    <button type="button" class="button" @click="correct(index)">{{ say(W.change) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ ask.title }}</span></button>
   </section>
   <p v-if="!state.signed" class="panel" role="status">
     <template v-if="ready">{{ say(W.sealed) }}<br /><code>{{ fingerprint(state.hash) }}</code></template>
