@@ -11,8 +11,6 @@
 #[cfg(feature = "service")]
 pub mod api;
 pub mod assembly;
-// No fuzzer calls the commands, and they are a fifth of what would be compiled for it.
-#[cfg(not(fuzzing))]
 pub mod cli;
 pub mod crypto;
 pub mod election;
