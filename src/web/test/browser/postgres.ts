@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 
-/** The script's text, because the user who runs it may not enter the checkout. */
+/** The script's text, because the user `nobody` cannot read a checkout below /root. */
 const KEEPER = readFileSync(new URL('../../../../tests/tools/keep-postgres', import.meta.url), 'utf8');
 const VERSIONS = '/usr/lib/postgresql';
 /** The server refuses to run as root. */
