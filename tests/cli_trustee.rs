@@ -10,7 +10,6 @@
 
 use std::fs;
 use std::os::unix::fs::{MetadataExt as _, PermissionsExt as _};
-use std::path::Path;
 use std::process::{Command, Output};
 use std::sync::LazyLock;
 
@@ -154,8 +153,9 @@ impl Said {
     }
 }
 
-/// Keys and records take a while: made once, copied into each test's own office.
-static KEPT: LazyLock<Office> = LazyLock::new(|| {
+/// Keys and records take a while, so they are made once. They are kept as a tar archive in memory: a static is never dropped, and
+/// its folder would stay behind.
+static AFTER_THE_VOTE: LazyLock<Vec<u8>> = LazyLock::new(|| {
     let office = Office::new();
     office.make_keys();
     for (folder, voids) in [("first", 0), ("second", 1)] {
@@ -164,24 +164,14 @@ static KEPT: LazyLock<Office> = LazyLock::new(|| {
         let checkpoint = record.file("checkpoint").unwrap().unwrap();
         fs::write(office.at(folder).join("checkpoint"), checkpoint.bytes).unwrap();
     }
-    office
+    let mut archive = tar::Builder::new(Vec::new());
+    archive.append_dir_all(".", office.0.path()).unwrap();
+    archive.into_inner().unwrap()
 });
 
 fn office_after_the_vote() -> Office {
-    fn copy(from: &Path, to: &Path) {
-        fs::create_dir_all(to).unwrap();
-        for entry in fs::read_dir(from).unwrap() {
-            let (from, to) = (entry.as_ref().unwrap().path(), to.join(entry.unwrap().file_name()));
-            if from.is_dir() {
-                copy(&from, &to);
-            } else {
-                // With its rights.
-                fs::copy(&from, &to).unwrap();
-            }
-        }
-    }
     let office = Office(tempfile::tempdir().unwrap());
-    copy(KEPT.0.path(), office.0.path());
+    tar::Archive::new(AFTER_THE_VOTE.as_slice()).unpack(office.0.path()).unwrap();
     office
 }
 
