@@ -81,12 +81,18 @@ fn text_digest(text: &str) -> String {
     hex::encode(digest(&SHA256, text.as_bytes()))
 }
 
+/// Whether `digest` is that of `text`, with either kind of line end: a program may come from a checkout that Git for Windows converted.
+fn is_digest_of(digest: &str, text: &str) -> bool {
+    let text = text.replace("\r\n", "\n");
+    text_digest(&text) == digest || text_digest(&text.replace('\n', "\r\n")) == digest
+}
+
 fn unapplied(connection: &mut Connection) -> Result<Vec<&'static (i64, &'static str, &'static str)>, MigrationFault> {
     let applied = schema_migrations::table.order(schema_migrations::number).load::<(i64, String)>(connection);
     let applied = applied.map_err(StoreError::from)?;
     for (number, digest) in &applied {
         let known = MIGRATIONS.iter().find(|(known, ..)| known == number).ok_or(MigrationFault::Newer(*number))?;
-        if text_digest(known.2) != *digest {
+        if !is_digest_of(digest, known.2) {
             return Err(MigrationFault::Changed(*number));
         }
     }
@@ -172,6 +178,17 @@ mod tests {
         let lines = MIGRATIONS.iter().flat_map(|(.., text)| text.lines()).filter(|line| !line.trim_start().starts_with("--"));
         let defaults: Vec<&str> = lines.filter(|line| line.contains(" DEFAULT ")).collect();
         assert!(!defaults.is_empty() && defaults.iter().all(|line| line.contains("NOT NULL")), "{defaults:#?}");
+    }
+
+    #[test]
+    fn a_database_opens_that_was_migrated_with_windows_line_ends() {
+        let mut connection = Connection::open("sqlite::memory:").unwrap();
+        migrate(&mut connection).unwrap();
+        let stored = text_digest(&MIGRATIONS[0].2.lines().map(|line| format!("{line}\r\n")).collect::<String>());
+        assert_ne!(stored, text_digest(MIGRATIONS[0].2));
+        connection.batch_execute(&format!("UPDATE schema_migrations SET digest = '{stored}' WHERE number = 1")).unwrap();
+        assert!(pending(&mut connection).unwrap().is_empty());
+        assert!(is_digest_of(&text_digest("SELECT 1;\n"), "SELECT 1;\r\n"));
     }
 
     #[test]
