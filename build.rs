@@ -76,6 +76,13 @@ fn main() {
         println!("cargo::rerun-if-changed=build.rs");
         return;
     }
+    // Said now, not by the compiler after minutes.
+    if env::var_os("CARGO_CFG_WINDOWS").is_some() {
+        println!(
+            "cargo::error=The service does not run on Windows. Build it in WSL, or build the verifier with --no-default-features."
+        );
+        return;
+    }
     // `pages.rs` holds an absolute path, which is wrong once the checkout or the target folder has moved. Cargo watches one file
     // in each by its absolute path, and so runs this script again after a move.
     for path in [std::path::absolute("build.rs"), env::current_exe()] {

@@ -57,3 +57,22 @@ fn a_release_follows_its_target_folder_and_demands_its_pages() {
     assert!(code.contains("second/release/build/") && code.contains("allow_missing = false"), "{code}");
     assert!(build("../second", "none").contains("allow_missing = true"));
 }
+
+#[test]
+fn a_build_of_the_service_for_windows_says_what_to_do() {
+    let folder = make_package();
+    let mut cargo = Command::new(env!("CARGO"));
+    cargo.args([
+        "check",
+        "--offline",
+        "--features",
+        "service",
+        "--target",
+        "x86_64-pc-windows-msvc",
+        "--target-dir",
+        "../target",
+    ]);
+    let output = cargo.current_dir(folder.path().join("before")).output().unwrap();
+    let said = String::from_utf8_lossy(&output.stderr);
+    assert!(!output.status.success() && said.contains("Build it in WSL"), "{said}");
+}

@@ -97,6 +97,13 @@ impl<'p> Vault<'p> {
         lang: Lang,
     ) -> Result<(Self, Zeroizing<Vec<u8>>), Unusable> {
         let unusable = |text: &str| Unusable(format!("{}: {text}", shown(path)));
+        // There a locked file cannot be read by name or replaced, and a second name goes unnoticed.
+        if cfg!(windows) {
+            return Err(unusable(lang.pick(
+                "本程序在 Windows 上不能打开这个文件；请用网页 yepiao-trustee.html 或 yepiao-credentials.html 打开",
+                "the program cannot open this file on Windows; open it in the page yepiao-trustee.html or yepiao-credentials.html",
+            )));
+        }
         // A file with two names would keep its old content under the other one: a key without its lock.
         if other_names(path) {
             return Err(unusable(lang.pick(
