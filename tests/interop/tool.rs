@@ -65,6 +65,13 @@ fn loudly(line: &str) {
     let _ = writeln!(stderr(), "\n*** INTEROP: {line}");
 }
 
+/// The tool reads all root certificates when it starts, which is half of a short call. Here it connects to nothing.
+fn make_command(program: &Path) -> Command {
+    let mut command = Command::new(program);
+    command.env("SSL_CERT_FILE", "/dev/null");
+    command
+}
+
 fn release_of(program: &Path) -> Option<Release> {
     let out = Command::new(program).arg("--version").stdin(Stdio::null()).output().ok()?;
     Release::of(str::from_utf8(&out.stdout).ok()?.trim())
@@ -105,12 +112,12 @@ impl Tool {
 
     /// The program, for what is not asked below.
     pub(crate) fn command(&self) -> Command {
-        Command::new(&self.program)
+        make_command(&self.program)
     }
 
     /// Its standard output, or what it says of its failure.
     fn ask<A: AsRef<OsStr>>(&self, arguments: &[A]) -> Result<Vec<u8>, String> {
-        run(Command::new(&self.program).args(arguments)).map_err(|e| format!("{}: {e}", self.release))
+        run(self.command().args(arguments)).map_err(|e| format!("{}: {e}", self.release))
     }
 
     /// `election verify`. It sees the chain, the setup, the decryptions and the result, but not every bad ballot.
@@ -175,7 +182,7 @@ impl Tool {
     /// Makes an election by `stock-election` in this folder. Needs bash and jq.
     pub(crate) fn stock_election(&self, spec: &Path, out: &Path) -> Result<StockElection, String> {
         let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/interop/stock-election");
-        run(Command::new(script).arg(&self.program).arg(out).arg(spec))?;
+        run(make_command(&script).arg(&self.program).arg(out).arg(spec))?;
         let name = spec.file_stem().and_then(OsStr::to_str).ok_or("a specification without a name")?;
         let result = fs::read_to_string(out.join(format!("{name}.result.json"))).map_err(|e| e.to_string())?;
         Ok(StockElection { archive: out.join(format!("{name}.bel")), result: result.trim_end().to_owned() })
