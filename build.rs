@@ -76,7 +76,7 @@ fn main() {
         println!("cargo::rerun-if-changed=build.rs");
         return;
     }
-    // Said now, not by the compiler after minutes.
+    // The compiler would fail too, but only after minutes and without advice.
     if env::var_os("CARGO_CFG_WINDOWS").is_some() {
         println!(
             "cargo::error=The service does not run on Windows. Build it in WSL, or build the verifier with --no-default-features."

@@ -36,7 +36,7 @@ fn avx512_is_asked_for_only_where_it_exists() {
 }
 
 fn run_git(folder: &Path, arguments: &[&str]) {
-    // In a git hook, variables name the real repository.
+    // Inside a git hook, GIT_DIR and GIT_INDEX_FILE would send these commands to the real repository.
     let outside = std::env::vars_os().filter(|(name, _)| !name.as_encoded_bytes().starts_with(b"GIT_"));
     let output = Command::new("git").env_clear().envs(outside).args(arguments).current_dir(folder).output().unwrap();
     assert!(output.status.success(), "{output:?}");

@@ -97,7 +97,7 @@ impl<'p> Vault<'p> {
         lang: Lang,
     ) -> Result<(Self, Zeroizing<Vec<u8>>), Unusable> {
         let unusable = |text: &str| Unusable(format!("{}: {text}", shown(path)));
-        // There a locked file cannot be read by name or replaced, and a second name goes unnoticed.
+        // Windows forbids reading or replacing a locked file by its name, and `other_names` finds no hard links there.
         if cfg!(windows) {
             return Err(unusable(lang.pick(
                 "本程序在 Windows 上不能打开这个文件；请用网页 yepiao-trustee.html 或 yepiao-credentials.html 打开",

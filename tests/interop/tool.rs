@@ -65,7 +65,7 @@ fn loudly(line: &str) {
     let _ = writeln!(stderr(), "\n*** INTEROP: {line}");
 }
 
-/// The tool reads all root certificates when it starts, which is half of a short call. Here it connects to nothing.
+/// Returns a command without root certificates. The tests use the tool offline, and loading them takes half of a short call.
 fn make_command(program: &Path) -> Command {
     let mut command = Command::new(program);
     command.env("SSL_CERT_FILE", "/dev/null");
