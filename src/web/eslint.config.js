@@ -8,6 +8,7 @@ import js from '@eslint/js';
 import vue from 'eslint-plugin-vue';
 import { defineConfig, globalIgnores } from 'eslint/config';
 import ts from 'typescript-eslint';
+import { createParser } from './tools/lint-parser.mjs';
 
 const root = import.meta.dirname;
 const older = readFileSync(`${root}/eslint.older.txt`, 'utf8').split('\n').filter((line) => line !== '');
@@ -15,6 +16,10 @@ const gone = older.filter((file) => !existsSync(`${root}/${file}`));
 if (gone.length > 0) {
   throw new Error(`eslint.older.txt lists files that are gone: remove them, or write their new names if they were renamed: ${gone.join(', ')}`);
 }
+
+const project = [`${root}/tsconfig.json`, `${root}/test/tsconfig.json`];
+// An editor keeps this module while files change, so it gets the usual parser.
+const parser = process.env.npm_lifecycle_event === 'lint' ? createParser(project) : ts.parser;
 
 export default defineConfig(
   // Made by a program: the build, and the types of the API.
@@ -27,8 +32,8 @@ export default defineConfig(
     languageOptions: {
       parserOptions: {
         // Of the scripts in .vue files; the files themselves are read by the parser that the Vue rules bring.
-        parser: ts.parser,
-        project: ['tsconfig.json', 'test/tsconfig.json'],
+        parser,
+        project,
         tsconfigRootDir: root,
         extraFileExtensions: ['.vue'],
       },
@@ -40,4 +45,5 @@ export default defineConfig(
       'vue/require-default-prop': 'off',
     },
   },
+  { files: ['**/*.ts'], languageOptions: { parser } },
 );
