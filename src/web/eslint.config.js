@@ -45,5 +45,6 @@ export default defineConfig(
       'vue/require-default-prop': 'off',
     },
   },
+  // .ts files use the same parser, so that the types are worked out once.
   { files: ['**/*.ts'], languageOptions: { parser } },
 );

@@ -22,7 +22,7 @@ function createProgram(project) {
   return typescript.createProgram(fileNames, options, host);
 }
 
-/** Returns a parser for the files of these `tsconfig.json`. Code that no program holds exactly goes to the usual parser. */
+/** Returns a parser for the files of these `tsconfig.json`. It uses a program only if that holds the same text as ESLint. */
 export function createParser(projects) {
   const programs = projects.map(createProgram);
   return {
