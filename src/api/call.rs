@@ -7,6 +7,7 @@
 use std::any::Any;
 use std::future::{Ready, ready};
 use std::net::IpAddr;
+use std::pin::Pin;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -38,6 +39,9 @@ pub(super) const NO_BODY: Bytes = Bytes::new();
 
 /// The result of every handler.
 pub(super) type Answer = Result<HttpResponse, Problem>;
+
+/// An [`Answer`] that is still to come. Handlers with a single step return it.
+pub(super) type PendingAnswer = Pin<Box<dyn Future<Output = Answer>>>;
 
 /// A handler's work in a transaction. Boxed, so that thread pool, transaction and retry are not compiled again for each route.
 type Flow<T> = Box<dyn Fn(&mut Context<'_>) -> Result<T, Failure> + Send>;
@@ -204,46 +208,49 @@ impl Call {
     }
 
     /// Runs a query for a signed-in caller.
-    pub(super) async fn query_signed_in<F>(self, work: F) -> Answer
+    pub(super) fn query_signed_in<F>(self, work: F) -> PendingAnswer
     where
         F: Fn(&mut Context<'_>, &Caller) -> Result<Reply, Failure> + Send + 'static,
     {
-        let given = self.run_signed_in(false, Box::new(work)).await?;
-        Ok(self.conditional(given))
+        let work = self.authenticate(Box::new(work));
+        self.answer_query(work)
     }
 
     /// Runs a query for anybody.
-    pub(super) async fn query_public<F>(self, work: F) -> Answer
+    pub(super) fn query_public<F>(self, work: F) -> PendingAnswer
     where
         F: Fn(&mut Context<'_>) -> Result<Reply, Failure> + Send + 'static,
     {
-        let given = self.run(false, Box::new(work)).await?;
-        Ok(self.conditional(given))
+        self.answer_query(Box::new(work))
+    }
+
+    fn answer_query(self, work: Flow<Reply>) -> PendingAnswer {
+        Box::pin(async move { Ok(self.conditional(self.run(false, work).await?)) })
     }
 
     /// Makes a change for a signed-in caller. `body` is the request's body, or [`NO_BODY`]. With an `Idempotency-Key` the reply
     /// is stored, and sent again if the same request is repeated.
-    pub(super) async fn change_signed_in<F>(self, body: Bytes, work: F) -> Answer
+    pub(super) fn change_signed_in<F>(self, body: Bytes, work: F) -> PendingAnswer
     where
         F: Fn(&mut Context<'_>, &Caller) -> Result<Reply, Failure> + Send + 'static,
     {
-        self.traced(self.change(body, Box::new(work)).await?)
+        self.answer_change(body, Box::new(work))
+    }
+
+    fn answer_change(self, body: Bytes, work: CallerFlow<Reply>) -> PendingAnswer {
+        Box::pin(async move { self.traced(self.change(body, work).await?) })
     }
 
     /// Makes a change for a signed-in caller, undoes it, and returns the reply: a dry run.
-    pub(super) async fn dry_run_signed_in<F>(self, work: F) -> Answer
+    pub(super) fn dry_run_signed_in<F>(self, work: F) -> PendingAnswer
     where
         F: Fn(&mut Context<'_>, &Caller) -> Result<Reply, Failure> + Send + 'static,
     {
-        let (service, session) = (self.service.clone(), self.session());
-        let done = run_blocking(move || {
-            transaction::dry_run(&service, |inner| {
-                let (who, _) = access::signed_in(inner, session.as_ref().map_err(|code| *code)?)?;
-                work(inner, &who)
-            })
-        });
-        let given = done.await.unwrap_or(Err(Failure::Code(Code::Busy))).map_err(|failure| self.problem(failure))?;
-        Ok(reply::send(given))
+        let (service, work) = (self.service.clone(), self.authenticate(Box::new(work)));
+        Box::pin(async move {
+            let done = run_blocking(move || transaction::dry_run(&service, work)).await;
+            done.unwrap_or(Err(Failure::Code(Code::Busy))).map(reply::send).map_err(|failure| self.problem(failure))
+        })
     }
 
     /// Like [`Self::change_signed_in`], but returns the reply, stored or new, for further processing.
@@ -319,7 +326,7 @@ impl Call {
         T: Send + 'static,
         F: Fn(&mut Context<'_>, &Caller) -> Result<T, Failure> + Send + 'static,
     {
-        self.run_signed_in(true, Box::new(work)).await
+        self.run(true, self.authenticate(Box::new(work))).await
     }
 
     /// Runs a query for a signed-in caller and returns a value, for handlers whose further work should not hold a database
@@ -329,7 +336,7 @@ impl Call {
         T: Send + 'static,
         F: Fn(&mut Context<'_>, &Caller) -> Result<T, Failure> + Send + 'static,
     {
-        self.run_signed_in(false, Box::new(work)).await
+        self.run(false, self.authenticate(Box::new(work))).await
     }
 
     /// Runs a computation without a database connection. Few run at once, because a spreadsheet can need some hundred megabytes.
@@ -423,16 +430,13 @@ impl Call {
         done.await.unwrap_or(Err(Failure::Code(Code::Busy))).map_err(|failure| self.problem(failure))
     }
 
-    async fn run_signed_in<T: Send + 'static>(&self, writes: bool, work: CallerFlow<T>) -> Result<T, Problem> {
+    /// Returns a flow that checks the request's session and then runs `work` for its account.
+    fn authenticate<T: 'static>(&self, work: CallerFlow<T>) -> Flow<T> {
         let session = self.session();
-        self.run(
-            writes,
-            Box::new(move |inner| {
-                let (who, _) = access::signed_in(inner, session.as_ref().map_err(|code| *code)?)?;
-                work(inner, &who)
-            }),
-        )
-        .await
+        Box::new(move |inner| {
+            let (who, _) = access::signed_in(inner, session.as_ref().map_err(|code| *code)?)?;
+            work(inner, &who)
+        })
     }
 
     /// Sends the reply, or 304 if the caller already has this version.

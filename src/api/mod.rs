@@ -4,6 +4,7 @@
 //! | module | what it does |
 //! |---|---|
 //! | [`routes`] | the handlers, one file per resource |
+//! | [`router`] | adds them to the server and to the OpenAPI document |
 //! | [`call`] | handles one request: caller, transaction, errors |
 //! | [`list`] | searches, filters, orders and counts the lists of the staff, and saves them as spreadsheets |
 //! | [`problem`] | the table of all refusals: status, code, Chinese and English text |
@@ -46,6 +47,7 @@ mod problem;
 mod qr;
 mod query;
 mod reply;
+mod router;
 mod routes;
 mod schedule;
 mod server;

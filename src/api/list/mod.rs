@@ -17,7 +17,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
-use super::call::{Answer, Call};
+use super::call::{Answer, Call, PendingAnswer};
 use super::failure::Failure;
 use super::page::cursor;
 use super::problem::Code;
@@ -165,7 +165,16 @@ impl Call {
     /// checks the caller's right and lets the [`Reader`] read; `show` gives a row's JSON.
     ///
     /// Recorded in the audit log: each spreadsheet, and each search for more of a name than the list shows.
-    pub(super) async fn list<R: Listed, T: Serialize>(
+    pub(super) fn list<R: Listed, T: Serialize + 'static>(
+        self,
+        query: ListQuery<R>,
+        show: impl Fn(R) -> T + 'static,
+        work: impl Fn(&mut Context<'_>, &Caller, &Reader<R>) -> Result<Chosen<R>, Failure> + Send + 'static,
+    ) -> PendingAnswer {
+        Box::pin(self.answer_list(query, show, work))
+    }
+
+    async fn answer_list<R: Listed, T: Serialize>(
         self,
         query: ListQuery<R>,
         show: impl Fn(R) -> T,

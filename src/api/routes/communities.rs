@@ -1,15 +1,14 @@
 //! Communities (小区).
 
-use actix_web::{delete, get, post, put};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::body::Body;
-use super::super::call::{Answer, Call, NO_BODY};
+use super::super::call::{Call, NO_BODY, PendingAnswer};
 use super::super::clock::rfc3339;
 use super::super::page::{Page, PageQuery, PathParams, QueryParams};
 use super::super::reply;
+use super::super::router::{Router, add_routes};
 use crate::flows::answers::Reply;
 use crate::flows::roles::Right;
 use crate::flows::{access, communities, rehearsals};
@@ -108,97 +107,90 @@ fn shown(status: u16, row: community::Community) -> Result<Reply, super::super::
     Ok(reply::versioned(reply::json(status, &Community::from(row))?, version))
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(list_communities).service(create_community).service(show_community).service(update_community);
-    config.service(begin_rehearsal).service(end_rehearsal);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_communities, create_community, show_community, update_community, begin_rehearsal, end_rehearsal);
 }
 
 /// List communities.
 ///
 /// Those in which the caller has a role; all for operators.
-#[utoipa::path(tag = "communities", operation_id = "list", params(PageQuery),
+#[utoipa::path(get, path = "/api/v1/communities",
+    tag = "communities", operation_id = "list", params(PageQuery),
     responses((status = 200, description = "A page, oldest first", body = inline(Page<Community>))))]
-#[get("/api/v1/communities")]
-async fn list_communities(call: Call, page: QueryParams<PageQuery>) -> Answer {
+fn list_communities(call: Call, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let (rows, [after]) = (page.rows()?, page.after()?);
         let read = communities::page(work, who, &after, rows)?;
         reply::json(200, &Page::of(read, rows, |row| [row.id.clone()], Community::from))
     })
-    .await
 }
 
 /// Create a community.
 ///
 /// For operators.
-#[utoipa::path(tag = "communities", operation_id = "found", request_body = AboutCommunity,
+#[utoipa::path(post, path = "/api/v1/communities",
+    tag = "communities", operation_id = "found", request_body = AboutCommunity,
     responses((status = 201, description = "Entered", body = Community, headers(("Location" = String), ("ETag" = String)))))]
-#[post("/api/v1/communities")]
-async fn create_community(call: Call, body: Body<AboutCommunity>) -> Answer {
+fn create_community(call: Call, body: Body<AboutCommunity>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         access::operator(who)?;
         let row = communities::found(work, who, body.read()?.into())?;
         let location = format!("/api/v1/communities/{}", row.id);
         Ok(reply::with(shown(201, row)?, "Location", location))
     })
-    .await
 }
 
 /// Get a community.
-#[utoipa::path(tag = "communities", operation_id = "show", params(InCommunity),
+#[utoipa::path(get, path = "/api/v1/communities/{community}",
+    tag = "communities", operation_id = "show", params(InCommunity),
     responses((status = 200, description = "The community", body = Community, headers(("ETag" = String)))))]
-#[get("/api/v1/communities/{community}")]
-async fn show_community(call: Call, path: PathParams<InCommunity>) -> Answer {
+fn show_community(call: Call, path: PathParams<InCommunity>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::See)?;
         shown(200, communities::see(work, &within)?)
     })
-    .await
 }
 
 /// Change a community's data.
 ///
 /// For operators and the chair.
-#[utoipa::path(tag = "communities", operation_id = "change", params(InCommunity, ("If-Match" = String, Header, description = "The ETag read last")),
+#[utoipa::path(put, path = "/api/v1/communities/{community}",
+    tag = "communities", operation_id = "change", params(InCommunity, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = AboutCommunity,
     responses((status = 200, description = "Changed", body = Community, headers(("ETag" = String)))))]
-#[put("/api/v1/communities/{community}")]
-async fn update_community(call: Call, path: PathParams<InCommunity>, body: Body<AboutCommunity>) -> Answer {
+fn update_community(call: Call, path: PathParams<InCommunity>, body: Body<AboutCommunity>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Change)?;
         shown(200, communities::change(work, &within, version?, body.read()?.into())?)
     })
-    .await
 }
 
 /// Begin a rehearsal (彩排).
 ///
 /// A community of its own with the same flats, made-up owners and the same staff, in which no legal period is waited for. It is deleted
 /// after a week. For the chair.
-#[utoipa::path(tag = "communities", operation_id = "rehearse", params(InCommunity),
+#[utoipa::path(post, path = "/api/v1/communities/{community}/rehearsal",
+    tag = "communities", operation_id = "rehearse", params(InCommunity),
     responses((status = 201, description = "Begun", body = Community, headers(("Location" = String), ("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/rehearsal")]
-async fn begin_rehearsal(call: Call, path: PathParams<InCommunity>) -> Answer {
+fn begin_rehearsal(call: Call, path: PathParams<InCommunity>) -> PendingAnswer {
     call.change_signed_in(NO_BODY, move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Conduct)?;
         let row = rehearsals::begin(work, &within)?;
         let location = format!("/api/v1/communities/{}", row.id);
         Ok(reply::with(shown(201, row)?, "Location", location))
     })
-    .await
 }
 
 /// End a rehearsal.
 ///
 /// Deletes the community named in the address with everything in it, if it is a rehearsal. For its chair.
-#[utoipa::path(tag = "communities", operation_id = "end_rehearsal", params(InCommunity), responses((status = 204, description = "Deleted")))]
-#[delete("/api/v1/communities/{community}/rehearsal")]
-async fn end_rehearsal(call: Call, path: PathParams<InCommunity>) -> Answer {
+#[utoipa::path(delete, path = "/api/v1/communities/{community}/rehearsal",
+    tag = "communities", operation_id = "end_rehearsal", params(InCommunity), responses((status = 204, description = "Deleted")))]
+fn end_rehearsal(call: Call, path: PathParams<InCommunity>) -> PendingAnswer {
     call.change_signed_in(NO_BODY, move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Conduct)?;
         rehearsals::end(work, &within)?;
         Ok(reply::nothing())
     })
-    .await
 }

@@ -1,14 +1,14 @@
 //! Health checks and metrics.
 
-use actix_web::{HttpResponse, get};
+use actix_web::HttpResponse;
 use serde::Serialize;
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::call::{Answer, Call};
 use super::super::disk::{Disk, Room};
 use super::super::problem::Code;
 use super::super::reply;
+use super::super::router::{Router, add_routes};
 use crate::flows::{Error, Fault, clock};
 use crate::store;
 
@@ -19,20 +19,20 @@ struct Health {
     status: &'static str,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(check_live).service(check_ready).service(show_metrics);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, check_live, check_ready, show_metrics);
 }
 
 /// Check that the process responds.
-#[utoipa::path(tag = "health", operation_id = "live", security(()), responses((status = 200, description = "The service runs", body = Health)))]
-#[get("/health/live")]
+#[utoipa::path(get, path = "/health/live",
+    tag = "health", operation_id = "live", security(()), responses((status = 200, description = "The service runs", body = Health)))]
 async fn check_live(_call: Call) -> Answer {
     Ok(HttpResponse::Ok().json(Health { status: "up" }))
 }
 
 /// Check that the database is reachable and up to date, that its disk has room, and that the clock can be believed.
-#[utoipa::path(tag = "health", operation_id = "ready", security(()), responses((status = 200, description = "Requests can be served", body = Health)))]
-#[get("/health/ready")]
+#[utoipa::path(get, path = "/health/ready",
+    tag = "health", operation_id = "ready", security(()), responses((status = 200, description = "Requests can be served", body = Health)))]
 async fn check_ready(call: Call) -> Answer {
     let pending = call.query_public_value(|work| match store::pending(work.conn) {
         Ok(pending) if pending.is_empty() => Ok(clock::check(work).map(|()| true)?),
@@ -52,8 +52,8 @@ async fn check_ready(call: Call) -> Answer {
 /// Get Prometheus metrics.
 ///
 /// The proxy should not make them public.
-#[utoipa::path(tag = "health", operation_id = "metrics", security(()), responses((status = 200, description = "Text format", body = String, content_type = "text/plain")))]
-#[get("/metrics")]
+#[utoipa::path(get, path = "/metrics",
+    tag = "health", operation_id = "metrics", security(()), responses((status = 200, description = "Text format", body = String, content_type = "text/plain")))]
 async fn show_metrics(call: Call) -> Answer {
     let text = call.service().metrics().text(call.service().pool());
     Ok(HttpResponse::Ok().content_type("text/plain; version=0.0.4").body(text))

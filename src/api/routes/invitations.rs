@@ -1,15 +1,14 @@
 //! Redeeming one-time links. The secret is the part of the link after `#`; it is sent in the body, never in a path.
 
-use actix_web::post;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 use zeroize::Zeroizing;
 
 use super::super::body::Body;
 use super::super::call::{Answer, Call};
 use super::super::clock::rfc3339;
 use super::super::reply;
+use super::super::router::{Router, add_routes};
 use crate::flows::join::{self, Newcomer};
 use crate::flows::password::Password;
 
@@ -86,16 +85,16 @@ struct LinkLookedAt {
     expires_at: String,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(look_at_link).service(accept_invitation).service(reset_password).service(join_community);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, look_at_link, accept_invitation, reset_password, join_community);
 }
 
 /// Create an account with the role in a link.
 ///
 /// Sign in afterwards.
-#[utoipa::path(tag = "invitations", operation_id = "accept", security(()), request_body = Accept,
+#[utoipa::path(post, path = "/api/v1/invitations/accept",
+    tag = "invitations", operation_id = "accept", security(()), request_body = Accept,
     responses((status = 201, description = "The account", body = Accepted)))]
-#[post("/api/v1/invitations/accept")]
 async fn accept_invitation(call: Call, body: Body<Accept>) -> Answer {
     call.attempt()?;
     let Accept { secret, login, name, phone, password } = body.read().map_err(|failure| call.problem(failure))?;
@@ -113,8 +112,8 @@ async fn accept_invitation(call: Call, body: Body<Accept>) -> Answer {
 /// Set a new password through a link.
 ///
 /// Ends all sessions of the account.
-#[utoipa::path(tag = "invitations", operation_id = "reset", security(()), request_body = Reset, responses((status = 204, description = "Changed")))]
-#[post("/api/v1/invitations/reset")]
+#[utoipa::path(post, path = "/api/v1/invitations/reset",
+    tag = "invitations", operation_id = "reset", security(()), request_body = Reset, responses((status = 204, description = "Changed")))]
 async fn reset_password(call: Call, body: Body<Reset>) -> Answer {
     call.attempt()?;
     let Reset { secret, password } = body.read().map_err(|failure| call.problem(failure))?;
@@ -129,9 +128,9 @@ async fn reset_password(call: Call, body: Body<Reset>) -> Answer {
 /// Get what a link is for.
 ///
 /// Does not use it up. A link that is no longer good is described too, so that its holder learns whom to ask for another.
-#[utoipa::path(tag = "invitations", operation_id = "look_at_link", security(()), request_body = Join,
+#[utoipa::path(post, path = "/api/v1/invitations/look",
+    tag = "invitations", operation_id = "look_at_link", security(()), request_body = Join,
     responses((status = 200, description = "The link", body = LinkLookedAt)))]
-#[post("/api/v1/invitations/look")]
 async fn look_at_link(call: Call, body: Body<Join>) -> Answer {
     call.attempt()?;
     let Join { secret } = body.read().map_err(|failure| call.problem(failure))?;
@@ -144,8 +143,8 @@ async fn look_at_link(call: Call, body: Body<Join>) -> Answer {
 }
 
 /// Add the role in a link to the caller's account.
-#[utoipa::path(tag = "invitations", operation_id = "join_in", request_body = Join, responses((status = 204, description = "Changed")))]
-#[post("/api/v1/invitations/join")]
+#[utoipa::path(post, path = "/api/v1/invitations/join",
+    tag = "invitations", operation_id = "join_in", request_body = Join, responses((status = 204, description = "Changed")))]
 async fn join_community(call: Call, body: Body<Join>) -> Answer {
     call.attempt()?;
     call.change_signed_in(body.raw(), move |work, who| {

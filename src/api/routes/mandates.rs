@@ -1,17 +1,16 @@
 //! Proxies (委托), guardians (监护) and help at home (帮扶).
 
-use actix_web::{delete, get, post};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 use zeroize::Zeroizing;
 
 use super::super::body::Body;
-use super::super::call::{Answer, Call, NO_BODY};
+use super::super::call::{Call, NO_BODY, PendingAnswer};
 use super::super::clock::{rfc3339, written};
 use super::super::list::{Cell, Column, ListPage, ListQuery, Listed, Order, Words, sortable, word};
 use super::super::page::{PathParams, QueryParams};
 use super::super::reply;
+use super::super::router::{Router, add_routes};
 use super::polls::OfPoll;
 use crate::assembly::search::Search;
 use crate::election::roll::masked_name;
@@ -23,8 +22,8 @@ use crate::flows::{Context, Error, Refusal, access, polls};
 pub(super) const KINDS: &[(&str, Words)] =
     &[("proxy", ["委托", "Proxy"]), ("guardian", ["监护", "Guardian"]), ("help", ["帮扶", "Help"])];
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(list_mandates).service(record_mandate).service(withdraw_mandate);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_mandates, record_mandate, withdraw_mandate);
 }
 
 /// Names a mandate.
@@ -192,45 +191,42 @@ impl Listed for Mandate {
 /// List proxies, guardians and help.
 ///
 /// Canvassers see only their buildings. Not for auditors.
-#[utoipa::path(tag = "papers", params(OfPoll, ListQuery<Mandate>),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/mandates",
+    tag = "papers", params(OfPoll, ListQuery<Mandate>),
     responses((status = 200, description = "A page, oldest first", body = inline(ListPage<MandateShown>))))]
-#[get("/api/v1/communities/{community}/polls/{poll}/mandates")]
-async fn list_mandates(call: Call, path: PathParams<OfPoll>, query: QueryParams<ListQuery<Mandate>>) -> Answer {
+fn list_mandates(call: Call, path: PathParams<OfPoll>, query: QueryParams<ListQuery<Mandate>>) -> PendingAnswer {
     call.list(query.into_inner(), MandateShown::from, move |work, who, list| {
         let within = access::enter(work, who, &path.community, Right::SeeMandates)?;
         let poll = polls::load(work, &within, &path.poll)?;
         list.read(work, within, |work, within, [after], rows| Ok(mandates::list(work, within, &poll, &after, rows)?))
     })
-    .await
 }
 
 /// Record a proxy, a guardian or help.
 ///
 /// Within the cap and the ban of the rule set, until the voting ends. Its envelope is taken once a scan is uploaded. For tellers
 /// and canvassers of the poll.
-#[utoipa::path(tag = "papers", params(OfPoll), request_body = NewMandate,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/mandates",
+    tag = "papers", params(OfPoll), request_body = NewMandate,
     responses((status = 201, description = "Recorded", body = MandateShown)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/mandates")]
-async fn record_mandate(call: Call, path: PathParams<OfPoll>, body: Body<NewMandate>) -> Answer {
+fn record_mandate(call: Call, path: PathParams<OfPoll>, body: Body<NewMandate>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::HandOverPapers)?;
         let poll = polls::lock(work, &within, &path.poll)?;
         reply::json(201, &MandateShown::from(mandates::record(work, &within, &poll, body.read()?.try_into()?)?))
     })
-    .await
 }
 
 /// Withdraw a proxy, a guardian or help.
 ///
 /// Until a vote has come by it. It stays in the list. For tellers and canvassers of the poll.
-#[utoipa::path(tag = "papers", params(OfMandate), responses((status = 204, description = "Withdrawn")))]
-#[delete("/api/v1/communities/{community}/polls/{poll}/mandates/{mandate}")]
-async fn withdraw_mandate(call: Call, path: PathParams<OfMandate>) -> Answer {
+#[utoipa::path(delete, path = "/api/v1/communities/{community}/polls/{poll}/mandates/{mandate}",
+    tag = "papers", params(OfMandate), responses((status = 204, description = "Withdrawn")))]
+fn withdraw_mandate(call: Call, path: PathParams<OfMandate>) -> PendingAnswer {
     call.change_signed_in(NO_BODY, move |work, who| {
         let within = access::enter(work, who, &path.community, Right::HandOverPapers)?;
         let poll = polls::lock(work, &within, &path.poll)?;
         mandates::withdraw(work, &within, &poll, &path.mandate)?;
         Ok(reply::nothing())
     })
-    .await
 }

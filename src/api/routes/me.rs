@@ -1,14 +1,13 @@
 //! The caller's own account.
 
-use actix_web::{get, put};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 use zeroize::Zeroizing;
 
 use super::super::body::Body;
-use super::super::call::{Answer, Call};
+use super::super::call::{Answer, Call, PendingAnswer};
 use super::super::reply;
+use super::super::router::{Router, add_routes};
 use crate::flows::password::Password;
 use crate::flows::{access, me, session, sign_in};
 
@@ -44,14 +43,14 @@ pub(super) struct NewPassword {
     password: Zeroizing<String>,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(show_account).service(change_password);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, show_account, change_password);
 }
 
 /// Get the caller's account and roles.
-#[utoipa::path(tag = "me", operation_id = "show", responses((status = 200, description = "The account", body = Me)))]
-#[get("/api/v1/me")]
-async fn show_account(call: Call) -> Answer {
+#[utoipa::path(get, path = "/api/v1/me",
+    tag = "me", operation_id = "show", responses((status = 200, description = "The account", body = Me)))]
+fn show_account(call: Call) -> PendingAnswer {
     call.query_signed_in(|work, who| {
         let (_, account) = access::signed_in(work, &who.session)?;
         let roles = me::roles(work, who)?;
@@ -60,14 +59,13 @@ async fn show_account(call: Call) -> Answer {
             Me { id: account.id, login: account.login, name: account.name, operator: account.operator, roles: roles.collect() };
         reply::json(200, &me)
     })
-    .await
 }
 
 /// Change the caller's password.
 ///
 /// Ends all other sessions of the account.
-#[utoipa::path(tag = "me", request_body = NewPassword, responses((status = 204, description = "Changed")))]
-#[put("/api/v1/me/password")]
+#[utoipa::path(put, path = "/api/v1/me/password",
+    tag = "me", request_body = NewPassword, responses((status = 204, description = "Changed")))]
 async fn change_password(call: Call, body: Body<NewPassword>) -> Answer {
     let account = call.change_signed_in_value(|work, who| Ok(access::signed_in(work, &who.session)?.1)).await?;
     call.attempt()?;

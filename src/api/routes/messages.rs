@@ -1,18 +1,17 @@
 //! SMS messages and their delivery. Phone numbers and texts are never shown.
 
-use actix_web::{get, post};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::body::Body;
-use super::super::call::{Answer, Call, NO_BODY};
+use super::super::call::{Answer, Call, NO_BODY, PendingAnswer};
 use super::super::clock::rfc3339;
 use super::super::failure::Failure;
 use super::super::list::{Cell, Column, ListPage, ListQuery, Listed, Order, Words, word};
 use super::super::page::{PathParams, QueryParams};
 use super::super::problem::Code;
 use super::super::reply;
+use super::super::router::{Router, add_routes};
 use super::super::signature::Signed;
 use super::communities::InCommunity;
 use crate::assembly::search::Search;
@@ -144,48 +143,46 @@ enum Reported {
     Failed,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(list_messages).service(send_trial).service(report_deliveries);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_messages, send_trial, report_deliveries);
 }
 
 /// List the community's messages.
 ///
 /// For the preparatory group, supervisors and operators.
-#[utoipa::path(tag = "messages", operation_id = "list", params(InCommunity, ListQuery<message::Message>),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/messages",
+    tag = "messages", operation_id = "list", params(InCommunity, ListQuery<message::Message>),
     responses((status = 200, description = "A page, oldest first", body = inline(ListPage<Message>))))]
-#[get("/api/v1/communities/{community}/messages")]
-async fn list_messages(call: Call, path: PathParams<InCommunity>, query: QueryParams<ListQuery<message::Message>>) -> Answer {
+fn list_messages(call: Call, path: PathParams<InCommunity>, query: QueryParams<ListQuery<message::Message>>) -> PendingAnswer {
     call.list(query.into_inner(), Message::from, move |work, who, list| {
         let within = access::enter(work, who, &path.community, Right::SeeMessages)?;
         list.read(work, within, |work, within, [after], rows| Ok(messages::page(work, within, &after, rows)?))
     })
-    .await
 }
 
 /// Send a test message to the caller's own phone.
 ///
 /// Between 21:00 and 08:00 it waits until the morning. For the chair and operators.
-#[utoipa::path(tag = "messages", operation_id = "try_out", params(InCommunity),
+#[utoipa::path(post, path = "/api/v1/communities/{community}/messages/trial",
+    tag = "messages", operation_id = "try_out", params(InCommunity),
     responses((status = 202, description = "Queued", body = Message)))]
-#[post("/api/v1/communities/{community}/messages/trial")]
-async fn send_trial(call: Call, path: PathParams<InCommunity>) -> Answer {
+fn send_trial(call: Call, path: PathParams<InCommunity>) -> PendingAnswer {
     call.change_signed_in(NO_BODY, move |work, who| {
         let within = access::enter(work, who, &path.community, Right::TryMessages)?;
         reply::json(202, &Message::from(messages::try_out(work, &within)?))
     })
-    .await
 }
 
 /// Report the delivery of messages.
 ///
 /// For the SMS gateway. The request is signed: HMAC-SHA-256, hexadecimal, of `yepiao/gateway/v1|report|SECONDS|BODY` under a key
 /// shared with this service. A report can be sent twice.
-#[utoipa::path(tag = "messages", operation_id = "report", security(()), request_body = Reports,
+#[utoipa::path(post, path = "/api/v1/messages/reports",
+    tag = "messages", operation_id = "report", security(()), request_body = Reports,
     params(("Yepiao-Timestamp" = i64, Header, description = "Seconds since 1970; at most five minutes off"),
         ("Yepiao-Key" = String, Header, description = "Name of the key"),
         ("Yepiao-Signature" = String, Header, description = "The signature")),
     responses((status = 204, description = "Recorded")))]
-#[post("/api/v1/messages/reports")]
 async fn report_deliveries(call: Call, body: Body<Reports>) -> Answer {
     let bytes = body.whole().map_err(|code| call.problem(code.into()))?;
     let report = Signed::new(|name| call.header(name), &bytes);

@@ -1,5 +1,9 @@
-//! The routes of the API, one file per resource. `.service(handler)` in a file's `routes` adds a handler to the server and to the
+//! The routes of the API, one file per resource. `add_routes!` in a file's `routes` adds a handler to the server and to the
 //! OpenAPI document. The compiler reports a handler missing there as dead code.
+//!
+//! A handler that only passes a closure to [`Call`](super::call::Call) is not `async` and returns its
+//! [`PendingAnswer`](super::call::PendingAnswer). After an edit of an `async fn`, rustc compiles the destructors of the whole
+//! crate again, which takes seconds.
 //!
 //! The `mod.rs` of each folder begins with the list of its routes, without `/api/v1`. The operation ids in the OpenAPI document are
 //! older than the names of the handlers and do not change, because programs are generated from them.
@@ -35,49 +39,48 @@ use std::sync::LazyLock;
 use actix_web::dev::ResourceDef;
 use actix_web::http::Method;
 use actix_web::web::{self, PayloadConfig};
-use actix_web::{App, HttpRequest, HttpResponse, ResponseError as _};
+use actix_web::{HttpRequest, HttpResponse, ResponseError as _};
 use utoipa::openapi::{OpenApi, PathItem};
-use utoipa_actix_web::AppExt as _;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::body::LARGEST;
 use super::document;
 use super::pages;
 use super::problem::{Code, Problem};
 use super::query;
+use super::router::Router;
 use super::service::Service;
 
-/// All routes of the API. The router tries them in order, so the voters' routes come first: they get the most requests per
-/// minute.
-fn all(config: &mut ServiceConfig<'_>) {
-    voting::routes(config);
-    health::routes(config);
-    service::routes(config);
-    sessions::routes(config);
-    me::routes(config);
-    tasks::routes(config);
-    invitations::routes(config);
-    communities::routes(config);
-    staff::routes(config);
-    claims::routes(config);
-    nominations::routes(config);
-    audit::routes(config);
-    messages::routes(config);
-    notices::routes(config);
-    polls::routes(config);
-    counting::routes(config);
-    opening::routes(config);
-    doors::routes(config);
-    papers::routes(config);
-    mandates::routes(config);
-    filing::routes(config);
-    rolls::routes(config);
+/// Returns all routes of the API. They are tried in order, so the voters' routes come first.
+pub(super) fn collect() -> Router {
+    let mut router = Router::default();
+    voting::routes(&mut router);
+    health::routes(&mut router);
+    service::routes(&mut router);
+    sessions::routes(&mut router);
+    me::routes(&mut router);
+    tasks::routes(&mut router);
+    invitations::routes(&mut router);
+    communities::routes(&mut router);
+    staff::routes(&mut router);
+    claims::routes(&mut router);
+    nominations::routes(&mut router);
+    audit::routes(&mut router);
+    messages::routes(&mut router);
+    notices::routes(&mut router);
+    polls::routes(&mut router);
+    counting::routes(&mut router);
+    opening::routes(&mut router);
+    doors::routes(&mut router);
+    papers::routes(&mut router);
+    mandates::routes(&mut router);
+    filing::routes(&mut router);
+    rolls::routes(&mut router);
+    router
 }
 
 /// The OpenAPI document of all routes.
 pub(super) fn described() -> OpenApi {
-    let app = App::new().into_utoipa_app().openapi(document::frame()).configure(all);
-    document::finish(app.split_for_parts().1)
+    document::finish(collect().describe(document::frame()))
 }
 
 /// All paths with their methods, to distinguish 405 from 404.
@@ -127,16 +130,17 @@ pub(super) fn mount(config: &mut web::ServiceConfig, service: &Service) {
         .app_data(PayloadConfig::new(LARGEST))
         .app_data(web::QueryConfig::default().error_handler(|fault, request| query::problem(request, &fault).into()))
         .app_data(web::PathConfig::default().error_handler(|_, request| Problem::new(request, Code::NotFound).into()));
-    all(&mut ServiceConfig::new(config));
+    let mut router = collect();
     if service.clock().is_movable() {
-        config.service(test_clock::advance);
+        test_clock::routes(&mut router);
         if service.post().outbox().is_some() {
-            config.service(test_outbox::list);
+            test_outbox::routes(&mut router);
         }
     }
     if service.clock().is_demo() {
-        config.service(demo::list_people).service(demo::create_session);
+        demo::routes(&mut router);
     }
+    router.mount(config);
     pages::mount(config);
     config.default_service(web::to(otherwise));
 }
@@ -152,11 +156,13 @@ mod tests {
         let mut route = None;
         for line in source.lines() {
             for method in ["get", "post", "put", "delete"] {
-                if let Some(path) = line.strip_prefix(&format!("#[{method}(\"")).and_then(|rest| rest.strip_suffix("\")]")) {
+                if let Some(path) =
+                    line.strip_prefix(&format!("#[utoipa::path({method}, path = \"")).and_then(|rest| rest.strip_suffix("\","))
+                {
                     route = Some(format!("{} {}", method.to_uppercase(), path.strip_prefix("/api/v1").unwrap_or(path)));
                 }
             }
-            if let Some(name) = line.strip_prefix("async fn ")
+            if let Some(name) = line.trim_start_matches("async ").strip_prefix("fn ")
                 && let Some(route) = route.take()
             {
                 found.push(format!("{route} {module}{}", name.split('(').next().unwrap()));

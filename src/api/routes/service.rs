@@ -1,12 +1,12 @@
 //! Information about the service itself. Pages show it, so that nobody mistakes a demo for a real vote.
 
-use actix_web::{HttpResponse, get};
+use actix_web::HttpResponse;
 use serde::Serialize;
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::call::{Answer, Call};
 use super::super::clock::rfc3339;
+use super::super::router::{Router, add_routes};
 
 /// Information about the service.
 #[derive(Serialize, ToSchema)]
@@ -32,13 +32,13 @@ struct OfflinePage {
     sha256: String,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(show_service);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, show_service);
 }
 
 /// Get the service's time, and whether it is for real votes.
-#[utoipa::path(tag = "public", operation_id = "shown", security(()), responses((status = 200, description = "The service", body = Shown)))]
-#[get("/api/v1/public/service")]
+#[utoipa::path(get, path = "/api/v1/public/service",
+    tag = "public", operation_id = "shown", security(()), responses((status = 200, description = "The service", body = Shown)))]
 async fn show_service(call: Call) -> Answer {
     let service = call.service();
     let (demo, test_clock) = (service.clock().is_demo(), service.clock().is_movable());

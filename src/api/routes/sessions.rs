@@ -4,18 +4,18 @@
 //! scripts cannot read and that is sent only to these routes. Another site's page can at most make a browser send the cookie; it
 //! cannot set the header that the refresh requires, because CORS is closed. `SameSite=Strict` prevents even the cookie.
 
+use actix_web::HttpResponse;
 use actix_web::cookie::time::{Duration, OffsetDateTime};
 use actix_web::cookie::{Cookie, SameSite};
-use actix_web::{HttpResponse, delete, post};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 use zeroize::Zeroizing;
 
 use super::super::body::Body;
 use super::super::call::{Answer, Call};
 use super::super::clock::rfc3339;
 use super::super::problem::Code;
+use super::super::router::{Router, add_routes};
 use super::super::token::LIFETIME;
 use crate::flows::password::Password;
 use crate::flows::session::{self, SessionTokens};
@@ -47,8 +47,8 @@ pub(super) struct Session {
     account: String,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(create_session).service(refresh_session).service(end_session);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, create_session, refresh_session, end_session);
 }
 
 fn cookie(call: &Call, value: &str, expires_at: i64) -> Cookie<'static> {
@@ -77,9 +77,9 @@ pub(super) fn opened(call: &Call, issued: SessionTokens) -> Answer {
 }
 
 /// Sign in.
-#[utoipa::path(tag = "sessions", operation_id = "open", security(()), request_body = SignIn,
+#[utoipa::path(post, path = "/api/v1/sessions",
+    tag = "sessions", operation_id = "open", security(()), request_body = SignIn,
     responses((status = 201, description = "Signed in", body = Session)))]
-#[post("/api/v1/sessions")]
 async fn create_session(call: Call, body: Body<SignIn>) -> Answer {
     call.attempt()?;
     let SignIn { login, password } = body.read().map_err(|failure| call.problem(failure))?;
@@ -95,10 +95,10 @@ async fn create_session(call: Call, body: Body<SignIn>) -> Answer {
 /// Refresh the session.
 ///
 /// Returns a new access token, and a new cookie that replaces the one used.
-#[utoipa::path(tag = "sessions", operation_id = "refresh", security(()),
+#[utoipa::path(post, path = "/api/v1/sessions/refresh",
+    tag = "sessions", operation_id = "refresh", security(()),
     params(("Yepiao-Session" = String, Header, description = "Always `refresh`. Pages of other sites cannot send this header")),
     responses((status = 201, description = "Continued", body = Session)))]
-#[post("/api/v1/sessions/refresh")]
 async fn refresh_session(call: Call) -> Answer {
     if call.header("yepiao-session") != Some("refresh") {
         return Err(call.problem(Code::NoRefreshHeader.into()));
@@ -113,8 +113,8 @@ async fn refresh_session(call: Call) -> Answer {
 /// Sign out.
 ///
 /// The session's tokens become invalid.
-#[utoipa::path(tag = "sessions", operation_id = "close", responses((status = 204, description = "Signed out")))]
-#[delete("/api/v1/sessions/current")]
+#[utoipa::path(delete, path = "/api/v1/sessions/current",
+    tag = "sessions", operation_id = "close", responses((status = 204, description = "Signed out")))]
 async fn end_session(call: Call) -> Answer {
     call.change_signed_in_value(|work, who| Ok(session::end(work, who)?)).await?;
     let mut gone = HttpResponse::NoContent();

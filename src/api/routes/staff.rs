@@ -1,15 +1,14 @@
 //! The staff of a community: inviting them, assigning buildings, removing roles, and contact data.
 
-use actix_web::{delete, get, post, put};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::body::Body;
-use super::super::call::{Answer, Call, NO_BODY};
+use super::super::call::{Call, NO_BODY, PendingAnswer};
 use super::super::clock::rfc3339;
 use super::super::page::{Page, PageQuery, PathParams, QueryParams};
 use super::super::reply;
+use super::super::router::{Router, add_routes};
 use super::communities::InCommunity;
 use crate::flows::invite::{self, InvitationLink};
 use crate::flows::roles::{Right, Role};
@@ -143,16 +142,18 @@ struct Contact {
     phone: Option<String>,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config
-        .service(list_staff)
-        .service(assign_buildings)
-        .service(remove_role)
-        .service(show_phone)
-        .service(create_reset_link)
-        .service(create_invitation)
-        .service(list_invitations)
-        .service(withdraw_invitation);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(
+        router,
+        list_staff,
+        assign_buildings,
+        remove_role,
+        show_phone,
+        create_reset_link,
+        create_invitation,
+        list_invitations,
+        withdraw_invitation
+    );
 }
 
 fn link(call: &super::super::service::Service, made: InvitationLink) -> Link {
@@ -167,10 +168,10 @@ fn shown(row: &Membership) -> Result<RoleHeld, Error> {
 /// List the staff.
 ///
 /// Not for canvassers.
-#[utoipa::path(tag = "staff", operation_id = "list", params(InCommunity, PageQuery),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/staff",
+    tag = "staff", operation_id = "list", params(InCommunity, PageQuery),
     responses((status = 200, description = "A page, ordered by account and role", body = inline(Page<StaffMember>))))]
-#[get("/api/v1/communities/{community}/staff")]
-async fn list_staff(call: Call, path: PathParams<InCommunity>, page: QueryParams<PageQuery>) -> Answer {
+fn list_staff(call: Call, path: PathParams<InCommunity>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::SeeStaff)?;
         let (rows, [account, role]) = (page.rows()?, page.after()?);
@@ -187,17 +188,16 @@ async fn list_staff(call: Call, path: PathParams<InCommunity>, page: QueryParams
         let key = |row: &Colleague| [row.membership.account_id.clone(), row.membership.role.clone()];
         reply::json(200, &Page::of(read, rows, key, show))
     })
-    .await
 }
 
 /// Assign buildings to a canvasser.
 ///
 /// Replaces earlier ones. For the chair.
-#[utoipa::path(tag = "staff", operation_id = "assign", params(OfRole, ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
+#[utoipa::path(put, path = "/api/v1/communities/{community}/staff/{account}/roles/{role}/buildings",
+    tag = "staff", operation_id = "assign", params(OfRole, ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
     request_body = Assignment,
     responses((status = 200, description = "Assigned", body = RoleHeld, headers(("ETag" = String)))))]
-#[put("/api/v1/communities/{community}/staff/{account}/roles/{role}/buildings")]
-async fn assign_buildings(call: Call, path: PathParams<OfRole>, body: Body<Assignment>) -> Answer {
+fn assign_buildings(call: Call, path: PathParams<OfRole>, body: Body<Assignment>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Staff)?;
@@ -206,16 +206,15 @@ async fn assign_buildings(call: Call, path: PathParams<OfRole>, body: Body<Assig
         let row = staff::assign(work, &within, key, version, &body.read()?.buildings)?;
         Ok(reply::versioned(reply::json(200, &shown(&row)?)?, row.version))
     })
-    .await
 }
 
 /// Remove a role.
 ///
 /// Takes effect at once. For people who could grant the role.
-#[utoipa::path(tag = "staff", operation_id = "remove", params(OfRole, ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
+#[utoipa::path(delete, path = "/api/v1/communities/{community}/staff/{account}/roles/{role}",
+    tag = "staff", operation_id = "remove", params(OfRole, ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
     responses((status = 204, description = "Removed")))]
-#[delete("/api/v1/communities/{community}/staff/{account}/roles/{role}")]
-async fn remove_role(call: Call, path: PathParams<OfRole>) -> Answer {
+fn remove_role(call: Call, path: PathParams<OfRole>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(NO_BODY, move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Staff)?;
@@ -223,43 +222,40 @@ async fn remove_role(call: Call, path: PathParams<OfRole>) -> Answer {
         staff::remove(work, &within, (&path.account, &path.role), version?)?;
         Ok(reply::nothing())
     })
-    .await
 }
 
 /// Get a staff member's phone number.
 ///
 /// The look and its purpose are recorded in the audit log.
-#[utoipa::path(tag = "staff", operation_id = "contact", params(OfAccount), request_body = Purpose,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/staff/{account}/contact",
+    tag = "staff", operation_id = "contact", params(OfAccount), request_body = Purpose,
     responses((status = 200, description = "The phone number", body = Contact)))]
-#[post("/api/v1/communities/{community}/staff/{account}/contact")]
-async fn show_phone(call: Call, path: PathParams<OfAccount>, body: Body<Purpose>) -> Answer {
+fn show_phone(call: Call, path: PathParams<OfAccount>, body: Body<Purpose>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::SeeContacts)?;
         let phone = staff::contact(work, &within, &path.account, &body.read()?.purpose)?;
         reply::json(200, &Contact { phone: phone.map(|phone| phone.to_string()) })
     })
-    .await
 }
 
 /// Create a password reset link for a staff member.
 ///
 /// For people who could grant every role of that account.
-#[utoipa::path(tag = "staff", operation_id = "reset", params(OfAccount), responses((status = 201, description = "The link", body = Link)))]
-#[post("/api/v1/communities/{community}/staff/{account}/reset")]
-async fn create_reset_link(call: Call, path: PathParams<OfAccount>) -> Answer {
+#[utoipa::path(post, path = "/api/v1/communities/{community}/staff/{account}/reset",
+    tag = "staff", operation_id = "reset", params(OfAccount), responses((status = 201, description = "The link", body = Link)))]
+fn create_reset_link(call: Call, path: PathParams<OfAccount>) -> PendingAnswer {
     let service = call.shared();
     call.change_signed_in(NO_BODY, move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Staff)?;
         reply::json(201, &link(&service, invite::reset(work, &within, &path.account)?))
     })
-    .await
 }
 
 /// Invite somebody to a role.
-#[utoipa::path(tag = "staff", operation_id = "invite_somebody", params(InCommunity), request_body = NewInvitation,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/invitations",
+    tag = "staff", operation_id = "invite_somebody", params(InCommunity), request_body = NewInvitation,
     responses((status = 201, description = "The link", body = Link)))]
-#[post("/api/v1/communities/{community}/invitations")]
-async fn create_invitation(call: Call, path: PathParams<InCommunity>, body: Body<NewInvitation>) -> Answer {
+fn create_invitation(call: Call, path: PathParams<InCommunity>, body: Body<NewInvitation>) -> PendingAnswer {
     let service = call.shared();
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Staff)?;
@@ -268,14 +264,13 @@ async fn create_invitation(call: Call, path: PathParams<InCommunity>, body: Body
         let made = invite::into_role(work, &within, invite::Into { role, buildings, property_staff })?;
         reply::json(201, &link(&service, made))
     })
-    .await
 }
 
 /// List invitations, without their links.
-#[utoipa::path(tag = "staff", operation_id = "invitations", params(InCommunity, PageQuery),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/invitations",
+    tag = "staff", operation_id = "invitations", params(InCommunity, PageQuery),
     responses((status = 200, description = "A page, oldest first", body = inline(Page<Invitation>))))]
-#[get("/api/v1/communities/{community}/invitations")]
-async fn list_invitations(call: Call, path: PathParams<InCommunity>, page: QueryParams<PageQuery>) -> Answer {
+fn list_invitations(call: Call, path: PathParams<InCommunity>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Staff)?;
         let (rows, [after]) = (page.rows()?, page.after()?);
@@ -296,17 +291,15 @@ async fn list_invitations(call: Call, path: PathParams<InCommunity>, page: Query
         };
         reply::json(200, &Page::of(read, rows, |row| [row.id.clone()], show))
     })
-    .await
 }
 
 /// Withdraw an unused invitation.
-#[utoipa::path(tag = "staff", operation_id = "withdraw", params(OfInvitation), responses((status = 204, description = "Withdrawn")))]
-#[delete("/api/v1/communities/{community}/invitations/{invitation}")]
-async fn withdraw_invitation(call: Call, path: PathParams<OfInvitation>) -> Answer {
+#[utoipa::path(delete, path = "/api/v1/communities/{community}/invitations/{invitation}",
+    tag = "staff", operation_id = "withdraw", params(OfInvitation), responses((status = 204, description = "Withdrawn")))]
+fn withdraw_invitation(call: Call, path: PathParams<OfInvitation>) -> PendingAnswer {
     call.change_signed_in(NO_BODY, move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Staff)?;
         invite::withdraw(work, &within, &path.invitation)?;
         Ok(reply::nothing())
     })
-    .await
 }

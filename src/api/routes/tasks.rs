@@ -1,12 +1,11 @@
 //! What waits for the caller, over all communities and polls.
 
-use actix_web::get;
 use serde::Serialize;
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
-use super::super::call::{Answer, Call};
+use super::super::call::{Call, PendingAnswer};
 use super::super::clock::rfc3339;
+use super::super::router::{Router, add_routes};
 use super::super::{problem, reply};
 use super::polls::shown::Words;
 use crate::flows::roles::Role;
@@ -123,17 +122,16 @@ impl From<CommunityTasks> for CommunityWork {
     }
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(list_work);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_work);
 }
 
 /// List what waits for the caller, over all communities and polls.
-#[utoipa::path(tag = "me", operation_id = "list_work", responses((status = 200, description = "By community and poll", body = Work)))]
-#[get("/api/v1/work")]
-async fn list_work(call: Call) -> Answer {
+#[utoipa::path(get, path = "/api/v1/work",
+    tag = "me", operation_id = "list_work", responses((status = 200, description = "By community and poll", body = Work)))]
+fn list_work(call: Call) -> PendingAnswer {
     call.query_signed_in(|work, who| {
         let communities = tasks::list(work, who)?.into_iter().map(CommunityWork::from).collect();
         reply::json(200, &Work { communities })
     })
-    .await
 }

@@ -1,12 +1,17 @@
 //! Sets the clock forward. Exists only in the demo and under `serve --test-clock`, so it is not in the OpenAPI document.
 
-use actix_web::post;
+use actix_web::http::Method;
 use serde::Deserialize;
 
 use super::super::body::Body;
 use super::super::call::{Answer, Call};
 use super::super::problem::Code;
 use super::super::reply;
+use super::super::router::Router;
+
+pub(super) fn routes(router: &mut Router) {
+    router.add_undocumented(Method::POST, "/api/test-clock", advance);
+}
 
 /// How far to set the clock forward.
 #[derive(Deserialize)]
@@ -16,8 +21,7 @@ pub(super) struct Advance {
     seconds: u32,
 }
 
-#[post("/api/test-clock")]
-pub(super) async fn advance(call: Call, body: Body<Advance>) -> Answer {
+async fn advance(call: Call, body: Body<Advance>) -> Answer {
     let advance = body.read().map_err(|failure| call.problem(failure))?;
     call.service().clock().advance(advance.seconds.saturating_mul(1000)).map_err(|error| {
         tracing::error!(%error, "the clock cannot be kept");

@@ -1,11 +1,17 @@
 //! Lists the messages that would have been sent. Exists only in the demo and under `serve --test-clock` without a gateway, so it
 //! is not in the OpenAPI document.
 
-use actix_web::{HttpResponse, get, web};
+use actix_web::http::Method;
+use actix_web::{HttpResponse, web};
 use serde::Deserialize;
 
 use super::super::call::{Answer, Call};
 use super::super::gateway::{Outbox, TestMessage};
+use super::super::router::Router;
+
+pub(super) fn routes(router: &mut Router) {
+    router.add_undocumented(Method::GET, "/api/test-outbox", list);
+}
 
 /// Limits the list.
 #[derive(Deserialize)]
@@ -15,8 +21,7 @@ struct Latest {
     last: Option<usize>,
 }
 
-#[get("/api/test-outbox")]
-pub(super) async fn list(call: Call, which: web::Query<Latest>) -> Answer {
+async fn list(call: Call, which: web::Query<Latest>) -> Answer {
     let mut kept: Vec<TestMessage> = call.service().post().outbox().map(Outbox::all).unwrap_or_default();
     let over = which.last.map_or(0, |last| kept.len().saturating_sub(last));
     kept.drain(..over);

@@ -6,17 +6,16 @@
 
 mod words;
 
-use actix_web::get;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
-use super::super::call::{Answer, Call};
+use super::super::call::{Call, PendingAnswer};
 use super::super::clock::rfc3339;
 use super::super::list::{Cell, Column, ListPage, ListQuery, Listed, Order, sortable, word};
 use super::super::page::{PathParams, QueryParams};
 use super::super::problem::Code;
+use super::super::router::{Router, add_routes};
 use super::communities::InCommunity;
 use super::polls::shown::Words;
 use crate::assembly::search::Search;
@@ -118,22 +117,22 @@ impl Listed for AuditRecord {
     }
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(list_audit_entries);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_audit_entries);
 }
 
 /// List the audit log.
 ///
 /// For the chair, supervisors and auditors.
-#[utoipa::path(tag = "audit", operation_id = "list", params(InCommunity, WithNames, ListQuery<AuditRecord>),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/audit",
+    tag = "audit", operation_id = "list", params(InCommunity, WithNames, ListQuery<AuditRecord>),
     responses((status = 200, description = "A page, oldest first", body = inline(ListPage<AuditEntry>))))]
-#[get("/api/v1/communities/{community}/audit")]
-async fn list_audit_entries(
+fn list_audit_entries(
     call: Call,
     path: PathParams<InCommunity>,
     with: QueryParams<WithNames>,
     query: QueryParams<ListQuery<AuditRecord>>,
-) -> Answer {
+) -> PendingAnswer {
     let has_names = with.names;
     call.list(
         query.into_inner(),
@@ -146,5 +145,4 @@ async fn list_audit_entries(
             })
         },
     )
-    .await
 }

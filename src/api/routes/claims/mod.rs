@@ -18,16 +18,16 @@ mod review;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::clock::rfc3339;
+use super::super::router::Router;
 use crate::election::roll::UnitAddress;
 use crate::store::file::File;
 pub(super) use review::Claim;
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    public::routes(config);
-    review::routes(config);
+pub(super) fn routes(router: &mut Router) {
+    public::routes(router);
+    review::routes(router);
 }
 
 /// The address of a unit.

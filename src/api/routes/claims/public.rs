@@ -1,10 +1,8 @@
 //! A claimant's actions, which need no account: file a claim, add documents, follow it, withdraw it.
 
 use actix_web::web::Payload;
-use actix_web::{delete, get, post};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 use zeroize::Zeroizing;
 
 use super::super::super::body::Body;
@@ -12,6 +10,7 @@ use super::super::super::call::{Answer, Call};
 use super::super::super::clock::rfc3339;
 use super::super::super::page::PathParams;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::communities::InCommunity;
 use super::{KeptFile, Unit};
 use crate::flows::claims::{self, Basis, New};
@@ -89,16 +88,16 @@ struct ClaimState {
     files: Vec<KeptFile>,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(submit_claim).service(show_claim_state).service(attach_file).service(detach_file).service(withdraw_claim);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, submit_claim, show_claim_state, attach_file, detach_file, withdraw_claim);
 }
 
 /// Register as an owner.
 ///
 /// For owners who are missing from the roll or wrongly listed. The reply does not reveal who is on the roll.
-#[utoipa::path(tag = "claims", operation_id = "submit", security(()), params(InCommunity), request_body = NewClaim,
+#[utoipa::path(post, path = "/api/v1/public/communities/{community}/claims",
+    tag = "claims", operation_id = "submit", security(()), params(InCommunity), request_body = NewClaim,
     responses((status = 201, description = "Number and secret", body = ClaimMade)))]
-#[post("/api/v1/public/communities/{community}/claims")]
 async fn submit_claim(call: Call, path: PathParams<InCommunity>, body: Body<NewClaim>) -> Answer {
     call.attempt()?;
     call.change_public(body.raw(), move |work| {
@@ -111,10 +110,10 @@ async fn submit_claim(call: Call, path: PathParams<InCommunity>, body: Body<NewC
 }
 
 /// Get the state of a claim.
-#[utoipa::path(tag = "claims", operation_id = "state", security(()),
+#[utoipa::path(get, path = "/api/v1/public/claims/{number}",
+    tag = "claims", operation_id = "state", security(()),
     params(OfNumber, ("Yepiao-Secret" = String, Header, description = "The claim's secret")),
     responses((status = 200, description = "The claim's state", body = ClaimState)))]
-#[get("/api/v1/public/claims/{number}")]
 async fn show_claim_state(call: Call, path: PathParams<OfNumber>) -> Answer {
     call.attempt()?;
     let secret = call.secret();
@@ -139,11 +138,11 @@ async fn show_claim_state(call: Call, path: PathParams<OfNumber>) -> Answer {
 ///
 /// The body is the file: JPEG, PNG, WebP or PDF, at most 10 MiB. A claim can have up to six, until it is decided. Location and
 /// camera data are removed from photos.
-#[utoipa::path(tag = "claims", operation_id = "attach", security(()),
+#[utoipa::path(post, path = "/api/v1/public/claims/{number}/files",
+    tag = "claims", operation_id = "attach", security(()),
     params(OfNumber, ("Yepiao-Secret" = String, Header, description = "The claim's secret")),
     request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The file"),
     responses((status = 201, description = "The stored file", body = KeptFile)))]
-#[post("/api/v1/public/claims/{number}/files")]
 async fn attach_file(call: Call, path: PathParams<OfNumber>, payload: Payload) -> Answer {
     call.attempt()?;
     let secret = call.secret();
@@ -158,10 +157,10 @@ async fn attach_file(call: Call, path: PathParams<OfNumber>, payload: Payload) -
 }
 
 /// Remove a photo or document from an undecided claim.
-#[utoipa::path(tag = "claims", operation_id = "detach", security(()),
+#[utoipa::path(delete, path = "/api/v1/public/claims/{number}/files/{file}",
+    tag = "claims", operation_id = "detach", security(()),
     params(OfPaper, ("Yepiao-Secret" = String, Header, description = "The claim's secret")),
     responses((status = 204, description = "Deleted")))]
-#[delete("/api/v1/public/claims/{number}/files/{file}")]
 async fn detach_file(call: Call, path: PathParams<OfPaper>) -> Answer {
     call.attempt()?;
     let secret = call.secret();
@@ -176,10 +175,10 @@ async fn detach_file(call: Call, path: PathParams<OfPaper>) -> Answer {
 /// Withdraw an undecided claim.
 ///
 /// Its personal data are erased at once.
-#[utoipa::path(tag = "claims", operation_id = "withdraw", security(()),
+#[utoipa::path(delete, path = "/api/v1/public/claims/{number}",
+    tag = "claims", operation_id = "withdraw", security(()),
     params(OfNumber, ("Yepiao-Secret" = String, Header, description = "The claim's secret")),
     responses((status = 204, description = "Withdrawn")))]
-#[delete("/api/v1/public/claims/{number}")]
 async fn withdraw_claim(call: Call, path: PathParams<OfNumber>) -> Answer {
     call.attempt()?;
     let secret = call.secret();

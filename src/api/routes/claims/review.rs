@@ -1,17 +1,16 @@
 //! The preparatory group's work on claims. Each look at personal data is logged.
 
-use actix_web::{get, post};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 use zeroize::Zeroizing;
 
 use super::super::super::body::Body;
-use super::super::super::call::{Answer, Call, NO_BODY};
+use super::super::super::call::{Answer, Call, NO_BODY, PendingAnswer};
 use super::super::super::clock::rfc3339;
 use super::super::super::list::{Cell, Column, ListPage, ListQuery, Listed, Order, Words, word};
 use super::super::super::page::{PathParams, QueryParams};
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::communities::InCommunity;
 use super::{KeptFile, Unit};
 use crate::assembly::search::Search;
@@ -296,31 +295,30 @@ fn on_roll(owner: &Owner) -> OnRoll {
     }
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(list_claims).service(show_claim).service(download_file).service(confirm_claim).service(reject_claim);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_claims, show_claim, download_file, confirm_claim, reject_claim);
 }
 
 /// List claims without personal data.
 ///
 /// For the preparatory group and supervisors.
-#[utoipa::path(tag = "claims", operation_id = "list", params(InCommunity, ListQuery<claim::Claim>),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/claims",
+    tag = "claims", operation_id = "list", params(InCommunity, ListQuery<claim::Claim>),
     responses((status = 200, description = "A page, oldest first", body = inline(ListPage<Claim>))))]
-#[get("/api/v1/communities/{community}/claims")]
-async fn list_claims(call: Call, path: PathParams<InCommunity>, query: QueryParams<ListQuery<claim::Claim>>) -> Answer {
+fn list_claims(call: Call, path: PathParams<InCommunity>, query: QueryParams<ListQuery<claim::Claim>>) -> PendingAnswer {
     call.list(query.into_inner(), Claim::from, move |work, who, list| {
         let within = access::enter(work, who, &path.community, Right::SeeClaims)?;
         list.read(work, within, |work, within, [after], rows| Ok(claims::page(work, within, &after, rows)?))
     })
-    .await
 }
 
 /// Get a claim with its personal data and the unit's entry on the roll.
 ///
 /// The look is recorded in the audit log.
-#[utoipa::path(tag = "claims", operation_id = "look", params(OfClaim),
+#[utoipa::path(post, path = "/api/v1/communities/{community}/claims/{claim}/look",
+    tag = "claims", operation_id = "look", params(OfClaim),
     responses((status = 200, description = "The claim", body = LookedAt, headers(("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/claims/{claim}/look")]
-async fn show_claim(call: Call, path: PathParams<OfClaim>) -> Answer {
+fn show_claim(call: Call, path: PathParams<OfClaim>) -> PendingAnswer {
     call.change_signed_in(NO_BODY, move |work, who| {
         let within = access::enter(work, who, &path.community, Right::SeeClaims)?;
         let looked = claims::look(work, &within, &path.claim)?;
@@ -340,16 +338,15 @@ async fn show_claim(call: Call, path: PathParams<OfClaim>) -> Answer {
         };
         Ok(reply::versioned(reply::json(200, &shown)?, version))
     })
-    .await
 }
 
 /// Download a claimant's photo or document.
 ///
 /// The look is recorded in the audit log.
-#[utoipa::path(tag = "claims", operation_id = "paper", params(OfFile),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/claims/{claim}/files/{file}",
+    tag = "claims", operation_id = "paper", params(OfFile),
     responses((status = 200, description = "The file", body = Vec<u8>, content_type = "application/octet-stream",
         headers(("Content-Disposition" = String)))))]
-#[get("/api/v1/communities/{community}/claims/{claim}/files/{file}")]
 async fn download_file(call: Call, path: PathParams<OfFile>) -> Answer {
     let (row, bytes) = call
         .change_signed_in_value(move |work, who| {
@@ -363,12 +360,12 @@ async fn download_file(call: Call, path: PathParams<OfFile>) -> Answer {
 /// Confirm a claim and create a new version of the roll.
 ///
 /// For the preparatory group.
-#[utoipa::path(tag = "claims", operation_id = "confirm",
+#[utoipa::path(post, path = "/api/v1/communities/{community}/claims/{claim}/confirm",
+    tag = "claims", operation_id = "confirm",
     params(OfClaim, ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
     request_body = Confirmation,
     responses((status = 200, description = "Confirmed", body = Claim, headers(("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/claims/{claim}/confirm")]
-async fn confirm_claim(call: Call, path: PathParams<OfClaim>, body: Body<Confirmation>) -> Answer {
+fn confirm_claim(call: Call, path: PathParams<OfClaim>, body: Body<Confirmation>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::DecideClaims)?;
@@ -377,18 +374,17 @@ async fn confirm_claim(call: Call, path: PathParams<OfClaim>, body: Body<Confirm
         let version = row.version;
         Ok(reply::versioned(reply::json(200, &Claim::from(row))?, version))
     })
-    .await
 }
 
 /// Reject a claim with a reason.
 ///
 /// For the preparatory group.
-#[utoipa::path(tag = "claims", operation_id = "reject",
+#[utoipa::path(post, path = "/api/v1/communities/{community}/claims/{claim}/reject",
+    tag = "claims", operation_id = "reject",
     params(OfClaim, ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
     request_body = Rejection,
     responses((status = 200, description = "Rejected", body = Claim, headers(("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/claims/{claim}/reject")]
-async fn reject_claim(call: Call, path: PathParams<OfClaim>, body: Body<Rejection>) -> Answer {
+fn reject_claim(call: Call, path: PathParams<OfClaim>, body: Body<Rejection>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::DecideClaims)?;
@@ -397,5 +393,4 @@ async fn reject_claim(call: Call, path: PathParams<OfClaim>, body: Body<Rejectio
         let version = row.version;
         Ok(reply::versioned(reply::json(200, &Claim::from(row))?, version))
     })
-    .await
 }

@@ -1,15 +1,15 @@
 //! Downloads of a closed poll: the record and its two archives. Trustees also download the current record here, to check it
 //! before they sign. The files are large, so interrupted downloads can be resumed ([`Part`]).
 
-use actix_web::http::header;
-use actix_web::{HttpResponse, get, guard, web};
-use utoipa_actix_web::service_config::ServiceConfig;
+use actix_web::http::{Method, header};
+use actix_web::{HttpResponse, web};
 
 use super::super::super::call::{Answer, Call};
 use super::super::super::counting::{Body, Which};
 use super::super::super::page::PathParams;
 use super::super::super::part::Part;
 use super::super::super::problem::Code;
+use super::super::super::router::{Router, add_routes};
 use super::OfCount;
 
 const RECORD: &str = "/api/v1/public/polls/{poll}/record";
@@ -19,22 +19,21 @@ const AREA: &str = "/api/v1/public/polls/{poll}/area.bel";
 /// The paths that also answer `HEAD`. The document does not describe it, because it is `GET` without the body (RFC 9110, 9.3.2).
 pub(in super::super) const WITH_HEAD: [&str; 3] = [RECORD, PEOPLE, AREA];
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(download_record).service(download_people_archive).service(download_area_archive);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, download_record, download_people_archive, download_area_archive);
     for (path, which) in WITH_HEAD.into_iter().zip([Which::Record, Which::People, Which::Area]) {
-        let looked_at = web::resource(path).guard(guard::Head());
         let handler = move |call: Call, path: PathParams<OfCount>| file(call, path.into_inner().poll, which);
-        config.map(|config| config.service(looked_at.to(handler)));
+        router.add_undocumented(Method::HEAD, path, handler);
     }
 }
 
 /// Download the record (选举档案) as `record.zip`.
 ///
 /// After the voting ends it contains what trustees check; once the poll is counted, also the result. `yepiao verify` checks it.
-#[utoipa::path(tag = "counting", operation_id = "record", security(()), params(OfCount, ("Range" = Option<String>, Header, description = "A single range of bytes")),
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/record",
+    tag = "counting", operation_id = "record", security(()), params(OfCount, ("Range" = Option<String>, Header, description = "A single range of bytes")),
     responses((status = 200, description = "A zip", body = Vec<u8>, content_type = "application/zip", headers(("ETag" = String))),
         (status = 206, description = "The requested range", body = Vec<u8>, content_type = "application/zip", headers(("ETag" = String)))))]
-#[get("/api/v1/public/polls/{poll}/record")]
 async fn download_record(call: Call, path: PathParams<OfCount>) -> Answer {
     file(call, path.into_inner().poll, Which::Record).await
 }
@@ -42,12 +41,12 @@ async fn download_record(call: Call, path: PathParams<OfCount>) -> Answer {
 /// Download the archive that counts people.
 ///
 /// In the format of `belenios-tool`.
-#[utoipa::path(tag = "counting", operation_id = "people", security(()), params(OfCount, ("Range" = Option<String>, Header, description = "A single range of bytes")),
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/people.bel",
+    tag = "counting", operation_id = "people", security(()), params(OfCount, ("Range" = Option<String>, Header, description = "A single range of bytes")),
     responses((status = 200, description = "An archive", body = Vec<u8>, content_type = "application/octet-stream",
         headers(("ETag" = String))),
         (status = 206, description = "The requested range", body = Vec<u8>, content_type = "application/octet-stream",
         headers(("ETag" = String)))))]
-#[get("/api/v1/public/polls/{poll}/people.bel")]
 async fn download_people_archive(call: Call, path: PathParams<OfCount>) -> Answer {
     file(call, path.into_inner().poll, Which::People).await
 }
@@ -55,12 +54,12 @@ async fn download_people_archive(call: Call, path: PathParams<OfCount>) -> Answe
 /// Download the archive that counts area.
 ///
 /// In the format of `belenios-tool`.
-#[utoipa::path(tag = "counting", operation_id = "area", security(()), params(OfCount, ("Range" = Option<String>, Header, description = "A single range of bytes")),
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/area.bel",
+    tag = "counting", operation_id = "area", security(()), params(OfCount, ("Range" = Option<String>, Header, description = "A single range of bytes")),
     responses((status = 200, description = "An archive", body = Vec<u8>, content_type = "application/octet-stream",
         headers(("ETag" = String))),
         (status = 206, description = "The requested range", body = Vec<u8>, content_type = "application/octet-stream",
         headers(("ETag" = String)))))]
-#[get("/api/v1/public/polls/{poll}/area.bel")]
 async fn download_area_archive(call: Call, path: PathParams<OfCount>) -> Answer {
     file(call, path.into_inner().poll, Which::Area).await
 }

@@ -23,7 +23,6 @@ mod trustee;
 pub(super) use files::WITH_HEAD;
 
 use serde::Deserialize;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 /// Names a poll.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
@@ -33,10 +32,12 @@ struct OfCount {
     poll: String,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    progress::routes(config);
-    files::routes(config);
-    result::routes(config);
-    participants::routes(config);
-    trustee::routes(config);
+use super::super::router::Router;
+
+pub(super) fn routes(router: &mut Router) {
+    progress::routes(router);
+    files::routes(router);
+    result::routes(router);
+    participants::routes(router);
+    trustee::routes(router);
 }

@@ -1,21 +1,20 @@
 //! The list of participants (参加名单), until the result is final.
 
-use actix_web::get;
 use serde::Serialize;
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
-use super::super::super::call::{Answer, Call};
+use super::super::super::call::{Call, PendingAnswer};
 use super::super::super::clock::rfc3339;
 use super::super::super::page::{Page, PathParams, QueryParams};
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::polls::{VotersAsked, VotersQuery};
 use super::super::rolls::{RollVoter, Weights};
 use super::OfCount;
 use crate::flows::casting::participants;
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(list_participants);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_participants);
 }
 
 /// The participants, without their choices.
@@ -39,10 +38,10 @@ struct Shown {
 ///
 /// Available from the publication of the result until it is final, then `410`. An owner who is listed but did not vote can
 /// object.
-#[utoipa::path(tag = "counting", operation_id = "list", security(()), params(OfCount, VotersQuery),
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/participants",
+    tag = "counting", operation_id = "list", security(()), params(OfCount, VotersQuery),
     responses((status = 200, description = "A page", body = Shown, headers(("ETag" = String)))))]
-#[get("/api/v1/public/polls/{poll}/participants")]
-async fn list_participants(call: Call, path: PathParams<OfCount>, asked: QueryParams<VotersQuery>) -> Answer {
+fn list_participants(call: Call, path: PathParams<OfCount>, asked: QueryParams<VotersQuery>) -> PendingAnswer {
     call.query_public(move |work| {
         let VotersAsked { rows, after, unit } = asked.read()?;
         let found = participants::participants(work, &path.poll)?;
@@ -57,5 +56,4 @@ async fn list_participants(call: Call, path: PathParams<OfCount>, asked: QueryPa
         let given = reply::with(reply::json(200, &shown)?, "X-Robots-Tag", "noindex, nofollow, noarchive".into());
         Ok(reply::for_a_minute(given))
     })
-    .await
 }

@@ -1,21 +1,20 @@
 //! Progress of a count.
 
-use actix_web::get;
 use serde::Serialize;
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
-use super::super::super::call::{Answer, Call};
+use super::super::super::call::{Call, PendingAnswer};
 use super::super::super::clock::rfc3339;
 use super::super::super::page::PathParams;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::OfCount;
 use crate::assembly::course::Phase;
 use crate::crypto::hash::Digest;
 use crate::flows::counting::{self, Progress, Taking};
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(show_progress);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, show_progress);
 }
 
 /// The stage of a count.
@@ -122,13 +121,12 @@ impl From<Progress> for CountShown {
 }
 
 /// Get the progress of a count.
-#[utoipa::path(tag = "counting", operation_id = "how_far", security(()), params(OfCount),
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/count",
+    tag = "counting", operation_id = "how_far", security(()), params(OfCount),
     responses((status = 200, description = "The progress", body = CountShown, headers(("ETag" = String)))))]
-#[get("/api/v1/public/polls/{poll}/count")]
-async fn show_progress(call: Call, path: PathParams<OfCount>) -> Answer {
+fn show_progress(call: Call, path: PathParams<OfCount>) -> PendingAnswer {
     call.query_public(move |work| {
         let shown = CountShown::from(counting::progress(work, &path.poll)?);
         Ok(reply::as_it_is_now(reply::json(200, &shown)?))
     })
-    .await
 }

@@ -2,22 +2,22 @@
 
 use std::collections::BTreeMap;
 
-use actix_web::{HttpResponse, get};
+use actix_web::HttpResponse;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
-use super::super::super::call::{Answer, Call};
+use super::super::super::call::{Answer, Call, PendingAnswer};
 use super::super::super::clock::rfc3339;
 use super::super::super::failure::Failure;
 use super::super::super::page::PathParams;
 use super::super::super::problem::Code;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::OfCount;
 use crate::flows::counting::{self, CertifiedResult};
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(show_result).service(download_certificate);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, show_result, download_certificate);
 }
 
 /// A number of people and their area in 0.01 m².
@@ -280,23 +280,22 @@ impl PollResult {
 }
 
 /// Get the result of a counted poll.
-#[utoipa::path(tag = "counting", operation_id = "outcome", security(()), params(OfCount),
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/result",
+    tag = "counting", operation_id = "outcome", security(()), params(OfCount),
     responses((status = 200, description = "The result", body = PollResult, headers(("ETag" = String)))))]
-#[get("/api/v1/public/polls/{poll}/result")]
-async fn show_result(call: Call, path: PathParams<OfCount>) -> Answer {
+fn show_result(call: Call, path: PathParams<OfCount>) -> PendingAnswer {
     call.query_public(move |work| {
         let shown = PollResult::of(counting::certified(work, &path.poll)?)?;
         Ok(reply::for_a_minute(reply::json(200, &shown)?))
     })
-    .await
 }
 
 /// Download the signed certificate of the result.
 ///
 /// A compact JWS (EdDSA). The key is in the opening.
-#[utoipa::path(tag = "counting", operation_id = "certificate", security(()), params(OfCount),
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/certificate.jws",
+    tag = "counting", operation_id = "certificate", security(()), params(OfCount),
     responses((status = 200, description = "A JWS", body = String, content_type = "text/plain")))]
-#[get("/api/v1/public/polls/{poll}/certificate.jws")]
 async fn download_certificate(call: Call, path: PathParams<OfCount>) -> Answer {
     let certified = call.query_public_value(move |work| Ok(counting::certified(work, &path.poll)?)).await?;
     let mut response = HttpResponse::Ok();

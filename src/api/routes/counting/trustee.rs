@@ -1,15 +1,14 @@
 //! For trustees' programs after the voting ends: progress, signature and shares. The trustee's link is the one from the key
 //! ceremony; its secret is sent in the body, never in a path. The record to be checked first is public.
 
-use actix_web::post;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 use zeroize::Zeroizing;
 
 use super::super::super::body::{Body, LARGE};
 use super::super::super::call::{Answer, Call};
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::progress::CountShown;
 use crate::flows::counting::{self, SeatProgress};
 
@@ -62,14 +61,14 @@ impl From<SeatProgress> for CountOfTrustee {
     }
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(show_count).service(submit_signature).service(submit_share);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, show_count, submit_signature, submit_share);
 }
 
 /// Get the progress of a count as a trustee.
-#[utoipa::path(tag = "counting", operation_id = "look", security(()), request_body = CountByLink,
+#[utoipa::path(post, path = "/api/v1/public/trustee/count",
+    tag = "counting", operation_id = "look", security(()), request_body = CountByLink,
     responses((status = 200, description = "The progress", body = CountOfTrustee)))]
-#[post("/api/v1/public/trustee/count")]
 async fn show_count(call: Call, body: Body<CountByLink>) -> Answer {
     call.attempt()?;
     let CountByLink { secret } = body.read().map_err(|failure| call.problem(failure))?;
@@ -80,9 +79,9 @@ async fn show_count(call: Call, body: Body<CountByLink>) -> Answer {
 /// Submit a signature of the closing statement.
 ///
 /// It is checked before it is stored, and can never be changed. Submitting it again has no effect.
-#[utoipa::path(tag = "counting", operation_id = "sign", security(()), request_body = SignatureGiven,
+#[utoipa::path(post, path = "/api/v1/public/trustee/signature",
+    tag = "counting", operation_id = "sign", security(()), request_body = SignatureGiven,
     responses((status = 200, description = "The count with it", body = CountOfTrustee)))]
-#[post("/api/v1/public/trustee/signature")]
 async fn submit_signature(call: Call, body: Body<SignatureGiven>) -> Answer {
     call.attempt()?;
     let SignatureGiven { secret, signature } = body.read().map_err(|failure| call.problem(failure))?;
@@ -94,9 +93,9 @@ async fn submit_signature(call: Call, body: Body<SignatureGiven>) -> Answer {
 ///
 /// Possible once enough trustees have signed. The shares are checked before they are stored, and can never be changed. Submitting
 /// them again has no effect.
-#[utoipa::path(tag = "counting", operation_id = "share", security(()), request_body = ShareGiven,
+#[utoipa::path(post, path = "/api/v1/public/trustee/share",
+    tag = "counting", operation_id = "share", security(()), request_body = ShareGiven,
     responses((status = 200, description = "The count with them", body = CountOfTrustee)))]
-#[post("/api/v1/public/trustee/share")]
 async fn submit_share(call: Call, body: Body<ShareGiven, LARGE>) -> Answer {
     call.attempt()?;
     let ShareGiven { secret, share } = body.read().map_err(|failure| call.problem(failure))?;

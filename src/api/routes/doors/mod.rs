@@ -15,17 +15,16 @@ mod sheets;
 mod shown;
 mod visits;
 
-use actix_web::{get, post};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::body::Body;
-use super::super::call::{Answer, Call, NO_BODY};
+use super::super::call::{Call, NO_BODY, PendingAnswer};
 use super::super::clock::rfc3339;
 use super::super::gateway::host;
 use super::super::page::PathParams;
 use super::super::reply;
+use super::super::router::{Router, add_routes};
 use super::polls::OfPoll;
 use crate::flows::doors::photos;
 use crate::flows::doors::unreachable::{self, NoticeIndex};
@@ -61,18 +60,18 @@ struct DeliveryNotice {
     notice: String,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(list_doors).service(set_photo_rule).service(draft_delivery_notice);
-    sheets::routes(config);
-    visits::routes(config);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_doors, set_photo_rule, draft_delivery_notice);
+    sheets::routes(router);
+    visits::routes(router);
 }
 
 /// List the doors with their slips and visits.
 ///
 /// Never says who has voted. Canvassers get only their assigned buildings.
-#[utoipa::path(tag = "slips", params(OfPoll), responses((status = 200, description = "All doors", body = DoorList)))]
-#[get("/api/v1/communities/{community}/polls/{poll}/doors")]
-async fn list_doors(call: Call, path: PathParams<OfPoll>) -> Answer {
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/doors",
+    tag = "slips", params(OfPoll), responses((status = 200, description = "All doors", body = DoorList)))]
+fn list_doors(call: Call, path: PathParams<OfPoll>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::SeeTurnout)?;
         let poll = polls::load(work, &within, &path.poll)?;
@@ -86,31 +85,29 @@ async fn list_doors(call: Call, path: PathParams<OfPoll>) -> Answer {
         };
         reply::json(200, &list)
     })
-    .await
 }
 
 /// Set which deliveries need a photo.
 ///
 /// A delivery without it is still recorded, and marked in the register. For the chair.
-#[utoipa::path(tag = "slips", params(OfPoll), request_body = NewPhotoRule, responses((status = 204, description = "Set")))]
-#[post("/api/v1/communities/{community}/polls/{poll}/doors/photo-rule")]
-async fn set_photo_rule(call: Call, path: PathParams<OfPoll>, body: Body<NewPhotoRule>) -> Answer {
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/doors/photo-rule",
+    tag = "slips", params(OfPoll), request_body = NewPhotoRule, responses((status = 204, description = "Set")))]
+fn set_photo_rule(call: Call, path: PathParams<OfPoll>, body: Body<NewPhotoRule>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Conduct)?;
         let poll = polls::lock(work, &within, &path.poll)?;
         photos::set_rule(work, &within, &poll, body.read()?.photo_rule.into())?;
         Ok(reply::nothing())
     })
-    .await
 }
 
 /// Draft the public notice for owners who were not reached (送达公告).
 ///
 /// It names the flats whose last visit or SMS failed, has the kind `reminder`, and is frozen and hung like any notice. For the chair
 /// and members.
-#[utoipa::path(tag = "slips", params(OfPoll), responses((status = 201, description = "Drafted", body = DeliveryNotice)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/doors/notice")]
-async fn draft_delivery_notice(call: Call, path: PathParams<OfPoll>) -> Answer {
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/doors/notice",
+    tag = "slips", params(OfPoll), responses((status = 201, description = "Drafted", body = DeliveryNotice)))]
+fn draft_delivery_notice(call: Call, path: PathParams<OfPoll>) -> PendingAnswer {
     let service = call.shared();
     call.change_signed_in(NO_BODY, move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Prepare)?;
@@ -118,5 +115,4 @@ async fn draft_delivery_notice(call: Call, path: PathParams<OfPoll>) -> Answer {
         let draft = unreachable::draft_notice(work, &within, &poll, host(service.public_url()))?;
         reply::json(201, &DeliveryNotice { notice: draft.row.id })
     })
-    .await
 }

@@ -1,11 +1,10 @@
 //! Printable lists of doors.
 
-use actix_web::get;
 use serde::Deserialize;
-use utoipa_actix_web::service_config::ServiceConfig;
 
-use super::super::super::call::{Answer, Call};
+use super::super::super::call::{Answer, Call, PendingAnswer};
 use super::super::super::page::{PathParams, QueryParams};
+use super::super::super::router::{Router, add_routes};
 use super::super::super::sheet::heading;
 use super::super::super::{door_sheets, reply};
 use super::super::polls::OfPoll;
@@ -30,17 +29,17 @@ impl StairQuery {
     }
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(print_lists).service(print_register);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, print_lists, print_register);
 }
 
 /// Get printable lists of doors by stair (上门名单).
 ///
 /// Canvassers get only their assigned buildings.
-#[utoipa::path(tag = "slips", params(OfPoll, StairQuery),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/doors/lists",
+    tag = "slips", params(OfPoll, StairQuery),
     responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
-#[get("/api/v1/communities/{community}/polls/{poll}/doors/lists")]
-async fn print_lists(call: Call, path: PathParams<OfPoll>, query: QueryParams<StairQuery>) -> Answer {
+fn print_lists(call: Call, path: PathParams<OfPoll>, query: QueryParams<StairQuery>) -> PendingAnswer {
     let service = call.shared();
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::SeeTurnout)?;
@@ -49,16 +48,15 @@ async fn print_lists(call: Call, path: PathParams<OfPoll>, query: QueryParams<St
         let heading = heading(&communities::see(work, &within)?.name, &service.titled(&poll.row.title));
         Ok(reply::page(&door_sheets::lists(&heading, &poll.rules.rules().calendar.value, &doors)))
     })
-    .await
 }
 
 /// Get the printable register of deliveries (送达登记表).
 ///
 /// It has the recipients' names and signatures, so the look is recorded in the audit log. For the preparatory group, supervisors,
 /// and canvassers in their buildings.
-#[utoipa::path(tag = "slips", params(OfPoll, StairQuery),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/doors/register",
+    tag = "slips", params(OfPoll, StairQuery),
     responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
-#[get("/api/v1/communities/{community}/polls/{poll}/doors/register")]
 async fn print_register(call: Call, path: PathParams<OfPoll>, query: QueryParams<StairQuery>) -> Answer {
     let service = call.shared();
     let page = call.change_signed_in_value(move |work, who| {

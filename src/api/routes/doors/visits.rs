@@ -1,17 +1,17 @@
 //! Visits at doors: record one, take it back, look at its photo.
 
-use actix_web::{HttpResponse, get, post};
+use actix_web::HttpResponse;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde::Deserialize;
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::super::body::{Body, LARGE};
-use super::super::super::call::{Answer, Call, NO_BODY};
+use super::super::super::call::{Answer, Call, NO_BODY, PendingAnswer};
 use super::super::super::clock::written;
 use super::super::super::page::PathParams;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::polls::OfPoll;
 use super::shown::{Door, VisitOutcome};
 use crate::flows::doors::photos;
@@ -97,8 +97,8 @@ struct OfVisit {
     visit: String,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(record_visit).service(withdraw_visit).service(show_visit_photo);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, record_visit, withdraw_visit, show_visit_photo);
 }
 
 /// Record a visit at a door.
@@ -106,9 +106,9 @@ pub(super) fn routes(config: &mut ServiceConfig<'_>) {
 /// Sending the same `id` again changes nothing, however late. A slip is delivered once: a second report of it is kept as a
 /// conflict. A person who carried the slip can no longer confirm this voter's identity. For tellers, the preparatory group, and
 /// canvassers in their buildings.
-#[utoipa::path(tag = "slips", params(OfPoll), request_body = NewVisit,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/visits",
+    tag = "slips", params(OfPoll), request_body = NewVisit,
     responses((status = 200, description = "The door as it is now", body = Door)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/visits")]
 async fn record_visit(call: Call, path: PathParams<OfPoll>, body: Body<NewVisit, LARGE>) -> Answer {
     let (first, raw) = (path.clone(), body.raw());
     let parsed = call.query_signed_in_value(move |work, who| {
@@ -134,23 +134,22 @@ async fn record_visit(call: Call, path: PathParams<OfPoll>, body: Body<NewVisit,
 ///
 /// Its delivery is taken back too, and a conflicting report of the same slip takes its place. Can be repeated. For the visitor and
 /// the chair.
-#[utoipa::path(tag = "slips", params(OfVisit), responses((status = 200, description = "The door as it is now", body = Door)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/visits/{visit}/take-back")]
-async fn withdraw_visit(call: Call, path: PathParams<OfVisit>) -> Answer {
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/visits/{visit}/take-back",
+    tag = "slips", params(OfVisit), responses((status = 200, description = "The door as it is now", body = Door)))]
+fn withdraw_visit(call: Call, path: PathParams<OfVisit>) -> PendingAnswer {
     call.change_signed_in(NO_BODY, move |work, who| {
         let within = access::enter(work, who, &path.community, Right::DeliverSlips)?;
         let poll = polls::lock(work, &within, &path.poll)?;
         reply::json(200, &Door::from(visits::withdraw(work, &within, &poll, &path.visit)?))
     })
-    .await
 }
 
 /// Get the photo of a visit.
 ///
 /// The look is recorded in the audit log. For the preparatory group, supervisors, and canvassers in their buildings.
-#[utoipa::path(tag = "slips", params(OfVisit),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/visits/{visit}/photo",
+    tag = "slips", params(OfVisit),
     responses((status = 200, description = "The photo", body = Vec<u8>, content_type = "image/jpeg")))]
-#[get("/api/v1/communities/{community}/polls/{poll}/visits/{visit}/photo")]
 async fn show_visit_photo(call: Call, path: PathParams<OfVisit>) -> Answer {
     let photo = call.change_signed_in_value(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::LookAtOwners)?;

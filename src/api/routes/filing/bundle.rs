@@ -4,8 +4,6 @@ use std::fs::File;
 use std::io::Write as _;
 use std::sync::Arc;
 
-use actix_web::get;
-use utoipa_actix_web::service_config::ServiceConfig;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
@@ -13,6 +11,7 @@ use super::super::super::call::{Answer, Call};
 use super::super::super::counting::{Body, CachedFile, Which};
 use super::super::super::failure::Failure;
 use super::super::super::page::PathParams;
+use super::super::super::router::{Router, add_routes};
 use super::super::super::service::Service;
 use super::super::super::{door_sheets, paper_form, reply, sheet::heading, transaction};
 use super::super::notices::print;
@@ -29,16 +28,16 @@ use crate::flows::polls::{self, Poll};
 use crate::flows::roles::Right;
 use crate::flows::{Context, Error, Fault, access, counting, documents, filing, mandates, notices};
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(download_bundle);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, download_bundle);
 }
 
 /// Download everything for the office as `filing.zip`.
 ///
 /// Once the poll is counted. It has personal data, so the download is recorded in the audit log. For chair, members and supervisor.
-#[utoipa::path(tag = "filing", params(OfPoll),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/filing/bundle",
+    tag = "filing", params(OfPoll),
     responses((status = 200, description = "A zip", body = Vec<u8>, content_type = "application/zip")))]
-#[get("/api/v1/communities/{community}/polls/{poll}/filing/bundle")]
 async fn download_bundle(call: Call, path: PathParams<OfPoll>) -> Answer {
     let allowed = call.change_signed_in_value(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::SeeFiling)?;

@@ -1,23 +1,22 @@
 //! Scans and photos in the folders of a poll.
 
 use actix_web::web::{Bytes, Payload};
-use actix_web::{delete, get, post};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
-use super::super::super::call::{Answer, Call, NO_BODY};
+use super::super::super::call::{Answer, Call, NO_BODY, PendingAnswer};
 use super::super::super::clock::rfc3339;
 use super::super::super::page::PathParams;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use crate::flows::audit::{self, Action};
 use crate::flows::documents::{self, Use};
 use crate::flows::roles::Right;
 use crate::flows::{Error, access, files, polls};
 use crate::store::file::File;
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(list_documents).service(add_document).service(download_document).service(remove_document);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_documents, add_document, download_document, remove_document);
 }
 
 /// Names a folder.
@@ -81,9 +80,9 @@ pub(super) fn extension(media: &str) -> &'static str {
 /// List the documents of a folder.
 ///
 /// For those who may see what the folder belongs to.
-#[utoipa::path(tag = "filing", params(OfFolder), responses((status = 200, description = "Oldest first", body = PollFolder)))]
-#[get("/api/v1/communities/{community}/polls/{poll}/documents/{folder}")]
-async fn list_documents(call: Call, path: PathParams<OfFolder>) -> Answer {
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/documents/{folder}",
+    tag = "filing", params(OfFolder), responses((status = 200, description = "Oldest first", body = PollFolder)))]
+fn list_documents(call: Call, path: PathParams<OfFolder>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::See)?;
         let poll = polls::load(work, &within, &path.poll)?;
@@ -95,16 +94,15 @@ async fn list_documents(call: Call, path: PathParams<OfFolder>) -> Answer {
         };
         reply::json(200, &PollFolder { documents, may_add: may(Use::Add)?, may_remove: may(Use::Remove)? })
     })
-    .await
 }
 
 /// Add a document to a folder.
 ///
 /// JPEG, PNG, WebP or PDF, at most 10 MiB, and 40 in a folder. For those who record what the folder belongs to.
-#[utoipa::path(tag = "filing", params(OfFolder),
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/documents/{folder}",
+    tag = "filing", params(OfFolder),
     request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The scan or photo"),
     responses((status = 201, description = "Kept", body = PollDocument)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/documents/{folder}")]
 async fn add_document(call: Call, path: PathParams<OfFolder>, payload: Payload) -> Answer {
     let first = path.clone();
     call.query_signed_in_value(move |work, who| {
@@ -125,9 +123,9 @@ async fn add_document(call: Call, path: PathParams<OfFolder>, payload: Payload) 
 /// Download a document.
 ///
 /// The look is recorded in the audit log.
-#[utoipa::path(tag = "filing", params(OfDocument),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}",
+    tag = "filing", params(OfDocument),
     responses((status = 200, description = "The file", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")))))]
-#[get("/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}")]
 async fn download_document(call: Call, path: PathParams<OfDocument>) -> Answer {
     let found = call.change_signed_in_value(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::See)?;
@@ -145,14 +143,13 @@ async fn download_document(call: Call, path: PathParams<OfDocument>) -> Answer {
 /// Delete a document.
 ///
 /// Not once a vote, the count or the filing rests on it.
-#[utoipa::path(tag = "filing", params(OfDocument), responses((status = 204, description = "Deleted")))]
-#[delete("/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}")]
-async fn remove_document(call: Call, path: PathParams<OfDocument>) -> Answer {
+#[utoipa::path(delete, path = "/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}",
+    tag = "filing", params(OfDocument), responses((status = 204, description = "Deleted")))]
+fn remove_document(call: Call, path: PathParams<OfDocument>) -> PendingAnswer {
     call.change_signed_in(NO_BODY, move |work, who| {
         let within = access::enter(work, who, &path.community, Right::See)?;
         let poll = polls::lock(work, &within, &path.poll)?;
         documents::remove(work, &within, &poll, &path.folder, &path.file)?;
         Ok(reply::nothing())
     })
-    .await
 }

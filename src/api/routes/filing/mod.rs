@@ -17,27 +17,26 @@ mod bundle;
 mod documents;
 mod sheets;
 
-use actix_web::{delete, get, post, put};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::body::Body;
-use super::super::call::{Answer, Call, NO_BODY};
+use super::super::call::{Call, NO_BODY, PendingAnswer};
 use super::super::clock::{rfc3339, written};
 use super::super::page::PathParams;
 use super::super::reply;
+use super::super::router::{Router, add_routes};
 use super::polls::OfPoll;
 use crate::flows::filing::{self, Dealing, Demand, Event};
 use crate::flows::memos::Memo;
 use crate::flows::roles::Right;
 use crate::flows::{FieldFault, Refusal, access, polls};
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(show_filing).service(write_minutes).service(record_dealing).service(remove_dealing);
-    bundle::routes(config);
-    documents::routes(config);
-    sheets::routes(config);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, show_filing, write_minutes, record_dealing, remove_dealing);
+    bundle::routes(router);
+    documents::routes(router);
+    sheets::routes(router);
 }
 
 /// Names a dealing with the office.
@@ -131,9 +130,9 @@ impl From<Memo<Dealing>> for DealingShown {
 /// See how far the filing is.
 ///
 /// For chair, members and supervisor.
-#[utoipa::path(tag = "filing", params(OfPoll), responses((status = 200, description = "The filing", body = Filing)))]
-#[get("/api/v1/communities/{community}/polls/{poll}/filing")]
-async fn show_filing(call: Call, path: PathParams<OfPoll>) -> Answer {
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/filing",
+    tag = "filing", params(OfPoll), responses((status = 200, description = "The filing", body = Filing)))]
+fn show_filing(call: Call, path: PathParams<OfPoll>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::SeeFiling)?;
         let poll = polls::load(work, &within, &path.poll)?;
@@ -149,15 +148,14 @@ async fn show_filing(call: Call, path: PathParams<OfPoll>) -> Answer {
         let dealings = filing::list_dealings(work, &poll)?.into_iter().map(DealingShown::from).collect();
         reply::json(200, &Filing { checklist, gaps, minutes: Minutes { host, recorder, guests, remarks }, dealings })
     })
-    .await
 }
 
 /// Write the minutes.
 ///
 /// The service adds dates, figures and decisions: `…/sheets/minutes`. For chair and members.
-#[utoipa::path(tag = "filing", params(OfPoll), request_body = Minutes, responses((status = 204, description = "Kept")))]
-#[put("/api/v1/communities/{community}/polls/{poll}/filing/minutes")]
-async fn write_minutes(call: Call, path: PathParams<OfPoll>, body: Body<Minutes>) -> Answer {
+#[utoipa::path(put, path = "/api/v1/communities/{community}/polls/{poll}/filing/minutes",
+    tag = "filing", params(OfPoll), request_body = Minutes, responses((status = 204, description = "Kept")))]
+fn write_minutes(call: Call, path: PathParams<OfPoll>, body: Body<Minutes>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Prepare)?;
         let poll = polls::lock(work, &within, &path.poll)?;
@@ -165,15 +163,14 @@ async fn write_minutes(call: Call, path: PathParams<OfPoll>, body: Body<Minutes>
         filing::write_minutes(work, &within, &poll, &filing::Minutes { host, recorder, guests, remarks })?;
         Ok(reply::nothing())
     })
-    .await
 }
 
 /// Record what was handed to the office, or what it said.
 ///
 /// This does not move the poll; `…/file` does. For chair and members.
-#[utoipa::path(tag = "filing", params(OfPoll), request_body = NewDealing, responses((status = 204, description = "Recorded")))]
-#[post("/api/v1/communities/{community}/polls/{poll}/filing/dealings")]
-async fn record_dealing(call: Call, path: PathParams<OfPoll>, body: Body<NewDealing>) -> Answer {
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/filing/dealings",
+    tag = "filing", params(OfPoll), request_body = NewDealing, responses((status = 204, description = "Recorded")))]
+fn record_dealing(call: Call, path: PathParams<OfPoll>, body: Body<NewDealing>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Prepare)?;
         let poll = polls::lock(work, &within, &path.poll)?;
@@ -183,20 +180,18 @@ async fn record_dealing(call: Call, path: PathParams<OfPoll>, body: Body<NewDeal
         filing::record_dealing(work, &within, &poll, &Dealing { event, at: written("at", &at)?, office, text })?;
         Ok(reply::nothing())
     })
-    .await
 }
 
 /// Delete a dealing that was recorded by mistake.
 ///
 /// With what was uploaded for it. Not once the result is filed. For chair and members.
-#[utoipa::path(tag = "filing", params(OfDealing), responses((status = 204, description = "Deleted")))]
-#[delete("/api/v1/communities/{community}/polls/{poll}/filing/dealings/{dealing}")]
-async fn remove_dealing(call: Call, path: PathParams<OfDealing>) -> Answer {
+#[utoipa::path(delete, path = "/api/v1/communities/{community}/polls/{poll}/filing/dealings/{dealing}",
+    tag = "filing", params(OfDealing), responses((status = 204, description = "Deleted")))]
+fn remove_dealing(call: Call, path: PathParams<OfDealing>) -> PendingAnswer {
     call.change_signed_in(NO_BODY, move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Prepare)?;
         let poll = polls::lock(work, &within, &path.poll)?;
         filing::remove_dealing(work, &within, &poll, &path.dealing)?;
         Ok(reply::nothing())
     })
-    .await
 }

@@ -1,15 +1,14 @@
 //! The list of candidates: proposal, order and publication.
 
-use actix_web::{get, post};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::super::body::Body;
-use super::super::super::call::{Answer, Call};
+use super::super::super::call::{Call, PendingAnswer};
 use super::super::super::clock::{rfc3339, written};
 use super::super::super::page::PathParams;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::polls::shown::{Poll, WarningShown};
 use super::super::polls::{OfPoll, shown};
 use crate::assembly::nomination::order::Doubt;
@@ -188,13 +187,8 @@ struct CandidateStrike {
     reason: Option<String>,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config
-        .service(propose_candidates)
-        .service(announce_lot)
-        .service(enter_seed)
-        .service(publish_candidates)
-        .service(strike_candidate);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, propose_candidates, announce_lot, enter_seed, publish_candidates, strike_candidate);
 }
 
 fn doubt(doubt: Doubt) -> (&'static str, Option<char>) {
@@ -209,10 +203,10 @@ fn doubt(doubt: Doubt) -> (&'static str, Option<char>) {
 /// Get the list of candidates that could be published now.
 ///
 /// Sorted by strokes, with warnings. For the preparatory group and supervisors.
-#[utoipa::path(tag = "nominations", operation_id = "propose", params(OfPoll),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/candidates",
+    tag = "nominations", operation_id = "propose", params(OfPoll),
     responses((status = 200, description = "The list", body = CandidateProposal)))]
-#[get("/api/v1/communities/{community}/polls/{poll}/candidates")]
-async fn propose_candidates(call: Call, path: PathParams<OfPoll>) -> Answer {
+fn propose_candidates(call: Call, path: PathParams<OfPoll>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::SeeNominations)?;
         let proposal = order::propose(work, &within, &path.poll)?;
@@ -230,17 +224,16 @@ async fn propose_candidates(call: Call, path: PathParams<OfPoll>) -> Answer {
         };
         reply::json(200, &shown)
     })
-    .await
 }
 
 /// Announce a lot for the order of candidates.
 ///
 /// Possible only before its seed can be known. The announcement is public at once and never changes. Another lot is possible only
 /// if there are new candidates. For the chair.
-#[utoipa::path(tag = "nominations", operation_id = "announce", params(OfPoll), request_body = NewLot,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/candidates/lots",
+    tag = "nominations", operation_id = "announce", params(OfPoll), request_body = NewLot,
     responses((status = 201, description = "Announced", body = Lot)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/candidates/lots")]
-async fn announce_lot(call: Call, path: PathParams<OfPoll>, body: Body<NewLot>) -> Answer {
+fn announce_lot(call: Call, path: PathParams<OfPoll>, body: Body<NewLot>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Conduct)?;
         polls::load(work, &within, &path.poll)?;
@@ -248,34 +241,32 @@ async fn announce_lot(call: Call, path: PathParams<OfPoll>, body: Body<NewLot>) 
         let drawn = order::announce(work, &within, &path.poll, &source, seed_from)?;
         reply::json(201, &Lot::from(drawn))
     })
-    .await
 }
 
 /// Enter the seed of the last lot.
 ///
 /// Possible once, as soon as the seed can be known. For the chair.
-#[utoipa::path(tag = "nominations", params(OfPoll), request_body = NewSeed,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/candidates/lots/seed",
+    tag = "nominations", params(OfPoll), request_body = NewSeed,
     responses((status = 200, description = "Drawn", body = Lot)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/candidates/lots/seed")]
-async fn enter_seed(call: Call, path: PathParams<OfPoll>, body: Body<NewSeed>) -> Answer {
+fn enter_seed(call: Call, path: PathParams<OfPoll>, body: Body<NewSeed>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Conduct)?;
         polls::load(work, &within, &path.poll)?;
         let NewSeed { seed } = body.read()?;
         reply::json(200, &Lot::from(order::enter_seed(work, &within, &path.poll, &seed)?))
     })
-    .await
 }
 
 /// Publish the list of candidates (候选人公示).
 ///
 /// Replaces an earlier list; the full publication period then starts again. For the chair.
-#[utoipa::path(tag = "nominations", operation_id = "publish",
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/publish-candidates",
+    tag = "nominations", operation_id = "publish",
     params(OfPoll, ("If-Match" = String, Header, description = "The poll's version read last, in quotation marks")),
     request_body = CandidatePublication,
     responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/polls/{poll}/publish-candidates")]
-async fn publish_candidates(call: Call, path: PathParams<OfPoll>, body: Body<CandidatePublication>) -> Answer {
+fn publish_candidates(call: Call, path: PathParams<OfPoll>, body: Body<CandidatePublication>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Conduct)?;
@@ -293,7 +284,6 @@ async fn publish_candidates(call: Call, path: PathParams<OfPoll>, body: Body<Can
         nominations::publish(work, &within, &mut poll, &publication)?;
         shown(200, &poll)
     })
-    .await
 }
 
 /// Strike a candidate off after the announcement.
@@ -301,10 +291,10 @@ async fn publish_candidates(call: Call, path: PathParams<OfPoll>, body: Body<Can
 /// For somebody who withdrew on paper, may not serve any more, or died. The name stays on the ballot and votes for it are counted, but it
 /// gets no seat: the next by rank follows. Shown to everybody at once. It cannot be undone, and is possible until the paper ballots are
 /// counted. For the chair.
-#[utoipa::path(tag = "nominations", operation_id = "strike", params(OfCandidate), request_body = CandidateStrike,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/candidates/{candidate}/strike",
+    tag = "nominations", operation_id = "strike", params(OfCandidate), request_body = CandidateStrike,
     responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/polls/{poll}/candidates/{candidate}/strike")]
-async fn strike_candidate(call: Call, path: PathParams<OfCandidate>, body: Body<CandidateStrike>) -> Answer {
+fn strike_candidate(call: Call, path: PathParams<OfCandidate>, body: Body<CandidateStrike>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Conduct)?;
         let poll = polls::lock(work, &within, &path.poll)?;
@@ -316,5 +306,4 @@ async fn strike_candidate(call: Call, path: PathParams<OfCandidate>, body: Body<
         polls::strike_by_staff(work, &within, &poll, path.candidate, (cause, reason.as_deref()))?;
         shown(200, &polls::load(work, &within, &path.poll)?)
     })
-    .await
 }

@@ -1,16 +1,15 @@
 //! Nominations on paper, recorded by staff.
 
-use actix_web::post;
 use actix_web::web::Payload;
 use serde::Deserialize;
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 use zeroize::Zeroizing;
 
 use super::super::super::body::Body;
-use super::super::super::call::{Answer, Call, NO_BODY};
+use super::super::super::call::{Answer, Call, NO_BODY, PendingAnswer};
 use super::super::super::page::PathParams;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::claims::Unit;
 use super::super::polls::OfPoll;
 use super::form::NominationForm;
@@ -80,17 +79,17 @@ struct DocumentSeen {
     form: Option<NominationForm>,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(record_nomination).service(record_identity).service(record_photo).service(record_withdrawal);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, record_nomination, record_identity, record_photo, record_withdrawal);
 }
 
 /// Record a nomination on paper.
 ///
 /// A recommendation needs the nominee's consent; the returned secret is for the nominee. For the preparatory group.
-#[utoipa::path(tag = "nominations", operation_id = "record", params(OfPoll), request_body = NewNomination,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/nominations",
+    tag = "nominations", operation_id = "record", params(OfPoll), request_body = NewNomination,
     responses((status = 201, description = "Number and secret for the nominee", body = NominationMade)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/nominations")]
-async fn record_nomination(call: Call, path: PathParams<OfPoll>, body: Body<NewNomination>) -> Answer {
+fn record_nomination(call: Call, path: PathParams<OfPoll>, body: Body<NewNomination>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::ReviewNominations)?;
         polls::load(work, &within, &path.poll)?;
@@ -99,18 +98,17 @@ async fn record_nomination(call: Call, path: PathParams<OfPoll>, body: Body<NewN
         let made = nominations::record(work, &within, &path.poll, &entry)?;
         reply::json(201, &NominationMade::from(made))
     })
-    .await
 }
 
 /// Record that a staff member checked the nominee's identity document.
 ///
 /// Without a code by SMS, two staff members have to do this.
-#[utoipa::path(tag = "nominations", operation_id = "identify",
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/identify",
+    tag = "nominations", operation_id = "identify",
     params(OfNomination, ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
     request_body = DocumentSeen,
     responses((status = 200, description = "The nomination", body = super::Nomination, headers(("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/identify")]
-async fn record_identity(call: Call, path: PathParams<OfNomination>, body: Body<DocumentSeen>) -> Answer {
+fn record_identity(call: Call, path: PathParams<OfNomination>, body: Body<DocumentSeen>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::ReviewNominations)?;
@@ -118,17 +116,16 @@ async fn record_identity(call: Call, path: PathParams<OfNomination>, body: Body<
         let (version, told) = (version?, body.read()?.form.map(Into::into));
         changed(nominations::identify(work, &within, &path.poll, (&path.nomination, version), told.as_ref())?)
     })
-    .await
 }
 
 /// Upload the photo for a nomination on paper.
 ///
 /// The body is the file: JPEG, PNG or WebP, at most 10 MiB.
-#[utoipa::path(tag = "nominations",
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/photo",
+    tag = "nominations",
     params(OfNomination, ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
     request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The photo"),
     responses((status = 200, description = "Changed", body = super::Nomination, headers(("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/photo")]
 async fn record_photo(call: Call, path: PathParams<OfNomination>, payload: Payload) -> Answer {
     let (place, version) = (path.clone(), call.version());
     let version = call
@@ -150,16 +147,15 @@ async fn record_photo(call: Call, path: PathParams<OfNomination>, payload: Paylo
 /// Record a withdrawal on paper.
 ///
 /// Only for nominations on paper.
-#[utoipa::path(tag = "nominations",
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/withdraw",
+    tag = "nominations",
     params(OfNomination, ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
     responses((status = 200, description = "Withdrawn", body = super::Nomination, headers(("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/withdraw")]
-async fn record_withdrawal(call: Call, path: PathParams<OfNomination>) -> Answer {
+fn record_withdrawal(call: Call, path: PathParams<OfNomination>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(NO_BODY, move |work, who| {
         let within = access::enter(work, who, &path.community, Right::ReviewNominations)?;
         polls::load(work, &within, &path.poll)?;
         changed(nominations::withdraw_for(work, &within, &path.poll, (&path.nomination, version?))?)
     })
-    .await
 }

@@ -41,22 +41,22 @@ pub(super) use candidates::{NewLot, NewSeed};
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 use zeroize::Zeroizing;
 
 use super::super::clock::rfc3339;
 use super::super::failure::Failure;
 use super::super::reply;
+use super::super::router::Router;
 use crate::flows::answers::Reply;
 use crate::flows::nominations::{self, StoredNomination};
 use crate::store::nomination::Nomination as Row;
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    own::routes(config);
-    entry::routes(config);
-    review::routes(config);
-    candidates::routes(config);
-    public::routes(config);
+pub(super) fn routes(router: &mut Router) {
+    own::routes(router);
+    entry::routes(router);
+    review::routes(router);
+    candidates::routes(router);
+    public::routes(router);
 }
 
 /// Names a nomination.

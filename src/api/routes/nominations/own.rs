@@ -2,10 +2,8 @@
 //! the same whether or not the person is on the roll.
 
 use actix_web::web::Payload;
-use actix_web::{get, post, put};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 use zeroize::Zeroizing;
 
 use super::super::super::body::Body;
@@ -14,6 +12,7 @@ use super::super::super::clock::rfc3339;
 use super::super::super::failure::Failure;
 use super::super::super::page::PathParams;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::claims::Unit;
 use super::super::polls::public::ThePoll;
 use super::NominationMade;
@@ -126,16 +125,19 @@ struct OwnNomination {
     version: i64,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config
-        .service(request_code)
-        .service(request_code_again)
-        .service(nominate_oneself)
-        .service(show_nomination)
-        .service(update_nomination)
-        .service(upload_photo)
-        .service(withdraw_nomination);
-    config.service(request_consent_code).service(give_consent);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(
+        router,
+        request_code,
+        request_code_again,
+        nominate_oneself,
+        show_nomination,
+        update_nomination,
+        upload_photo,
+        withdraw_nomination,
+        request_consent_code,
+        give_consent
+    );
 }
 
 fn shown(kept: StoredNomination, poll: &Poll) -> Result<Reply, Failure> {
@@ -158,9 +160,9 @@ fn shown(kept: StoredNomination, poll: &Poll) -> Result<Reply, Failure> {
 /// Request a code for a self-nomination.
 ///
 /// It is sent to the person's phone number on the roll. The reply is the same if there is none.
-#[utoipa::path(tag = "nominations", operation_id = "ask", security(()), params(ThePoll), request_body = WhoNominates,
+#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/nominations/code",
+    tag = "nominations", operation_id = "ask", security(()), params(ThePoll), request_body = WhoNominates,
     responses((status = 202, description = "The code's id and limits", body = CodeSent)))]
-#[post("/api/v1/public/polls/{poll}/nominations/code")]
 async fn request_code(call: Call, path: PathParams<ThePoll>, body: Body<WhoNominates>) -> Answer {
     call.attempt()?;
     call.change_public(body.raw(), move |work| {
@@ -174,9 +176,9 @@ async fn request_code(call: Call, path: PathParams<ThePoll>, body: Body<WhoNomin
 /// Request the code again.
 ///
 /// Possible once, after a minute.
-#[utoipa::path(tag = "nominations", operation_id = "ask_again", security(()), params(ThePoll), request_body = WhoAsksAgain,
+#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/nominations/code/again",
+    tag = "nominations", operation_id = "ask_again", security(()), params(ThePoll), request_body = WhoAsksAgain,
     responses((status = 202, description = "The code's id and limits", body = CodeSent)))]
-#[post("/api/v1/public/polls/{poll}/nominations/code/again")]
 async fn request_code_again(call: Call, path: PathParams<ThePoll>, body: Body<WhoAsksAgain>) -> Answer {
     call.attempt()?;
     call.change_public(body.raw(), move |work| {
@@ -191,9 +193,9 @@ async fn request_code_again(call: Call, path: PathParams<ThePoll>, body: Body<Wh
 /// Submit a self-nomination (自荐).
 ///
 /// For owners on the roll. An incomplete form is refused before the code is checked.
-#[utoipa::path(tag = "nominations", operation_id = "nominate", security(()), params(ThePoll), request_body = SelfNomination,
+#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/nominations",
+    tag = "nominations", operation_id = "nominate", security(()), params(ThePoll), request_body = SelfNomination,
     responses((status = 201, description = "Number and secret", body = NominationMade)))]
-#[post("/api/v1/public/polls/{poll}/nominations")]
 async fn nominate_oneself(call: Call, path: PathParams<ThePoll>, body: Body<SelfNomination>) -> Answer {
     call.attempt()?;
     // The reply is stored for repeated requests, because the secret in a lost reply would be the only access to the nomination.
@@ -207,10 +209,10 @@ async fn nominate_oneself(call: Call, path: PathParams<ThePoll>, body: Body<Self
 }
 
 /// Get the state of a nomination, as the nominee.
-#[utoipa::path(tag = "nominations", operation_id = "show", security(()),
+#[utoipa::path(get, path = "/api/v1/public/nominations/{number}",
+    tag = "nominations", operation_id = "show", security(()),
     params(OfNumber, ("Yepiao-Secret" = String, Header, description = "The nomination's secret")),
     responses((status = 200, description = "The nomination", body = OwnNomination, headers(("ETag" = String)))))]
-#[get("/api/v1/public/nominations/{number}")]
 async fn show_nomination(call: Call, path: PathParams<OfNumber>) -> Answer {
     call.attempt()?;
     let secret = call.secret();
@@ -225,12 +227,12 @@ async fn show_nomination(call: Call, path: PathParams<OfNumber>) -> Answer {
 ///
 /// Possible until the meeting is announced. The review starts again. If the nomination was published, it is published again for
 /// the whole period.
-#[utoipa::path(tag = "nominations", operation_id = "amend", security(()),
+#[utoipa::path(put, path = "/api/v1/public/nominations/{number}",
+    tag = "nominations", operation_id = "amend", security(()),
     params(OfNumber, ("Yepiao-Secret" = String, Header, description = "The nomination's secret"),
         ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
     request_body = NominationForm,
     responses((status = 200, description = "Changed", body = OwnNomination, headers(("ETag" = String)))))]
-#[put("/api/v1/public/nominations/{number}")]
 async fn update_nomination(call: Call, path: PathParams<OfNumber>, body: Body<NominationForm>) -> Answer {
     call.attempt()?;
     let (secret, version) = (call.secret(), call.version());
@@ -247,11 +249,11 @@ async fn update_nomination(call: Call, path: PathParams<OfNumber>, body: Body<No
 ///
 /// The body is the file: JPEG, PNG or WebP, at most 10 MiB. Location and camera data are removed. The photo is reviewed with the
 /// form.
-#[utoipa::path(tag = "nominations", operation_id = "photo", security(()),
+#[utoipa::path(post, path = "/api/v1/public/nominations/{number}/photo",
+    tag = "nominations", operation_id = "photo", security(()),
     params(OfNumber, ("Yepiao-Secret" = String, Header, description = "The nomination's secret")),
     request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The photo"),
     responses((status = 200, description = "Changed", body = OwnNomination, headers(("ETag" = String)))))]
-#[post("/api/v1/public/nominations/{number}/photo")]
 async fn upload_photo(call: Call, path: PathParams<OfNumber>, payload: Payload) -> Answer {
     call.attempt()?;
     let secret = call.secret();
@@ -268,10 +270,10 @@ async fn upload_photo(call: Call, path: PathParams<OfNumber>, payload: Payload) 
 /// Withdraw a nomination, as the nominee.
 ///
 /// If it was never published, its personal data are erased at once. After the announcement the name stays on the ballot.
-#[utoipa::path(tag = "nominations", operation_id = "withdraw", security(()),
+#[utoipa::path(post, path = "/api/v1/public/nominations/{number}/withdraw",
+    tag = "nominations", operation_id = "withdraw", security(()),
     params(OfNumber, ("Yepiao-Secret" = String, Header, description = "The nomination's secret")),
     responses((status = 204, description = "Withdrawn")))]
-#[post("/api/v1/public/nominations/{number}/withdraw")]
 async fn withdraw_nomination(call: Call, path: PathParams<OfNumber>) -> Answer {
     call.attempt()?;
     let secret = call.secret();
@@ -282,10 +284,10 @@ async fn withdraw_nomination(call: Call, path: PathParams<OfNumber>) -> Answer {
 /// Request a code to accept a recommendation.
 ///
 /// It is sent to the nominee's phone number on the roll.
-#[utoipa::path(tag = "nominations", operation_id = "ask_consent", security(()),
+#[utoipa::path(post, path = "/api/v1/public/nominations/{number}/consent/code",
+    tag = "nominations", operation_id = "ask_consent", security(()),
     params(OfNumber, ("Yepiao-Secret" = String, Header, description = "The secret that came with the recommendation")),
     responses((status = 202, description = "The code's id and limits", body = CodeSent)))]
-#[post("/api/v1/public/nominations/{number}/consent/code")]
 async fn request_consent_code(call: Call, path: PathParams<OfNumber>) -> Answer {
     call.attempt()?;
     let secret = call.secret();
@@ -296,11 +298,11 @@ async fn request_consent_code(call: Call, path: PathParams<OfNumber>) -> Answer 
 /// Accept a recommendation and complete the form.
 ///
 /// Returns a new secret, which the people who recommended have not seen. The old one stops working.
-#[utoipa::path(tag = "nominations", operation_id = "agree", security(()),
+#[utoipa::path(post, path = "/api/v1/public/nominations/{number}/consent",
+    tag = "nominations", operation_id = "agree", security(()),
     params(OfNumber, ("Yepiao-Secret" = String, Header, description = "The secret that came with the recommendation")),
     request_body = Consent,
     responses((status = 200, description = "Number and secret", body = NominationMade)))]
-#[post("/api/v1/public/nominations/{number}/consent")]
 async fn give_consent(call: Call, path: PathParams<OfNumber>, body: Body<Consent>) -> Answer {
     call.attempt()?;
     let secret = call.secret();

@@ -1,15 +1,14 @@
 //! The published candidates.
 
-use actix_web::get;
 use actix_web::http::header;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
-use super::super::super::call::{Answer, Call};
+use super::super::super::call::{Answer, Call, PendingAnswer};
 use super::super::super::clock::rfc3339;
 use super::super::super::page::PathParams;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::polls::public::ThePoll;
 use super::super::polls::shown::{Candidate, WarningShown, candidate};
 use super::candidates::Lot;
@@ -57,15 +56,15 @@ struct Lots {
     items: Vec<Lot>,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(list_candidates).service(list_lots).service(download_photo);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_candidates, list_lots, download_photo);
 }
 
 /// Get the published candidates and the rule for their order.
-#[utoipa::path(tag = "public", operation_id = "published", security(()), params(ThePoll),
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/candidates",
+    tag = "public", operation_id = "published", security(()), params(ThePoll),
     responses((status = 200, description = "The list", body = CandidateList, headers(("ETag" = String)))))]
-#[get("/api/v1/public/polls/{poll}/candidates")]
-async fn list_candidates(call: Call, path: PathParams<ThePoll>) -> Answer {
+fn list_candidates(call: Call, path: PathParams<ThePoll>) -> PendingAnswer {
     call.query_public(move |work| {
         let list = nominations::list(work, &path.poll)?;
         let shown = CandidateList {
@@ -80,27 +79,25 @@ async fn list_candidates(call: Call, path: PathParams<ThePoll>) -> Answer {
         };
         Ok(reply::for_a_minute(reply::json(200, &shown)?))
     })
-    .await
 }
 
 /// List the lots for the order of candidates.
 ///
 /// Each was announced before its seed could be known, and can be repeated by anybody.
-#[utoipa::path(tag = "public", operation_id = "lots", security(()), params(ThePoll),
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/candidates/lots",
+    tag = "public", operation_id = "lots", security(()), params(ThePoll),
     responses((status = 200, description = "The lots", body = Lots, headers(("ETag" = String)))))]
-#[get("/api/v1/public/polls/{poll}/candidates/lots")]
-async fn list_lots(call: Call, path: PathParams<ThePoll>) -> Answer {
+fn list_lots(call: Call, path: PathParams<ThePoll>) -> PendingAnswer {
     call.query_public(move |work| {
         let items = order::public_draws(work, &path.poll)?.into_iter().map(Lot::from).collect();
         Ok(reply::for_a_minute(reply::json(200, &Lots { items })?))
     })
-    .await
 }
 
 /// Download a published candidate's photo.
-#[utoipa::path(tag = "public", operation_id = "published_photo", security(()), params(ThePhoto),
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/candidates/photos/{photo}",
+    tag = "public", operation_id = "published_photo", security(()), params(ThePhoto),
     responses((status = 200, description = "The photo", body = Vec<u8>, content_type = "image/jpeg")))]
-#[get("/api/v1/public/polls/{poll}/candidates/photos/{photo}")]
 async fn download_photo(call: Call, path: PathParams<ThePhoto>) -> Answer {
     let bytes = call.query_public_value(move |work| Ok(nominations::photo_of(work, &path.poll, &path.photo)?)).await?;
     let mut response = actix_web::HttpResponse::Ok();

@@ -1,17 +1,16 @@
 //! Review of nominations (资格审查). Each look at a nomination is logged.
 
-use actix_web::{get, post};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 use zeroize::Zeroizing;
 
 use super::super::super::body::Body;
-use super::super::super::call::{Answer, Call, NO_BODY};
+use super::super::super::call::{Answer, Call, NO_BODY, PendingAnswer};
 use super::super::super::clock::rfc3339;
 use super::super::super::list::{Cell, Column, ListPage, ListQuery, Listed, Order, Words, word};
 use super::super::super::page::{PathParams, QueryParams};
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::polls::OfPoll;
 use super::form::FormTold;
 use super::{Nomination, OfNomination, changed};
@@ -186,36 +185,30 @@ const ORIGINS: &[(&str, Words)] = &[
     ("body", ["居委会、街道推荐", "By a public body"]),
 ];
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config
-        .service(list_nominations)
-        .service(show_nomination)
-        .service(show_photo)
-        .service(review_nomination)
-        .service(reopen_review);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_nominations, show_nomination, show_photo, review_nomination, reopen_review);
 }
 
 /// List a poll's nominations without personal data.
 ///
 /// For the preparatory group and supervisors.
-#[utoipa::path(tag = "nominations", operation_id = "list", params(OfPoll, ListQuery<Row>),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/nominations",
+    tag = "nominations", operation_id = "list", params(OfPoll, ListQuery<Row>),
     responses((status = 200, description = "A page, oldest first", body = inline(ListPage<Nomination>))))]
-#[get("/api/v1/communities/{community}/polls/{poll}/nominations")]
-async fn list_nominations(call: Call, path: PathParams<OfPoll>, query: QueryParams<ListQuery<Row>>) -> Answer {
+fn list_nominations(call: Call, path: PathParams<OfPoll>, query: QueryParams<ListQuery<Row>>) -> PendingAnswer {
     call.list(query.into_inner(), Nomination::from, move |work, who, list| {
         let within = access::enter(work, who, &path.community, Right::SeeNominations)?;
         list.read(work, within, |work, within, [after], rows| Ok(nominations::page(work, within, &path.poll, &after, rows)?))
     })
-    .await
 }
 
 /// Get a nomination with its personal data.
 ///
 /// The look is recorded in the audit log.
-#[utoipa::path(tag = "nominations", operation_id = "look", params(OfNomination),
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/look",
+    tag = "nominations", operation_id = "look", params(OfNomination),
     responses((status = 200, description = "The nomination", body = NominationLookedAt, headers(("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/look")]
-async fn show_nomination(call: Call, path: PathParams<OfNomination>) -> Answer {
+fn show_nomination(call: Call, path: PathParams<OfNomination>) -> PendingAnswer {
     call.change_signed_in(NO_BODY, move |work, who| {
         let within = access::enter(work, who, &path.community, Right::SeeNominations)?;
         let looked = nominations::look(work, &within, &path.poll, &path.nomination)?;
@@ -230,16 +223,15 @@ async fn show_nomination(call: Call, path: PathParams<OfNomination>) -> Answer {
         };
         Ok(reply::versioned(reply::json(200, &shown)?, version))
     })
-    .await
 }
 
 /// Download a nominee's photo.
 ///
 /// The look is recorded in the audit log.
-#[utoipa::path(tag = "nominations", operation_id = "look_at_photo", params(OfPhoto),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/photos/{photo}",
+    tag = "nominations", operation_id = "look_at_photo", params(OfPhoto),
     responses((status = 200, description = "The photo", body = Vec<u8>, content_type = "image/jpeg",
         headers(("Content-Disposition" = String)))))]
-#[get("/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/photos/{photo}")]
 async fn show_photo(call: Call, path: PathParams<OfPhoto>) -> Answer {
     let (row, bytes) = call
         .change_signed_in_value(move |work, who| {
@@ -254,12 +246,12 @@ async fn show_photo(call: Call, path: PathParams<OfPhoto>) -> Answer {
 ///
 /// Two equal reviews decide; if two differ, a third does. For the preparatory group, except candidates and people who
 /// recommended.
-#[utoipa::path(tag = "nominations", operation_id = "review",
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reviews",
+    tag = "nominations", operation_id = "review",
     params(OfNomination, ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
     request_body = NewReview,
     responses((status = 200, description = "The reviewed nomination", body = Nomination, headers(("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reviews")]
-async fn review_nomination(call: Call, path: PathParams<OfNomination>, body: Body<NewReview>) -> Answer {
+fn review_nomination(call: Call, path: PathParams<OfNomination>, body: Body<NewReview>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::ReviewNominations)?;
@@ -268,22 +260,20 @@ async fn review_nomination(call: Call, path: PathParams<OfNomination>, body: Bod
         let found = (verdict == NewVerdict::Accept, reasons.as_slice(), note.as_str());
         changed(nominations::review(work, &within, &path.poll, (&path.nomination, version), found)?)
     })
-    .await
 }
 
 /// Set a nomination's reviews aside.
 ///
 /// After an objection or because of new facts. It is then reviewed again.
-#[utoipa::path(tag = "nominations", operation_id = "reopen",
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reopen",
+    tag = "nominations", operation_id = "reopen",
     params(OfNomination, ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
     responses((status = 200, description = "The reopened nomination", body = Nomination, headers(("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reopen")]
-async fn reopen_review(call: Call, path: PathParams<OfNomination>) -> Answer {
+fn reopen_review(call: Call, path: PathParams<OfNomination>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(NO_BODY, move |work, who| {
         let within = access::enter(work, who, &path.community, Right::ReviewNominations)?;
         polls::load(work, &within, &path.poll)?;
         changed(nominations::reopen(work, &within, &path.poll, (&path.nomination, version?))?)
     })
-    .await
 }

@@ -22,17 +22,16 @@ pub(super) mod print;
 mod public;
 mod shown;
 
-use actix_web::{delete, get, post, put};
 use serde::Deserialize;
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::body::{Body, LARGE};
-use super::super::call::{Answer, Call, NO_BODY};
+use super::super::call::{Call, NO_BODY, PendingAnswer};
 use super::super::failure::Failure;
 use super::super::gateway::host;
 use super::super::page::{Page, PageQuery, PathParams, QueryParams};
 use super::super::reply;
+use super::super::router::{Router, add_routes};
 use super::polls::OfPoll;
 use crate::assembly::notice::{Kind, PartText, Window};
 use crate::crypto::hash::Digest;
@@ -84,16 +83,10 @@ struct NoticeDraft {
     places: Vec<String>,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config
-        .service(list_notices)
-        .service(create_notice)
-        .service(show_notice)
-        .service(update_notice)
-        .service(discard_notice)
-        .service(freeze_notice);
-    postings::routes(config);
-    public::routes(config);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_notices, create_notice, show_notice, update_notice, discard_notice, freeze_notice);
+    postings::routes(router);
+    public::routes(router);
 }
 
 /// The reply with a notice and its version.
@@ -103,10 +96,10 @@ fn shown(work: &mut Context<'_>, poll: &polls::Poll, status: u16, found: notices
 }
 
 /// List a poll's notices.
-#[utoipa::path(tag = "notices", operation_id = "list", params(OfPoll, PageQuery),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/notices",
+    tag = "notices", operation_id = "list", params(OfPoll, PageQuery),
     responses((status = 200, description = "A page, oldest first", body = inline(Page<NoticeInList>))))]
-#[get("/api/v1/communities/{community}/polls/{poll}/notices")]
-async fn list_notices(call: Call, path: PathParams<OfPoll>, page: QueryParams<PageQuery>) -> Answer {
+fn list_notices(call: Call, path: PathParams<OfPoll>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::See)?;
         let (rows, [after]) = (page.rows()?, page.after()?);
@@ -114,16 +107,15 @@ async fn list_notices(call: Call, path: PathParams<OfPoll>, page: QueryParams<Pa
         let read = notices::page(work, &poll, &after, rows)?;
         reply::json(200, &Page::of(read, rows, |found| [found.row.id.clone()], NoticeInList::from))
     })
-    .await
 }
 
 /// Draft a notice from the poll's data.
 ///
 /// Gaps that only people can fill are marked 【请填写】. For the chair and members.
-#[utoipa::path(tag = "notices", operation_id = "begin", params(OfPoll), request_body = NewNotice,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/notices",
+    tag = "notices", operation_id = "begin", params(OfPoll), request_body = NewNotice,
     responses((status = 201, description = "A draft", body = Notice, headers(("Location" = String), ("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/polls/{poll}/notices")]
-async fn create_notice(call: Call, path: PathParams<OfPoll>, body: Body<NewNotice>) -> Answer {
+fn create_notice(call: Call, path: PathParams<OfPoll>, body: Body<NewNotice>) -> PendingAnswer {
     let service = call.shared();
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Prepare)?;
@@ -133,33 +125,31 @@ async fn create_notice(call: Call, path: PathParams<OfPoll>, body: Body<NewNotic
         let location = format!("/api/v1/communities/{}/polls/{}/notices/{}", path.community, path.poll, found.row.id);
         Ok(reply::with(shown(work, &poll, 201, found)?, "Location", location))
     })
-    .await
 }
 
 /// Get a notice.
 ///
 /// A draft comes with what is still missing, a frozen notice with where it hung.
-#[utoipa::path(tag = "notices", operation_id = "show", params(OfNotice),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}",
+    tag = "notices", operation_id = "show", params(OfNotice),
     responses((status = 200, description = "The notice", body = Notice, headers(("ETag" = String)))))]
-#[get("/api/v1/communities/{community}/polls/{poll}/notices/{notice}")]
-async fn show_notice(call: Call, path: PathParams<OfNotice>) -> Answer {
+fn show_notice(call: Call, path: PathParams<OfNotice>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::See)?;
         let poll = polls::load(work, &within, &path.poll)?;
         let found = notices::load(work, &poll, &path.notice)?;
         shown(work, &poll, 200, found)
     })
-    .await
 }
 
 /// Change a draft's texts, days or places.
 ///
 /// For the chair and members.
-#[utoipa::path(tag = "notices", operation_id = "change", params(OfNotice, ("If-Match" = String, Header, description = "The ETag read last")),
+#[utoipa::path(put, path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}",
+    tag = "notices", operation_id = "change", params(OfNotice, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = NoticeDraft,
     responses((status = 200, description = "Changed", body = Notice, headers(("ETag" = String)))))]
-#[put("/api/v1/communities/{community}/polls/{poll}/notices/{notice}")]
-async fn update_notice(call: Call, path: PathParams<OfNotice>, body: Body<NoticeDraft, LARGE>) -> Answer {
+fn update_notice(call: Call, path: PathParams<OfNotice>, body: Body<NoticeDraft, LARGE>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Prepare)?;
@@ -170,16 +160,15 @@ async fn update_notice(call: Call, path: PathParams<OfNotice>, body: Body<Notice
         let found = notices::change(work, &within, found, version, notices::Change { window, parts, places })?;
         shown(work, &poll, 200, found)
     })
-    .await
 }
 
 /// Discard a draft.
 ///
 /// For the chair and members.
-#[utoipa::path(tag = "notices", operation_id = "discard", params(OfNotice, ("If-Match" = String, Header, description = "The ETag read last")),
+#[utoipa::path(delete, path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}",
+    tag = "notices", operation_id = "discard", params(OfNotice, ("If-Match" = String, Header, description = "The ETag read last")),
     responses((status = 204, description = "Deleted")))]
-#[delete("/api/v1/communities/{community}/polls/{poll}/notices/{notice}")]
-async fn discard_notice(call: Call, path: PathParams<OfNotice>) -> Answer {
+fn discard_notice(call: Call, path: PathParams<OfNotice>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(NO_BODY, move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Prepare)?;
@@ -188,16 +177,15 @@ async fn discard_notice(call: Call, path: PathParams<OfNotice>) -> Answer {
         notices::discard(work, &within, &found, version?)?;
         Ok(reply::nothing())
     })
-    .await
 }
 
 /// Freeze a draft.
 ///
 /// It becomes public and never changes again; mistakes are corrected by another notice. For the chair.
-#[utoipa::path(tag = "notices", operation_id = "freeze", params(OfNotice, ("If-Match" = String, Header, description = "The ETag read last")),
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/freeze",
+    tag = "notices", operation_id = "freeze", params(OfNotice, ("If-Match" = String, Header, description = "The ETag read last")),
     responses((status = 200, description = "Frozen", body = Notice, headers(("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/polls/{poll}/notices/{notice}/freeze")]
-async fn freeze_notice(call: Call, path: PathParams<OfNotice>) -> Answer {
+fn freeze_notice(call: Call, path: PathParams<OfNotice>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(NO_BODY, move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Conduct)?;
@@ -206,5 +194,4 @@ async fn freeze_notice(call: Call, path: PathParams<OfNotice>) -> Answer {
         let found = notices::freeze(work, &within, &poll, found, version?)?;
         shown(work, &poll, 200, found)
     })
-    .await
 }

@@ -1,17 +1,17 @@
 //! Records of where a notice hung, with photos.
 
+use actix_web::HttpResponse;
 use actix_web::http::header;
 use actix_web::web::{Bytes, Payload};
-use actix_web::{HttpResponse, get, post};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
-use super::super::super::call::{Answer, Call};
+use super::super::super::call::{Answer, Call, PendingAnswer};
 use super::super::super::clock::{millis, rfc3339};
 use super::super::super::failure::Failure;
 use super::super::super::page::{Page, PageQuery, PathParams, QueryParams};
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::OfNotice;
 use crate::assembly::notice::posting;
 use crate::flows::files;
@@ -80,15 +80,15 @@ impl From<rows::Posting> for Posting {
     }
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(list_postings).service(record_posting).service(show_photo);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_postings, record_posting, show_photo);
 }
 
 /// List where a frozen notice was seen.
-#[utoipa::path(tag = "notices", operation_id = "postings", params(OfNotice, PageQuery),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings",
+    tag = "notices", operation_id = "postings", params(OfNotice, PageQuery),
     responses((status = 200, description = "A page, oldest first", body = inline(Page<Posting>))))]
-#[get("/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings")]
-async fn list_postings(call: Call, path: PathParams<OfNotice>, page: QueryParams<PageQuery>) -> Answer {
+fn list_postings(call: Call, path: PathParams<OfNotice>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::See)?;
         let (rows, [after]) = (page.rows()?, page.after()?);
@@ -97,17 +97,16 @@ async fn list_postings(call: Call, path: PathParams<OfNotice>, page: QueryParams
         let read = notices::postings(work, &found, &after, rows)?;
         reply::json(200, &Page::of(read, rows, |row| [row.id.clone()], Posting::from))
     })
-    .await
 }
 
 /// Record that a frozen notice hangs or has gone.
 ///
 /// The body is the photo: JPEG, PNG or WebP, at most 10 MiB. Location and camera data are removed. Records never change. For the
 /// preparatory group, supervisors and canvassers.
-#[utoipa::path(tag = "notices", operation_id = "post", params(OfNotice, SeenQuery),
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings",
+    tag = "notices", operation_id = "post", params(OfNotice, SeenQuery),
     request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The photo"),
     responses((status = 201, description = "Recorded", body = Posting)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings")]
 async fn record_posting(call: Call, path: PathParams<OfNotice>, seen: QueryParams<SeenQuery>, payload: Payload) -> Answer {
     let (first, now) = (path.clone(), call.service().now());
     call.query_signed_in_value(move |work, who| {
@@ -136,9 +135,9 @@ async fn record_posting(call: Call, path: PathParams<OfNotice>, seen: QueryParam
 /// Get the photo of a record.
 ///
 /// The look is recorded in the audit log.
-#[utoipa::path(tag = "notices", params(OfPosting),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings/{posting}/photo",
+    tag = "notices", params(OfPosting),
     responses((status = 200, description = "The photo", body = Vec<u8>, content_type = "image/jpeg")))]
-#[get("/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings/{posting}/photo")]
 async fn show_photo(call: Call, path: PathParams<OfPosting>) -> Answer {
     let found = call.change_signed_in_value(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::PostNotices)?;

@@ -1,15 +1,15 @@
 //! Frozen notices, for everybody: as data, byte for byte, as text, and as a page to print. A notice is identified by its digest,
 //! which is printed on it, so people can compare the paper with the original.
 
+use actix_web::HttpResponse;
 use actix_web::http::header;
-use actix_web::{HttpResponse, get};
 use serde::Deserialize;
-use utoipa_actix_web::service_config::ServiceConfig;
 
-use super::super::super::call::{Answer, Call};
+use super::super::super::call::{Answer, Call, PendingAnswer};
 use super::super::super::failure::Failure;
 use super::super::super::page::{Page, PageQuery, PathParams, QueryParams};
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::polls::ThePoll;
 use super::print;
 use super::shown::{NoticeInList, PublicNotice};
@@ -23,33 +23,31 @@ struct TheNotice {
     digest: String,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(list_notices).service(show_notice).service(download_notice).service(show_text).service(print_notice);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_notices, show_notice, download_notice, show_text, print_notice);
 }
 
 /// List a poll's frozen notices.
-#[utoipa::path(tag = "public", operation_id = "notices", security(()), params(ThePoll, PageQuery),
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/notices",
+    tag = "public", operation_id = "notices", security(()), params(ThePoll, PageQuery),
     responses((status = 200, description = "A page, oldest first", body = inline(Page<NoticeInList>))))]
-#[get("/api/v1/public/polls/{poll}/notices")]
-async fn list_notices(call: Call, path: PathParams<ThePoll>, page: QueryParams<PageQuery>) -> Answer {
+fn list_notices(call: Call, path: PathParams<ThePoll>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_public(move |work| {
         let (rows, [after]) = (page.rows()?, page.after()?);
         let read = notices::public_page(work, &path.poll, &after, rows)?;
         reply::json(200, &Page::of(read, rows, |found| [found.row.id.clone()], NoticeInList::from))
     })
-    .await
 }
 
 /// Get a frozen notice and where it hung.
-#[utoipa::path(tag = "public", operation_id = "notice", security(()), params(TheNotice),
+#[utoipa::path(get, path = "/api/v1/public/notices/{digest}",
+    tag = "public", operation_id = "notice", security(()), params(TheNotice),
     responses((status = 200, description = "The notice", body = PublicNotice)))]
-#[get("/api/v1/public/notices/{digest}")]
-async fn show_notice(call: Call, path: PathParams<TheNotice>) -> Answer {
+fn show_notice(call: Call, path: PathParams<TheNotice>) -> PendingAnswer {
     call.query_public(move |work| {
         let found = notices::public(work, &path.digest)?;
         reply::json(200, &PublicNotice::of(work, found)?)
     })
-    .await
 }
 
 async fn read(call: &Call, digest: String) -> Result<Notice, super::super::super::problem::Problem> {
@@ -59,27 +57,27 @@ async fn read(call: &Call, digest: String) -> Result<Notice, super::super::super
 /// Download the notice byte for byte.
 ///
 /// Its digest is computed from these bytes.
-#[utoipa::path(tag = "public", operation_id = "notice_frozen", security(()), params(TheNotice),
+#[utoipa::path(get, path = "/api/v1/public/notices/{digest}/frozen",
+    tag = "public", operation_id = "notice_frozen", security(()), params(TheNotice),
     responses((status = 200, description = "Canonical JSON (RFC 8785)", body = Object)))]
-#[get("/api/v1/public/notices/{digest}/frozen")]
 async fn download_notice(call: Call, path: PathParams<TheNotice>) -> Answer {
     let found = read(&call, path.digest.clone()).await?;
     Ok(HttpResponse::Ok().content_type("application/json").body(found.row.text))
 }
 
 /// Get the notice as plain text.
-#[utoipa::path(tag = "public", operation_id = "notice_text", security(()), params(TheNotice),
+#[utoipa::path(get, path = "/api/v1/public/notices/{digest}/text",
+    tag = "public", operation_id = "notice_text", security(()), params(TheNotice),
     responses((status = 200, description = "The text", body = String, content_type = "text/plain")))]
-#[get("/api/v1/public/notices/{digest}/text")]
 async fn show_text(call: Call, path: PathParams<TheNotice>) -> Answer {
     let found = read(&call, path.digest.clone()).await?;
     Ok(HttpResponse::Ok().content_type("text/plain; charset=utf-8").body(found.text.plain()))
 }
 
 /// Get the notice as an A4 page to print.
-#[utoipa::path(tag = "public", operation_id = "notice_print", security(()), params(TheNotice),
+#[utoipa::path(get, path = "/api/v1/public/notices/{digest}/print",
+    tag = "public", operation_id = "notice_print", security(()), params(TheNotice),
     responses((status = 200, description = "An HTML page without scripts", body = String, content_type = "text/html")))]
-#[get("/api/v1/public/notices/{digest}/print")]
 async fn print_notice(call: Call, path: PathParams<TheNotice>) -> Answer {
     let found = read(&call, path.digest.clone()).await?;
     let page = print::page(&found, call.service());

@@ -1,17 +1,16 @@
 //! Delivery of slips (送达): delivered ones and those still to be delivered.
 
-use actix_web::{get, post};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::super::body::Body;
-use super::super::super::call::{Answer, Call};
+use super::super::super::call::{Call, PendingAnswer};
 use super::super::super::clock::{rfc3339, written};
 use super::super::super::list::{Cell, Column, ListPage, ListQuery, Listed, Order, Words, sortable, word};
 use super::super::super::page::{PathParams, QueryParams};
 use super::super::super::problem::Code;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::polls::OfPoll;
 use crate::assembly::search::Search;
 use crate::flows::doors::visits;
@@ -258,18 +257,18 @@ impl Listed for SlipSummary {
     }
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(record_delivery).service(withdraw_delivery).service(count_deliveries).service(list_deliveries);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, record_delivery, withdraw_delivery, count_deliveries, list_deliveries);
 }
 
 /// Record the delivery of a slip (送达).
 ///
 /// The people who delivered and recorded it can no longer confirm this voter's identity. For tellers, the preparatory group, and
 /// canvassers in their buildings.
-#[utoipa::path(tag = "slips", operation_id = "deliver", params(OfPoll), request_body = NewDelivery,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/slips/deliveries",
+    tag = "slips", operation_id = "deliver", params(OfPoll), request_body = NewDelivery,
     responses((status = 201, description = "Recorded", body = DeliveryRecorded)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/slips/deliveries")]
-async fn record_delivery(call: Call, path: PathParams<OfPoll>, body: Body<NewDelivery>) -> Answer {
+fn record_delivery(call: Call, path: PathParams<OfPoll>, body: Body<NewDelivery>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::DeliverSlips)?;
         let poll = polls::load(work, &within, &path.poll)?;
@@ -286,32 +285,30 @@ async fn record_delivery(call: Call, path: PathParams<OfPoll>, body: Body<NewDel
         };
         reply::json(201, &recorded)
     })
-    .await
 }
 
 /// Mark a delivery record as wrong.
 ///
 /// The slip then counts as not delivered. The record stays, and the people named in it still cannot confirm the voter's identity.
 /// For the person who delivered, the person who recorded, and the chair.
-#[utoipa::path(tag = "slips", operation_id = "take_back", params(OfDelivery), request_body = DeliveryMistake,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/slips/deliveries/{delivery}/take-back",
+    tag = "slips", operation_id = "take_back", params(OfDelivery), request_body = DeliveryMistake,
     responses((status = 204, description = "Marked as wrong")))]
-#[post("/api/v1/communities/{community}/polls/{poll}/slips/deliveries/{delivery}/take-back")]
-async fn withdraw_delivery(call: Call, path: PathParams<OfDelivery>, body: Body<DeliveryMistake>) -> Answer {
+fn withdraw_delivery(call: Call, path: PathParams<OfDelivery>, body: Body<DeliveryMistake>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::DeliverSlips)?;
         let poll = polls::lock(work, &within, &path.poll)?;
         visits::withdraw_delivery(work, &within, &poll, &path.delivery, body.read()?.because.into())?;
         Ok(reply::nothing())
     })
-    .await
 }
 
 /// Count delivered and undelivered slips by building and stair.
 ///
 /// Canvassers get only their assigned buildings.
-#[utoipa::path(tag = "slips", operation_id = "by_stair", params(OfPoll), responses((status = 200, description = "Numbers by stair", body = DeliveriesByStair)))]
-#[get("/api/v1/communities/{community}/polls/{poll}/slips/deliveries")]
-async fn count_deliveries(call: Call, path: PathParams<OfPoll>) -> Answer {
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/slips/deliveries",
+    tag = "slips", operation_id = "by_stair", params(OfPoll), responses((status = 200, description = "Numbers by stair", body = DeliveriesByStair)))]
+fn count_deliveries(call: Call, path: PathParams<OfPoll>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::SeeTurnout)?;
         let poll = polls::load(work, &within, &path.poll)?;
@@ -321,21 +318,20 @@ async fn count_deliveries(call: Call, path: PathParams<OfPoll>) -> Answer {
         });
         reply::json(200, &DeliveriesByStair { stairs: stairs.collect() })
     })
-    .await
 }
 
 /// List slips by voter with their delivery records.
 ///
 /// Shows what is still to be delivered, and is the evidence of what was. Canvassers get only their assigned buildings.
-#[utoipa::path(tag = "slips", operation_id = "list", params(OfPoll, DeliveriesQuery, ListQuery<SlipSummary>),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list",
+    tag = "slips", operation_id = "list", params(OfPoll, DeliveriesQuery, ListQuery<SlipSummary>),
     responses((status = 200, description = "A page, in the order of the roll", body = inline(ListPage<SlipListed>))))]
-#[get("/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list")]
-async fn list_deliveries(
+fn list_deliveries(
     call: Call,
     path: PathParams<OfPoll>,
     asked: QueryParams<DeliveriesQuery>,
     query: QueryParams<ListQuery<SlipSummary>>,
-) -> Answer {
+) -> PendingAnswer {
     call.list(query.into_inner(), SlipListed::from, move |work, who, list| {
         let within = access::enter(work, who, &path.community, Right::SeeTurnout)?;
         let poll = polls::load(work, &within, &path.poll)?;
@@ -349,5 +345,4 @@ async fn list_deliveries(
             Ok(deliveries::list(work, within, &poll, filter, (after, rows))?)
         })
     })
-    .await
 }

@@ -36,17 +36,16 @@ mod voters;
 pub(super) use deliveries::SlipListed;
 pub(super) use slips::VotersAsked;
 
-use actix_web::{get, post};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::body::Body;
-use super::super::call::{Answer, Call};
+use super::super::call::{Call, PendingAnswer};
 use super::super::clock::{rfc3339, written};
 use super::super::failure::Failure;
 use super::super::page::PathParams;
 use super::super::reply;
+use super::super::router::{Router, add_routes};
 use super::polls::OfPoll;
 use crate::crypto::hash::Digest;
 use crate::flows::opening::schedule;
@@ -124,13 +123,13 @@ struct EndShown {
     ends: String,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(prepare_opening).service(show_opening).service(extend_voting).service(download_file);
-    trustees::routes(config);
-    trustee::routes(config);
-    voters::routes(config);
-    slips::routes(config);
-    deliveries::routes(config);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, prepare_opening, show_opening, extend_voting, download_file);
+    trustees::routes(router);
+    trustee::routes(router);
+    voters::routes(router);
+    slips::routes(router);
+    deliveries::routes(router);
 }
 
 fn shown(status: u16, row: &Row, timers: Vec<schedule::Timer>) -> Result<crate::flows::answers::Reply, Failure> {
@@ -153,10 +152,10 @@ fn shown(status: u16, row: &Row, timers: Vec<schedule::Timer>) -> Result<crate::
 ///
 /// Fixes everything that is decided before the voting. Possible once. The poll then opens by itself at the announced time, if the
 /// posting log shows that the notice of the meeting has hung long enough. For the chair.
-#[utoipa::path(tag = "opening", operation_id = "prepare", params(OfPoll), request_body = NewOpening,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/opening",
+    tag = "opening", operation_id = "prepare", params(OfPoll), request_body = NewOpening,
     responses((status = 201, description = "Prepared", body = OpeningShown)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/opening")]
-async fn prepare_opening(call: Call, path: PathParams<OfPoll>, body: Body<NewOpening>) -> Answer {
+fn prepare_opening(call: Call, path: PathParams<OfPoll>, body: Body<NewOpening>) -> PendingAnswer {
     let service = call.shared();
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Conduct)?;
@@ -171,29 +170,27 @@ async fn prepare_opening(call: Call, path: PathParams<OfPoll>, body: Body<NewOpe
         let row = opening::prepare(work, &within, &poll, &plan)?;
         shown(201, &row, schedule::of(work, &path.poll)?)
     })
-    .await
 }
 
 /// Get the opening, and when the poll opens and closes.
-#[utoipa::path(tag = "opening", operation_id = "show", params(OfPoll), responses((status = 200, description = "The opening", body = OpeningShown)))]
-#[get("/api/v1/communities/{community}/polls/{poll}/opening")]
-async fn show_opening(call: Call, path: PathParams<OfPoll>) -> Answer {
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/opening",
+    tag = "opening", operation_id = "show", params(OfPoll), responses((status = 200, description = "The opening", body = OpeningShown)))]
+fn show_opening(call: Call, path: PathParams<OfPoll>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::See)?;
         polls::load(work, &within, &path.poll)?;
         let row = opening::prepared(work, &path.poll)?.ok_or(Error::Missing)?;
         shown(200, &row, schedule::of(work, &path.poll)?)
     })
-    .await
 }
 
 /// Extend the voting (延期).
 ///
 /// Possible once, before it ends and as far as the opening allows. Recorded in the public log. For the chair.
-#[utoipa::path(tag = "opening", operation_id = "extend", params(OfPoll, ("If-Match" = String, Header, description = "The poll's ETag read last")),
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/extend",
+    tag = "opening", operation_id = "extend", params(OfPoll, ("If-Match" = String, Header, description = "The poll's ETag read last")),
     request_body = NewEnd, responses((status = 200, description = "Extended", body = EndShown)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/extend")]
-async fn extend_voting(call: Call, path: PathParams<OfPoll>, body: Body<NewEnd>) -> Answer {
+fn extend_voting(call: Call, path: PathParams<OfPoll>, body: Body<NewEnd>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Conduct)?;
@@ -203,7 +200,6 @@ async fn extend_voting(call: Call, path: PathParams<OfPoll>, body: Body<NewEnd>)
         schedule::extend(work, &within, &mut poll, until)?;
         reply::json(200, &EndShown { ends: rfc3339(until) })
     })
-    .await
 }
 
 /// Names a file of the opening.
@@ -219,15 +215,14 @@ struct TheFile {
 /// Download a file of a public poll's opening, byte for byte.
 ///
 /// It never changes.
-#[utoipa::path(tag = "public", operation_id = "file", security(()), params(TheFile),
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/opening/{file}",
+    tag = "public", operation_id = "file", security(()), params(TheFile),
     responses((status = 200, description = "The file", body = Object, headers(("ETag" = String)))))]
-#[get("/api/v1/public/polls/{poll}/opening/{file}")]
-async fn download_file(call: Call, path: PathParams<TheFile>) -> Answer {
+fn download_file(call: Call, path: PathParams<TheFile>) -> PendingAnswer {
     call.query_public(move |work| {
         polls::public(work, &path.poll)?;
         let body = opening::file(work, &path.poll, &path.file)?.ok_or(Error::Missing)?;
         let given = crate::flows::answers::Reply { status: 200, headers: Vec::new(), body };
         Ok(reply::for_a_minute(given))
     })
-    .await
 }

@@ -1,18 +1,18 @@
 //! Slips (票单): print, send, replace and void them.
 
-use actix_web::{HttpResponse, post};
+use actix_web::HttpResponse;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 use zeroize::Zeroizing;
 
 use super::super::super::body::Body;
-use super::super::super::call::{Answer, Call, NO_BODY};
+use super::super::super::call::{Answer, Call, NO_BODY, PendingAnswer};
 use super::super::super::failure::Failure;
 use super::super::super::page::PathParams;
 use super::super::super::problem::Code;
 use super::super::super::qr;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::super::sheet::{Head, One, Sheet};
 use super::super::messages::Message;
 use super::super::polls::OfPoll;
@@ -146,23 +146,17 @@ impl From<WhyReplaced> for Because {
     }
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config
-        .service(print_slips)
-        .service(print_sheet)
-        .service(reissue_slip)
-        .service(send_slip)
-        .service(void_slip)
-        .service(send_code);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, print_slips, print_sheet, reissue_slip, send_slip, void_slip, send_code);
 }
 
 /// Get slips for printing.
 ///
 /// If the service generates the credentials, this is logged as a use of them. For the chair.
-#[utoipa::path(tag = "slips", operation_id = "print", params(OfPoll), request_body = VotersAsked,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/slips/print",
+    tag = "slips", operation_id = "print", params(OfPoll), request_body = VotersAsked,
     responses((status = 200, description = "A page, in the order of the roll", body = SlipsShown)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/slips/print")]
-async fn print_slips(call: Call, path: PathParams<OfPoll>, body: Body<VotersAsked>) -> Answer {
+fn print_slips(call: Call, path: PathParams<OfPoll>, body: Body<VotersAsked>) -> PendingAnswer {
     let service = call.shared();
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Conduct)?;
@@ -182,16 +176,15 @@ async fn print_slips(call: Call, path: PathParams<OfPoll>, body: Body<VotersAske
         };
         reply::json(200, &SlipsShown { slips: printed.into_iter().map(slip).collect() })
     })
-    .await
 }
 
 /// Get a printable page of slips.
 ///
 /// A4, four slips on each page with their QR codes and stubs. If an authority generates the credentials, it prints the slips
 /// instead. For the chair.
-#[utoipa::path(tag = "slips", operation_id = "sheet", params(OfPoll), request_body = SheetAsked,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/slips/sheet",
+    tag = "slips", operation_id = "sheet", params(OfPoll), request_body = SheetAsked,
     responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
-#[post("/api/v1/communities/{community}/polls/{poll}/slips/sheet")]
 async fn print_sheet(call: Call, path: PathParams<OfPoll>, body: Body<SheetAsked>) -> Answer {
     let (service, asked) = (call.shared(), body.clone());
     let given = call.change_signed_in_reply(asked.raw(), move |work, who| {
@@ -231,15 +224,14 @@ async fn print_sheet(call: Call, path: PathParams<OfPoll>, body: Body<SheetAsked
 ///
 /// The previous serial becomes void; if it was sent by SMS, another SMS says so. The new slip has to be printed afterwards. For
 /// the chair.
-#[utoipa::path(tag = "slips", operation_id = "reissue", params(OfVoter), request_body = NewSlip, responses((status = 204, description = "Issued")))]
-#[post("/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip")]
-async fn reissue_slip(call: Call, path: PathParams<OfVoter>, body: Body<NewSlip>) -> Answer {
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip",
+    tag = "slips", operation_id = "reissue", params(OfVoter), request_body = NewSlip, responses((status = 204, description = "Issued")))]
+fn reissue_slip(call: Call, path: PathParams<OfVoter>, body: Body<NewSlip>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         taken(work, who, &path, &body, |work, within, poll, because| {
             slips::reissue(work, within, poll, path.number, because).map(drop)
         })
     })
-    .await
 }
 
 /// Send a slip by SMS to an owner who lives elsewhere.
@@ -247,28 +239,26 @@ async fn reissue_slip(call: Call, path: PathParams<OfVoter>, body: Body<NewSlip>
 /// Sends a new serial to the phone number on the frozen voter list; the previous slip becomes void. Such a slip cannot be
 /// printed. Possible only if the service generates the credentials. Between 21:00 and 08:00 the message waits; if the voting
 /// would end before that, the request is refused. For the chair.
-#[utoipa::path(tag = "slips", operation_id = "send", params(OfVoter), responses((status = 202, description = "Queued", body = Message)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/send")]
-async fn send_slip(call: Call, path: PathParams<OfVoter>) -> Answer {
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/send",
+    tag = "slips", operation_id = "send", params(OfVoter), responses((status = 202, description = "Queued", body = Message)))]
+fn send_slip(call: Call, path: PathParams<OfVoter>) -> PendingAnswer {
     call.change_signed_in(NO_BODY, move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Conduct)?;
         polls::load(work, &within, &path.poll)?;
         let poll = polls::lock(work, &within, &path.poll)?;
         reply::json(202, &Message::from(remote::send(work, &within, &poll, path.number)?))
     })
-    .await
 }
 
 /// Void a voter's slip without replacing it.
 ///
 /// If another person has it, or the voter prefers paper. If it was sent by SMS, another SMS says so. For the chair.
-#[utoipa::path(tag = "slips", operation_id = "void", params(OfVoter), request_body = NewSlip, responses((status = 204, description = "Void")))]
-#[post("/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/void")]
-async fn void_slip(call: Call, path: PathParams<OfVoter>, body: Body<NewSlip>) -> Answer {
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/void",
+    tag = "slips", operation_id = "void", params(OfVoter), request_body = NewSlip, responses((status = 204, description = "Void")))]
+fn void_slip(call: Call, path: PathParams<OfVoter>, body: Body<NewSlip>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         taken(work, who, &path, &body, |work, within, poll, because| slips::void(work, within, poll, path.number, because))
     })
-    .await
 }
 
 /// Locks the poll and lets the chair replace or void a slip.
@@ -289,9 +279,9 @@ fn taken(
 /// Get the QR code of a voter's slip as PNG.
 ///
 /// Possible only if the service generates the credentials; logged as a use of them. For the chair.
-#[utoipa::path(tag = "slips", operation_id = "code", params(OfVoter),
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/code",
+    tag = "slips", operation_id = "code", params(OfVoter),
     responses((status = 200, description = "The code", body = Vec<u8>, content_type = "image/png")))]
-#[post("/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/code")]
 async fn send_code(call: Call, path: PathParams<OfVoter>) -> Answer {
     let service = call.shared();
     let png = call.change_signed_in_value(move |work, who| {

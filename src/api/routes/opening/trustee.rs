@@ -1,15 +1,14 @@
 //! For trustees' programs: get the state of the key ceremony and submit messages. The link's secret is sent in the body, never in
 //! a path.
 
-use actix_web::post;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 use zeroize::Zeroizing;
 
 use super::super::super::body::{Body, LARGE};
 use super::super::super::call::{Answer, Call};
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::trustees::TrusteeTable;
 use crate::flows::opening::trustees::{self, TrusteeCeremony};
 
@@ -55,14 +54,14 @@ impl From<TrusteeCeremony> for TrusteeView {
     }
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(show_ceremony).service(submit_message);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, show_ceremony, submit_message);
 }
 
 /// Get the state of the key ceremony, as a trustee.
-#[utoipa::path(tag = "trustees", operation_id = "look", security(()), request_body = ByLink,
+#[utoipa::path(post, path = "/api/v1/public/trustee/table",
+    tag = "trustees", operation_id = "look", security(()), request_body = ByLink,
     responses((status = 200, description = "The state of the ceremony", body = TrusteeView)))]
-#[post("/api/v1/public/trustee/table")]
 async fn show_ceremony(call: Call, body: Body<ByLink>) -> Answer {
     call.attempt()?;
     let ByLink { secret } = body.read().map_err(|failure| call.problem(failure))?;
@@ -73,9 +72,9 @@ async fn show_ceremony(call: Call, body: Body<ByLink>) -> Answer {
 /// Submit a message of the key ceremony, as a trustee.
 ///
 /// It is checked before it is stored, and can never be changed. Submitting it again has no effect.
-#[utoipa::path(tag = "trustees", operation_id = "hand_in", security(()), request_body = HandedIn,
+#[utoipa::path(post, path = "/api/v1/public/trustee/messages",
+    tag = "trustees", operation_id = "hand_in", security(()), request_body = HandedIn,
     responses((status = 200, description = "The state of the ceremony after the message", body = TrusteeView)))]
-#[post("/api/v1/public/trustee/messages")]
 async fn submit_message(call: Call, body: Body<HandedIn, LARGE>) -> Answer {
     call.attempt()?;
     let HandedIn { secret, step, message } = body.read().map_err(|failure| call.problem(failure))?;

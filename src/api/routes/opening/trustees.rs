@@ -1,15 +1,14 @@
 //! Trustees (计票受托人): naming them, and the public state of the key ceremony.
 
-use actix_web::{get, post};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::super::body::Body;
-use super::super::super::call::{Answer, Call, NO_BODY};
+use super::super::super::call::{Call, NO_BODY, PendingAnswer};
 use super::super::super::failure::Failure;
 use super::super::super::page::PathParams;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::super::service::Service;
 use super::super::polls::OfPoll;
 use crate::crypto::hash::Digest;
@@ -123,8 +122,8 @@ struct TheTrustee {
     place: i64,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(name_trustees).service(show_trustees).service(replace_link).service(list_trustees);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, name_trustees, show_trustees, replace_link, list_trustees);
 }
 
 fn link(service: &Service, link: Link) -> TrusteeLink {
@@ -138,10 +137,10 @@ fn table(work: &mut crate::flows::Context<'_>, poll: &str) -> Result<TrusteeTabl
 /// Name the trustees and create a link for each.
 ///
 /// For the chair.
-#[utoipa::path(tag = "trustees", operation_id = "name", params(OfPoll), request_body = NewTrustees,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/trustees",
+    tag = "trustees", operation_id = "name", params(OfPoll), request_body = NewTrustees,
     responses((status = 201, description = "Named; the links are shown once", body = TrusteeLinks)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/trustees")]
-async fn name_trustees(call: Call, path: PathParams<OfPoll>, body: Body<NewTrustees>) -> Answer {
+fn name_trustees(call: Call, path: PathParams<OfPoll>, body: Body<NewTrustees>) -> PendingAnswer {
     let service = call.shared();
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Conduct)?;
@@ -152,27 +151,25 @@ async fn name_trustees(call: Call, path: PathParams<OfPoll>, body: Body<NewTrust
         let links = links.into_iter().map(|one| link(&service, one)).collect();
         reply::json(201, &TrusteeLinks { links })
     })
-    .await
 }
 
 /// Get the trustees and the state of their key ceremony.
-#[utoipa::path(tag = "trustees", operation_id = "show", params(OfPoll), responses((status = 200, description = "The trustees", body = TrusteeTable)))]
-#[get("/api/v1/communities/{community}/polls/{poll}/trustees")]
-async fn show_trustees(call: Call, path: PathParams<OfPoll>) -> Answer {
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/trustees",
+    tag = "trustees", operation_id = "show", params(OfPoll), responses((status = 200, description = "The trustees", body = TrusteeTable)))]
+fn show_trustees(call: Call, path: PathParams<OfPoll>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::See)?;
         polls::load(work, &within, &path.poll)?;
         reply::json(200, &table(work, &path.poll)?)
     })
-    .await
 }
 
 /// Create a new link for a trustee.
 ///
 /// The previous link stops working. For the chair.
-#[utoipa::path(tag = "trustees", operation_id = "relink", params(TheTrustee), responses((status = 201, description = "The link", body = TrusteeLink)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/trustees/{place}/link")]
-async fn replace_link(call: Call, path: PathParams<TheTrustee>) -> Answer {
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/trustees/{place}/link",
+    tag = "trustees", operation_id = "relink", params(TheTrustee), responses((status = 201, description = "The link", body = TrusteeLink)))]
+fn replace_link(call: Call, path: PathParams<TheTrustee>) -> PendingAnswer {
     let service = call.shared();
     call.change_signed_in(NO_BODY, move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Conduct)?;
@@ -180,17 +177,15 @@ async fn replace_link(call: Call, path: PathParams<TheTrustee>) -> Answer {
         let made = trustees::relink(work, &within, &poll, path.place)?;
         reply::json(201, &link(&service, made))
     })
-    .await
 }
 
 /// Get the trustees of a public poll and the state of their key ceremony.
-#[utoipa::path(tag = "public", operation_id = "holders", security(()), params(super::super::polls::ThePoll),
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/trustees",
+    tag = "public", operation_id = "holders", security(()), params(super::super::polls::ThePoll),
     responses((status = 200, description = "The trustees", body = TrusteeTable, headers(("ETag" = String)))))]
-#[get("/api/v1/public/polls/{poll}/trustees")]
-async fn list_trustees(call: Call, path: PathParams<super::super::polls::ThePoll>) -> Answer {
+fn list_trustees(call: Call, path: PathParams<super::super::polls::ThePoll>) -> PendingAnswer {
     call.query_public(move |work| {
         polls::public(work, &path.poll)?;
         Ok(reply::for_a_minute(reply::json(200, &table(work, &path.poll)?)?))
     })
-    .await
 }

@@ -3,17 +3,16 @@
 use std::sync::Arc;
 
 use actix_web::web::Payload;
-use actix_web::{get, post};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::super::body::Body;
-use super::super::super::call::{Answer, Call, NO_BODY};
+use super::super::super::call::{Answer, Call, NO_BODY, PendingAnswer};
 use super::super::super::clock::rfc3339;
 use super::super::super::failure::Failure;
 use super::super::super::page::PathParams;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::polls::OfPoll;
 use crate::election::participants::registrar::Points;
 use crate::flows::answers::Reply;
@@ -56,8 +55,8 @@ struct VotersShown {
     waiting: i64,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(freeze_voters).service(show_voters).service(export_voters).service(import_credentials);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, freeze_voters, show_voters, export_voters, import_credentials);
 }
 
 fn shown(status: u16, frozen: FrozenVoters) -> Result<Reply, Failure> {
@@ -76,9 +75,9 @@ fn shown(status: u16, frozen: FrozenVoters) -> Result<Reply, Failure> {
 /// Freeze the announced roll as the poll's voter list.
 ///
 /// Also decides who generates the credentials, and issues a slip to every voter. For the chair.
-#[utoipa::path(tag = "voters", operation_id = "freeze", params(OfPoll), request_body = NewVoters,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/voters",
+    tag = "voters", operation_id = "freeze", params(OfPoll), request_body = NewVoters,
     responses((status = 201, description = "Frozen", body = VotersShown)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/voters")]
 async fn freeze_voters(call: Call, path: PathParams<OfPoll>, body: Body<NewVoters>) -> Answer {
     let (inside, wanted) = (path.clone(), body.clone());
     let prepared = call.query_signed_in_value(move |work, who| {
@@ -116,23 +115,22 @@ async fn freeze_voters(call: Call, path: PathParams<OfPoll>, body: Body<NewVoter
 }
 
 /// Get the number of voters, and who generates their credentials.
-#[utoipa::path(tag = "voters", operation_id = "show", params(OfPoll), responses((status = 200, description = "The voters", body = VotersShown)))]
-#[get("/api/v1/communities/{community}/polls/{poll}/voters")]
-async fn show_voters(call: Call, path: PathParams<OfPoll>) -> Answer {
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/voters",
+    tag = "voters", operation_id = "show", params(OfPoll), responses((status = 200, description = "The voters", body = VotersShown)))]
+fn show_voters(call: Call, path: PathParams<OfPoll>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::See)?;
         polls::load(work, &within, &path.poll)?;
         shown(200, voters::frozen(work, &path.poll)?.ok_or(Error::Missing)?)
     })
-    .await
 }
 
 /// Export `voters.json` for the authority that generates the credentials.
 ///
 /// Contains addresses, masked names and serials. Each export is logged. For the chair.
-#[utoipa::path(tag = "voters", operation_id = "export", params(OfPoll), responses((status = 200, description = "voters.json", body = Object)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/voters/export")]
-async fn export_voters(call: Call, path: PathParams<OfPoll>) -> Answer {
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/voters/export",
+    tag = "voters", operation_id = "export", params(OfPoll), responses((status = 200, description = "voters.json", body = Object)))]
+fn export_voters(call: Call, path: PathParams<OfPoll>) -> PendingAnswer {
     let service = call.shared();
     call.change_signed_in(NO_BODY, move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Conduct)?;
@@ -140,16 +138,15 @@ async fn export_voters(call: Call, path: PathParams<OfPoll>) -> Answer {
         let body = voters::export(work, &within, &poll, service.web_origin())?;
         Ok(Reply { status: 200, headers: Vec::new(), body })
     })
-    .await
 }
 
 /// Import `points.json` from the authority.
 ///
 /// It contains a public credential for each voter and replaces an earlier import. For the chair.
-#[utoipa::path(tag = "voters", operation_id = "import", params(OfPoll),
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/voters/points",
+    tag = "voters", operation_id = "import", params(OfPoll),
     request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "points.json, 16 MiB at most"),
     responses((status = 200, description = "Imported", body = VotersShown)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/voters/points")]
 async fn import_credentials(call: Call, path: PathParams<OfPoll>, payload: Payload) -> Answer {
     // Check the caller's rights before receiving megabytes.
     let inside = path.clone();

@@ -1,22 +1,21 @@
 //! The opening of the ballot boxes (开箱).
 
-use actix_web::{get, post};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::super::body::Body;
-use super::super::super::call::{Answer, Call};
+use super::super::super::call::{Call, PendingAnswer};
 use super::super::super::clock::{rfc3339, written};
 use super::super::super::page::PathParams;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::polls::OfPoll;
 use crate::flows::paper::{boxes, offline};
 use crate::flows::roles::Right;
 use crate::flows::{access, polls};
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(show_boxes).service(record_box_opening);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, show_boxes, record_box_opening);
 }
 
 /// An opening of boxes. Its photos are in `…/documents/boxes`.
@@ -49,9 +48,9 @@ struct Boxes {
 /// See when and before whom the boxes were opened.
 ///
 /// Not for canvassers.
-#[utoipa::path(tag = "papers", params(OfPoll), responses((status = 200, description = "The openings", body = Boxes)))]
-#[get("/api/v1/communities/{community}/polls/{poll}/papers/boxes")]
-async fn show_boxes(call: Call, path: PathParams<OfPoll>) -> Answer {
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/papers/boxes",
+    tag = "papers", params(OfPoll), responses((status = 200, description = "The openings", body = Boxes)))]
+fn show_boxes(call: Call, path: PathParams<OfPoll>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::SeePapers)?;
         let poll = polls::load(work, &within, &path.poll)?;
@@ -61,15 +60,14 @@ async fn show_boxes(call: Call, path: PathParams<OfPoll>) -> Answer {
         });
         reply::json(200, &Boxes { openings: openings.collect(), takes_entries: offline::waits_until(work, &poll)?.is_some() })
     })
-    .await
 }
 
 /// Record an opening of boxes.
 ///
 /// After the voting. It cannot be changed, and no envelope can be entered afterwards. For tellers of the poll.
-#[utoipa::path(tag = "papers", params(OfPoll), request_body = BoxOpening, responses((status = 204, description = "Recorded")))]
-#[post("/api/v1/communities/{community}/polls/{poll}/papers/boxes")]
-async fn record_box_opening(call: Call, path: PathParams<OfPoll>, body: Body<BoxOpening>) -> Answer {
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/papers/boxes",
+    tag = "papers", params(OfPoll), request_body = BoxOpening, responses((status = 204, description = "Recorded")))]
+fn record_box_opening(call: Call, path: PathParams<OfPoll>, body: Body<BoxOpening>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::HandlePapers)?;
         let poll = polls::lock(work, &within, &path.poll)?;
@@ -78,5 +76,4 @@ async fn record_box_opening(call: Call, path: PathParams<OfPoll>, body: Body<Box
         boxes::record(work, &within, &poll, &boxes::BoxOpening { opened_at, place, boxes, witnesses, seals_intact, remark })?;
         Ok(reply::nothing())
     })
-    .await
 }

@@ -2,20 +2,20 @@
 
 use std::collections::BTreeMap;
 
+use actix_web::HttpResponse;
 use actix_web::http::header;
 use actix_web::web::{Bytes, Payload};
-use actix_web::{HttpResponse, get, post, put};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::super::body::{Body, LARGE};
-use super::super::super::call::{Answer, Call};
+use super::super::super::call::{Answer, Call, PendingAnswer};
 use super::super::super::clock::rfc3339;
 use super::super::super::failure::Failure;
 use super::super::super::page::PathParams;
 use super::super::super::paper_sheet::{Head, html};
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::polls::OfPoll;
 use crate::election::paper::{Pile, QuestionTotals, Serials, Teller};
 use crate::election::weight::Weight;
@@ -232,40 +232,31 @@ struct PaperSealed {
     sheet: String,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config
-        .service(show_papers)
-        .service(submit_totals)
-        .service(show_totals)
-        .service(print_sheet)
-        .service(upload_scan)
-        .service(show_scan)
-        .service(seal_count)
-        .service(begin_anew);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, show_papers, submit_totals, show_totals, print_sheet, upload_scan, show_scan, seal_count, begin_anew);
 }
 
 /// Get the state of a poll's paper ballots.
 ///
 /// How many are where and how far they are counted; never the totals. Not for canvassers.
-#[utoipa::path(tag = "papers", operation_id = "show", params(OfPoll), responses((status = 200, description = "The papers", body = Papers)))]
-#[get("/api/v1/communities/{community}/polls/{poll}/papers")]
-async fn show_papers(call: Call, path: PathParams<OfPoll>) -> Answer {
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/papers",
+    tag = "papers", operation_id = "show", params(OfPoll), responses((status = 200, description = "The papers", body = Papers)))]
+fn show_papers(call: Call, path: PathParams<OfPoll>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::SeePapers)?;
         let poll = polls::load(work, &within, &path.poll)?;
         reply::json(200, &Papers::from(paper::state(work, &poll)?))
     })
-    .await
 }
 
 /// Enter a teller's totals.
 ///
 /// By people and area, after the voting has ended. If two tellers differ, both learn where, and count again. For tellers of the
 /// poll.
-#[utoipa::path(tag = "papers", operation_id = "tally", params(OfPoll), request_body = PaperTally,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/papers/tally",
+    tag = "papers", operation_id = "tally", params(OfPoll), request_body = PaperTally,
     responses((status = 200, description = "Entered", body = Papers)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/papers/tally")]
-async fn submit_totals(call: Call, path: PathParams<OfPoll>, body: Body<PaperTally, LARGE>) -> Answer {
+fn submit_totals(call: Call, path: PathParams<OfPoll>, body: Body<PaperTally, LARGE>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::HandlePapers)?;
         polls::load(work, &within, &path.poll)?;
@@ -275,15 +266,14 @@ async fn submit_totals(call: Call, path: PathParams<OfPoll>, body: Body<PaperTal
         let tally = paper::Tally { pile, questions: questions.into_iter().map(QuestionTotals::from).collect() };
         reply::json(200, &Papers::from(paper::enter(work, &within, &poll, &tally)?))
     })
-    .await
 }
 
 /// Get the totals on which both tellers agree.
 ///
 /// For the sheet that they sign by hand. Not for canvassers.
-#[utoipa::path(tag = "papers", operation_id = "totals", params(OfPoll), responses((status = 200, description = "The totals", body = PaperTotals)))]
-#[get("/api/v1/communities/{community}/polls/{poll}/papers/totals")]
-async fn show_totals(call: Call, path: PathParams<OfPoll>) -> Answer {
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/papers/totals",
+    tag = "papers", operation_id = "totals", params(OfPoll), responses((status = 200, description = "The totals", body = PaperTotals)))]
+fn show_totals(call: Call, path: PathParams<OfPoll>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::SeePapers)?;
         let poll = polls::load(work, &within, &path.poll)?;
@@ -295,16 +285,15 @@ async fn show_totals(call: Call, path: PathParams<OfPoll>) -> Answer {
         };
         reply::json(200, &shown)
     })
-    .await
 }
 
 /// Get the count sheet as a printable page.
 ///
 /// With places for both signatures. Not for canvassers.
-#[utoipa::path(tag = "papers", params(OfPoll),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/papers/sheet",
+    tag = "papers", params(OfPoll),
     responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
-#[get("/api/v1/communities/{community}/polls/{poll}/papers/sheet")]
-async fn print_sheet(call: Call, path: PathParams<OfPoll>) -> Answer {
+fn print_sheet(call: Call, path: PathParams<OfPoll>) -> PendingAnswer {
     let service = call.shared();
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::SeePapers)?;
@@ -316,16 +305,15 @@ async fn print_sheet(call: Call, path: PathParams<OfPoll>) -> Answer {
         let head = Head { community: &community.name, title: &title, tellers: &tellers };
         Ok(reply::page(&html(&head, &serials, &asked, &questions)))
     })
-    .await
 }
 
 /// Upload the scan of the signed count sheet.
 ///
 /// JPEG, PNG, WebP or PDF, at most 10 MiB. Replaces an earlier scan. For the two tellers who counted.
-#[utoipa::path(tag = "papers", operation_id = "keep_scan", params(OfPoll),
+#[utoipa::path(put, path = "/api/v1/communities/{community}/polls/{poll}/papers/scan",
+    tag = "papers", operation_id = "keep_scan", params(OfPoll),
     request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The scan"),
     responses((status = 200, description = "The stored scan", body = PaperScan)))]
-#[put("/api/v1/communities/{community}/polls/{poll}/papers/scan")]
 async fn upload_scan(call: Call, path: PathParams<OfPoll>, payload: Payload) -> Answer {
     let first = path.clone();
     call.query_signed_in_value(move |work, who| {
@@ -346,9 +334,9 @@ async fn upload_scan(call: Call, path: PathParams<OfPoll>, payload: Payload) -> 
 /// Download the scan of the count sheet.
 ///
 /// The look is recorded in the audit log. Not for canvassers.
-#[utoipa::path(tag = "papers", params(OfPoll),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/papers/scan",
+    tag = "papers", params(OfPoll),
     responses((status = 200, description = "The scan", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "image/png"), (Vec<u8> = "image/webp"), (Vec<u8> = "application/pdf")))))]
-#[get("/api/v1/communities/{community}/polls/{poll}/papers/scan")]
 async fn show_scan(call: Call, path: PathParams<OfPoll>) -> Answer {
     let found = call.change_signed_in_value(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::SeePapers)?;
@@ -369,10 +357,10 @@ async fn show_scan(call: Call, path: PathParams<OfPoll>) -> Answer {
 ///
 /// The service signs it with the poll's key and records it in the public log. For the teller who did not upload the scan, after
 /// checking it.
-#[utoipa::path(tag = "papers", operation_id = "seal", params(OfPoll), request_body = PaperScan,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/papers/seal",
+    tag = "papers", operation_id = "seal", params(OfPoll), request_body = PaperScan,
     responses((status = 200, description = "Sealed", body = PaperSealed)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/papers/seal")]
-async fn seal_count(call: Call, path: PathParams<OfPoll>, body: Body<PaperScan>) -> Answer {
+fn seal_count(call: Call, path: PathParams<OfPoll>, body: Body<PaperScan>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::HandlePapers)?;
         polls::load(work, &within, &path.poll)?;
@@ -380,21 +368,19 @@ async fn seal_count(call: Call, path: PathParams<OfPoll>, body: Body<PaperScan>)
         let sheet = paper::seal(work, &within, &poll, &body.read()?.scan)?;
         reply::json(200, &PaperSealed { sheet: sheet.to_string() })
     })
-    .await
 }
 
 /// Begin the count of the papers anew.
 ///
 /// If one of the two tellers who agreed cannot confirm the sheet. Any two tellers then count again. Possible until the sheet is sealed;
 /// the reason stays with the count. For tellers of the poll.
-#[utoipa::path(tag = "papers", operation_id = "begin_anew", params(OfPoll), request_body = NewPaperRestart,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/papers/begin-anew",
+    tag = "papers", operation_id = "begin_anew", params(OfPoll), request_body = NewPaperRestart,
     responses((status = 200, description = "The papers, to be counted again", body = Papers)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/papers/begin-anew")]
-async fn begin_anew(call: Call, path: PathParams<OfPoll>, body: Body<NewPaperRestart>) -> Answer {
+fn begin_anew(call: Call, path: PathParams<OfPoll>, body: Body<NewPaperRestart>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::HandlePapers)?;
         let poll = polls::lock(work, &within, &path.poll)?;
         reply::json(200, &Papers::from(paper::begin_anew(work, &within, &poll, &body.read()?.reason)?))
     })
-    .await
 }

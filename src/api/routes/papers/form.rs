@@ -1,32 +1,30 @@
 //! Printing paper ballots.
 
-use actix_web::post;
-use utoipa_actix_web::service_config::ServiceConfig;
-
 use super::super::super::body::Body;
-use super::super::super::call::{Answer, Call};
+use super::super::super::call::{Call, PendingAnswer};
 use super::super::super::page::PathParams;
 use super::super::super::paper_form::{Head, html};
 use super::super::super::problem::Code;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::opening::VotersAsked;
 use super::super::polls::OfPoll;
 use crate::flows::paper;
 use crate::flows::roles::Right;
 use crate::flows::{access, communities, polls};
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(print_forms);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, print_forms);
 }
 
 /// Get voters' paper ballots as printable pages.
 ///
 /// A4. The upper part is cut off and put on the envelope; it has the serial and the voter's address. The ballot below shows only
 /// the questions and the area. Includes papers that were issued and not returned. For tellers of the poll.
-#[utoipa::path(tag = "papers", operation_id = "forms", params(OfPoll), request_body = VotersAsked,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/papers/forms",
+    tag = "papers", operation_id = "forms", params(OfPoll), request_body = VotersAsked,
     responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
-#[post("/api/v1/communities/{community}/polls/{poll}/papers/forms")]
-async fn print_forms(call: Call, path: PathParams<OfPoll>, body: Body<VotersAsked>) -> Answer {
+fn print_forms(call: Call, path: PathParams<OfPoll>, body: Body<VotersAsked>) -> PendingAnswer {
     let service = call.shared();
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::HandlePapers)?;
@@ -39,5 +37,4 @@ async fn print_forms(call: Call, path: PathParams<OfPoll>, body: Body<VotersAske
         // All serials are short enough for a QR code.
         Ok(reply::page(&html(&head, &package, &forms).ok_or(Code::Internal)?))
     })
-    .await
 }

@@ -29,16 +29,15 @@ mod form;
 mod offline;
 mod words;
 
-use actix_web::{get, post};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::body::Body;
-use super::super::call::{Answer, Call};
+use super::super::call::{Call, PendingAnswer};
 use super::super::list::{Cell, Column, ListPage, ListQuery, Listed, Order, Words, sortable, word};
 use super::super::page::{PathParams, QueryParams};
 use super::super::reply;
+use super::super::router::{Router, add_routes};
 use super::polls::OfPoll;
 use crate::assembly::search::Search;
 use crate::election::serial::Serial;
@@ -278,21 +277,21 @@ impl Listed for PaperSummary {
     }
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(list_papers).service(create_papers).service(issue_papers).service(record_handover).service(receive_paper);
-    form::routes(config);
-    boxes::routes(config);
-    offline::routes(config);
-    count::routes(config);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_papers, create_papers, issue_papers, record_handover, receive_paper);
+    form::routes(router);
+    boxes::routes(router);
+    offline::routes(router);
+    count::routes(router);
 }
 
 /// Create serials for more papers.
 ///
 /// They are printed on the envelopes. For tellers of the poll.
-#[utoipa::path(tag = "papers", operation_id = "print", params(OfPoll), request_body = NewPapers,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/papers",
+    tag = "papers", operation_id = "print", params(OfPoll), request_body = NewPapers,
     responses((status = 201, description = "Printed", body = PapersPrinted)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/papers")]
-async fn create_papers(call: Call, path: PathParams<OfPoll>, body: Body<NewPapers>) -> Answer {
+fn create_papers(call: Call, path: PathParams<OfPoll>, body: Body<NewPapers>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::HandlePapers)?;
         polls::load(work, &within, &path.poll)?;
@@ -300,17 +299,16 @@ async fn create_papers(call: Call, path: PathParams<OfPoll>, body: Body<NewPaper
         let serials = paper::print(work, &within, &poll, body.read()?.count)?;
         reply::json(201, &PapersPrinted { serials: serials.iter().map(Serial::grouped).collect() })
     })
-    .await
 }
 
 /// Issue papers to voters.
 ///
 /// To listed voters, with the serials in hand or the next ones of the stock, or to everybody in a building. For tellers of the
 /// poll.
-#[utoipa::path(tag = "papers", operation_id = "issue", params(OfPoll), request_body = NewIssue,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/papers/issue",
+    tag = "papers", operation_id = "issue", params(OfPoll), request_body = NewIssue,
     responses((status = 200, description = "Issued, as their labels say", body = PapersIssued)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/papers/issue")]
-async fn issue_papers(call: Call, path: PathParams<OfPoll>, body: Body<NewIssue>) -> Answer {
+fn issue_papers(call: Call, path: PathParams<OfPoll>, body: Body<NewIssue>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::HandlePapers)?;
         polls::load(work, &within, &path.poll)?;
@@ -325,16 +323,15 @@ async fn issue_papers(call: Call, path: PathParams<OfPoll>, body: Body<NewIssue>
         let papers = paper::issue(work, &within, &poll, to, handed)?;
         reply::json(200, &PapersIssued { papers: papers.into_iter().map(PaperIssued::from).collect() })
     })
-    .await
 }
 
 /// Record that a voter received the paper (已送达).
 ///
 /// For tellers and canvassers of the poll; canvassers only in their buildings.
-#[utoipa::path(tag = "papers", operation_id = "hand_over", params(OfPoll), request_body = ThePaper,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/papers/hand-over",
+    tag = "papers", operation_id = "hand_over", params(OfPoll), request_body = ThePaper,
     responses((status = 200, description = "The paper's voter", body = PaperIssued)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/papers/hand-over")]
-async fn record_handover(call: Call, path: PathParams<OfPoll>, body: Body<ThePaper>) -> Answer {
+fn record_handover(call: Call, path: PathParams<OfPoll>, body: Body<ThePaper>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::HandOverPapers)?;
         polls::load(work, &within, &path.poll)?;
@@ -342,17 +339,16 @@ async fn record_handover(call: Call, path: PathParams<OfPoll>, body: Body<ThePap
         let issued = paper::hand_over(work, &within, &poll, &body.read()?.serial)?;
         reply::json(200, &PaperIssued::from(issued))
     })
-    .await
 }
 
 /// Take in a returned envelope.
 ///
 /// If it is in order, in time and allowed to count, it is recorded in the public log. If the voter also voted electronically, the
 /// reply says which vote counts. Not for the teller who handed the paper out. For tellers of the poll.
-#[utoipa::path(tag = "papers", operation_id = "receive", params(OfPoll), request_body = PaperBack,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/papers/return",
+    tag = "papers", operation_id = "receive", params(OfPoll), request_body = PaperBack,
     responses((status = 200, description = "What to do with the envelope", body = PaperReceived)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/papers/return")]
-async fn receive_paper(call: Call, path: PathParams<OfPoll>, body: Body<PaperBack>) -> Answer {
+fn receive_paper(call: Call, path: PathParams<OfPoll>, body: Body<PaperBack>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::HandlePapers)?;
         polls::load(work, &within, &path.poll)?;
@@ -361,20 +357,18 @@ async fn receive_paper(call: Call, path: PathParams<OfPoll>, body: Body<PaperBac
         let received = paper::receive(work, &within, &poll, &serial, envelope.into())?;
         reply::json(200, &PaperReceived::from(received))
     })
-    .await
 }
 
 /// List all papers with their state.
 ///
 /// In the order in which they were printed. For tellers of the poll.
-#[utoipa::path(tag = "papers", operation_id = "list", params(OfPoll, ListQuery<PaperSummary>),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/papers/list",
+    tag = "papers", operation_id = "list", params(OfPoll, ListQuery<PaperSummary>),
     responses((status = 200, description = "A page, oldest first", body = inline(ListPage<PaperListed>))))]
-#[get("/api/v1/communities/{community}/polls/{poll}/papers/list")]
-async fn list_papers(call: Call, path: PathParams<OfPoll>, query: QueryParams<ListQuery<PaperSummary>>) -> Answer {
+fn list_papers(call: Call, path: PathParams<OfPoll>, query: QueryParams<ListQuery<PaperSummary>>) -> PendingAnswer {
     call.list(query.into_inner(), PaperListed::from, move |work, who, list| {
         let within = access::enter(work, who, &path.community, Right::HandlePapers)?;
         let poll = polls::load(work, &within, &path.poll)?;
         list.read(work, within, |work, within, [after], rows| Ok(paper::list(work, within, &poll, &after, rows)?))
     })
-    .await
 }

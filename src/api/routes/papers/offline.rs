@@ -1,23 +1,22 @@
 //! Envelopes that came while the network was down (补录).
 
-use actix_web::{get, post, put};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::super::body::Body;
-use super::super::super::call::{Answer, Call, NO_BODY};
+use super::super::super::call::{Call, NO_BODY, PendingAnswer};
 use super::super::super::clock::{rfc3339, written};
 use super::super::super::page::PathParams;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::polls::OfPoll;
 use super::{EnvelopeSeen, PaperReceived, ThePaper};
 use crate::flows::paper::offline::{self, Progress};
 use crate::flows::roles::Right;
 use crate::flows::{access, polls};
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(show_offline).service(prepare_offline).service(enter_envelope).service(discard_entries);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, show_offline, prepare_offline, enter_envelope, discard_entries);
 }
 
 /// How far the entering of envelopes is.
@@ -67,9 +66,9 @@ enum EnvelopeEntered {
 /// See which envelopes wait for a second entry.
 ///
 /// For tellers of the poll.
-#[utoipa::path(tag = "papers", params(OfPoll), responses((status = 200, description = "The state", body = OfflineState)))]
-#[get("/api/v1/communities/{community}/polls/{poll}/papers/offline")]
-async fn show_offline(call: Call, path: PathParams<OfPoll>) -> Answer {
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/papers/offline",
+    tag = "papers", params(OfPoll), responses((status = 200, description = "The state", body = OfflineState)))]
+fn show_offline(call: Call, path: PathParams<OfPoll>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::HandlePapers)?;
         let poll = polls::load(work, &within, &path.poll)?;
@@ -81,33 +80,31 @@ async fn show_offline(call: Call, path: PathParams<OfPoll>) -> Answer {
         };
         reply::json(200, &state)
     })
-    .await
 }
 
 /// Prepare for a failure of the network.
 ///
 /// Before the voting ends; the form is `…/sheets/offline_form`. Envelopes can then be entered after the end as well, until the
 /// boxes are opened or for 48 hours. So long the count waits, and the log shows only hashes. For tellers of the poll.
-#[utoipa::path(tag = "papers", params(OfPoll), responses((status = 204, description = "Prepared")))]
-#[put("/api/v1/communities/{community}/polls/{poll}/papers/offline")]
-async fn prepare_offline(call: Call, path: PathParams<OfPoll>) -> Answer {
+#[utoipa::path(put, path = "/api/v1/communities/{community}/polls/{poll}/papers/offline",
+    tag = "papers", params(OfPoll), responses((status = 204, description = "Prepared")))]
+fn prepare_offline(call: Call, path: PathParams<OfPoll>) -> PendingAnswer {
     call.change_signed_in(NO_BODY, move |work, who| {
         let within = access::enter(work, who, &path.community, Right::HandlePapers)?;
         let poll = polls::lock(work, &within, &path.poll)?;
         offline::prepare(work, &within, &poll)?;
         Ok(reply::nothing())
     })
-    .await
 }
 
 /// Enter an envelope afterwards.
 ///
 /// From the signed form, which has to be in `…/documents/offline`. It is taken in when two tellers have entered the same. For
 /// tellers of the poll.
-#[utoipa::path(tag = "papers", params(OfPoll), request_body = NewEnvelopeEntry,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/papers/offline/entries",
+    tag = "papers", params(OfPoll), request_body = NewEnvelopeEntry,
     responses((status = 200, description = "Entered", body = EnvelopeEntered)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/papers/offline/entries")]
-async fn enter_envelope(call: Call, path: PathParams<OfPoll>, body: Body<NewEnvelopeEntry>) -> Answer {
+fn enter_envelope(call: Call, path: PathParams<OfPoll>, body: Body<NewEnvelopeEntry>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::HandlePapers)?;
         let poll = polls::lock(work, &within, &path.poll)?;
@@ -120,20 +117,18 @@ async fn enter_envelope(call: Call, path: PathParams<OfPoll>, body: Body<NewEnve
         };
         reply::json(200, &entered)
     })
-    .await
 }
 
 /// Discard the waiting entries about an envelope.
 ///
 /// For tellers of the poll.
-#[utoipa::path(tag = "papers", params(OfPoll), request_body = ThePaper, responses((status = 204, description = "Discarded")))]
-#[post("/api/v1/communities/{community}/polls/{poll}/papers/offline/discard")]
-async fn discard_entries(call: Call, path: PathParams<OfPoll>, body: Body<ThePaper>) -> Answer {
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/papers/offline/discard",
+    tag = "papers", params(OfPoll), request_body = ThePaper, responses((status = 204, description = "Discarded")))]
+fn discard_entries(call: Call, path: PathParams<OfPoll>, body: Body<ThePaper>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::HandlePapers)?;
         let poll = polls::lock(work, &within, &path.poll)?;
         offline::discard(work, &within, &poll, &body.read()?.serial)?;
         Ok(reply::nothing())
     })
-    .await
 }

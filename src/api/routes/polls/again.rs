@@ -1,27 +1,25 @@
 //! A new poll from a cancelled one.
 
-use actix_web::post;
-use utoipa_actix_web::service_config::ServiceConfig;
-
-use super::super::super::call::{Answer, Call, NO_BODY};
+use super::super::super::call::{Call, NO_BODY, PendingAnswer};
 use super::super::super::page::PathParams;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::{OfPoll, Poll, shown};
 use crate::flows::roles::Right;
 use crate::flows::{access, polls};
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(begin_again);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, begin_again);
 }
 
 /// Begin a cancelled poll again.
 ///
 /// The new poll is a draft with the texts, questions, rules and contact of the cancelled one, and with its nominations that were
 /// neither rejected nor withdrawn. The community's roll is published anew, and all periods begin again. For the chair.
-#[utoipa::path(tag = "polls", operation_id = "begin_again", params(OfPoll),
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/begin-again",
+    tag = "polls", operation_id = "begin_again", params(OfPoll),
     responses((status = 201, description = "A draft", body = Poll, headers(("Location" = String), ("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/polls/{poll}/begin-again")]
-async fn begin_again(call: Call, path: PathParams<OfPoll>) -> Answer {
+fn begin_again(call: Call, path: PathParams<OfPoll>) -> PendingAnswer {
     call.change_signed_in(NO_BODY, move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Conduct)?;
         polls::load(work, &within, &path.poll)?;
@@ -30,5 +28,4 @@ async fn begin_again(call: Call, path: PathParams<OfPoll>) -> Answer {
         let location = format!("/api/v1/communities/{}/polls/{}", path.community, poll.row.id);
         Ok(reply::with(shown(201, &poll)?, "Location", location))
     })
-    .await
 }

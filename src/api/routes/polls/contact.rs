@@ -1,13 +1,12 @@
 //! The contact for owners while a poll runs.
 
-use actix_web::put;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::super::body::Body;
-use super::super::super::call::{Answer, Call};
+use super::super::super::call::{Call, PendingAnswer};
 use super::super::super::page::PathParams;
+use super::super::super::router::{Router, add_routes};
 use super::shown::Poll;
 use super::{OfPoll, held, shown};
 use crate::flows::polls::{self, Contact};
@@ -50,23 +49,22 @@ impl From<PollContact> for Contact {
     }
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(set_contact);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, set_contact);
 }
 
 /// Set the contact for owners.
 ///
 /// Pages show it at once, slips if they are printed afterwards. For the chair and members.
-#[utoipa::path(tag = "polls", operation_id = "set", params(OfPoll, ("If-Match" = String, Header, description = "The ETag read last")),
+#[utoipa::path(put, path = "/api/v1/communities/{community}/polls/{poll}/contact",
+    tag = "polls", operation_id = "set", params(OfPoll, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = PollContact,
     responses((status = 200, description = "Changed", body = Poll, headers(("ETag" = String)))))]
-#[put("/api/v1/communities/{community}/polls/{poll}/contact")]
-async fn set_contact(call: Call, path: PathParams<OfPoll>, body: Body<PollContact>) -> Answer {
+fn set_contact(call: Call, path: PathParams<OfPoll>, body: Body<PollContact>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(body.raw(), move |work, who| {
         let (within, mut poll) = held(work, who, &path, Right::Prepare, version)?;
         polls::set_contact(work, &within, &mut poll, body.read()?.into())?;
         shown(200, &poll)
     })
-    .await
 }

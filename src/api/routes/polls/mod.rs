@@ -58,17 +58,16 @@ mod staff;
 mod steps;
 mod tie_lot;
 
-use actix_web::{get, post, put};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::body::{Body, LARGE};
-use super::super::call::{Answer, Call};
+use super::super::call::{Call, PendingAnswer};
 use super::super::failure::Failure;
 use super::super::page::{Page, PageQuery, PathParams, QueryParams};
 use super::super::problem::Code;
 use super::super::reply;
+use super::super::router::{Router, add_routes};
 use super::communities::InCommunity;
 use crate::election::outcome::Subject;
 use crate::flows::access::{Caller, CommunityAccess};
@@ -163,19 +162,19 @@ struct PollInList {
     state: String,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(list_polls).service(create_poll).service(show_poll).service(update_poll);
-    steps::routes(config);
-    revote::routes(config);
-    again::routes(config);
-    tie_lot::routes(config);
-    road::routes(config);
-    preview::routes(config);
-    rules::routes(config);
-    contact::routes(config);
-    staff::routes(config);
-    objections::routes(config);
-    public::routes(config);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_polls, create_poll, show_poll, update_poll);
+    steps::routes(router);
+    revote::routes(router);
+    again::routes(router);
+    tie_lot::routes(router);
+    road::routes(router);
+    preview::routes(router);
+    rules::routes(router);
+    contact::routes(router);
+    staff::routes(router);
+    objections::routes(router);
+    public::routes(router);
 }
 
 /// The reply with a poll and its version.
@@ -210,59 +209,55 @@ fn listed(read: Vec<polls::Poll>, rows: i64) -> Page<PollInList> {
 }
 
 /// List a community's polls.
-#[utoipa::path(tag = "polls", operation_id = "list", params(InCommunity, PageQuery),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls",
+    tag = "polls", operation_id = "list", params(InCommunity, PageQuery),
     responses((status = 200, description = "A page, oldest first", body = inline(Page<PollInList>))))]
-#[get("/api/v1/communities/{community}/polls")]
-async fn list_polls(call: Call, path: PathParams<InCommunity>, page: QueryParams<PageQuery>) -> Answer {
+fn list_polls(call: Call, path: PathParams<InCommunity>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::See)?;
         let (rows, (at, id)) = (page.rows()?, after(&page)?);
         reply::json(200, &listed(polls::page(work, &within, (at, &id), rows)?, rows))
     })
-    .await
 }
 
 /// Create a poll under the community's rule set.
 ///
 /// For the chair and members.
-#[utoipa::path(tag = "polls", operation_id = "begin", params(InCommunity), request_body = AboutPoll,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls",
+    tag = "polls", operation_id = "begin", params(InCommunity), request_body = AboutPoll,
     responses((status = 201, description = "A draft", body = Poll, headers(("Location" = String), ("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/polls")]
-async fn create_poll(call: Call, path: PathParams<InCommunity>, body: Body<AboutPoll, LARGE>) -> Answer {
+fn create_poll(call: Call, path: PathParams<InCommunity>, body: Body<AboutPoll, LARGE>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Prepare)?;
         let poll = polls::begin(work, &within, body.read()?.into())?;
         let location = format!("/api/v1/communities/{}/polls/{}", path.community, poll.row.id);
         Ok(reply::with(shown(201, &poll)?, "Location", location))
     })
-    .await
 }
 
 /// Get a poll.
-#[utoipa::path(tag = "polls", operation_id = "show", params(OfPoll),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}",
+    tag = "polls", operation_id = "show", params(OfPoll),
     responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String)))))]
-#[get("/api/v1/communities/{community}/polls/{poll}")]
-async fn show_poll(call: Call, path: PathParams<OfPoll>) -> Answer {
+fn show_poll(call: Call, path: PathParams<OfPoll>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::See)?;
         shown(200, &polls::load(work, &within, &path.poll)?)
     })
-    .await
 }
 
 /// Change a poll's texts and questions.
 ///
 /// Possible until the meeting is announced. For the chair and members.
-#[utoipa::path(tag = "polls", operation_id = "change", params(OfPoll, ("If-Match" = String, Header, description = "The ETag read last")),
+#[utoipa::path(put, path = "/api/v1/communities/{community}/polls/{poll}",
+    tag = "polls", operation_id = "change", params(OfPoll, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = AboutPoll,
     responses((status = 200, description = "Changed", body = Poll, headers(("ETag" = String)))))]
-#[put("/api/v1/communities/{community}/polls/{poll}")]
-async fn update_poll(call: Call, path: PathParams<OfPoll>, body: Body<AboutPoll, LARGE>) -> Answer {
+fn update_poll(call: Call, path: PathParams<OfPoll>, body: Body<AboutPoll, LARGE>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(body.raw(), move |work, who| {
         let (within, mut poll) = held(work, who, &path, Right::Prepare, version)?;
         polls::change(work, &within, &mut poll, body.read()?.into())?;
         shown(200, &poll)
     })
-    .await
 }

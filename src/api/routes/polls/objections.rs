@@ -1,18 +1,17 @@
 //! Objections (异议): anybody can submit one; the preparatory group answers.
 
-use actix_web::{get, post, put};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 use zeroize::Zeroizing;
 
 use super::super::super::body::Body;
-use super::super::super::call::{Answer, Call, NO_BODY};
+use super::super::super::call::{Answer, Call, NO_BODY, PendingAnswer};
 use super::super::super::clock::rfc3339;
 use super::super::super::list::{Cell, Column, ListPage, ListQuery, Listed, Order, Words, sortable, word};
 use super::super::super::page::{Page, PageQuery, PathParams, QueryParams};
 use super::super::super::problem::Code;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::rolls::Weights;
 use super::OfPoll;
 use super::public::ThePoll;
@@ -240,13 +239,8 @@ impl Listed for Objection {
     }
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config
-        .service(list_objections)
-        .service(show_objection)
-        .service(answer_objection)
-        .service(list_public_objections)
-        .service(raise_objection);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_objections, show_objection, answer_objection, list_public_objections, raise_objection);
 }
 
 /// The number in a cursor, 0 for the first page.
@@ -257,30 +251,29 @@ fn number(after: &str) -> Result<i64, Code> {
 /// List the objections to a poll.
 ///
 /// For the chair, members and supervisors.
-#[utoipa::path(tag = "objections", operation_id = "list", params(OfPoll, Answered, ListQuery<Objection>),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/objections",
+    tag = "objections", operation_id = "list", params(OfPoll, Answered, ListQuery<Objection>),
     responses((status = 200, description = "A page, oldest first", body = inline(ListPage<ObjectionListed>))))]
-#[get("/api/v1/communities/{community}/polls/{poll}/objections")]
-async fn list_objections(
+fn list_objections(
     call: Call,
     path: PathParams<OfPoll>,
     only: QueryParams<Answered>,
     query: QueryParams<ListQuery<Objection>>,
-) -> Answer {
+) -> PendingAnswer {
     call.list(query.into_inner(), ObjectionListed::from, move |work, who, list| {
         let within = access::enter(work, who, &path.community, Right::SeeObjections)?;
         let poll = polls::load(work, &within, &path.poll)?;
         list.read(work, within, |work, _, [after], rows| Ok(objections::page(work, &poll, only.answered, number(&after)?, rows)?))
     })
-    .await
 }
 
 /// Get an objection's text and author.
 ///
 /// The look is recorded in the audit log. For the chair, members and supervisors.
-#[utoipa::path(tag = "objections", operation_id = "look", params(OfObjection),
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/look",
+    tag = "objections", operation_id = "look", params(OfObjection),
     responses((status = 200, description = "The objection", body = ObjectionLooked)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/objections/{objection}/look")]
-async fn show_objection(call: Call, path: PathParams<OfObjection>) -> Answer {
+fn show_objection(call: Call, path: PathParams<OfObjection>) -> PendingAnswer {
     call.change_signed_in(NO_BODY, move |work, who| {
         let within = access::enter(work, who, &path.community, Right::SeeObjections)?;
         let poll = polls::load(work, &within, &path.poll)?;
@@ -294,18 +287,17 @@ async fn show_objection(call: Call, path: PathParams<OfObjection>) -> Answer {
         };
         reply::json(200, &looked)
     })
-    .await
 }
 
 /// Answer an objection or replace its answer.
 ///
 /// For the chair and members.
-#[utoipa::path(tag = "objections", operation_id = "answer_one",
+#[utoipa::path(put, path = "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/answer",
+    tag = "objections", operation_id = "answer_one",
     params(OfObjection, ("If-Match" = String, Header, description = "The objection's version, in quotation marks")),
     request_body = NewAnswer,
     responses((status = 200, description = "Answered", body = ObjectionListed, headers(("ETag" = String)))))]
-#[put("/api/v1/communities/{community}/polls/{poll}/objections/{objection}/answer")]
-async fn answer_objection(call: Call, path: PathParams<OfObjection>, body: Body<NewAnswer>) -> Answer {
+fn answer_objection(call: Call, path: PathParams<OfObjection>, body: Body<NewAnswer>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::AnswerObjections)?;
@@ -320,14 +312,13 @@ async fn answer_objection(call: Call, path: PathParams<OfObjection>, body: Body<
         let version = row.version;
         Ok(reply::versioned(reply::json(200, &ObjectionListed::from(row))?, version))
     })
-    .await
 }
 
 /// List the objections to a public poll with their answers.
-#[utoipa::path(tag = "public", operation_id = "public_list", security(()), params(ThePoll, PageQuery),
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/objections",
+    tag = "public", operation_id = "public_list", security(()), params(ThePoll, PageQuery),
     responses((status = 200, description = "A page, oldest first", body = inline(Page<ObjectionShown>))))]
-#[get("/api/v1/public/polls/{poll}/objections")]
-async fn list_public_objections(call: Call, path: PathParams<ThePoll>, page: QueryParams<PageQuery>) -> Answer {
+fn list_public_objections(call: Call, path: PathParams<ThePoll>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_public(move |work| {
         let (poll, _) = polls::public(work, &path.poll)?;
         let (rows, [after]) = (page.rows()?, page.after()?);
@@ -335,15 +326,14 @@ async fn list_public_objections(call: Call, path: PathParams<ThePoll>, page: Que
         let page = Page::of(read, rows, |row| [row.number.to_string()], |row| ObjectionShown::from(&row));
         Ok(reply::for_a_minute(reply::json(200, &page)?))
     })
-    .await
 }
 
 /// Object to something that a poll published.
 ///
 /// The reply does not depend on whether the person is on the roll.
-#[utoipa::path(tag = "public", operation_id = "raise", security(()), params(ThePoll), request_body = NewObjection,
+#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/objections",
+    tag = "public", operation_id = "raise", security(()), params(ThePoll), request_body = NewObjection,
     responses((status = 201, description = "The objection's number", body = ObjectionTaken)))]
-#[post("/api/v1/public/polls/{poll}/objections")]
 async fn raise_objection(call: Call, path: PathParams<ThePoll>, body: Body<NewObjection>) -> Answer {
     call.attempt()?;
     call.change_public(body.raw(), move |work| {

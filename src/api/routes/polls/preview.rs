@@ -1,17 +1,16 @@
 //! A step of a poll as a dry run, with the notice that would hang afterwards. Before a step that cannot be taken back, people see exactly
 //! what owners will read.
 
-use actix_web::post;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::super::body::Body;
-use super::super::super::call::{Answer, Call};
+use super::super::super::call::{Call, PendingAnswer};
 use super::super::super::clock::written;
 use super::super::super::gateway::host;
 use super::super::super::page::PathParams;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::notices::{Text, texts};
 use super::reasons::{OverrideReasons, reasons};
 use super::{OfPoll, held};
@@ -68,18 +67,18 @@ struct StepPreview {
     notice: Vec<Text>,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(preview_step);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, preview_step);
 }
 
 /// Try a step without taking it.
 ///
 /// Refused for the same reasons as the step itself. Nothing is changed or logged. For the chair.
-#[utoipa::path(tag = "polls", operation_id = "preview_step",
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/preview",
+    tag = "polls", operation_id = "preview_step",
     params(OfPoll, ("If-Match" = String, Header, description = "The ETag read last")), request_body = StepToTry,
     responses((status = 200, description = "What would be the case afterwards", body = StepPreview)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/preview")]
-async fn preview_step(call: Call, path: PathParams<OfPoll>, body: Body<StepToTry>) -> Answer {
+fn preview_step(call: Call, path: PathParams<OfPoll>, body: Body<StepToTry>) -> PendingAnswer {
     let (version, service) = (call.version(), call.shared());
     call.dry_run_signed_in(move |work, who| {
         let (within, mut poll) = held(work, who, &path, Right::Conduct, version)?;
@@ -105,5 +104,4 @@ async fn preview_step(call: Call, path: PathParams<OfPoll>, body: Body<StepToTry
         let notice = notices::begin(work, &within, &poll, kind, None, host(service.public_url()))?;
         reply::json(200, &StepPreview { state: poll.phase().word(), kind: kind.word(), notice: texts(notice.text.parts) })
     })
-    .await
 }

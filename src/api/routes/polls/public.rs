@@ -1,15 +1,14 @@
 //! Polls as visitors see them. They need no account, and nothing here reveals who is on the roll.
 
-use actix_web::get;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
-use super::super::super::call::{Answer, Call};
+use super::super::super::call::{Call, PendingAnswer};
 use super::super::super::clock::rfc3339;
 use super::super::super::page::{Page, PageQuery, PathParams, QueryParams};
 use super::super::super::problem::Code;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::communities::InCommunity;
 use super::super::rolls::{RollVoter, Weights};
 use super::shown::PublicPoll;
@@ -36,21 +35,15 @@ struct PublicPollInList {
     community_name: String,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config
-        .service(list_all_polls)
-        .service(list_polls)
-        .service(show_poll)
-        .service(list_steps)
-        .service(download_package)
-        .service(list_voters);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_all_polls, list_polls, show_poll, list_steps, download_package, list_voters);
 }
 
 /// List the public polls of all communities.
-#[utoipa::path(tag = "public", operation_id = "list_polls", security(()), params(PageQuery),
+#[utoipa::path(get, path = "/api/v1/public/polls",
+    tag = "public", operation_id = "list_polls", security(()), params(PageQuery),
     responses((status = 200, description = "A page, newest first", body = inline(Page<PublicPollInList>))))]
-#[get("/api/v1/public/polls")]
-async fn list_all_polls(call: Call, page: QueryParams<PageQuery>) -> Answer {
+fn list_all_polls(call: Call, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_public(move |work| {
         let (rows, [at, id]) = (page.rows()?, page.after()?);
         let at = if at.is_empty() { i64::MAX } else { at.parse().map_err(|_| Code::BadCursor)? };
@@ -64,64 +57,59 @@ async fn list_all_polls(call: Call, page: QueryParams<PageQuery>) -> Answer {
         let page = Page::of(read, rows, |row| [row.created_at.to_string(), row.id.clone()], show);
         Ok(reply::for_a_minute(reply::json(200, &page)?))
     })
-    .await
 }
 
 /// List a community's public polls.
-#[utoipa::path(tag = "public", operation_id = "list", security(()), params(InCommunity, PageQuery),
+#[utoipa::path(get, path = "/api/v1/public/communities/{community}/polls",
+    tag = "public", operation_id = "list", security(()), params(InCommunity, PageQuery),
     responses((status = 200, description = "A page, oldest first", body = inline(Page<PollInList>))))]
-#[get("/api/v1/public/communities/{community}/polls")]
-async fn list_polls(call: Call, path: PathParams<InCommunity>, page: QueryParams<PageQuery>) -> Answer {
+fn list_polls(call: Call, path: PathParams<InCommunity>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_public(move |work| {
         let (rows, (at, id)) = (page.rows()?, after(&page)?);
         let read = polls::public_page(work, &path.community, (at, &id), rows)?;
         Ok(reply::for_a_minute(reply::json(200, &listed(read, rows))?))
     })
-    .await
 }
 
 /// Get a public poll.
 ///
 /// Questions, rules, state, and legal periods that were not observed.
-#[utoipa::path(tag = "public", operation_id = "show", security(()), params(ThePoll),
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}",
+    tag = "public", operation_id = "show", security(()), params(ThePoll),
     responses((status = 200, description = "The poll", body = PublicPoll, headers(("ETag" = String)))))]
-#[get("/api/v1/public/polls/{poll}")]
-async fn show_poll(call: Call, path: PathParams<ThePoll>) -> Answer {
+fn show_poll(call: Call, path: PathParams<ThePoll>) -> PendingAnswer {
     call.query_public(move |work| {
         let (poll, community) = polls::public(work, &path.poll)?;
         let losses = log::losses(work, &poll.row.id)?;
         let lost_receipts = log::lost_receipts::count(work, &poll.row.id)?;
         Ok(reply::for_a_minute(reply::json(200, &PublicPoll::of(&poll, &community, &losses, lost_receipts))?))
     })
-    .await
 }
 
 /// List the steps that a poll has taken, with the reasons given.
-#[utoipa::path(tag = "public", operation_id = "steps_taken", security(()), params(ThePoll, PageQuery),
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/steps",
+    tag = "public", operation_id = "steps_taken", security(()), params(ThePoll, PageQuery),
     responses((status = 200, description = "A page, oldest first", body = inline(Page<steps::StepTaken>))))]
-#[get("/api/v1/public/polls/{poll}/steps")]
-async fn list_steps(call: Call, path: PathParams<ThePoll>, page: QueryParams<PageQuery>) -> Answer {
+fn list_steps(call: Call, path: PathParams<ThePoll>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_public(move |work| {
         let (poll, _) = polls::public(work, &path.poll)?;
         let (rows, after) = (page.rows()?, steps::after(&page)?);
         let read = polls::steps(work, &poll, after, rows)?;
         Ok(reply::for_a_minute(reply::json(200, &steps::listed(read, rows))?))
     })
-    .await
 }
 
 /// Download `package.json`, byte for byte.
 ///
 /// It contains the questions and the candidates in their order. Its SHA-256 is on the notice.
-#[utoipa::path(tag = "public", operation_id = "package", security(()), params(ThePoll),
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/package.json",
+    tag = "public", operation_id = "package", security(()), params(ThePoll),
     responses((status = 200, description = "Canonical JSON", body = Object, headers(("ETag" = String)))))]
-#[get("/api/v1/public/polls/{poll}/package.json")]
-async fn download_package(call: Call, path: PathParams<ThePoll>) -> Answer {
+fn download_package(call: Call, path: PathParams<ThePoll>) -> PendingAnswer {
     call.query_public(move |work| {
         let (poll, _) = polls::public(work, &path.poll)?;
         Ok(reply::for_a_minute(reply::raw(polls::announced(work, &poll)?.package)))
     })
-    .await
 }
 
 /// Filters a list of voters.
@@ -188,10 +176,10 @@ struct RollHanging {
 /// List the voters on the published roll with address, area and masked name.
 ///
 /// `410` once the publication period is over.
-#[utoipa::path(tag = "public", operation_id = "roll", security(()), params(ThePoll, VotersQuery),
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/roll",
+    tag = "public", operation_id = "roll", security(()), params(ThePoll, VotersQuery),
     responses((status = 200, description = "A page", body = RollHanging, headers(("ETag" = String)))))]
-#[get("/api/v1/public/polls/{poll}/roll")]
-async fn list_voters(call: Call, path: PathParams<ThePoll>, asked: QueryParams<VotersQuery>) -> Answer {
+fn list_voters(call: Call, path: PathParams<ThePoll>, asked: QueryParams<VotersQuery>) -> PendingAnswer {
     call.query_public(move |work| {
         let VotersAsked { rows, after, unit } = asked.read()?;
         let (_, _, hanging) = polls::hanging(work, &path.poll)?;
@@ -211,5 +199,4 @@ async fn list_voters(call: Call, path: PathParams<ThePoll>, asked: QueryParams<V
         let given = reply::with(reply::json(200, &shown)?, "X-Robots-Tag", "noindex, nofollow, noarchive".into());
         Ok(reply::for_a_minute(given))
     })
-    .await
 }

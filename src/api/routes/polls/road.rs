@@ -1,15 +1,14 @@
 //! The timeline of a poll: its state, the next step, what blocks it and until when (现在到哪一步、下一步是什么、还差什么、几号之前).
 
-use actix_web::get;
 use serde::Serialize;
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
-use super::super::super::call::{Answer, Call};
+use super::super::super::call::{Call, PendingAnswer};
 use super::super::super::clock::rfc3339;
 use super::super::super::page::PathParams;
 use super::super::super::problem;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::voting::Counted;
 use super::OfPoll;
 use super::shown::Words;
@@ -151,15 +150,15 @@ impl NextStep {
     }
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(show_next_steps);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, show_next_steps);
 }
 
 /// Get the poll's timeline: its state, the next step, and what blocks it.
-#[utoipa::path(tag = "polls", operation_id = "road", params(OfPoll),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/road",
+    tag = "polls", operation_id = "road", params(OfPoll),
     responses((status = 200, description = "The poll's steps with their times", body = PollRoad)))]
-#[get("/api/v1/communities/{community}/polls/{poll}/road")]
-async fn show_next_steps(call: Call, path: PathParams<OfPoll>) -> Answer {
+fn show_next_steps(call: Call, path: PathParams<OfPoll>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::See)?;
         let poll = polls::load(work, &within, &path.poll)?;
@@ -183,5 +182,4 @@ async fn show_next_steps(call: Call, path: PathParams<OfPoll>) -> Answer {
         let next = next.map(|next| NextStep::of(&poll, next));
         reply::json(200, &PollRoad { state: poll.phase().word(), stops, next, voting, counting })
     })
-    .await
 }

@@ -1,16 +1,15 @@
 //! The rules of a poll with their sources.
 
-use actix_web::{get, put};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::super::body::Body;
-use super::super::super::call::{Answer, Call};
+use super::super::super::call::{Call, PendingAnswer};
 use super::super::super::failure::Failure;
 use super::super::super::page::PathParams;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::public::ThePoll;
 use super::{OfPoll, Poll, held, shown};
 use crate::election::rules::{Adjustment, Basis, Cited, cited};
@@ -98,29 +97,28 @@ fn rules(poll: &polls::Poll) -> Result<PollRules, Failure> {
     })
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(show_rules).service(choose_rules).service(show_public_rules).service(download_rules);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, show_rules, choose_rules, show_public_rules, download_rules);
 }
 
 /// Get a poll's rules with their sources.
-#[utoipa::path(tag = "polls", operation_id = "rules_shown", params(OfPoll), responses((status = 200, description = "The rules with their sources", body = PollRules)))]
-#[get("/api/v1/communities/{community}/polls/{poll}/rules")]
-async fn show_rules(call: Call, path: PathParams<OfPoll>) -> Answer {
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/rules",
+    tag = "polls", operation_id = "rules_shown", params(OfPoll), responses((status = 200, description = "The rules with their sources", body = PollRules)))]
+fn show_rules(call: Call, path: PathParams<OfPoll>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::See)?;
         reply::json(200, &rules(&polls::load(work, &within, &path.poll)?)?)
     })
-    .await
 }
 
 /// Choose variants of rules.
 ///
 /// Possible until the roll is published, except for rules fixed by statute. For the chair.
-#[utoipa::path(tag = "polls", params(OfPoll, ("If-Match" = String, Header, description = "The poll's ETag read last")),
+#[utoipa::path(put, path = "/api/v1/communities/{community}/polls/{poll}/rules",
+    tag = "polls", params(OfPoll, ("If-Match" = String, Header, description = "The poll's ETag read last")),
     request_body = Variants,
     responses((status = 200, description = "Chosen", body = Poll, headers(("ETag" = String)))))]
-#[put("/api/v1/communities/{community}/polls/{poll}/rules")]
-async fn choose_rules(call: Call, path: PathParams<OfPoll>, body: Body<Variants>) -> Answer {
+fn choose_rules(call: Call, path: PathParams<OfPoll>, body: Body<Variants>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(body.raw(), move |work, who| {
         let (within, mut poll) = held(work, who, &path, Right::Conduct, version)?;
@@ -128,32 +126,29 @@ async fn choose_rules(call: Call, path: PathParams<OfPoll>, body: Body<Variants>
         polls::choose(work, &within, &mut poll, &chosen)?;
         shown(200, &poll)
     })
-    .await
 }
 
 /// Get a public poll's rules with their sources.
-#[utoipa::path(tag = "public", operation_id = "public_rules", security(()), params(ThePoll),
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/rules",
+    tag = "public", operation_id = "public_rules", security(()), params(ThePoll),
     responses((status = 200, description = "The rules with their sources", body = PollRules, headers(("ETag" = String)))))]
-#[get("/api/v1/public/polls/{poll}/rules")]
-async fn show_public_rules(call: Call, path: PathParams<ThePoll>) -> Answer {
+fn show_public_rules(call: Call, path: PathParams<ThePoll>) -> PendingAnswer {
     call.query_public(move |work| {
         let (poll, _) = polls::public(work, &path.poll)?;
         Ok(reply::for_a_minute(reply::json(200, &rules(&poll)?)?))
     })
-    .await
 }
 
 /// Download `rules.toml`, byte for byte.
 ///
 /// Its SHA-256 is in the package.
-#[utoipa::path(tag = "public", operation_id = "rules_text", security(()), params(ThePoll),
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/rules.toml",
+    tag = "public", operation_id = "rules_text", security(()), params(ThePoll),
     responses((status = 200, description = "TOML", body = String, content_type = "application/toml", headers(("ETag" = String)))))]
-#[get("/api/v1/public/polls/{poll}/rules.toml")]
-async fn download_rules(call: Call, path: PathParams<ThePoll>) -> Answer {
+fn download_rules(call: Call, path: PathParams<ThePoll>) -> PendingAnswer {
     call.query_public(move |work| {
         let (poll, _) = polls::public(work, &path.poll)?;
         let given = reply::with(reply::raw(poll.row.rules), "Content-Type", "application/toml".into());
         Ok(reply::for_a_minute(given))
     })
-    .await
 }

@@ -1,14 +1,13 @@
 //! Tellers and canvassers of one poll.
 
-use actix_web::{delete, get, put};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
-use super::super::super::call::{Answer, Call, NO_BODY};
+use super::super::super::call::{Call, NO_BODY, PendingAnswer};
 use super::super::super::clock::rfc3339;
 use super::super::super::page::{Page, PageQuery, PathParams, QueryParams};
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::OfPoll;
 use crate::flows::roles::Right;
 use crate::flows::{access, polls};
@@ -42,17 +41,17 @@ struct PollServing {
     named_at: String,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(list_staff).service(appoint_member).service(dismiss_member);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_staff, appoint_member, dismiss_member);
 }
 
 /// List the tellers (监票人、计票人) and canvassers (三长) of a poll.
 ///
 /// Not for canvassers.
-#[utoipa::path(tag = "polls", operation_id = "serving", params(OfPoll, PageQuery),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/staff",
+    tag = "polls", operation_id = "serving", params(OfPoll, PageQuery),
     responses((status = 200, description = "A page, ordered by account and office", body = inline(Page<PollServing>))))]
-#[get("/api/v1/communities/{community}/polls/{poll}/staff")]
-async fn list_staff(call: Call, path: PathParams<OfPoll>, page: QueryParams<PageQuery>) -> Answer {
+fn list_staff(call: Call, path: PathParams<OfPoll>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::SeeStaff)?;
         let poll = polls::load(work, &within, &path.poll)?;
@@ -68,35 +67,32 @@ async fn list_staff(call: Call, path: PathParams<OfPoll>, page: QueryParams<Page
         };
         reply::json(200, &Page::of(read, rows, key, show))
     })
-    .await
 }
 
 /// Appoint a teller or canvasser for a poll.
 ///
 /// They must be on the community's staff. Candidates of the poll and staff of the property company are refused. For the chair.
-#[utoipa::path(tag = "polls", operation_id = "name", params(OfOffice), responses((status = 204, description = "Appointed, also if already before")))]
-#[put("/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}")]
-async fn appoint_member(call: Call, path: PathParams<OfOffice>) -> Answer {
+#[utoipa::path(put, path = "/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}",
+    tag = "polls", operation_id = "name", params(OfOffice), responses((status = 204, description = "Appointed, also if already before")))]
+fn appoint_member(call: Call, path: PathParams<OfOffice>) -> PendingAnswer {
     call.change_signed_in(NO_BODY, move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Conduct)?;
         let poll = polls::lock(work, &within, &path.poll)?;
         polls::name(work, &within, &poll, &path.account, &path.role)?;
         Ok(reply::nothing())
     })
-    .await
 }
 
 /// Dismiss a teller or canvasser of a poll.
 ///
 /// For the chair.
-#[utoipa::path(tag = "polls", operation_id = "dismiss", params(OfOffice), responses((status = 204, description = "Removed")))]
-#[delete("/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}")]
-async fn dismiss_member(call: Call, path: PathParams<OfOffice>) -> Answer {
+#[utoipa::path(delete, path = "/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}",
+    tag = "polls", operation_id = "dismiss", params(OfOffice), responses((status = 204, description = "Removed")))]
+fn dismiss_member(call: Call, path: PathParams<OfOffice>) -> PendingAnswer {
     call.change_signed_in(NO_BODY, move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Conduct)?;
         let poll = polls::lock(work, &within, &path.poll)?;
         polls::dismiss(work, &within, &poll, &path.account, &path.role)?;
         Ok(reply::nothing())
     })
-    .await
 }

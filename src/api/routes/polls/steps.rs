@@ -1,16 +1,15 @@
 //! Steps of a poll from state to state. A refused step returns what is missing. Only the chair can override a legal period.
 
-use actix_web::{get, post};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::super::body::Body;
-use super::super::super::call::{Answer, Call, NO_BODY};
+use super::super::super::call::{Call, NO_BODY, PendingAnswer};
 use super::super::super::clock::{rfc3339, written};
 use super::super::super::page::{Page, PageQuery, PathParams, QueryParams};
 use super::super::super::problem::Code;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::reasons::{OverrideReasons, reasons};
 use super::{OfPoll, Poll, held, shown};
 use crate::assembly::course::Phase;
@@ -131,16 +130,21 @@ pub(super) struct StepTaken {
     override_reason: Option<String>,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config
-        .service(list_steps)
-        .service(publish_roll)
-        .service(open_nomination)
-        .service(open_voting)
-        .service(announce_meeting)
-        .service(go_back)
-        .service(cancel_poll);
-    config.service(publish_result).service(publish_result_before_answers).service(make_final).service(file_poll);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(
+        router,
+        list_steps,
+        publish_roll,
+        open_nomination,
+        open_voting,
+        announce_meeting,
+        go_back,
+        cancel_poll,
+        publish_result,
+        publish_result_before_answers,
+        make_final,
+        file_poll
+    );
 }
 
 /// The number after which a page of steps begins.
@@ -166,44 +170,42 @@ pub(super) fn listed(read: Vec<Step>, rows: i64) -> Page<StepTaken> {
 }
 
 /// List the steps that a poll has taken.
-#[utoipa::path(tag = "polls", operation_id = "history", params(OfPoll, PageQuery),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/steps",
+    tag = "polls", operation_id = "history", params(OfPoll, PageQuery),
     responses((status = 200, description = "A page, oldest first", body = inline(Page<StepTaken>))))]
-#[get("/api/v1/communities/{community}/polls/{poll}/steps")]
-async fn list_steps(call: Call, path: PathParams<OfPoll>, page: QueryParams<PageQuery>) -> Answer {
+fn list_steps(call: Call, path: PathParams<OfPoll>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::See)?;
         let poll = polls::load(work, &within, &path.poll)?;
         let (rows, after) = (page.rows()?, after(&page)?);
         reply::json(200, &listed(polls::steps(work, &poll, after, rows)?, rows))
     })
-    .await
 }
 
 /// Publish a version of the roll (名册公示).
 ///
 /// A corrected version replaces the earlier one and is published for the whole period again. For the chair.
-#[utoipa::path(tag = "polls", params(OfPoll, ("If-Match" = String, Header, description = "The ETag read last")),
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/publish-roll",
+    tag = "polls", params(OfPoll, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = Publication,
     responses((status = 200, description = "Published", body = Poll, headers(("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/polls/{poll}/publish-roll")]
-async fn publish_roll(call: Call, path: PathParams<OfPoll>, body: Body<Publication>) -> Answer {
+fn publish_roll(call: Call, path: PathParams<OfPoll>, body: Body<Publication>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(body.raw(), move |work, who| {
         let (within, mut poll) = held(work, who, &path, Right::Conduct, version)?;
         polls::publish_roll(work, &within, &mut poll, &body.read()?.roll_version)?;
         shown(200, &poll)
     })
-    .await
 }
 
 /// Announce the meeting (会议公告).
 ///
 /// Roll, questions and rules are fixed from now on. For the chair.
-#[utoipa::path(tag = "polls", operation_id = "announce", params(OfPoll, ("If-Match" = String, Header, description = "The ETag read last")),
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/announce",
+    tag = "polls", operation_id = "announce", params(OfPoll, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = Announcement,
     responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/polls/{poll}/announce")]
-async fn announce_meeting(call: Call, path: PathParams<OfPoll>, body: Body<Announcement>) -> Answer {
+fn announce_meeting(call: Call, path: PathParams<OfPoll>, body: Body<Announcement>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(body.raw(), move |work, who| {
         let (within, mut poll) = held(work, who, &path, Right::Conduct, version)?;
@@ -212,24 +214,22 @@ async fn announce_meeting(call: Call, path: PathParams<OfPoll>, body: Body<Annou
         polls::announce(work, &within, &mut poll, meeting, keep_roll.as_deref(), reasons(override_reason, override_reasons))?;
         shown(200, &poll)
     })
-    .await
 }
 
 /// Open the nomination (报名).
 ///
 /// For the chair.
-#[utoipa::path(tag = "polls", params(OfPoll, ("If-Match" = String, Header, description = "The ETag read last")),
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/open-nomination",
+    tag = "polls", params(OfPoll, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = Advance,
     responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/polls/{poll}/open-nomination")]
-async fn open_nomination(call: Call, path: PathParams<OfPoll>, body: Body<Advance>) -> Answer {
+fn open_nomination(call: Call, path: PathParams<OfPoll>, body: Body<Advance>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(body.raw(), move |work, who| {
         let (within, mut poll) = held(work, who, &path, Right::Conduct, version)?;
         polls::open_nomination(work, &within, &mut poll, body.read()?.into())?;
         shown(200, &poll)
     })
-    .await
 }
 
 /// Open the voting that does not begin by itself (投票开始).
@@ -238,28 +238,27 @@ async fn open_nomination(call: Call, path: PathParams<OfPoll>, body: Body<Advanc
 /// Otherwise the chair decides, with a reason in `override_reasons.notice`. Before the announced time, the poll stays `announced` and
 /// begins at that time with its full length. Afterwards it begins at once; if fewer days are left than the rules ask for, this needs a
 /// reason in `override_reasons.vote_window`. For the chair.
-#[utoipa::path(tag = "polls", operation_id = "open_voting", params(OfPoll, ("If-Match" = String, Header, description = "The ETag read last")),
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/open",
+    tag = "polls", operation_id = "open_voting", params(OfPoll, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = Advance,
     responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/polls/{poll}/open")]
-async fn open_voting(call: Call, path: PathParams<OfPoll>, body: Body<Advance>) -> Answer {
+fn open_voting(call: Call, path: PathParams<OfPoll>, body: Body<Advance>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(body.raw(), move |work, who| {
         let (within, mut poll) = held(work, who, &path, Right::Conduct, version)?;
         schedule::open_voting(work, &within, &mut poll, body.read()?.into())?;
         shown(200, &poll)
     })
-    .await
 }
 
 /// Return a poll to an earlier state.
 ///
 /// Possible until the meeting is announced. Lists that are published again are published for their whole period. For the chair.
-#[utoipa::path(tag = "polls", params(OfPoll, ("If-Match" = String, Header, description = "The ETag read last")),
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/go-back",
+    tag = "polls", params(OfPoll, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = Back,
     responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/polls/{poll}/go-back")]
-async fn go_back(call: Call, path: PathParams<OfPoll>, body: Body<Back>) -> Answer {
+fn go_back(call: Call, path: PathParams<OfPoll>, body: Body<Back>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(body.raw(), move |work, who| {
         let (within, mut poll) = held(work, who, &path, Right::Conduct, version)?;
@@ -272,90 +271,84 @@ async fn go_back(call: Call, path: PathParams<OfPoll>, body: Body<Back>) -> Answ
         polls::go_back(work, &within, &mut poll, to, reason)?;
         shown(200, &poll)
     })
-    .await
 }
 
 /// Cancel a poll.
 ///
 /// Possible until it is counted. For the chair.
-#[utoipa::path(tag = "polls", operation_id = "cancel", params(OfPoll, ("If-Match" = String, Header, description = "The ETag read last")),
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/cancel",
+    tag = "polls", operation_id = "cancel", params(OfPoll, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = Cancellation,
     responses((status = 200, description = "Cancelled", body = Poll, headers(("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/polls/{poll}/cancel")]
-async fn cancel_poll(call: Call, path: PathParams<OfPoll>, body: Body<Cancellation>) -> Answer {
+fn cancel_poll(call: Call, path: PathParams<OfPoll>, body: Body<Cancellation>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(body.raw(), move |work, who| {
         let (within, mut poll) = held(work, who, &path, Right::Conduct, version)?;
         polls::cancel(work, &within, &mut poll, body.read()?.reason)?;
         shown(200, &poll)
     })
-    .await
 }
 
 /// Publish the result (结果公示).
 ///
 /// Objections are possible from now on. When their period is over, the result becomes final by itself. Refused while an objection is
 /// unanswered. For the chair.
-#[utoipa::path(tag = "polls", params(OfPoll, ("If-Match" = String, Header, description = "The ETag read last")),
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/publish-result",
+    tag = "polls", params(OfPoll, ("If-Match" = String, Header, description = "The ETag read last")),
     responses((status = 200, description = "Published", body = Poll, headers(("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/polls/{poll}/publish-result")]
-async fn publish_result(call: Call, path: PathParams<OfPoll>) -> Answer {
+fn publish_result(call: Call, path: PathParams<OfPoll>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(NO_BODY, move |work, who| {
         let (within, mut poll) = held(work, who, &path, Right::Conduct, version)?;
         polls::publish_result(work, &within, &mut poll, None)?;
         shown(200, &poll)
     })
-    .await
 }
 
 /// Publish the result while objections are unanswered.
 ///
 /// Otherwise the same. The reason is published, and the result says how many answers are missing. For the chair.
-#[utoipa::path(tag = "polls", params(OfPoll, ("If-Match" = String, Header, description = "The ETag read last")),
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/publish-result-before-answers",
+    tag = "polls", params(OfPoll, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = EarlyResult,
     responses((status = 200, description = "Published", body = Poll, headers(("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/polls/{poll}/publish-result-before-answers")]
-async fn publish_result_before_answers(call: Call, path: PathParams<OfPoll>, body: Body<EarlyResult>) -> Answer {
+fn publish_result_before_answers(call: Call, path: PathParams<OfPoll>, body: Body<EarlyResult>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(body.raw(), move |work, who| {
         let (within, mut poll) = held(work, who, &path, Right::Conduct, version)?;
         polls::publish_result(work, &within, &mut poll, Some(&body.read()?.reason))?;
         shown(200, &poll)
     })
-    .await
 }
 
 /// Make the result final (生效).
 ///
 /// Needed if the rules lack the year's holidays, so that it cannot become final by itself; or earlier, with a reason. For the
 /// chair.
-#[utoipa::path(tag = "polls", params(OfPoll, ("If-Match" = String, Header, description = "The ETag read last")),
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/make-final",
+    tag = "polls", params(OfPoll, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = Advance,
     responses((status = 200, description = "Final", body = Poll, headers(("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/polls/{poll}/make-final")]
-async fn make_final(call: Call, path: PathParams<OfPoll>, body: Body<Advance>) -> Answer {
+fn make_final(call: Call, path: PathParams<OfPoll>, body: Body<Advance>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(body.raw(), move |work, who| {
         let (within, mut poll) = held(work, who, &path, Right::Conduct, version)?;
         polls::make_final(work, &within, &mut poll, body.read()?.into())?;
         shown(200, &poll)
     })
-    .await
 }
 
 /// Record that the result was filed with the authority (备案).
 ///
 /// For the chair.
-#[utoipa::path(tag = "polls", operation_id = "file", params(OfPoll, ("If-Match" = String, Header, description = "The ETag read last")),
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/file",
+    tag = "polls", operation_id = "file", params(OfPoll, ("If-Match" = String, Header, description = "The ETag read last")),
     responses((status = 200, description = "Filed", body = Poll, headers(("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/polls/{poll}/file")]
-async fn file_poll(call: Call, path: PathParams<OfPoll>) -> Answer {
+fn file_poll(call: Call, path: PathParams<OfPoll>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(NO_BODY, move |work, who| {
         let (within, mut poll) = held(work, who, &path, Right::Conduct, version)?;
         polls::file(work, &within, &mut poll)?;
         shown(200, &poll)
     })
-    .await
 }

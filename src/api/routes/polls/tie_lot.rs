@@ -1,23 +1,22 @@
 //! The lot that decides a tie (抽签).
 
-use actix_web::{get, post};
 use serde::Serialize;
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::super::body::Body;
-use super::super::super::call::{Answer, Call};
+use super::super::super::call::{Call, PendingAnswer};
 use super::super::super::clock::rfc3339;
 use super::super::super::page::PathParams;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::nominations::{NewLot, NewSeed};
 use super::{OfPoll, ThePoll};
 use crate::flows::access;
 use crate::flows::polls::{self, TieLotState, TieResult};
 use crate::flows::roles::Right;
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(announce_lot).service(enter_seed).service(show_lot);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, announce_lot, enter_seed, show_lot);
 }
 
 /// The lot's result for one tie: names by rank.
@@ -97,42 +96,39 @@ impl From<TieLotState> for TieLot {
 ///
 /// Possible once the poll is counted, if the rule set decides ties by lot. The announcement is public at once, recorded in the
 /// log, and never changes. There is only one lot. For the chair.
-#[utoipa::path(tag = "polls", params(OfPoll), request_body = NewLot,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/tie-lot",
+    tag = "polls", params(OfPoll), request_body = NewLot,
     responses((status = 201, description = "Announced", body = TieLot)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/tie-lot")]
-async fn announce_lot(call: Call, path: PathParams<OfPoll>, body: Body<NewLot>) -> Answer {
+fn announce_lot(call: Call, path: PathParams<OfPoll>, body: Body<NewLot>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Conduct)?;
         polls::load(work, &within, &path.poll)?;
         let (source, seed_from) = body.read()?.announced()?;
         reply::json(201, &TieLot::from(polls::announce_lot(work, &within, &path.poll, &source, seed_from)?))
     })
-    .await
 }
 
 /// Enter the seed of the lot between tied candidates.
 ///
 /// Possible once, as soon as the seed can be known. For the chair.
-#[utoipa::path(tag = "polls", params(OfPoll), request_body = NewSeed,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/tie-lot/seed",
+    tag = "polls", params(OfPoll), request_body = NewSeed,
     responses((status = 200, description = "Drawn", body = TieLot)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/tie-lot/seed")]
-async fn enter_seed(call: Call, path: PathParams<OfPoll>, body: Body<NewSeed>) -> Answer {
+fn enter_seed(call: Call, path: PathParams<OfPoll>, body: Body<NewSeed>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Conduct)?;
         polls::load(work, &within, &path.poll)?;
         let NewSeed { seed } = body.read()?;
         reply::json(200, &TieLot::from(polls::enter_tie_seed(work, &within, &path.poll, &seed)?))
     })
-    .await
 }
 
 /// Get the lot between tied candidates.
-#[utoipa::path(tag = "public", operation_id = "public_lot", security(()), params(ThePoll), responses((status = 200, description = "The lot", body = TieLot)))]
-#[get("/api/v1/public/polls/{poll}/tie-lot")]
-async fn show_lot(call: Call, path: PathParams<ThePoll>) -> Answer {
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/tie-lot",
+    tag = "public", operation_id = "public_lot", security(()), params(ThePoll), responses((status = 200, description = "The lot", body = TieLot)))]
+fn show_lot(call: Call, path: PathParams<ThePoll>) -> PendingAnswer {
     call.query_public(move |work| {
         let shown = TieLot::from(polls::tie_lot_of(work, &path.poll)?);
         Ok(reply::for_a_minute(reply::json(200, &shown)?))
     })
-    .await
 }

@@ -1,13 +1,12 @@
 //! Everything about one flat and its owner.
 
-use actix_web::get;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
-use super::super::super::call::{Answer, Call};
+use super::super::super::call::{Call, PendingAnswer};
 use super::super::super::page::{PathParams, QueryParams};
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::claims::Claim;
 use super::super::communities::InCommunity;
 use super::super::opening::SlipListed;
@@ -78,17 +77,17 @@ impl From<PollCard> for VoterInPoll {
     }
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(show_card);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, show_card);
 }
 
 /// Get everything about one flat and its owner.
 ///
 /// Names are masked; `…/units/{unit}/look` has the full ones. Canvassers see only their buildings. Not for auditors.
-#[utoipa::path(tag = "units", operation_id = "card", params(InCommunity, OfAddress),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/card",
+    tag = "units", operation_id = "card", params(InCommunity, OfAddress),
     responses((status = 200, description = "The flat", body = FlatCard)))]
-#[get("/api/v1/communities/{community}/roll/card")]
-async fn show_card(call: Call, path: PathParams<InCommunity>, asked: QueryParams<OfAddress>) -> Answer {
+fn show_card(call: Call, path: PathParams<InCommunity>, asked: QueryParams<OfAddress>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::SeeUnits)?;
         let found = card::read(work, &within, &asked.unit)?;
@@ -100,5 +99,4 @@ async fn show_card(call: Call, path: PathParams<InCommunity>, asked: QueryParams
         };
         reply::json(200, &shown)
     })
-    .await
 }

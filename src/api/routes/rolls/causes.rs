@@ -2,10 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use actix_web::{get, post};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::super::body::{Body, LARGE};
 use super::super::super::call::{Answer, Call};
@@ -13,6 +11,7 @@ use super::super::super::clock::rfc3339;
 use super::super::super::page::{Page, PageQuery, PathParams, QueryParams};
 use super::super::super::problem::Code;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::decisions::{check_change, read_action};
 use super::imports::OfImport;
 use super::rows::{ImportRow, previewed, row_shown};
@@ -174,16 +173,16 @@ struct ActionMade {
     code: Option<String>,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(list_causes).service(decide_cause).service(list_decisions);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_causes, decide_cause, list_decisions);
 }
 
 /// List why rows of an import need a decision.
 ///
 /// One cause is one question, whatever the number of rows.
-#[utoipa::path(tag = "imports", operation_id = "causes", params(OfImport),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/imports/{import}/causes",
+    tag = "imports", operation_id = "causes", params(OfImport),
     responses((status = 200, description = "All causes, in the order in which they are best decided", body = ImportCauses)))]
-#[get("/api/v1/communities/{community}/roll/imports/{import}/causes")]
 async fn list_causes(call: Call, path: PathParams<OfImport>) -> Answer {
     let (draft, preview) = previewed(&call, path.into_inner()).await?;
     let given = call.computing(move || {
@@ -208,10 +207,10 @@ async fn list_causes(call: Call, path: PathParams<OfImport>) -> Answer {
 /// Decide about all rows of a cause.
 ///
 /// Rows that the decision does not settle stay as they are. For the chair and members.
-#[utoipa::path(tag = "imports", operation_id = "decide_cause",
+#[utoipa::path(post, path = "/api/v1/communities/{community}/roll/imports/{import}/causes/decisions",
+    tag = "imports", operation_id = "decide_cause",
     params(OfImport, ("If-Match" = String, Header, description = "The ETag read last")), request_body = NewCauseDecision,
     responses((status = 201, description = "Decided", body = RowsDecided, headers(("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/roll/imports/{import}/causes/decisions")]
 async fn decide_cause(call: Call, path: PathParams<OfImport>, body: Body<NewCauseDecision, LARGE>) -> Answer {
     let version = call.version();
     let (inside, wanted) = (path.clone(), body.clone());
@@ -248,9 +247,9 @@ impl NewCauseDecision {
 /// List the decisions about an import.
 ///
 /// Decisions about many rows that were made together are one item; `of` lists them row by row.
-#[utoipa::path(tag = "imports", operation_id = "decisions", params(OfImport, DecisionsQuery),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/imports/{import}/decisions",
+    tag = "imports", operation_id = "decisions", params(OfImport, DecisionsQuery),
     responses((status = 200, description = "A page, newest first", body = inline(Page<DecisionMade>))))]
-#[get("/api/v1/communities/{community}/roll/imports/{import}/decisions")]
 async fn list_decisions(call: Call, path: PathParams<OfImport>, asked: QueryParams<DecisionsQuery>) -> Answer {
     let DecisionsQuery { of, cursor, limit } = asked.into_inner();
     let (draft, preview) = previewed(&call, path.into_inner()).await?;

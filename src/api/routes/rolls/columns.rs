@@ -1,13 +1,12 @@
 //! The columns of an import, with samples of what stands in them.
 
-use actix_web::get;
 use serde::Serialize;
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::super::call::{Answer, Call};
 use super::super::super::page::PathParams;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::imports::OfImport;
 use super::rows::previewed;
 use crate::assembly::roll_import::{Column, Field};
@@ -42,14 +41,14 @@ struct SampledColumn {
     samples: Vec<String>,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(list_columns);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_columns);
 }
 
 /// List the columns of an import with samples of their cells.
-#[utoipa::path(tag = "imports", operation_id = "columns", params(OfImport),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/imports/{import}/columns",
+    tag = "imports", operation_id = "columns", params(OfImport),
     responses((status = 200, description = "All sheets with a roll", body = ImportColumns)))]
-#[get("/api/v1/communities/{community}/roll/imports/{import}/columns")]
 async fn list_columns(call: Call, path: PathParams<OfImport>) -> Answer {
     let (draft, preview) = previewed(&call, path.into_inner()).await?;
     let given = call.computing(move || {

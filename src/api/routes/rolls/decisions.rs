@@ -1,16 +1,15 @@
 //! Decisions about an import: the meaning of its columns, and its rows.
 
-use actix_web::{delete, post, put};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::super::body::Body;
-use super::super::super::call::{Answer, Call, NO_BODY};
+use super::super::super::call::{Answer, Call, NO_BODY, PendingAnswer};
 use super::super::super::failure::Failure;
 use super::super::super::page::PathParams;
 use super::super::super::problem::{Code, Problem};
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::imports::OfImport;
 use super::shown::Columns;
 use crate::assembly::roll_import::{self, Field, RowCode, RowPosition};
@@ -107,8 +106,8 @@ pub(super) fn read_action(
     }
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(set_columns).service(decide_row).service(undo_decision);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, set_columns, decide_row, undo_decision);
 }
 
 /// The result of checking an import before anything is stored.
@@ -164,9 +163,9 @@ where
 /// Set the meaning of an import's columns.
 ///
 /// Replaces everything set before. Remembered for the community's next file. For the chair and members.
-#[utoipa::path(tag = "imports", operation_id = "map", params(OfImport, ("If-Match" = String, Header, description = "The ETag read last")),
+#[utoipa::path(put, path = "/api/v1/communities/{community}/roll/imports/{import}/columns",
+    tag = "imports", operation_id = "map", params(OfImport, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = NewColumns, responses((status = 204, description = "Changed", headers(("ETag" = String)))))]
-#[put("/api/v1/communities/{community}/roll/imports/{import}/columns")]
 async fn set_columns(call: Call, path: PathParams<OfImport>, body: Body<NewColumns>) -> Answer {
     let version = call.version();
     let (inside, wanted) = (path.clone(), body.clone());
@@ -189,10 +188,10 @@ async fn set_columns(call: Call, path: PathParams<OfImport>, body: Body<NewColum
 /// Decide about a row of an import.
 ///
 /// A later decision of the same kind replaces an earlier one. For the chair and members.
-#[utoipa::path(tag = "imports", operation_id = "take", params(OfImport, ("If-Match" = String, Header, description = "The ETag read last")),
+#[utoipa::path(post, path = "/api/v1/communities/{community}/roll/imports/{import}/decisions",
+    tag = "imports", operation_id = "take", params(OfImport, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = NewDecision,
     responses((status = 201, description = "Decided", body = DecisionKept, headers(("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/roll/imports/{import}/decisions")]
 async fn decide_row(call: Call, path: PathParams<OfImport>, body: Body<NewDecision>) -> Answer {
     let version = call.version();
     let (inside, wanted) = (path.clone(), body.clone());
@@ -215,10 +214,10 @@ async fn decide_row(call: Call, path: PathParams<OfImport>, body: Body<NewDecisi
 /// Undo a decision about a row, or all that were made together.
 ///
 /// For the chair and members.
-#[utoipa::path(tag = "imports", operation_id = "undo", params(OfDecision, ("If-Match" = String, Header, description = "The ETag read last")),
+#[utoipa::path(delete, path = "/api/v1/communities/{community}/roll/imports/{import}/decisions/{decision}",
+    tag = "imports", operation_id = "undo", params(OfDecision, ("If-Match" = String, Header, description = "The ETag read last")),
     responses((status = 204, description = "Undone", headers(("ETag" = String)))))]
-#[delete("/api/v1/communities/{community}/roll/imports/{import}/decisions/{decision}")]
-async fn undo_decision(call: Call, path: PathParams<OfDecision>) -> Answer {
+fn undo_decision(call: Call, path: PathParams<OfDecision>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(NO_BODY, move |work, who| {
         let within = access::enter(work, who, &path.community, Right::ImportRoll)?;
@@ -228,5 +227,4 @@ async fn undo_decision(call: Call, path: PathParams<OfDecision>) -> Answer {
         decide::undo(work, &within, &path.import, version, &draft, &path.decision)?;
         Ok(reply::versioned(reply::nothing(), version.saturating_add(1)))
     })
-    .await
 }

@@ -1,14 +1,13 @@
 //! What an import would change in the roll.
 
-use actix_web::get;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::super::call::{Answer, Call};
 use super::super::super::page::{Page, PageQuery, PathParams, QueryParams};
 use super::super::super::problem::Code;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::imports::OfImport;
 use super::rows::previewed;
 use super::versions::RollChange;
@@ -50,8 +49,8 @@ struct ImportChanges {
     page: Page<RollChange>,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(list_import_changes);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_import_changes);
 }
 
 const fn kind(change: &Change) -> &'static str {
@@ -63,9 +62,9 @@ const fn kind(change: &Change) -> &'static str {
 }
 
 /// List what an import would change in the roll.
-#[utoipa::path(tag = "imports", operation_id = "changes", params(OfImport, ChangesQuery),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/imports/{import}/changes",
+    tag = "imports", operation_id = "changes", params(OfImport, ChangesQuery),
     responses((status = 200, description = "A page, by building, stair and room", body = ImportChanges)))]
-#[get("/api/v1/communities/{community}/roll/imports/{import}/changes")]
 async fn list_import_changes(call: Call, path: PathParams<OfImport>, asked: QueryParams<ChangesQuery>) -> Answer {
     let (draft, preview) = previewed(&call, path.clone()).await?;
     call.query_signed_in(move |work, who| {

@@ -3,18 +3,18 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use actix_web::{delete, get, post, web};
+use actix_web::web;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::super::body::Body;
-use super::super::super::call::{Answer, Call, NO_BODY};
+use super::super::super::call::{Answer, Call, NO_BODY, PendingAnswer};
 use super::super::super::clock::rfc3339;
 use super::super::super::failure::Failure;
 use super::super::super::page::{Page, PageQuery, PathParams, QueryParams};
 use super::super::super::problem::{Code, Problem};
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::communities::InCommunity;
 use super::decisions::CheckedChange;
 use super::shown::{Columns, Sheet, Weights};
@@ -198,18 +198,18 @@ struct TakenRoll {
     version: RollVersion,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(create_import).service(list_imports).service(show_import).service(complete_import).service(discard_import);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, create_import, list_imports, show_import, complete_import, discard_import);
 }
 
 /// Upload a file with a roll and start an import.
 ///
 /// `.xlsx`, `.xls`, `.et`, or `.csv` in UTF-8, GB18030 or UTF-16, whatever the file is called. The roll does not change yet. For the
 /// chair and members.
-#[utoipa::path(tag = "imports", operation_id = "begin", params(InCommunity),
+#[utoipa::path(post, path = "/api/v1/communities/{community}/roll/imports",
+    tag = "imports", operation_id = "begin", params(InCommunity),
     request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The file, 16 MiB at most"),
     responses((status = 201, description = "The import", body = RollImport, headers(("Location" = String), ("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/roll/imports")]
 async fn create_import(call: Call, path: PathParams<InCommunity>, payload: web::Payload) -> Answer {
     // Check the caller's rights before receiving megabytes.
     let inside = path.clone();
@@ -229,10 +229,10 @@ async fn create_import(call: Call, path: PathParams<InCommunity>, payload: web::
 }
 
 /// List a community's roll imports.
-#[utoipa::path(tag = "imports", operation_id = "list", params(InCommunity, PageQuery),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/imports",
+    tag = "imports", operation_id = "list", params(InCommunity, PageQuery),
     responses((status = 200, description = "A page, oldest first", body = inline(Page<ImportListed>))))]
-#[get("/api/v1/communities/{community}/roll/imports")]
-async fn list_imports(call: Call, path: PathParams<InCommunity>, page: QueryParams<PageQuery>) -> Answer {
+fn list_imports(call: Call, path: PathParams<InCommunity>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::SeeImports)?;
         let (rows, [after]) = (page.rows()?, page.after()?);
@@ -247,13 +247,12 @@ async fn list_imports(call: Call, path: PathParams<InCommunity>, page: QueryPara
         };
         reply::json(200, &Page::of(read, rows, |row| [row.id.clone()], show))
     })
-    .await
 }
 
 /// Get an import and the result that it would have now.
-#[utoipa::path(tag = "imports", operation_id = "see", params(OfImport),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/imports/{import}",
+    tag = "imports", operation_id = "see", params(OfImport),
     responses((status = 200, description = "The import", body = RollImport, headers(("ETag" = String)))))]
-#[get("/api/v1/communities/{community}/roll/imports/{import}")]
 async fn show_import(call: Call, path: PathParams<OfImport>) -> Answer {
     let loaded = call.query_signed_in_value(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::SeeImports)?;
@@ -276,11 +275,11 @@ async fn show_import(call: Call, path: PathParams<OfImport>) -> Answer {
 ///
 /// Refused while rows need a decision, and if the roll changed after the upload, unless `over` names its newest version. The file
 /// is deleted. For the chair and members.
-#[utoipa::path(tag = "imports", operation_id = "accept", params(OfImport, ("If-Match" = String, Header, description = "The ETag read last")),
+#[utoipa::path(post, path = "/api/v1/communities/{community}/roll/imports/{import}/take",
+    tag = "imports", operation_id = "accept", params(OfImport, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = Taking,
     responses((status = 201, description = "A new version", body = TakenRoll, headers(("Location" = String))),
         (status = 200, description = "Nothing changed", body = TakenRoll)))]
-#[post("/api/v1/communities/{community}/roll/imports/{import}/take")]
 async fn complete_import(call: Call, path: PathParams<OfImport>, body: Body<Taking>) -> Answer {
     let version = call.version();
     let (inside, wanted) = (path.clone(), body.clone());
@@ -353,10 +352,10 @@ async fn write_parts(
 /// Discard an import and delete its file.
 ///
 /// For the chair and members.
-#[utoipa::path(tag = "imports", operation_id = "discard", params(OfImport, ("If-Match" = String, Header, description = "The ETag read last")),
+#[utoipa::path(delete, path = "/api/v1/communities/{community}/roll/imports/{import}",
+    tag = "imports", operation_id = "discard", params(OfImport, ("If-Match" = String, Header, description = "The ETag read last")),
     responses((status = 204, description = "Deleted")))]
-#[delete("/api/v1/communities/{community}/roll/imports/{import}")]
-async fn discard_import(call: Call, path: PathParams<OfImport>) -> Answer {
+fn discard_import(call: Call, path: PathParams<OfImport>) -> PendingAnswer {
     let version = call.version();
     call.change_signed_in(NO_BODY, move |work, who| {
         let within = access::enter(work, who, &path.community, Right::ImportRoll)?;
@@ -365,5 +364,4 @@ async fn discard_import(call: Call, path: PathParams<OfImport>) -> Answer {
         complete::discard_import(work, &within, &path.import, version)?;
         Ok(reply::nothing())
     })
-    .await
 }

@@ -51,23 +51,23 @@ mod versions;
 mod voters;
 mod words;
 
-use utoipa_actix_web::service_config::ServiceConfig;
-
 pub(super) use shown::Weights;
 pub(super) use voters::RollVoter;
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    template::routes(config);
-    imports::routes(config);
-    rows::routes(config);
-    decisions::routes(config);
-    causes::routes(config);
-    columns::routes(config);
-    questions::routes(config);
-    import_changes::routes(config);
-    versions::routes(config);
-    units::routes(config);
-    card::routes(config);
-    voters::routes(config);
-    words::routes(config);
+use super::super::router::Router;
+
+pub(super) fn routes(router: &mut Router) {
+    template::routes(router);
+    imports::routes(router);
+    rows::routes(router);
+    decisions::routes(router);
+    causes::routes(router);
+    columns::routes(router);
+    questions::routes(router);
+    import_changes::routes(router);
+    versions::routes(router);
+    units::routes(router);
+    card::routes(router);
+    voters::routes(router);
+    words::routes(router);
 }

@@ -2,15 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use actix_web::{get, post, web};
+use actix_web::web;
 use serde::Deserialize;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::super::call::{Answer, Call};
 use super::super::super::list::WORKBOOK;
 use super::super::super::page::{PathParams, QueryParams};
 use super::super::super::problem::Code;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::causes::RowsDecided;
 use super::decisions::check_change;
 use super::imports::OfImport;
@@ -31,18 +31,18 @@ struct QuestionsQuery {
     cause: Option<String>,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(download_questions).service(upload_answers);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, download_questions, upload_answers);
 }
 
 /// Download the open rows of an import as a workbook to fill in.
 ///
 /// For the people who have the data, such as the developer or the property company. It contains addresses and owners' names, but
 /// no ID or phone numbers. The download is recorded in the audit log. For the chair and members.
-#[utoipa::path(tag = "imports", operation_id = "questions", params(OfImport, QuestionsQuery),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/imports/{import}/questions",
+    tag = "imports", operation_id = "questions", params(OfImport, QuestionsQuery),
     responses((status = 200, description = "A workbook", body = Vec<u8>,
         content_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet")))]
-#[get("/api/v1/communities/{community}/roll/imports/{import}/questions")]
 async fn download_questions(call: Call, path: PathParams<OfImport>, asked: QueryParams<QuestionsQuery>) -> Answer {
     let inside = path.clone();
     let draft = call.query_signed_in_value(move |work, who| {
@@ -71,11 +71,11 @@ async fn download_questions(call: Call, path: PathParams<OfImport>, asked: Query
 /// Upload the workbook with questions after it was filled in.
 ///
 /// What was filled in is used instead of the file's cells and checked like them. For the chair and members.
-#[utoipa::path(tag = "imports", operation_id = "answer",
+#[utoipa::path(post, path = "/api/v1/communities/{community}/roll/imports/{import}/answers",
+    tag = "imports", operation_id = "answer",
     params(OfImport, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The workbook, 16 MiB at most"),
     responses((status = 201, description = "Taken", body = RowsDecided, headers(("ETag" = String)))))]
-#[post("/api/v1/communities/{community}/roll/imports/{import}/answers")]
 async fn upload_answers(call: Call, path: PathParams<OfImport>, payload: web::Payload) -> Answer {
     let version = call.version();
     // Check the caller's rights before receiving megabytes.

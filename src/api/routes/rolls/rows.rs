@@ -1,9 +1,7 @@
 //! The rows of an import: those not accepted, automatic corrections, and full data of one row.
 
-use actix_web::{get, post};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::super::body::Body;
 use super::super::super::call::{Answer, Call};
@@ -11,6 +9,7 @@ use super::super::super::failure::Failure;
 use super::super::super::page::{Page, PageQuery, PathParams, QueryParams};
 use super::super::super::problem::{Code, Problem};
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::imports::OfImport;
 use super::shown::{self, DecisionTaken, word};
 use crate::assembly::roll_import::{self, Preview, RowPosition as Row, discreet};
@@ -114,8 +113,8 @@ struct WholeCell {
     text: String,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(list_rows).service(list_corrections).service(show_row);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_rows, list_corrections, show_row);
 }
 
 /// Loads an open import and computes its result.
@@ -132,9 +131,9 @@ pub(super) async fn previewed(call: &Call, path: OfImport) -> Result<(Draft, Pre
 /// List the rows of an import that are not accepted.
 ///
 /// Rows that need a decision, are held back by others, were left out, or are not rows at all.
-#[utoipa::path(tag = "imports", params(OfImport, RowsQuery),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/imports/{import}/rows",
+    tag = "imports", params(OfImport, RowsQuery),
     responses((status = 200, description = "A page, by sheet and line", body = inline(Page<ImportRow>))))]
-#[get("/api/v1/communities/{community}/roll/imports/{import}/rows")]
 async fn list_rows(call: Call, path: PathParams<OfImport>, asked: QueryParams<RowsQuery>) -> Answer {
     let RowsQuery { state, cause, cursor, limit } = asked.into_inner();
     let (draft, preview) = previewed(&call, path.into_inner()).await?;
@@ -201,9 +200,9 @@ pub(super) fn row_shown(draft: &Draft, preview: &Preview, at: Row) -> ImportRow 
 }
 
 /// List the automatic corrections of an import.
-#[utoipa::path(tag = "imports", operation_id = "corrections", params(OfImport, PageQuery),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/imports/{import}/corrections",
+    tag = "imports", operation_id = "corrections", params(OfImport, PageQuery),
     responses((status = 200, description = "A page, by sheet and line", body = inline(Page<CorrectedCell>))))]
-#[get("/api/v1/communities/{community}/roll/imports/{import}/corrections")]
 async fn list_corrections(call: Call, path: PathParams<OfImport>, page: QueryParams<PageQuery>) -> Answer {
     let (_, preview) = previewed(&call, path.into_inner()).await?;
     let given = call.computing(move || {
@@ -232,9 +231,9 @@ async fn list_corrections(call: Call, path: PathParams<OfImport>, page: QueryPar
 /// Get a row of an import with its full data.
 ///
 /// For comparison with documents. The look is recorded in the audit log. For the chair and members.
-#[utoipa::path(tag = "imports", operation_id = "look", params(OfImport), request_body = WhichRow,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/roll/imports/{import}/rows/look",
+    tag = "imports", operation_id = "look", params(OfImport), request_body = WhichRow,
     responses((status = 200, description = "The row", body = WholeRow)))]
-#[post("/api/v1/communities/{community}/roll/imports/{import}/rows/look")]
 async fn show_row(call: Call, path: PathParams<OfImport>, body: Body<WhichRow>) -> Answer {
     let inside = path.clone();
     let draft = call.query_signed_in_value(move |work, who| {

@@ -1,24 +1,24 @@
 //! The template for a roll.
 
+use actix_web::HttpResponse;
 use actix_web::http::header;
-use actix_web::{HttpResponse, get};
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::super::call::{Answer, Call};
 use super::super::super::list::WORKBOOK;
 use super::super::super::problem::Code;
+use super::super::super::router::{Router, add_routes};
 use crate::assembly::roll_import;
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(download_template);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, download_template);
 }
 
 /// Download the template for a roll.
 ///
 /// An `.xlsx` workbook with the columns, their accepted values, and a page that explains them.
-#[utoipa::path(tag = "imports", operation_id = "template", responses((status = 200, description = "A workbook", body = Vec<u8>,
+#[utoipa::path(get, path = "/api/v1/roll-template",
+    tag = "imports", operation_id = "template", responses((status = 200, description = "A workbook", body = Vec<u8>,
     content_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet")))]
-#[get("/api/v1/roll-template")]
 async fn download_template(call: Call) -> Answer {
     call.query_signed_in_value(|_, _| Ok(())).await?;
     let made = call.computing(roll_import::template).await?.map_err(|_| call.problem(Code::Internal.into()))?;

@@ -1,16 +1,15 @@
 //! Units of the newest version of the roll, for staff.
 
-use actix_web::{get, post};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 use zeroize::Zeroizing;
 
 use super::super::super::body::Body;
-use super::super::super::call::{Answer, Call};
+use super::super::super::call::{Call, PendingAnswer};
 use super::super::super::list::{Cell, Column, ListPage, ListQuery, Listed, Order, Words, sortable};
 use super::super::super::page::{PathParams, QueryParams};
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::communities::InCommunity;
 use super::shown::{Address, Purpose, word};
 use super::versions::{RollVersion, USES, use_word};
@@ -144,51 +143,49 @@ struct UnitOwner {
     phones: Vec<String>,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(list_units).service(list_buildings).service(show_owners).service(correct_unit);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_units, list_buildings, show_owners, correct_unit);
 }
 
 /// List the units of the newest version of the roll.
 ///
 /// Canvassers get only their assigned buildings.
-#[utoipa::path(tag = "units", operation_id = "list", params(InCommunity, OfBuilding, ListQuery<UnitSummary>),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/units",
+    tag = "units", operation_id = "list", params(InCommunity, OfBuilding, ListQuery<UnitSummary>),
     responses((status = 200, description = "A page, by building, stair and room", body = inline(ListPage<RollUnit>))))]
-#[get("/api/v1/communities/{community}/roll/units")]
-async fn list_units(
+fn list_units(
     call: Call,
     path: PathParams<InCommunity>,
     only: QueryParams<OfBuilding>,
     query: QueryParams<ListQuery<UnitSummary>>,
-) -> Answer {
+) -> PendingAnswer {
     call.list(query.into_inner(), RollUnit::from, move |work, who, list| {
         let within = access::enter(work, who, &path.community, Right::SeeUnits)?;
         list.read(work, within, |work, within, [after], rows| {
             Ok(units::page(work, within, only.building.as_deref(), &after, rows)?)
         })
     })
-    .await
 }
 
 /// List the buildings with their number of units.
-#[utoipa::path(tag = "units", operation_id = "buildings", params(InCommunity),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/buildings",
+    tag = "units", operation_id = "buildings", params(InCommunity),
     responses((status = 200, description = "A page, ordered by name", body = Buildings)))]
-#[get("/api/v1/communities/{community}/roll/buildings")]
-async fn list_buildings(call: Call, path: PathParams<InCommunity>) -> Answer {
+fn list_buildings(call: Call, path: PathParams<InCommunity>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::SeeUnits)?;
         let items = units::buildings(work, &within)?.into_iter().map(|(name, units)| Building { name, units }).collect();
         reply::json(200, &Buildings { items })
     })
-    .await
 }
 
 /// Get a unit's right holders and their contact data.
 ///
 /// The look and its purpose are recorded in the audit log. Canvassers see only names.
-#[utoipa::path(tag = "units", operation_id = "look", params(OfUnit), request_body = Purpose,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/roll/units/{unit}/look",
+    tag = "units", operation_id = "look", params(OfUnit), request_body = Purpose,
     responses((status = 200, description = "The right holders", body = UnitOwners)))]
-#[post("/api/v1/communities/{community}/roll/units/{unit}/look")]
-async fn show_owners(call: Call, path: PathParams<OfUnit>, body: Body<Purpose>) -> Answer {
+fn show_owners(call: Call, path: PathParams<OfUnit>, body: Body<Purpose>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::LookAtOwners)?;
         let looked = units::look(work, &within, &path.unit, &body.read()?.purpose)?;
@@ -202,7 +199,6 @@ async fn show_owners(call: Call, path: PathParams<OfUnit>, body: Body<Purpose>) 
         let owners = owners.collect();
         reply::json(200, &UnitOwners { unit: looked.unit.into(), owners, representative: looked.representative })
     })
-    .await
 }
 
 /// The correction of a unit. Fields that are omitted stay as they are.
@@ -255,10 +251,10 @@ struct OwnerCorrection {
 ///
 /// Creates the next version. Polls whose meeting was announced keep their roll; others take the correction at the announcement. For the
 /// chair and members.
-#[utoipa::path(tag = "units", operation_id = "correct", params(OfUnit), request_body = UnitCorrection,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/roll/units/{unit}/correct",
+    tag = "units", operation_id = "correct", params(OfUnit), request_body = UnitCorrection,
     responses((status = 200, description = "The newest version of the roll", body = RollVersion)))]
-#[post("/api/v1/communities/{community}/roll/units/{unit}/correct")]
-async fn correct_unit(call: Call, path: PathParams<OfUnit>, body: Body<UnitCorrection>) -> Answer {
+fn correct_unit(call: Call, path: PathParams<OfUnit>, body: Body<UnitCorrection>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::ImportRoll)?;
         let UnitCorrection { reason, leave_out, purpose, area_centi_m2: area, area_basis, owners } = body.read()?;
@@ -268,5 +264,4 @@ async fn correct_unit(call: Call, path: PathParams<OfUnit>, body: Body<UnitCorre
         let version = correct(work, &within, &path.unit, (!leave_out).then_some(&correction), &reason)?;
         reply::json(200, &RollVersion::of(&version)?)
     })
-    .await
 }

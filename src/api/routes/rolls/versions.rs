@@ -1,18 +1,17 @@
 //! Versions of the roll.
 
-use actix_web::{get, post};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::super::body::Body;
-use super::super::super::call::{Answer, Call};
+use super::super::super::call::{Call, PendingAnswer};
 use super::super::super::clock::rfc3339;
 use super::super::super::failure::Failure;
 use super::super::super::list::Words;
 use super::super::super::page::{Page, PageQuery, PathParams, QueryParams};
 use super::super::super::problem::Code;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::communities::InCommunity;
 use super::shown::{Address, Weights, word};
 use super::voters::RollVoter;
@@ -235,21 +234,15 @@ struct OverlapReason {
     reason: String,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config
-        .service(list_versions)
-        .service(show_version)
-        .service(list_changes)
-        .service(list_overlaps)
-        .service(decide_overlap)
-        .service(restore_version);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_versions, show_version, list_changes, list_overlaps, decide_overlap, restore_version);
 }
 
 /// List the versions of the roll.
-#[utoipa::path(tag = "rolls", operation_id = "list", params(InCommunity, PageQuery),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/versions",
+    tag = "rolls", operation_id = "list", params(InCommunity, PageQuery),
     responses((status = 200, description = "A page, newest first", body = inline(Page<RollVersion>))))]
-#[get("/api/v1/communities/{community}/roll/versions")]
-async fn list_versions(call: Call, path: PathParams<InCommunity>, page: QueryParams<PageQuery>) -> Answer {
+fn list_versions(call: Call, path: PathParams<InCommunity>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::SeeRoll)?;
         let (rows, [below]) = (page.rows()?, page.after()?);
@@ -260,14 +253,13 @@ async fn list_versions(call: Call, path: PathParams<InCommunity>, page: QueryPar
         }
         reply::json(200, &Page::of(read, rows, |row| [row.number.to_string()], |row| row))
     })
-    .await
 }
 
 /// Get a version of the roll with the number of findings to check.
-#[utoipa::path(tag = "rolls", operation_id = "show", params(OfVersion),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/versions/{version}",
+    tag = "rolls", operation_id = "show", params(OfVersion),
     responses((status = 200, description = "The version", body = RollVersionLooked)))]
-#[get("/api/v1/communities/{community}/roll/versions/{version}")]
-async fn show_version(call: Call, path: PathParams<OfVersion>) -> Answer {
+fn show_version(call: Call, path: PathParams<OfVersion>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         access::enter(work, who, &path.community, Right::SeeRoll)?;
         let (row, roll) = version::load_roll(work, &path.community, &path.version)?;
@@ -279,14 +271,13 @@ async fn show_version(call: Call, path: PathParams<OfVersion>) -> Answer {
         let reason = version::reason(work, &row)?;
         reply::json(200, &RollVersionLooked { version: RollVersion::of(&row)?, findings, reason })
     })
-    .await
 }
 
 /// List the differences between a version and an older one.
-#[utoipa::path(tag = "rolls", operation_id = "changes", params(OfVersion, SinceQuery),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/versions/{version}/changes",
+    tag = "rolls", operation_id = "changes", params(OfVersion, SinceQuery),
     responses((status = 200, description = "A page, by building, stair and room", body = inline(Page<RollChange>))))]
-#[get("/api/v1/communities/{community}/roll/versions/{version}/changes")]
-async fn list_changes(call: Call, path: PathParams<OfVersion>, asked: QueryParams<SinceQuery>) -> Answer {
+fn list_changes(call: Call, path: PathParams<OfVersion>, asked: QueryParams<SinceQuery>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::SeeRoll)?;
         let page = PageQuery::new(asked.cursor.clone(), asked.limit.clone());
@@ -298,16 +289,15 @@ async fn list_changes(call: Call, path: PathParams<OfVersion>, asked: QueryParam
         let key = |(position, _): &(usize, Change)| [position.saturating_add(1).to_string()];
         reply::json(200, &Page::of(read, rows, key, |(_, change)| RollChange::from(change)))
     })
-    .await
 }
 
 /// List pairs of voters who share some right holders, but not all.
 ///
 /// They stay separate voters, but somebody has to check each pair. Where more than ten share one right holder, each is paired only with the next.
-#[utoipa::path(tag = "rolls", params(OfVersion, PageQuery),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/versions/{version}/overlaps",
+    tag = "rolls", params(OfVersion, PageQuery),
     responses((status = 200, description = "A page, ordered by voter", body = inline(Page<Overlap>))))]
-#[get("/api/v1/communities/{community}/roll/versions/{version}/overlaps")]
-async fn list_overlaps(call: Call, path: PathParams<OfVersion>, page: QueryParams<PageQuery>) -> Answer {
+fn list_overlaps(call: Call, path: PathParams<OfVersion>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::SeeImports)?;
         let (rows, [after]) = (page.rows()?, page.after()?);
@@ -318,23 +308,21 @@ async fn list_overlaps(call: Call, path: PathParams<OfVersion>, page: QueryParam
         let key = |(position, _): &(usize, overlaps::Overlap)| [position.saturating_add(1).to_string()];
         reply::json(200, &Page::of(read, rows, key, |(_, overlap)| Overlap::from(overlap)))
     })
-    .await
 }
 
 /// Record why two overlapping voters stay separate.
 ///
 /// For the chair and members.
-#[utoipa::path(tag = "rolls", params(OfOverlap), request_body = OverlapReason,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/roll/versions/{version}/overlaps/{pair}",
+    tag = "rolls", params(OfOverlap), request_body = OverlapReason,
     responses((status = 201, description = "Recorded", body = Overlap)))]
-#[post("/api/v1/communities/{community}/roll/versions/{version}/overlaps/{pair}")]
-async fn decide_overlap(call: Call, path: PathParams<OfOverlap>, body: Body<OverlapReason>) -> Answer {
+fn decide_overlap(call: Call, path: PathParams<OfOverlap>, body: Body<OverlapReason>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::ImportRoll)?;
         let kept = rolls::open(work, &path.community, &path.version)?;
         let decided = overlaps::decide(work, &within, &kept, &path.pair, &body.read()?.reason)?;
         reply::json(201, &Overlap::from(decided))
     })
-    .await
 }
 
 /// An older version of the roll to become the newest again.
@@ -352,11 +340,11 @@ struct Restoration {
 /// Make an older version of the roll the newest again.
 ///
 /// It becomes a version of its own; none is lost. Polls whose meeting was announced keep their roll. For the chair and members.
-#[utoipa::path(tag = "rolls", operation_id = "restore", params(OfVersion), request_body = Restoration,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/roll/versions/{version}/restore",
+    tag = "rolls", operation_id = "restore", params(OfVersion), request_body = Restoration,
     responses((status = 201, description = "The new version", body = RollVersion),
         (status = 200, description = "The newest version has the same content", body = RollVersion)))]
-#[post("/api/v1/communities/{community}/roll/versions/{version}/restore")]
-async fn restore_version(call: Call, path: PathParams<OfVersion>, body: Body<Restoration>) -> Answer {
+fn restore_version(call: Call, path: PathParams<OfVersion>, body: Body<Restoration>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::ImportRoll)?;
         let Restoration { base, reason } = body.read()?;
@@ -364,5 +352,4 @@ async fn restore_version(call: Call, path: PathParams<OfVersion>, body: Body<Res
         let status = if matches!(made, SavedVersion::Created(_)) { 201 } else { 200 };
         reply::json(status, &RollVersion::of(made.version())?)
     })
-    .await
 }

@@ -1,15 +1,14 @@
 //! Who has a vote by a version of the roll.
 
-use actix_web::get;
 use serde::Serialize;
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 use zeroize::Zeroizing;
 
-use super::super::super::call::{Answer, Call};
+use super::super::super::call::{Call, PendingAnswer};
 use super::super::super::list::{Cell, Column, ListPage, ListQuery, Listed, Order, Words, sortable};
 use super::super::super::page::{PathParams, QueryParams};
 use super::super::super::problem::Code;
+use super::super::super::router::{Router, add_routes};
 use super::shown::Address;
 use super::versions::{OfVersion, use_word};
 use crate::assembly::search::Search;
@@ -99,15 +98,15 @@ impl Listed for VoterSummary {
     }
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(list_voters);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_voters);
 }
 
 /// List the voters of a version in their public form.
-#[utoipa::path(tag = "rolls", operation_id = "voters", params(OfVersion, ListQuery<VoterSummary>),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/versions/{version}/voters",
+    tag = "rolls", operation_id = "voters", params(OfVersion, ListQuery<VoterSummary>),
     responses((status = 200, description = "A page, ordered by number", body = inline(ListPage<RollVoter>))))]
-#[get("/api/v1/communities/{community}/roll/versions/{version}/voters")]
-async fn list_voters(call: Call, path: PathParams<OfVersion>, query: QueryParams<ListQuery<VoterSummary>>) -> Answer {
+fn list_voters(call: Call, path: PathParams<OfVersion>, query: QueryParams<ListQuery<VoterSummary>>) -> PendingAnswer {
     call.list(
         query.into_inner(),
         |voter| RollVoter::from(voter.masked),
@@ -120,5 +119,4 @@ async fn list_voters(call: Call, path: PathParams<OfVersion>, query: QueryParams
             })
         },
     )
-    .await
 }

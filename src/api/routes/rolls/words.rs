@@ -1,14 +1,13 @@
 //! The words whose meaning a community has explained in its imports.
 
-use actix_web::{delete, get};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
-use super::super::super::call::{Answer, Call, NO_BODY};
+use super::super::super::call::{Call, NO_BODY, PendingAnswer};
 use super::super::super::page::PathParams;
 use super::super::super::problem::Code;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::communities::InCommunity;
 use crate::flows::access;
 use crate::flows::roles::Right;
@@ -45,17 +44,17 @@ struct RollWord {
     meaning: String,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(list_words).service(forget_word);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_words, forget_word);
 }
 
 /// List the words that imports no longer ask about.
 ///
 /// A decision about all rows of a cause with a word is remembered for the community's other files.
-#[utoipa::path(tag = "imports", operation_id = "list_words", params(InCommunity),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/words",
+    tag = "imports", operation_id = "list_words", params(InCommunity),
     responses((status = 200, description = "All words, oldest first", body = RollWords)))]
-#[get("/api/v1/communities/{community}/roll/words")]
-async fn list_words(call: Call, path: PathParams<InCommunity>) -> Answer {
+fn list_words(call: Call, path: PathParams<InCommunity>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::SeeImports)?;
         let rows = words::list(work, &within)?.into_iter();
@@ -68,18 +67,16 @@ async fn list_words(call: Call, path: PathParams<InCommunity>) -> Answer {
         });
         reply::json(200, &RollWords { words: words.collect() })
     })
-    .await
 }
 
 /// Forget the meaning of a word.
 ///
 /// Open and later imports ask about it again. For the chair and members.
-#[utoipa::path(tag = "imports", operation_id = "forget_word", params(OfWord), responses((status = 204, description = "Forgotten")))]
-#[delete("/api/v1/communities/{community}/roll/words/{word}")]
-async fn forget_word(call: Call, path: PathParams<OfWord>) -> Answer {
+#[utoipa::path(delete, path = "/api/v1/communities/{community}/roll/words/{word}",
+    tag = "imports", operation_id = "forget_word", params(OfWord), responses((status = 204, description = "Forgotten")))]
+fn forget_word(call: Call, path: PathParams<OfWord>) -> PendingAnswer {
     call.change_signed_in(NO_BODY, move |work, who| {
         let within = access::enter(work, who, &path.community, Right::ImportRoll)?;
         if words::forget(work, &within, &path.word)? { Ok(reply::nothing()) } else { Err(Code::NotFound.into()) }
     })
-    .await
 }

@@ -1,9 +1,7 @@
 //! Casting ballots and fetching their receipts.
 
-use actix_web::{get, post};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::super::body::{Body, LARGE};
 use super::super::super::call::{Answer, Call};
@@ -11,14 +9,15 @@ use super::super::super::failure::Failure;
 use super::super::super::page::PathParams;
 use super::super::super::problem::Code;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::InPoll;
 use crate::crypto::hash::Digest;
 use crate::election::ballot::Ballot;
 use crate::flows::casting::cast::{self, Incoming};
 use crate::flows::{Error, Refusal};
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(cast_ballot).service(find_receipt);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, cast_ballot, find_receipt);
 }
 
 /// An encrypted and signed ballot.
@@ -55,9 +54,9 @@ struct TheTracker {
 ///
 /// The response is sent once the ballot is permanently logged. Sending the same ballot again returns the same receipt.
 /// `Authorization: Bearer …` has to contain the session's token.
-#[utoipa::path(tag = "voting", security(()), params(InPoll), request_body = NewBallot,
+#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/ballots",
+    tag = "voting", security(()), params(InPoll), request_body = NewBallot,
     responses((status = 201, description = "Accepted and logged", body = Receipt)))]
-#[post("/api/v1/public/polls/{poll}/ballots")]
 async fn cast_ballot(call: Call, path: PathParams<InPoll>, body: Body<NewBallot, LARGE>) -> Answer {
     let done = async {
         let NewBallot { ballot, hints } = body.read()?;
@@ -81,9 +80,9 @@ async fn cast_ballot(call: Call, path: PathParams<InPoll>, body: Body<NewBallot,
 /// Get the receipt of a ballot.
 ///
 /// For voters who lost the response to their ballot.
-#[utoipa::path(tag = "voting", security(()), params(TheTracker),
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/receipts/{tracker}",
+    tag = "voting", security(()), params(TheTracker),
     responses((status = 200, description = "The receipt", body = Receipt)))]
-#[get("/api/v1/public/polls/{poll}/receipts/{tracker}")]
 async fn find_receipt(call: Call, path: PathParams<TheTracker>) -> Answer {
     let ready = call.ready_poll(&path.poll).await?;
     let tracker = path.tracker.replace('-', "+").replace('_', "/");

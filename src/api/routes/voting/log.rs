@@ -1,21 +1,20 @@
 //! The public log: its signed head, proofs and entries, and the public keys of tokens. Available during the voting; entries are
 //! then only hashes.
 
-use actix_web::get;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
-use super::super::super::call::{Answer, Call};
+use super::super::super::call::{Answer, Call, PendingAnswer};
 use super::super::super::cast_token::Jwk;
 use super::super::super::page::{Page, PageQuery, PathParams, QueryParams};
 use super::super::super::problem::Code;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::InPoll;
 use crate::flows::log;
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(show_checkpoint).service(prove_inclusion).service(prove_consistency).service(list_entries).service(list_keys);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, show_checkpoint, prove_inclusion, prove_consistency, list_entries, list_keys);
 }
 
 /// An entry of the log, and a size of the log.
@@ -75,9 +74,9 @@ struct Keys {
 /// Get the log's signed checkpoint.
 ///
 /// A signed note in the format C2SP tlog-checkpoint.
-#[utoipa::path(tag = "log", operation_id = "checkpoint", security(()), params(InPoll),
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/log/checkpoint",
+    tag = "log", operation_id = "checkpoint", security(()), params(InPoll),
     responses((status = 200, description = "A signed note", body = String, content_type = "text/plain")))]
-#[get("/api/v1/public/polls/{poll}/log/checkpoint")]
 async fn show_checkpoint(call: Call, path: PathParams<InPoll>) -> Answer {
     let ready = call.ready_poll(&path.poll).await?;
     call.query_public(move |work| {
@@ -90,38 +89,36 @@ async fn show_checkpoint(call: Call, path: PathParams<InPoll>) -> Answer {
 }
 
 /// Prove that an entry is in the log.
-#[utoipa::path(tag = "log", operation_id = "inclusion", security(()), params(InPoll, Place),
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/log/inclusion",
+    tag = "log", operation_id = "inclusion", security(()), params(InPoll, Place),
     responses((status = 200, description = "The proof", body = Proof)))]
-#[get("/api/v1/public/polls/{poll}/log/inclusion")]
-async fn prove_inclusion(call: Call, path: PathParams<InPoll>, place: QueryParams<Place>) -> Answer {
+fn prove_inclusion(call: Call, path: PathParams<InPoll>, place: QueryParams<Place>) -> PendingAnswer {
     call.query_public(move |work| {
         let (leaf, proof) = log::inclusion(work, &path.poll, place.index, place.size)?;
         let proof = proof.iter().map(ToString::to_string).collect();
         reply::json(200, &Proof { leaf: Some(leaf.to_string()), proof }).map(reply::for_good)
     })
-    .await
 }
 
 /// Prove that an older log is a prefix of a newer one.
-#[utoipa::path(tag = "log", operation_id = "consistency", security(()), params(InPoll, Lengths),
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/log/consistency",
+    tag = "log", operation_id = "consistency", security(()), params(InPoll, Lengths),
     responses((status = 200, description = "The proof", body = Proof)))]
-#[get("/api/v1/public/polls/{poll}/log/consistency")]
-async fn prove_consistency(call: Call, path: PathParams<InPoll>, lengths: QueryParams<Lengths>) -> Answer {
+fn prove_consistency(call: Call, path: PathParams<InPoll>, lengths: QueryParams<Lengths>) -> PendingAnswer {
     call.query_public(move |work| {
         let proof = log::consistency(work, &path.poll, lengths.old, lengths.size)?;
         let proof = Proof { leaf: None, proof: proof.iter().map(ToString::to_string).collect() };
         reply::json(200, &proof).map(reply::for_good)
     })
-    .await
 }
 
 /// List the log's entries.
 ///
 /// Until the voting has ended, only their hashes.
-#[utoipa::path(tag = "log", operation_id = "entries", security(()), params(InPoll, PageQuery),
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/log/entries",
+    tag = "log", operation_id = "entries", security(()), params(InPoll, PageQuery),
     responses((status = 200, description = "A page, oldest first", body = inline(Page<Entry>))))]
-#[get("/api/v1/public/polls/{poll}/log/entries")]
-async fn list_entries(call: Call, path: PathParams<InPoll>, page: QueryParams<PageQuery>) -> Answer {
+fn list_entries(call: Call, path: PathParams<InPoll>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_public(move |work| {
         let (rows, [after]) = (page.rows()?, page.after()?);
         let from: u64 = if after.is_empty() { 0 } else { after.parse().map_err(|_| Code::BadCursor)? };
@@ -133,12 +130,11 @@ async fn list_entries(call: Call, path: PathParams<InPoll>, page: QueryParams<Pa
         // Entries are added, and their content appears once the voting ends.
         reply::json(200, &page).map(reply::as_it_is_now)
     })
-    .await
 }
 
 /// Get the public keys for checking tokens.
-#[utoipa::path(tag = "log", operation_id = "keys", security(()), responses((status = 200, description = "A key set (RFC 7517)", body = Keys)))]
-#[get("/.well-known/jwks.json")]
+#[utoipa::path(get, path = "/.well-known/jwks.json",
+    tag = "log", operation_id = "keys", security(()), responses((status = 200, description = "A key set (RFC 7517)", body = Keys)))]
 async fn list_keys(call: Call) -> Answer {
     let keys = Keys { keys: call.service().tokens().jwks() };
     Ok(reply::send(reply::for_a_minute(reply::json(200, &keys).map_err(|failure| call.problem(failure))?)))

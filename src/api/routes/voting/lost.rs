@@ -1,20 +1,19 @@
 //! Receipts of ballots that were lost when the service was restored from a backup.
 
-use actix_web::post;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::super::body::Body;
 use super::super::super::call::{Answer, Call};
 use super::super::super::page::PathParams;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::InPoll;
 use crate::flows::Context;
 use crate::flows::log::lost_receipts::{self, LoggedReceipt};
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(hand_in_receipt);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, hand_in_receipt);
 }
 
 /// A receipt whose ballot the log does not have.
@@ -38,9 +37,9 @@ struct LostReceipt {
 ///
 /// After a backup was restored. The log and the record then show that this voter had voted; the choices cannot be brought back.
 /// The same receipt again gets the same entry.
-#[utoipa::path(tag = "voting", security(()), params(InPoll), request_body = NewLostReceipt,
+#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/lost-receipts",
+    tag = "voting", security(()), params(InPoll), request_body = NewLostReceipt,
     responses((status = 201, description = "Logged", body = LostReceipt)))]
-#[post("/api/v1/public/polls/{poll}/lost-receipts")]
 async fn hand_in_receipt(call: Call, path: PathParams<InPoll>, body: Body<NewLostReceipt>) -> Answer {
     let NewLostReceipt { receipt } = body.read().map_err(|failure| call.problem(failure))?;
     let ready = call.ready_poll(&path.poll).await?;

@@ -40,7 +40,6 @@ mod void;
 mod witness;
 
 use serde::Deserialize;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 pub(super) use turnout::Counted;
 
@@ -52,15 +51,17 @@ struct InPoll {
     poll: String,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    ballots::routes(config);
-    sessions::routes(config);
-    log::routes(config);
-    turnout::routes(config);
-    void::routes(config);
-    lost::routes(config);
-    witness::routes(config);
-    remote::routes(config);
-    official::routes(config);
-    reminders::routes(config);
+use super::super::router::Router;
+
+pub(super) fn routes(router: &mut Router) {
+    ballots::routes(router);
+    sessions::routes(router);
+    log::routes(router);
+    turnout::routes(router);
+    void::routes(router);
+    lost::routes(router);
+    witness::routes(router);
+    remote::routes(router);
+    official::routes(router);
+    reminders::routes(router);
 }

@@ -1,9 +1,7 @@
 //! Identifying voters through a real-name service, and that service's reports.
 
-use actix_web::post;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 use zeroize::Zeroizing;
 
 use super::super::super::body::Body;
@@ -12,14 +10,15 @@ use super::super::super::clock::rfc3339;
 use super::super::super::page::PathParams;
 use super::super::super::problem::Code;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::super::signature::Signed;
 use super::InPoll;
 use super::sessions::TheSession;
 use crate::flows::Refusal;
 use crate::flows::casting::official::{self, IdentifiedPerson};
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(refer_to_service).service(report_person);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, refer_to_service, report_person);
 }
 
 /// The page of the real-name service.
@@ -52,9 +51,9 @@ struct SeenPerson {
 ///
 /// Returns the URL that the voter opens. The page then requests its token until it gets one. A new request makes the previous URL
 /// invalid.
-#[utoipa::path(tag = "voting", operation_id = "refer", security(()), params(InPoll), request_body = TheSession,
+#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/cast-sessions/official",
+    tag = "voting", operation_id = "refer", security(()), params(InPoll), request_body = TheSession,
     responses((status = 201, description = "Where to send the voter", body = Referred)))]
-#[post("/api/v1/public/polls/{poll}/cast-sessions/official")]
 async fn refer_to_service(call: Call, path: PathParams<InPoll>, body: Body<TheSession>) -> Answer {
     let TheSession { session } = body.read().map_err(|failure| call.problem(failure))?;
     let ready = call.ready_poll(&path.poll).await?;
@@ -73,12 +72,12 @@ async fn refer_to_service(call: Call, path: PathParams<InPoll>, body: Body<TheSe
 /// For the operator's bridge to that service. The request is signed: HMAC-SHA-256, hexadecimal, of
 /// `yepiao/identity/v1|confirm|SECONDS|BODY` under a key shared with this service. A report can be sent twice. The reply does not
 /// reveal whether the person was the voter.
-#[utoipa::path(tag = "voting", operation_id = "report", security(()), request_body = SeenPerson,
+#[utoipa::path(post, path = "/api/v1/identity/confirmations",
+    tag = "voting", operation_id = "report", security(()), request_body = SeenPerson,
     params(("Yepiao-Timestamp" = i64, Header, description = "Seconds since 1970; at most five minutes off"),
         ("Yepiao-Key" = String, Header, description = "Name of the key"),
         ("Yepiao-Signature" = String, Header, description = "The signature")),
     responses((status = 204, description = "Recorded")))]
-#[post("/api/v1/identity/confirmations")]
 async fn report_person(call: Call, body: Body<SeenPerson>) -> Answer {
     let bytes = body.whole().map_err(|code| call.problem(code.into()))?;
     let signed = Signed::new(|name| call.header(name), &bytes);

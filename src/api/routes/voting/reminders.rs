@@ -1,15 +1,14 @@
 //! Reminders by SMS (催票).
 
-use actix_web::{get, post};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::super::body::Body;
-use super::super::super::call::{Answer, Call};
+use super::super::super::call::{Answer, Call, PendingAnswer};
 use super::super::super::clock::rfc3339;
 use super::super::super::page::PathParams;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::polls::OfPoll;
 use super::InPoll;
 use super::sessions::TheSession;
@@ -58,16 +57,16 @@ struct ReminderSummary {
     stairs: Vec<StairReminder>,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(request_reminder).service(remind_stair).service(list_reminders);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, request_reminder, remind_stair, list_reminders);
 }
 
 /// Ask for a reminder by SMS.
 ///
 /// It is sent once, about two days before the end, and later if less than four days are left. No second factor is needed.
-#[utoipa::path(tag = "voting", security(()), params(InPoll), request_body = TheSession,
+#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/cast-sessions/reminder",
+    tag = "voting", security(()), params(InPoll), request_body = TheSession,
     responses((status = 200, description = "Planned", body = VoterReminder)))]
-#[post("/api/v1/public/polls/{poll}/cast-sessions/reminder")]
 async fn request_reminder(call: Call, path: PathParams<InPoll>, body: Body<TheSession>) -> Answer {
     let TheSession { session } = body.read().map_err(|failure| call.problem(failure))?;
     let ready = call.ready_poll(&path.poll).await?;
@@ -78,28 +77,26 @@ async fn request_reminder(call: Call, path: PathParams<InPoll>, body: Body<TheSe
 /// Remind the voters of a stair who have not voted.
 ///
 /// At most every three days; between 21:00 and 08:00 the messages wait. The reply does not say who gets one. For the chair.
-#[utoipa::path(tag = "voting", params(OfPoll), request_body = NewStairReminder,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/reminders",
+    tag = "voting", params(OfPoll), request_body = NewStairReminder,
     responses((status = 202, description = "Queued", body = StairReminder)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/reminders")]
-async fn remind_stair(call: Call, path: PathParams<OfPoll>, body: Body<NewStairReminder>) -> Answer {
+fn remind_stair(call: Call, path: PathParams<OfPoll>, body: Body<NewStairReminder>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Conduct)?;
         let poll = polls::lock(work, &within, &path.poll)?;
         let NewStairReminder { building, stair } = body.read()?;
         reply::json(202, &StairReminder::from(reminders::remind_stair(work, &within, &poll, (building, stair))?))
     })
-    .await
 }
 
 /// List the reminders of stairs, and count those that voters asked for.
-#[utoipa::path(tag = "voting", params(OfPoll), responses((status = 200, description = "The reminders", body = ReminderSummary)))]
-#[get("/api/v1/communities/{community}/polls/{poll}/reminders")]
-async fn list_reminders(call: Call, path: PathParams<OfPoll>) -> Answer {
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/reminders",
+    tag = "voting", params(OfPoll), responses((status = 200, description = "The reminders", body = ReminderSummary)))]
+fn list_reminders(call: Call, path: PathParams<OfPoll>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::SeeTurnout)?;
         let poll = polls::load(work, &within, &path.poll)?;
         let (requested, stairs) = reminders::summarise(work, &within, &poll)?;
         reply::json(200, &ReminderSummary { requested, stairs: stairs.into_iter().map(StairReminder::from).collect() })
     })
-    .await
 }

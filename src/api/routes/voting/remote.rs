@@ -1,20 +1,19 @@
 //! Voting for owners who live elsewhere: exchanges the serial sent by SMS for the credential. The page is the same for all polls,
 //! because the serial identifies the poll.
 
-use actix_web::post;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 use zeroize::Zeroizing;
 
 use super::super::super::body::Body;
 use super::super::super::call::{Answer, Call};
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::sessions::CodeSent;
 use crate::flows::casting::remote::{self, CodeEntry};
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(request_code).service(release_credential);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, request_code, release_credential);
 }
 
 /// A slip sent by SMS.
@@ -60,9 +59,9 @@ struct Released {
 /// Send a code for a slip that came by SMS.
 ///
 /// It goes to the phone to which the slip was sent. The serial of a printed slip is refused like one that does not exist.
-#[utoipa::path(tag = "voting", operation_id = "ask_for_code", security(()), request_body = SentSlip,
+#[utoipa::path(post, path = "/api/v1/public/sent-slips/code",
+    tag = "voting", operation_id = "ask_for_code", security(()), request_body = SentSlip,
     responses((status = 201, description = "Sent", body = CodeSent)))]
-#[post("/api/v1/public/sent-slips/code")]
 async fn request_code(call: Call, body: Body<SentSlip>) -> Answer {
     call.attempt()?;
     let SentSlip { serial } = body.read().map_err(|failure| call.problem(failure))?;
@@ -73,9 +72,9 @@ async fn request_code(call: Call, body: Body<SentSlip>) -> Answer {
 /// Release the credential of a slip that came by SMS.
 ///
 /// Requires the serial, the code and the last four characters of the ID number. Each release is logged.
-#[utoipa::path(tag = "voting", operation_id = "release", security(()), request_body = ReleaseAsked,
+#[utoipa::path(post, path = "/api/v1/public/sent-slips/release",
+    tag = "voting", operation_id = "release", security(()), request_body = ReleaseAsked,
     responses((status = 200, description = "Released", body = Released)))]
-#[post("/api/v1/public/sent-slips/release")]
 async fn release_credential(call: Call, body: Body<ReleaseAsked>) -> Answer {
     call.attempt()?;
     let ReleaseAsked { serial, challenge, code, last_four } = body.read().map_err(|failure| call.problem(failure))?;

@@ -1,9 +1,7 @@
 //! Voting sessions, from the slip to the token with which a ballot is cast.
 
-use actix_web::post;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 use zeroize::Zeroizing;
 
 use super::super::super::body::Body;
@@ -13,6 +11,7 @@ use super::super::super::failure::Failure;
 use super::super::super::page::PathParams;
 use super::super::super::problem::{Code, refusal_code};
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::InPoll;
 use crate::crypto::hash::Digest;
 use crate::crypto::proof::Proof;
@@ -23,8 +22,8 @@ use crate::flows::casting::{self, factor, session};
 use crate::flows::codes::SentCode;
 use crate::flows::log::level_word;
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(create_challenge).service(begin_session).service(send_code).service(confirm_code).service(renew_token);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, create_challenge, begin_session, send_code, confirm_code, renew_token);
 }
 
 /// A nonce for one proof of possession.
@@ -239,9 +238,9 @@ fn token(call: &Call, poll: &str, voter: IdentifiedVoter) -> Answer {
 /// Get a nonce for a proof of possession.
 ///
 /// It can be used once, within two minutes.
-#[utoipa::path(tag = "voting", operation_id = "ask_challenge", security(()), params(InPoll),
+#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/challenges",
+    tag = "voting", operation_id = "ask_challenge", security(()), params(InPoll),
     responses((status = 201, description = "A nonce", body = Challenge)))]
-#[post("/api/v1/public/polls/{poll}/challenges")]
 async fn create_challenge(call: Call, path: PathParams<InPoll>) -> Answer {
     let ready = call.ready_poll(&path.poll).await?;
     call.query_public(move |work| {
@@ -254,9 +253,9 @@ async fn create_challenge(call: Call, path: PathParams<InPoll>) -> Answer {
 /// Begin a voting session.
 ///
 /// Requires the slip's serial and a proof of possession of its credential.
-#[utoipa::path(tag = "voting", operation_id = "begin", security(()), params(InPoll), request_body = NewSession,
+#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/cast-sessions",
+    tag = "voting", operation_id = "begin", security(()), params(InPoll), request_body = NewSession,
     responses((status = 201, description = "Started", body = Session)))]
-#[post("/api/v1/public/polls/{poll}/cast-sessions")]
 async fn begin_session(call: Call, path: PathParams<InPoll>, body: Body<NewSession>) -> Answer {
     let NewSession { credential, serial, nonce, proof, release } = body.read().map_err(|failure| call.problem(failure))?;
     let claim = claim(&call, &credential, nonce, &proof).map_err(|failure| call.problem(failure))?;
@@ -299,9 +298,9 @@ async fn begin_session(call: Call, path: PathParams<InPoll>, body: Body<NewSessi
 }
 
 /// Send a code to the phone number on the roll.
-#[utoipa::path(tag = "voting", security(()), params(InPoll), request_body = TheSession,
+#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/cast-sessions/code",
+    tag = "voting", security(()), params(InPoll), request_body = TheSession,
     responses((status = 201, description = "Sent", body = CodeSent)))]
-#[post("/api/v1/public/polls/{poll}/cast-sessions/code")]
 async fn send_code(call: Call, path: PathParams<InPoll>, body: Body<TheSession>) -> Answer {
     let TheSession { session } = body.read().map_err(|failure| call.problem(failure))?;
     let ready = call.ready_poll(&path.poll).await?;
@@ -312,9 +311,9 @@ async fn send_code(call: Call, path: PathParams<InPoll>, body: Body<TheSession>)
 /// Confirm the voter by the second factor.
 ///
 /// Either the code that was sent or, where the rule set allows it, the last four characters of the ID number. Returns a token.
-#[utoipa::path(tag = "voting", operation_id = "confirm", security(()), params(InPoll), request_body = SecondFactor,
+#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/cast-sessions/confirm",
+    tag = "voting", operation_id = "confirm", security(()), params(InPoll), request_body = SecondFactor,
     responses((status = 200, description = "Recognised", body = CastToken)))]
-#[post("/api/v1/public/polls/{poll}/cast-sessions/confirm")]
 async fn confirm_code(call: Call, path: PathParams<InPoll>, body: Body<SecondFactor>) -> Answer {
     let SecondFactor { session, level, challenge, typed } = body.read().map_err(|failure| call.problem(failure))?;
     let ready = call.ready_poll(&path.poll).await?;
@@ -332,9 +331,9 @@ async fn confirm_code(call: Call, path: PathParams<InPoll>, body: Body<SecondFac
 /// Get or renew a voting token.
 ///
 /// Requires a new proof of possession. Also returns the first token after a witness has confirmed the session.
-#[utoipa::path(tag = "voting", operation_id = "renew", security(()), params(InPoll), request_body = Renewal,
+#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/cast-sessions/token",
+    tag = "voting", operation_id = "renew", security(()), params(InPoll), request_body = Renewal,
     responses((status = 200, description = "Renewed", body = CastToken)))]
-#[post("/api/v1/public/polls/{poll}/cast-sessions/token")]
 async fn renew_token(call: Call, path: PathParams<InPoll>, body: Body<Renewal>) -> Answer {
     let Renewal { session, credential, nonce, proof } = body.read().map_err(|failure| call.problem(failure))?;
     let claim = claim(&call, &credential, nonce, &proof).map_err(|failure| call.problem(failure))?;

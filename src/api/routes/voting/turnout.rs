@@ -1,13 +1,12 @@
 //! Turnout: people and area, never choices.
 
-use actix_web::get;
 use serde::Serialize;
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
-use super::super::super::call::{Answer, Call};
+use super::super::super::call::{Answer, Call, PendingAnswer};
 use super::super::super::page::PathParams;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::polls::OfPoll;
 use super::InPoll;
 use crate::election::weight::Weight;
@@ -15,8 +14,8 @@ use crate::flows::casting::turnout::{self, Turnout};
 use crate::flows::roles::Right;
 use crate::flows::{access, log};
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(show_turnout).service(count_by_stair);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, show_turnout, count_by_stair);
 }
 
 /// A number of people and their area in 0.01 m².
@@ -73,9 +72,9 @@ struct Stairs {
 }
 
 /// Get the turnout of a poll in people and area.
-#[utoipa::path(tag = "voting", operation_id = "public", security(()), params(InPoll),
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/turnout",
+    tag = "voting", operation_id = "public", security(()), params(InPoll),
     responses((status = 200, description = "The turnout so far", body = OfAll)))]
-#[get("/api/v1/public/polls/{poll}/turnout")]
 async fn show_turnout(call: Call, path: PathParams<InPoll>) -> Answer {
     let ready = call.ready_poll(&path.poll).await?;
     call.query_public(move |work| {
@@ -89,9 +88,9 @@ async fn show_turnout(call: Call, path: PathParams<InPoll>) -> Answer {
 /// Get turnout and delivered slips by building and stair.
 ///
 /// Canvassers get only their assigned buildings.
-#[utoipa::path(tag = "voting", operation_id = "by_stair", params(OfPoll), responses((status = 200, description = "The turnout so far", body = Stairs)))]
-#[get("/api/v1/communities/{community}/polls/{poll}/turnout")]
-async fn count_by_stair(call: Call, path: PathParams<OfPoll>) -> Answer {
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/turnout",
+    tag = "voting", operation_id = "by_stair", params(OfPoll), responses((status = 200, description = "The turnout so far", body = Stairs)))]
+fn count_by_stair(call: Call, path: PathParams<OfPoll>) -> PendingAnswer {
     call.query_signed_in(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::SeeTurnout)?;
         let stairs = turnout::by_stair(work, &within, &path.poll)?.into_iter();
@@ -101,5 +100,4 @@ async fn count_by_stair(call: Call, path: PathParams<OfPoll>) -> Answer {
         });
         reply::json(200, &Stairs { stairs: stairs.collect() })
     })
-    .await
 }

@@ -1,14 +1,13 @@
 //! Voiding a ballot by decision.
 
-use actix_web::post;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::super::body::Body;
-use super::super::super::call::{Answer, Call};
+use super::super::super::call::{Call, PendingAnswer};
 use super::super::super::page::PathParams;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use crate::flows::casting::void;
 use crate::flows::roles::Right;
 use crate::flows::{access, polls};
@@ -41,22 +40,21 @@ struct Voided {
     index: u64,
 }
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(void_ballot);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, void_ballot);
 }
 
 /// Void a ballot that its voter did not cast (作废).
 ///
 /// The decision is recorded in the public log. The voter can vote again until the voting ends. For the chair.
-#[utoipa::path(tag = "voting", operation_id = "take_out", params(BallotOf), request_body = Voiding,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/void-ballot",
+    tag = "voting", operation_id = "take_out", params(BallotOf), request_body = Voiding,
     responses((status = 200, description = "Voided", body = Voided)))]
-#[post("/api/v1/communities/{community}/polls/{poll}/voters/{number}/void-ballot")]
-async fn void_ballot(call: Call, path: PathParams<BallotOf>, body: Body<Voiding>) -> Answer {
+fn void_ballot(call: Call, path: PathParams<BallotOf>, body: Body<Voiding>) -> PendingAnswer {
     call.change_signed_in(body.raw(), move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Conduct)?;
         let poll = polls::load(work, &within, &path.poll)?;
         let index = void::void(work, &within, &poll, path.number, &body.read()?.reason)?;
         reply::json(200, &Voided { index })
     })
-    .await
 }

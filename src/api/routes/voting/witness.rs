@@ -1,22 +1,21 @@
 //! A teller or canvasser confirms a voter's identity.
 
-use actix_web::post;
 use serde::Deserialize;
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
 use super::super::super::body::Body;
 use super::super::super::call::{Answer, Call};
 use super::super::super::failure::Failure;
 use super::super::super::page::PathParams;
 use super::super::super::reply;
+use super::super::super::router::{Router, add_routes};
 use super::super::polls::OfPoll;
 use crate::flows::access;
 use crate::flows::casting::factor;
 use crate::flows::roles::Right;
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(attest_voter);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, attest_voter);
 }
 
 /// The slip's serial, and the digits on the voter's page.
@@ -33,9 +32,9 @@ struct Attestation {
 /// Confirm a voter's identity.
 ///
 /// For tellers and canvassers, after they have looked at the voter's identity document.
-#[utoipa::path(tag = "voting", operation_id = "attest", params(OfPoll), request_body = Attestation,
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/attestations",
+    tag = "voting", operation_id = "attest", params(OfPoll), request_body = Attestation,
     responses((status = 204, description = "The voter's page can go on")))]
-#[post("/api/v1/communities/{community}/polls/{poll}/attestations")]
 async fn attest_voter(call: Call, path: PathParams<OfPoll>, body: Body<Attestation>) -> Answer {
     let done = call.change_signed_in_value(move |work, who| {
         let within = access::enter(work, who, &path.community, Right::Attest)?;

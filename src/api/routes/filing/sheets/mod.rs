@@ -6,11 +6,10 @@ mod layout;
 mod proceedings;
 mod result;
 
-use actix_web::get;
 use serde::Deserialize;
 use utoipa::ToSchema;
-use utoipa_actix_web::service_config::ServiceConfig;
 
+use super::super::super::router::{Router, add_routes};
 use crate::api::call::{Answer, Call};
 use crate::api::page::PathParams;
 use crate::api::reply;
@@ -23,8 +22,8 @@ use crate::flows::{Context, Error, communities};
 use crate::store::Millis;
 use layout::Sheet;
 
-pub(super) fn routes(config: &mut ServiceConfig<'_>) {
-    config.service(print_sheet);
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, print_sheet);
 }
 
 /// Writes a sheet.
@@ -112,9 +111,9 @@ struct OfSheet {
 ///
 /// The forms are not for auditors, `boxes` and `summary` (汇总表) not for canvassers; the others are for chair, members and
 /// supervisor. `details` (明细表) says who took part, so it is recorded in the audit log.
-#[utoipa::path(tag = "filing", params(OfSheet),
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/sheets/{sheet}",
+    tag = "filing", params(OfSheet),
     responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
-#[get("/api/v1/communities/{community}/polls/{poll}/sheets/{sheet}")]
 async fn print_sheet(call: Call, path: PathParams<OfSheet>) -> Answer {
     let (right, write): (Right, Writer) = match path.sheet {
         SheetName::ProxyForm => (Right::SeeMandates, |_, source| Ok(forms::write_proxy(source))),

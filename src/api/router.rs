@@ -1,0 +1,154 @@
+//! Collects routes, and adds them to the server and to the OpenAPI document.
+//!
+//! Handlers are boxed here, so that actix's service types are compiled once. With its `#[get]` they are compiled for each route.
+
+use std::future::Future;
+use std::pin::Pin;
+use std::rc::Rc;
+
+use actix_web::dev::Payload;
+use actix_web::http::Method;
+use actix_web::{FromRequest, Handler, HttpRequest, HttpResponse, Resource, guard, web};
+use utoipa::openapi::{HttpMethod, OpenApi};
+use utoipa_actix_web::OpenApiFactory;
+
+use super::call::Answer;
+
+/// Adds handlers to a [`Router`], with the method and path of their `#[utoipa::path]`.
+macro_rules! add_routes {
+    ($router:expr, $($handler:ident),+ $(,)?) => {
+        // utoipa describes the function `name` in a type `__path_name`.
+        pastey::paste! { $($router.add(&[<__path_ $handler>], $handler);)+ }
+    };
+}
+pub(super) use add_routes;
+
+/// actix tries routes in order, each with a regular expression. These prefixes are matched once for all routes below them. The
+/// voters' routes come first, because they get the most requests per minute; a prefix comes before a shorter one that it extends.
+const PREFIXES: [&str; 3] =
+    ["/api/v1/public/polls/{poll}", "/api/v1/communities/{community}/polls/{poll}", "/api/v1/communities/{community}"];
+
+type BoxedHandler = Rc<dyn Fn(HttpRequest, Payload) -> Pin<Box<dyn Future<Output = actix_web::Result<HttpResponse>>>>>;
+
+struct Route {
+    method: Method,
+    path: String,
+    handler: BoxedHandler,
+}
+
+/// Routes in the order in which they were added. Of two that match a request, the first gets it.
+#[derive(Default)]
+pub(super) struct Router {
+    routes: Vec<Route>,
+    descriptions: Vec<&'static dyn OpenApiFactory>,
+}
+
+impl Router {
+    /// Adds a route of the OpenAPI document. Called by [`add_routes`].
+    pub(super) fn add<D, Args>(&mut self, description: &'static D, handler: impl Handler<Args, Output = Answer>)
+    where
+        D: utoipa::Path + OpenApiFactory,
+        Args: FromRequest + 'static,
+    {
+        self.descriptions.push(description);
+        self.add_methods(&D::methods(), &D::path(), &box_handler(handler));
+    }
+
+    /// Adds a route that the OpenAPI document does not describe.
+    pub(super) fn add_undocumented<Args>(&mut self, method: Method, path: &str, handler: impl Handler<Args, Output = Answer>)
+    where
+        Args: FromRequest + 'static,
+    {
+        self.routes.push(Route { method, path: path.to_owned(), handler: box_handler(handler) });
+    }
+
+    fn add_methods(&mut self, methods: &[HttpMethod], path: &str, handler: &BoxedHandler) {
+        let route = |method| Route { method: convert_method(method), path: path.to_owned(), handler: handler.clone() };
+        self.routes.extend(methods.iter().map(route));
+    }
+
+    /// Returns `document` with the paths and schemas of the routes.
+    pub(super) fn describe(&self, mut document: OpenApi) -> OpenApi {
+        let mut schemas = Vec::new();
+        for description in &self.descriptions {
+            document.paths.merge(description.paths());
+            description.schemas(&mut schemas);
+        }
+        document.components.get_or_insert_default().schemas.extend(schemas);
+        document
+    }
+
+    /// Adds the routes to a server.
+    pub(super) fn mount(mut self, config: &mut web::ServiceConfig) {
+        for prefix in PREFIXES {
+            let below = self.routes.extract_if(.., |route| route.path.starts_with(prefix));
+            config.service(web::scope(prefix).service(below.map(|route| route.into_resource(prefix)).collect::<Vec<_>>()));
+        }
+        for route in self.routes {
+            config.service(route.into_resource(""));
+        }
+    }
+}
+
+impl Route {
+    fn into_resource(self, prefix: &str) -> Resource {
+        let Self { method, path, handler } = self;
+        web::resource(path.trim_start_matches(prefix))
+            .guard(guard::Method(method))
+            .to(move |request: HttpRequest, payload: web::Payload| handler(request, payload.into_inner()))
+    }
+}
+
+fn box_handler<Args: FromRequest + 'static>(handler: impl Handler<Args, Output = Answer>) -> BoxedHandler {
+    Rc::new(move |request, mut payload| {
+        let handler = handler.clone();
+        Box::pin(async move {
+            let arguments = Args::from_request(&request, &mut payload).await.map_err(Into::into)?;
+            Ok(handler.call(arguments).await?)
+        })
+    })
+}
+
+const fn convert_method(method: &HttpMethod) -> Method {
+    match method {
+        HttpMethod::Get => Method::GET,
+        HttpMethod::Post => Method::POST,
+        HttpMethod::Put => Method::PUT,
+        HttpMethod::Delete => Method::DELETE,
+        HttpMethod::Options => Method::OPTIONS,
+        HttpMethod::Head => Method::HEAD,
+        HttpMethod::Patch => Method::PATCH,
+        HttpMethod::Trace => Method::TRACE,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use actix_web::App;
+    use actix_web::test::{TestRequest, call_and_read_body, init_service};
+
+    use super::*;
+
+    /// A request that matches a prefix is not offered to later routes, so a route could be hidden by one.
+    #[test]
+    fn every_route_is_reached_with_all_its_parameters() {
+        let all: Vec<_> = super::super::routes::collect().routes.into_iter().map(|route| (route.method, route.path)).collect();
+        let mut router = Router::default();
+        for (index, (method, path)) in all.iter().enumerate() {
+            router.add_undocumented(method.clone(), path, move |request: HttpRequest| async move {
+                let fill = |path: String, (name, value)| path.replace(&format!("{{{name}}}"), value);
+                let pattern = request.match_pattern().unwrap();
+                let filled = request.match_info().iter().fold(pattern.clone(), fill);
+                Ok(HttpResponse::Ok().body(format!("{index} {pattern} {filled}")))
+            });
+        }
+        actix_web::rt::System::new().block_on(async {
+            let app = init_service(App::new().configure(|config| router.mount(config))).await;
+            for (index, (method, path)) in all.iter().enumerate() {
+                let address = path.replace('{', "some-").replace('}', "");
+                let request = TestRequest::with_uri(&address).method(method.clone()).to_request();
+                assert_eq!(call_and_read_body(&app, request).await, format!("{index} {path} {address}"));
+            }
+        });
+    }
+}
