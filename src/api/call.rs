@@ -262,18 +262,16 @@ impl Call {
     }
 
     async fn change(&self, body: Bytes, work: CallerFlow<Reply>) -> Result<Traced, Problem> {
-        let session = self.session();
         let key = self.key.clone();
         let method = self.request.method().to_string();
         let path = self.request.path().to_owned();
         self.run(
             true,
-            Box::new(move |inner| {
-                let (who, _) = access::signed_in(inner, session.as_ref().map_err(|code| *code)?)?;
+            self.authenticate(Box::new(move |inner, who| {
                 let asked = key.as_ref().map_err(|code| *code)?.as_ref();
-                let asked = asked.map(|key| RepeatableRequest::new(&who, key, &[method.as_bytes(), path.as_bytes(), &body]));
-                once_asked(inner, asked.as_ref(), |inner| work(inner, &who).map(Ok))
-            }),
+                let asked = asked.map(|key| RepeatableRequest::new(who, key, &[method.as_bytes(), path.as_bytes(), &body]));
+                once_asked(inner, asked.as_ref(), |inner| work(inner, who).map(Ok))
+            })),
         )
         .await
     }

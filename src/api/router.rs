@@ -23,8 +23,8 @@ macro_rules! add_routes {
 }
 pub(super) use add_routes;
 
-/// actix tries routes in order, each with a regular expression. These prefixes are matched once for all routes below them. The
-/// voters' routes come first, because they get the most requests per minute; a prefix comes before a shorter one that it extends.
+/// actix tries routes in order, each with a regular expression. These prefixes are matched once for all routes below them.
+/// The first prefix that matches gets the request, so longer ones come first. The voters' prefix gets the most requests.
 const PREFIXES: [&str; 3] =
     ["/api/v1/public/polls/{poll}", "/api/v1/communities/{community}/polls/{poll}", "/api/v1/communities/{community}"];
 
@@ -36,7 +36,7 @@ struct Route {
     handler: BoxedHandler,
 }
 
-/// Routes in the order in which they were added. Of two that match a request, the first gets it.
+/// A list of routes. Those below [`PREFIXES`] are tried first. Within each group, routes keep the order in which they were added.
 #[derive(Default)]
 pub(super) struct Router {
     routes: Vec<Route>,
