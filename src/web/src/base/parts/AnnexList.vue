@@ -1,0 +1,53 @@
+<script setup lang="ts">
+/**
+ * Annexes to open. Each opens in a tab of its own, so that a ballot stays as it is. WeChat has no tabs: there the way back loads the page
+ * again, which finds the choices in the tab's storage.
+ */
+import { ChevronRight, FileText } from 'lucide';
+import { ref } from 'vue';
+import { said } from '../../audit/said.ts';
+import { annexPath, type Annex } from '../annex.ts';
+import { size } from '../figures.ts';
+import { say } from '../lang.ts';
+import '../styles/annexes.css';
+import AppIcon from './AppIcon.vue';
+
+const {
+  poll,
+  annexes = [],
+  pending = false,
+} = defineProps<{
+  /** The poll's id. */
+  poll: string;
+  annexes?: readonly Annex[] | undefined;
+  /** The meeting is not announced yet, so nobody but the staff can open them. */
+  pending?: boolean;
+}>();
+const T = {
+  annex: said('附件', 'Annex'),
+  pending: said('会议公告发布后可以打开', 'opens once the meeting is announced'),
+  inWeChat: said('微信里打不开的，请长按下面的网址，复制到手机浏览器里打开。', 'If WeChat does not open it, press and hold this address and copy it into the phone’s browser.'),
+};
+const isWeChat = navigator.userAgent.includes('MicroMessenger');
+const { origin } = location;
+/** The digest of the annex that was tapped last. WeChat on Android shows no PDF and stays on this page. */
+const tapped = ref('');
+</script>
+
+<template>
+  <ul v-if="annexes.length > 0" class="annexes">
+    <li v-for="annex in annexes" :key="annex.sha256">
+      <component :is="pending ? 'div' : 'a'" class="annex" v-bind="pending ? {} : { href: annexPath(poll, annex), target: '_blank', rel: 'noopener' }" @click="tapped = annex.sha256">
+        <span class="tile"><AppIcon :icon="FileText" /></span>
+        <span class="grow">
+          <strong lang="zh-CN">{{ annex.title }}</strong><br />
+          <span class="soft">{{ say(T.annex) }} · {{ pending ? say(T.pending) : size(annex.bytes) }}</span>
+        </span>
+        <AppIcon v-if="!pending" :icon="ChevronRight" />
+      </component>
+      <p v-if="isWeChat && !pending && tapped === annex.sha256" class="small soft" role="status">
+        {{ say(T.inWeChat) }} <span class="annex-address">{{ origin + annexPath(poll, annex) }}</span>
+      </p>
+    </li>
+  </ul>
+</template>
