@@ -1,0 +1,58 @@
+/** Offers compared point by point, and whether a point has room to stand side by side. */
+import { said, type Said } from '../audit/said.ts';
+import type { Annex } from './annex.ts';
+import { money } from './money.ts';
+
+export interface Offer {
+  readonly name: string;
+  /** One text for each column. */
+  readonly cells: readonly string[];
+  /** In fen. */
+  readonly amount?: number | undefined;
+  readonly annexes?: readonly Annex[] | undefined;
+}
+
+/** One thing by which offers are compared. */
+export interface Point {
+  readonly name: Said;
+  /** One for each offer. */
+  readonly values: readonly Said[];
+  readonly isMoney: boolean;
+}
+
+export const AMOUNT = said('金额', 'Amount');
+export const OWN_SHARE = said('您家预计分摊', 'Your estimated share');
+export const ESTIMATE = said(
+  '分摊是按面积估算的，实际金额以维修资金管理部门核定的为准。',
+  'Shares are estimates by area. The fund’s office debits by its own books.',
+);
+const NOT_GIVEN = said('未写明', 'not stated');
+
+/** Money first, then the columns. A point that no offer says anything about is left out. `shares` are the reader's, by offer. */
+export function listPoints(columns: readonly string[], offers: readonly Offer[], shares: readonly (number | undefined)[] = []): Point[] {
+  const inMoney = (fen: number | undefined): Said | undefined => (fen === undefined ? undefined : money(fen));
+  const asWritten = (text = ''): Said | undefined => (text.trim() === '' ? undefined : said(text, text));
+  return [
+    { name: AMOUNT, isMoney: true, values: offers.map(({ amount }) => inMoney(amount)) },
+    { name: OWN_SHARE, isMoney: true, values: offers.map((_, index) => inMoney(shares[index])) },
+    ...columns.map((name, index) => ({ name: said(name, name), isMoney: false, values: offers.map(({ cells }) => asWritten(cells[index])) })),
+  ]
+    .filter(({ values }) => values.some(Boolean))
+    .map((point) => ({ ...point, values: point.values.map((value) => value ?? NOT_GIVEN) }));
+}
+
+/** Widths are in em: a Chinese character is one wide. */
+const [MIN_WIDTH, PADDING, NARROW_SIGN] = [4, 0.45, 0.55];
+const MAX_LINES = 6;
+/** Figures and Latin words, within which a line must not break. */
+const UNBROKEN = /[!-.0-~]+/g;
+
+const measure = (text: string): number => text.length - (text.match(/[ -~]/g)?.length ?? 0) * (1 - NARROW_SIGN);
+
+/** Whether these texts can be read in equal columns that are `width` em wide together. */
+export function fitAbreast(texts: readonly string[], width: number): boolean {
+  const column = width / texts.length - PADDING;
+  const countLines = (text: string): number => text.split('\n').reduce((lines, line) => lines + Math.max(1, Math.ceil(measure(line) / Math.floor(column))), 0);
+  const breaksFigure = (text: string): boolean => (text.match(UNBROKEN) ?? []).some((run) => measure(run) > column);
+  return column >= MIN_WIDTH && texts.every((text) => countLines(text) <= MAX_LINES && !breaksFigure(text));
+}

@@ -1,0 +1,26 @@
+<script setup lang="ts">
+/** What a matter costs, what for, and the reader's share of it if that is known. */
+import { computed } from 'vue';
+import { said, type Said } from '../../audit/said.ts';
+import { AMOUNT, ESTIMATE, OWN_SHARE } from '../comparison.ts';
+import { say } from '../lang.ts';
+import { money } from '../money.ts';
+import '../styles/cost.css';
+
+const { subject } = defineProps<{ subject: string; /** In fen, as is the share. */ amount: number; share?: number | undefined }>();
+const NAMES: Readonly<Record<string, Said>> = {
+  use_of_fund: said('使用维修资金', 'From the fund'),
+  raising_of_fund: said('筹集维修资金', 'To be raised'),
+};
+const name = computed(() => NAMES[subject] ?? AMOUNT);
+</script>
+
+<template>
+  <div class="panel cost">
+    <p><span class="soft">{{ say(name) }}</span> <b>{{ say(money(amount)) }}</b></p>
+    <template v-if="share !== undefined">
+      <p><span class="soft">{{ say(OWN_SHARE) }}</span> <b class="own-share">{{ say(money(share)) }}</b></p>
+      <p class="soft">{{ say(ESTIMATE) }}</p>
+    </template>
+  </div>
+</template>

@@ -1,0 +1,78 @@
+<script setup lang="ts">
+/**
+ * Offers side by side, point by point. Where columns would be too narrow (many offers, long texts, large type), a point lists the offers one
+ * below the other instead: nobody has to scroll sideways, which would hide some offers.
+ */
+import { computed, onBeforeUnmount, onMounted, ref, watch } from 'vue';
+import { said } from '../../audit/said.ts';
+import { fitAbreast, listPoints, type Offer } from '../comparison.ts';
+import { langOf, say } from '../lang.ts';
+import { large } from '../size.ts';
+import '../styles/offers.css';
+
+const {
+  columns,
+  offers,
+  shares = [],
+} = defineProps<{
+  columns: readonly string[];
+  offers: readonly Offer[];
+  /** The reader's share of each offer, in fen. */
+  shares?: readonly (number | undefined)[];
+}>();
+defineSlots<{ /** The links to an offer's annexes. */ annexes?(given: { offer: Offer }): unknown }>();
+
+const table = ref<HTMLElement>();
+/** In em. */
+const width = ref(0);
+function measure(): void {
+  if (table.value) width.value = table.value.clientWidth / parseFloat(getComputedStyle(table.value).fontSize);
+}
+// In the next frame, because the new layout changes the height that is observed.
+const observer = new ResizeObserver(() => requestAnimationFrame(measure));
+onMounted(() => {
+  measure();
+  if (table.value) observer.observe(table.value);
+});
+onBeforeUnmount(() => {
+  observer.disconnect();
+});
+watch(large, measure, { flush: 'post' });
+
+const hasColumns = computed(() => fitAbreast(offers.map(({ name }) => name), width.value));
+const isAbreast = (texts: readonly string[]): boolean => hasColumns.value && fitAbreast(texts, width.value);
+const points = computed(() => listPoints(columns, offers, shares).map((point) => ({ ...point, isAbreast: isAbreast(point.values.map(say)) })));
+const titles = computed(() => offers.map(({ annexes = [] }) => annexes.map(({ title }) => title).join('\n')));
+const hasHead = computed(() => points.value.some((point) => point.isAbreast) || (titles.value.some(Boolean) && isAbreast(titles.value)));
+const T = { annexes: said('附件', 'Annexes'), none: said('没有', 'none') };
+</script>
+
+<template>
+  <div ref="table" class="offer-table">
+    <div v-if="hasHead" class="abreast offer-names" aria-hidden="true" lang="zh-CN">
+      <b v-for="({ name }, index) in offers" :key="index">{{ name }}</b>
+    </div>
+    <ul v-if="points.length === 0 && !hasHead" lang="zh-CN">
+      <li v-for="({ name }, index) in offers" :key="index">{{ name }}</li>
+    </ul>
+    <template v-for="(point, row) in points" :key="row">
+      <p class="point" :lang="langOf(point.name)">{{ say(point.name) }}</p>
+      <dl :class="{ abreast: point.isAbreast, money: point.isMoney }">
+        <div v-for="(value, index) in point.values" :key="index">
+          <dt :class="{ unseen: point.isAbreast }" lang="zh-CN">{{ offers[index]?.name }}</dt>
+          <dd :lang="langOf(value)">{{ say(value) }}</dd>
+        </div>
+      </dl>
+    </template>
+    <template v-if="$slots.annexes && titles.some(Boolean)">
+      <p class="point">{{ say(T.annexes) }}</p>
+      <dl class="documents" :class="{ abreast: isAbreast(titles) }">
+        <div v-for="(offer, index) in offers" :key="index">
+          <dt :class="{ unseen: isAbreast(titles) }" lang="zh-CN">{{ offer.name }}</dt>
+          <dd v-if="offer.annexes?.length"><slot name="annexes" :offer="offer" /></dd>
+          <dd v-else>{{ say(T.none) }}</dd>
+        </div>
+      </dl>
+    </template>
+  </div>
+</template>
