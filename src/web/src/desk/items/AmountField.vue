@@ -1,0 +1,37 @@
+<script setup lang="ts">
+/** A sum of money, typed in yuan and kept in fen. It says back what it understood, and a text that is no sum stops its form. */
+import { computed, ref, useTemplateRef, watch, watchPostEffect, type ComponentPublicInstance } from 'vue';
+import { said } from '../../audit/said.ts';
+import { say } from '../../base/lang.ts';
+import { money } from '../../base/money.ts';
+import TextField from '../../base/parts/TextField.vue';
+import { readAmount, writeAmount } from './amount.ts';
+
+const { label, wrong = '', hint = '' } = defineProps<{ label: string; wrong?: string | undefined; hint?: string }>();
+const amount = defineModel<number | null>({ required: true });
+
+const EXAMPLE = said('例：12,000 或 1.2万', 'For example: 12,000');
+const FAULTS = {
+  form: said('看不懂这个金额。请只写一个数，例如 12,000 或 1.2万', 'This is no amount. Write one number, such as 12,000'),
+  fraction: said('金额最多写到分，例如 12,000.50', 'An amount has at most two decimals, such as 12,000.50'),
+  zero: said('金额要大于 0；不涉及钱的，请留空', 'An amount is more than 0; leave it empty if nothing is paid'),
+  large: said('金额太大，请核对单位：这里填的是元', 'The amount is too large; mind that it is in yuan'),
+};
+
+const text = ref(writeAmount(amount.value));
+const reading = computed(() => readAmount(text.value));
+const fen = computed(() => ('fen' in reading.value ? reading.value.fen : null));
+const complaint = computed(() => ('fault' in reading.value ? say(FAULTS[reading.value.fault]) : ''));
+const understood = computed(() => (fen.value === null ? say(EXAMPLE) : `= ${say(money(fen.value))}`));
+
+watch(fen, () => (amount.value = fen.value));
+watch(amount, () => {
+  if (amount.value !== fen.value) text.value = writeAmount(amount.value);
+});
+const field = useTemplateRef<ComponentPublicInstance>('field');
+watchPostEffect(() => (field.value?.$el as HTMLElement | undefined)?.querySelector('input')?.setCustomValidity(complaint.value));
+</script>
+
+<template>
+  <TextField ref="field" v-model="text" :label="label" :hint="`${understood}\u2003${hint}`.trim()" :wrong="complaint || wrong" :most="40" optional />
+</template>

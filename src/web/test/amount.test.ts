@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import { covers, extentSaid } from '../src/base/extent.ts';
+import { hasShares } from '../src/base/money.ts';
+import { readAmount, writeAmount } from '../src/desk/items/amount.ts';
+
+test('an amount is read as people type and paste it', () => {
+  for (const typed of ['12000', '12,000', '1.2万', '1.2万元', '１２，０００．００', ' ￥12 000元整\n', '人民币1。2万元', '1.2W', '12000.', '12000.000'])
+    expect(readAmount(typed), typed).toEqual({ fen: 1_200_000 });
+  expect(['0.07', '1.005万', '28.123456万', '100亿', ' '].map(readAmount)).toEqual([7, 1_005_000, 28_123_456, 10 ** 12, null].map((fen) => ({ fen })));
+});
+
+test('what could be meant otherwise is not guessed', () => {
+  for (const typed of ['12,5', '1万2', '-5', '1e5', '1.2.3', '十万', '10-12万', '30元/㎡']) expect(readAmount(typed), typed).toEqual({ fault: 'form' });
+  expect(['1.005', '0.00', '10000000000.01'].map(readAmount)).toEqual(['fraction', 'zero', 'large'].map((fault) => ({ fault })));
+});
+
+test('an amount is written so that it reads the same', () => {
+  for (const fen of [null, 1, 50, 100, 1_200_050, 10 ** 12]) expect(readAmount(writeAmount(fen))).toEqual({ fen });
+});
+
+test('only what owners pay is shared, unless they agreed otherwise', () => {
+  const roof = { type: 'matter', subject: 'use_of_fund', amount: 100 };
+  const offers = { type: 'choice', subject: 'rebuilding', offers: [{}, { amount: 5 }] };
+  const others = [
+    { ...roof, subject: 'property_company' },
+    { ...roof, amount: null },
+    { ...roof, annexes: [{ title: '3栋约定分摊表' }] },
+  ];
+  expect([roof, offers, ...others].map(hasShares)).toEqual([true, true, false, false, false]);
+});
+
+test('an extent is named as in the certificate', () => {
+  const extent = [{ building: '3' }, { building: '5栋', stair: '2' }];
+  expect(extentSaid(extent).zh).toBe('3栋、5栋2单元');
+  expect(['1', '2'].map((stair) => covers(extent, { building: '5栋', stair }))).toEqual([false, true]);
+});
