@@ -45,7 +45,7 @@ it('the staff are addressed in written Chinese, by the glossary’s words', () =
 const MEANT = [
   /lang(?:\.value)? === 'zh'|\bzh \?/,
   // Of the ballot, which has its answers in Chinese in both languages.
-  /THREE = |ENGLISH: |label.*（\$\{building\}）|question: `\$\{title\}：/,
+  /THREE = |BESIDE_OFFERS = |ENGLISH: |label.*（\$\{building\}）|question: `\$\{title\}：/,
   // An objection that goes to the staff.
   /我没有投过票/,
   // Both languages at once.

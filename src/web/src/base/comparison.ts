@@ -22,10 +22,7 @@ export interface Point {
 
 export const AMOUNT = said('金额', 'Amount');
 export const OWN_SHARE = said('您家预计分摊', 'Your estimated share');
-export const ESTIMATE = said(
-  '分摊是按面积估算的，实际金额以维修资金管理部门核定的为准。',
-  'Shares are estimates by area. The fund’s office debits by its own books.',
-);
+export const ESTIMATE = said('分摊是按面积估算的，以最后核定的金额为准。', 'Shares are estimates by area. What is debited in the end may differ.');
 const NOT_GIVEN = said('未写明', 'not stated');
 
 /** Money first, then the columns. A point that no offer says anything about is left out. `shares` are the reader's, by offer. */

@@ -20,7 +20,7 @@ function partSaid({ building, stair }: Part): Said {
 /** As notices and certificates name it: `3栋、5栋2单元`. */
 export function extentSaid(extent: readonly Part[]): Said {
   const parts = extent.map(partSaid);
-  return said(`${parts.map(({ zh }) => zh).join('、')}`, parts.map(({ en }) => en).join(', '));
+  return said(parts.map(({ zh }) => zh).join('、'), parts.map(({ en }) => en).join(', '));
 }
 
 export const covers = (extent: readonly Part[], unit: { readonly building: string; readonly stair: string }): boolean =>

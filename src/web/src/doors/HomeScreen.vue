@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** The doors that wait for another visit, and all stairs. */
 import { Building2, ChevronRight, DoorClosed, LogOut, RefreshCw, ScanLine, TriangleAlert, WifiOff } from 'lucide';
+import { extentSaid } from '../base/extent.ts';
 import { moment, room, short } from '../base/figures.ts';
 import { useForm } from '../base/form.ts';
 import { say } from '../base/lang.ts';
@@ -28,8 +29,9 @@ const { problem, send } = useForm();
   <p v-if="phone.problem" class="note warn"><AppIcon :icon="WifiOff" />{{ phone.problem.code === 'offline' ? say(T.noSignal) : phone.problem.message }}</p>
   <p v-if="phone.taps.some(({ account }) => account !== phone.snapshot?.account)" class="note warn"><AppIcon :icon="TriangleAlert" />{{ say(T.others) }}</p>
   <p v-if="rounds.every(({ doors }) => doors.length === 0)" class="card">{{ say(T.none) }}</p>
-  <section v-for="{ poll, title, doors } in rounds.filter((round) => round.doors.length > 0)" :key="poll">
+  <section v-for="{ poll, title, extent, doors } in rounds.filter((round) => round.doors.length > 0)" :key="poll">
     <p class="hint" lang="zh-CN">{{ title }}</p>
+    <p v-if="extent" class="hint">{{ say(T.extent) }}{{ say(extentSaid(extent)) }}</p>
     <button v-if="scans" type="button" class="button main" @click="goTo({ poll, scans: true })"><AppIcon :icon="ScanLine" />{{ say(T.scan) }}</button>
     <div class="card list">
       <button v-for="stair in groupByStair(doors)" :key="stair[0].number" type="button" class="go" @click="goTo({ poll, stair: stair[0].number })">

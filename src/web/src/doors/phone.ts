@@ -81,7 +81,8 @@ async function readRounds({ id, name, login }: Schema<'Me'>): Promise<void> {
       try {
         const list = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/doors', { params: { path: { community, poll } }, ...limit() }));
         skew = Date.parse(list.now) - Date.now();
-        rounds.push({ community, poll, title: title.includes(estate) ? title : `${estate} ${title}`, photoRule: list.photo_rule, doors: list.doors });
+        const { extent } = await read(api.GET('/api/v1/public/polls/{poll}', { params: { path: { poll } }, ...limit() }));
+        rounds.push({ community, poll, title: title.includes(estate) ? title : `${estate} ${title}`, extent, photoRule: list.photo_rule, doors: list.doors });
       } catch (reason) {
         if (asRefused(reason).code !== 'voters_not_frozen') throw reason;
       }

@@ -7,6 +7,8 @@ export interface Round {
   readonly community: string;
   readonly poll: string;
   readonly title: string;
+  /** The buildings and stairs that decide alone; missing for the whole estate. */
+  readonly extent?: readonly Schema<'ExtentPart'>[] | undefined;
   readonly photoRule: Schema<'PhotoRule'>;
   readonly doors: readonly Schema<'Door'>[];
 }

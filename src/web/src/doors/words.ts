@@ -8,6 +8,7 @@ export const T = {
     'No doors yet. They appear when the slips are made and the chair has given you buildings.',
   ),
   back: said('返回', 'Back'),
+  extent: said('表决范围：', 'Who decides: '),
   care: said('要再去的', 'To see to'),
   sent: said('都已上传', 'All sent'),
   noSignal: said('现在连不上，可以照常记。', 'No connection; carry on as usual.'),

@@ -27,7 +27,7 @@ export const W = {
   cancelled: said('这次表决已经取消', 'This vote was cancelled'),
   reason: said('原因：', 'Reason: '),
   allBeijing: said('本页的时间都是北京时间。', 'All times on this page are Beijing time.'),
-  original: said('事项、候选人和公告的内容是中文原文。', 'Questions, candidates and notices are shown in the Chinese original.'),
+  original: said('事项和公告的内容是中文原文。', 'What the staff and the owners wrote is shown in the Chinese original.'),
   help: said('不会用手机？请找您的楼栋长，或居委会工作人员，纸质选票一样有效。', 'Not at ease with a phone? Ask the chief of your building or the residents\' committee. A paper ballot counts just the same.'),
 } satisfies Record<string, Said>;
 

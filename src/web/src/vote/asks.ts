@@ -6,6 +6,7 @@ import { said, type Said } from '../audit/said.ts';
 
 type Item = components['schemas']['PollItem'];
 type Struck = components['schemas']['StruckShown'];
+export type ChoiceItem = Extract<Item, { type: 'choice' }>;
 export type Candidate = components['schemas']['Candidate'];
 
 /** What a voter chose on one question. */
@@ -13,7 +14,9 @@ export type Choice = Selection;
 
 /** A question as a screen of its own. */
 export interface Ask {
-  readonly kind: 'committee' | 'candidate' | 'matter';
+  readonly kind: 'committee' | 'candidate' | 'matter' | 'choice';
+  /** Of its item among the poll's, from 0. An election may take several questions. */
+  readonly position: number;
   readonly question: Question;
   /** As the ballot prints it. */
   readonly title: string;
@@ -32,20 +35,25 @@ function labels(candidates: readonly Candidate[]): string[] {
 }
 
 const THREE = ['同意', '反对', '弃权'];
+const BESIDE_OFFERS = ['都不同意', '弃权'];
 const same = (a: readonly string[], b: readonly string[]): boolean => a.length === b.length && a.every((own, index) => own === b[index]);
 
 /** Nothing where the poll's words are not those that would be sealed: then nobody may vote. */
 export function asksOf(questions: readonly Question[], items: readonly Item[], struck: readonly Struck[] = []): Ask[] | undefined {
-  const expected = items.flatMap((item): { ask: Omit<Ask, 'question'>; question: string; answers: readonly string[] }[] => {
+  const expected = items.flatMap((item, position): { ask: Omit<Ask, 'question'>; question: string; answers: readonly string[] }[] => {
     const { title, text } = item;
-    if (item.type === 'matter') return [{ ask: { kind: 'matter', title, text, candidates: [] }, question: title, answers: THREE }];
+    if (item.type === 'matter') return [{ ask: { kind: 'matter', position, title, text, candidates: [] }, question: title, answers: THREE }];
+    if (item.type === 'choice') {
+      const answers = [...item.offers.map(({ name }) => name), ...BESIDE_OFFERS];
+      return [{ ask: { kind: 'choice', position, title, text, candidates: [] }, question: title, answers }];
+    }
     const { candidates } = item;
     // A poll has one election at most.
     const gone = candidates.map((_, index) => struck.find(({ candidate }) => candidate === index));
-    if (item.vote === 'up_to_seats') return [{ ask: { kind: 'committee', title, text, candidates, struck: gone }, question: title, answers: labels(candidates) }];
+    if (item.vote === 'up_to_seats') return [{ ask: { kind: 'committee', position, title, text, candidates, struck: gone }, question: title, answers: labels(candidates) }];
     return labels(candidates).map((label, index) => {
       const candidate = candidates[index] as Candidate;
-      return { ask: { kind: 'candidate', title, text, candidates: [candidate], struck: [gone[index]] }, question: `${title}：${label}`, answers: THREE };
+      return { ask: { kind: 'candidate', position, title, text, candidates: [candidate], struck: [gone[index]] }, question: `${title}：${label}`, answers: THREE };
     });
   });
   const fits =
@@ -63,9 +71,9 @@ export function isComplete({ question: { min, max } }: Ask, choice: Choice | nul
 /** How many answers are chosen. */
 export const chosen = (choice: Choice | null): number => (choice === null || choice === 'blank' ? 0 : choice.filter(Boolean).length);
 
-const ENGLISH: Readonly<Record<string, string>> = { 同意: 'For · 同意', 反对: 'Against · 反对', 弃权: 'Abstain · 弃权' };
+const ENGLISH: Readonly<Record<string, string>> = { 同意: 'For · 同意', 反对: 'Against · 反对', 都不同意: 'None of these · 都不同意', 弃权: 'Abstain · 弃权' };
 
-/** An answer's words. The ballot has them in Chinese; the three that recur are explained. */
+/** An answer's words. The ballot has them in Chinese; those that recur are explained. */
 export const answerSaid = (answer: string): Said => said(answer, ENGLISH[answer] ?? answer);
 
 /** What was chosen, in the words of the ballot. */

@@ -36,7 +36,7 @@ const technical = (): readonly Offered[] => [
   ...(hasRecord()
     ? [file('people.bel', '按人数的选票档案', 'the archive by people, checked by belenios-tool too'), file('area.bel', '按面积的选票档案', 'the archive by area')]
     : []),
-  ...(hasPackage() ? [file('package.json', '公告的事项和候选人', 'the announced items and candidates')] : []),
+  ...(hasPackage() ? [file('package.json', '公告的表决内容', 'all that was announced for the vote')] : []),
   file('rules.toml', '表决规则原文', 'the rules'),
   ...(beganVoting(poll)
     ? [

@@ -29,7 +29,10 @@ const ITEMS = said('这次要表决', 'To be decided');
   <section v-if="poll.items.length > 0" class="card" aria-labelledby="agenda">
     <h2 id="agenda">{{ say(ITEMS) }}</h2>
     <ol class="agenda">
-      <li v-for="({ title }, index) in poll.items" :key="index"><span class="ordinal">{{ index + 1 }}</span> <span class="grow" lang="zh-CN">{{ title }}</span></li>
+      <li v-for="(item, index) in poll.items" :key="index">
+        <span class="ordinal">{{ index + 1 }}</span>{{ ' ' }}
+        <span class="grow" lang="zh-CN">{{ item.title }}<span v-if="item.type === 'choice'" class="soft small"><br />{{ item.offers.map(({ name }) => name).join('、') }}</span></span>
+      </li>
     </ol>
   </section>
 </template>

@@ -2,6 +2,7 @@
 /** The top of the first screen: the state, how long it lasts, and the poll's title or its verdict. */
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
+import { extentSaid } from '../../base/extent.ts';
 import { deadline, left, moment, short } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import { titleOf } from '../../base/poll-title.ts';
@@ -42,6 +43,7 @@ const until = computed((): Said | undefined => {
   if (poll.state === 'open') return said(`${to.zh} 截止`, `Ends ${to.en}`);
   return said(`到 ${to.zh}`, `until ${to.en}`);
 });
+const decidedBy = ({ zh, en }: Said): Said => said(`只由${zh}的业主表决`, `Only the owners of ${en} vote`);
 const clauses = computed(() => (summary ? say(summary.headline).match(/\P{P}+\p{P}*\s*/gu) : [titleOf(poll)]));
 const timeLeft = computed(() => (ends.value !== undefined && Date.parse(ends.value) > now.value ? left(ends.value, now.value) : undefined));
 </script>
@@ -54,6 +56,7 @@ const timeLeft = computed(() => (ends.value !== undefined && Date.parse(ends.val
       <span v-else-if="timeLeft" class="keep">{{ say(timeLeft) }}</span>
     </p>
     <h1 tabindex="-1" :aria-label="summary && say(summary.headline)" :lang="summary ? undefined : 'zh-CN'"><span v-for="clause in clauses" :key="clause">{{ clause }}</span></h1>
+    <p v-if="poll.extent">{{ say(decidedBy(extentSaid(poll.extent))) }}</p>
     <p v-if="summary">{{ say(summary.turnout) }}</p>
     <p v-else-if="until">{{ say(until) }}</p>
   </div>

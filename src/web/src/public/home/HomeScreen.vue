@@ -19,14 +19,20 @@ import { ACTIONS, MEANING, PART_NAMES, W } from '../words.ts';
 import ComingCards from './ComingCards.vue';
 import CoverPart from './CoverPart.vue';
 import { offersOf } from './offers.ts';
-import ResultCards from './ResultCards.vue';
 import RoadList from './RoadList.vue';
 
 /** Only a closed poll needs it. */
 const CountNow = defineAsyncComponent(() => import('../count/CountNow.vue'));
+const RoundLinks = defineAsyncComponent(() => import('../parts/RoundLinks.vue'));
+const loadResultCards = (): Promise<typeof import('./ResultCards.vue')> => import('./ResultCards.vue');
+const ResultCards = defineAsyncComponent(loadResultCards);
 const { poll } = defineProps<{ poll: Poll }>();
 
-const result = ask(async () => (reached(poll, 'published') ? (await import('./summary.ts')).loadSummary(poll) : undefined));
+const result = ask(async () => {
+  if (!reached(poll, 'published')) return undefined;
+  const [{ loadSummary }] = await Promise.all([import('./summary.ts'), loadResultCards()]);
+  return loadSummary(poll);
+});
 // The poll is read again each minute; so is this.
 watch(() => poll, () => void result.again());
 
@@ -60,6 +66,7 @@ const rollStillHangs = computed(() => poll.state !== 'roll_published' && rollHan
         <CountNow :poll="poll" />
       </section>
     </template>
+    <RoundLinks v-if="poll.run_off || poll.follows" :poll="poll" />
     <StruckNote v-if="!isCancelled" :struck="poll.struck" />
     <section v-if="isWide && !isCancelled" class="card" aria-labelledby="road">
       <h2 id="road">{{ say(W.road) }}</h2>

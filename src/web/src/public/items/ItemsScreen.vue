@@ -1,23 +1,36 @@
 <script setup lang="ts">
 /** What is asked, what decides it, and by which rules, each with its source. */
 import { FileText, Info, Scale } from 'lucide';
+import { computed } from 'vue';
 import { json } from '../../base/api.ts';
+import { choiceRuleSaid } from '../../base/choice.ts';
+import { extentSaid } from '../../base/extent.ts';
 import { sourceSaid } from '../../base/known-rules.ts';
 import { langOf, say } from '../../base/lang.ts';
 import { ask, type Schema } from '../../base/asked.ts';
+import { hasShares } from '../../base/money.ts';
+import AnnexList from '../../base/parts/AnnexList.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import CostCard from '../../base/parts/CostCard.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
+import OfferTable from '../../base/parts/OfferTable.vue';
 import { linkTo } from '../place.ts';
 import { path, type Poll } from '../poll.ts';
+import { elects, reached } from '../states.ts';
+import './items.css';
+import SharesPart from './SharesPart.vue';
 import { valueSaid } from './value.ts';
-import { alternatesSaid, KEYS, seatsSaid, SUBJECTS, upToSeats, W } from './words.ts';
+import { alternatesSaid, ELECTION_KEYS, KEYS, participationWithin, seatsSaid, SUBJECTS, upToSeats, W } from './words.ts';
 import CodeFold from '../parts/CodeFold.vue';
 
 const { poll } = defineProps<{ poll: Poll }>();
 const rules = ask(() => json<Schema<'PollRules'>>(path('rules')));
 /** What nobody found a text for says so in the page's words; a source is cited as it stands. */
 const isAssumed = ({ basis, source }: Schema<'Rule'>): boolean => basis === 'A' && source.startsWith('assumed');
+const applies = ({ key }: Schema<'Rule'>): boolean => elects(poll) || !ELECTION_KEYS.includes(key);
+/** Shares are public from the announcement until the result is final. */
+const showsShares = computed(() => reached(poll, 'announced') && !reached(poll, 'final') && poll.items.some(hasShares));
 </script>
 
 <template>
@@ -33,21 +46,38 @@ const isAssumed = ({ basis, source }: Schema<'Rule'>): boolean => basis === 'A' 
     </template>
     <template v-else>
       <p><span class="tag">{{ say(SUBJECTS[item.subject] ?? { zh: item.subject, en: item.subject }) }}</span></p>
-      <p class="small soft">{{ say(item.majority === 'special' ? W.special : W.ordinary) }}</p>
+      <template v-if="item.type === 'choice'">
+        <OfferTable :columns="item.columns" :offers="item.offers">
+          <template #annexes="{ offer }"><AnnexList :poll="poll.id" :annexes="offer.annexes" :pending="!poll.meeting" /></template>
+        </OfferTable>
+        <p>{{ say(W.oneOf) }}</p>
+        <p class="small soft">{{ say(choiceRuleSaid(item.majority, poll.follows !== undefined)) }}</p>
+      </template>
+      <template v-else>
+        <CostCard v-if="item.amount" :subject="item.subject" :amount="item.amount" />
+        <p class="small soft">{{ say(item.majority === 'special' ? W.special : W.ordinary) }}</p>
+      </template>
+      <AnnexList :poll="poll.id" :annexes="item.annexes" :pending="!poll.meeting" />
     </template>
     <FoldPart v-if="item.text" :title="say(W.fullText)" :icon="FileText"><p class="text" lang="zh-CN">{{ item.text }}</p></FoldPart>
   </section>
 
+  <SharesPart v-if="showsShares" />
+  <section v-if="poll.annexes" class="card" aria-labelledby="annexes">
+    <h2 id="annexes">{{ say(W.annexes) }}</h2>
+    <AnnexList :poll="poll.id" :annexes="poll.annexes" :pending="!poll.meeting" />
+  </section>
+
   <section class="card" aria-labelledby="rules">
     <h2 id="rules">{{ say(W.rules) }}</h2>
-    <p>{{ say(W.participationLaw) }}</p>
+    <p>{{ say(poll.extent ? participationWithin(extentSaid(poll.extent)) : W.participationLaw) }}</p>
     <p v-if="poll.meeting" class="small soft">{{ say(W.fixed) }}</p>
   </section>
   <AskedPart v-slot="{ value }" :asked="rules">
     <FoldPart :title="say(W.all)" :icon="Scale">
       <p>{{ say(W.set) }}：<span lang="zh-CN">{{ poll.rules.name }}</span></p>
       <dl class="rules">
-        <template v-for="rule in value.rules" :key="rule.key">
+        <template v-for="rule in value.rules.filter(applies)" :key="rule.key">
           <dt>{{ say(KEYS[rule.key] ?? { zh: rule.key, en: rule.key }) }}</dt>
           <dd>
             <b>{{ say(valueSaid(rule.key, rule.value)) }}</b>

@@ -15,6 +15,8 @@ export const W = {
     '通过：参加表决的业主中，人数四分之三以上、面积四分之三以上都同意。《民法典》第二百七十八条',
     'Passed if at least three quarters of those that take part agree, by people and by area. Civil Code, article 278',
   ),
+  oneOf: said('只选一个方案，也可以选“都不同意”或“弃权”。', 'You choose one offer, or none of them, or you abstain.'),
+  annexes: said('会议的附件', 'Annexes of the meeting'),
   fullText: said('看全文', 'The full text'),
   candidates: said('看候选人', 'See the candidates'),
   notFixed: said('事项到会议公告时才定下来，之前还可能改。', 'The items stand from the announcement of the meeting on; until then they may still change.'),
@@ -33,6 +35,11 @@ export const W = {
   no: said('否', 'no'),
 } satisfies Record<string, Said>;
 
+export const participationWithin = (extent: Said): Said =>
+  said(
+    `这次只由${extent.zh}的业主表决。其中人数三分之二以上、面积三分之二以上参加，表决才有效。《民法典》第二百七十八条`,
+    `Only the owners of ${extent.en} vote. Valid if at least two thirds of them take part, by people and by area. Civil Code, article 278`,
+  );
 export const seatsSaid = (seats: number): Said => said(`应选 ${seats} 人`, `${seats} seats`);
 export const alternatesSaid = (alternates: number): Said => said(`候补最多 ${alternates} 人`, `alternates: ${alternates} at most`);
 export const upToSeats = (seats: number): Said =>
@@ -50,6 +57,9 @@ export const SUBJECTS: Readonly<Record<string, Said>> = {
   common_parts: said('改变共有部分用途或用它经营', 'changing the use of common parts'),
   other_major: said('其他重大事项', 'another major matter'),
 };
+
+/** Rules that say nothing where nobody is elected. */
+export const ELECTION_KEYS: readonly string[] = ['candidate_publish_days', 'seats', 'alternates', 'candidate_vote', 'tie'];
 
 /** What the keys of a rule set decide. */
 export const KEYS: Readonly<Record<string, Said>> = {

@@ -8,6 +8,7 @@ import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { W as LIST } from '../participants/words.ts';
+import RoundLinks from '../parts/RoundLinks.vue';
 import { linkTo, pollId } from '../place.ts';
 import { address, now, path, type Poll } from '../poll.ts';
 import { has, takesObjections } from '../states.ts';
@@ -32,6 +33,7 @@ const asked = ask(async () => {
       <template #urgent>
         <p v-if="result.objections_unanswered > 0" class="panel warn"><a :href="linkTo('objections')">{{ say(unanswered(result.objections_unanswered)) }}</a></p>
       </template>
+      <RoundLinks v-if="poll.run_off || poll.follows" :poll="poll" />
       <TieLotView v-if="tied && lot" :lot="lot" :item="tied" />
       <div class="card result-ways">
         <a v-if="takesObjections(poll, now)" class="go" :href="linkTo('objections', 'result')">

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** The roll 业主名册, while it is published. */
 import { said } from '../../audit/said.ts';
+import { extentSaid } from '../../base/extent.ts';
 import { say } from '../../base/lang.ts';
 import { area, people } from '../../base/figures.ts';
 import { linkTo } from '../place.ts';
@@ -8,14 +9,15 @@ import type { Poll } from '../poll.ts';
 import { has } from '../states.ts';
 import RollCorrections from './RollCorrections.vue';
 import VoterList from './VoterList.vue';
-import { W } from './words.ts';
+import { onlyWithin, W } from './words.ts';
 import CodeFold from '../parts/CodeFold.vue';
 
 const { poll } = defineProps<{ poll: Poll }>();
 </script>
 
 <template>
-  <VoterList name="roll" :words="W" objection="roll">
+  <p v-if="poll.extent" class="panel warn">{{ say(onlyWithin(extentSaid(poll.extent))) }}</p>
+  <VoterList name="roll" :words="poll.extent ? { ...W, total: W.totalWithin } : W" objection="roll">
     <template #over><a class="button" :href="linkTo('objections', 'new')">{{ say(W.object) }}</a></template>
     <template #none>
       <div class="panel warn">

@@ -23,6 +23,7 @@ export const W = {
   right: said('都对就不用做什么了。', 'If all is right, there is nothing to do.'),
   all: said('看整个名册', 'See the whole roll'),
   total: said('全体业主', 'All owners'),
+  totalWithin: said('表决范围内的业主', 'All owners within the extent'),
   with: said('车位计入', 'with parking'),
   without: said('车位不计入', 'without parking'),
   used: said('本次采用', 'used in this vote'),
@@ -30,7 +31,7 @@ export const W = {
   overNext: said('为了保护业主的个人信息，名册不再公开展示。现在发现名册有错，请提出异议。', 'To protect the owners\' data the roll is not shown any more. Whoever finds a mistake now can object.'),
   corrected: said('公示后更正', 'corrected since'),
   corrections: said('公示后的更正', 'Corrections since the roll was published'),
-  correctionsNote: said('表决按更正后的名册。更正后全体业主：', 'The vote goes by the corrected roll. All owners now: '),
+  correctionsNote: said('表决按更正后的名册。更正后合计：', 'The vote goes by the corrected roll. In all now: '),
   before: said('原来：', 'Before: '),
   after: said('现在：', 'Now: '),
   added: said('补进名册', 'added'),
@@ -39,6 +40,9 @@ export const W = {
   object: said('提出异议', 'Object'),
   digest: said('名册校验码', 'Digest of the roll'),
 } satisfies Record<string, Said>;
+
+export const onlyWithin = ({ zh, en }: Said): Said =>
+  said(`这次只由${zh}的业主表决，名册上只有这些房屋。`, `Only the owners of ${en} vote, so the roll has only these flats.`);
 
 export const USES: Readonly<Record<string, Said>> = {
   residential: said('住宅', 'flat'),

@@ -6,7 +6,7 @@ import { say } from '../../base/lang.ts';
 import { struckSaid, type Struck } from '../../base/struck.ts';
 import type { Candidate } from '../asks.ts';
 import { pollOf } from '../slip.ts';
-import { W } from '../words.ts';
+import { T } from './item-words.ts';
 
 const { candidate, label, number = 0, chosen = false, choosable = false, struck = undefined } = defineProps<{
   candidate: Candidate;
@@ -22,7 +22,7 @@ defineEmits<{ choose: [] }>();
 const photo = computed(() => candidate.photo && `/api/v1/public/polls/${pollOf(location.pathname)}/candidates/photos/${candidate.photo}`);
 const broken = ref(false);
 const brief = computed(() => [buildingOf(candidate), candidate.occupation].filter(Boolean).join(' · '));
-const facts = computed(() => [buildingOf(candidate), `${candidate.age_band} ${W.age.zh}`, candidate.political_status, candidate.occupation].filter(Boolean).join(' · '));
+const facts = computed(() => [buildingOf(candidate), `${candidate.age_band} ${T.age.zh}`, candidate.political_status, candidate.occupation].filter(Boolean).join(' · '));
 </script>
 
 <template>
@@ -32,17 +32,17 @@ const facts = computed(() => [buildingOf(candidate), `${candidate.age_band} ${W.
       <img v-if="photo && !broken" class="face photo" :src="photo" alt="" width="50" height="60" @error="broken = true" />
       <span class="who">
         <span class="name"><span v-if="number" class="no">{{ number }}</span> <span lang="zh-CN">{{ label }}</span></span>
-        <span v-if="chosen" class="told">{{ say(W.chosen) }}</span>
+        <span v-if="chosen" class="told">{{ say(T.chosen) }}</span>
         <span class="facts" lang="zh-CN">{{ brief }}</span>
         <strong v-if="struck" class="struck">{{ say(struckSaid(struck)) }}</strong>
       </span>
     </component>
     <details>
-      <summary>{{ say(W.resume) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ label }}</span></summary>
+      <summary>{{ say(T.resume) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ label }}</span></summary>
       <p lang="zh-CN">{{ facts }}</p>
       <p class="text" lang="zh-CN">{{ candidate.resume }}</p>
       <template v-if="candidate.plans">
-        <p><strong>{{ say(W.plans) }}</strong></p>
+        <p><strong>{{ say(T.plans) }}</strong></p>
         <p class="text" lang="zh-CN">{{ candidate.plans }}</p>
       </template>
     </details>

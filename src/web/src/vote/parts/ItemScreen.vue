@@ -1,16 +1,29 @@
 <script setup lang="ts">
 /** One question. Nothing is chosen before the voter chooses. */
 import { computed, nextTick, ref } from 'vue';
-import { lang, say } from '../../base/lang.ts';
-import { answerSaid, chosen, isComplete, type Ask } from '../asks.ts';
+import { lang, langOf, say } from '../../base/lang.ts';
+import AnnexList from '../../base/parts/AnnexList.vue';
+import CostCard from '../../base/parts/CostCard.vue';
+import { answerSaid, choiceSaid, chosen, isComplete, type Ask } from '../asks.ts';
 import { choose, next } from '../choosing.ts';
+import { findShare } from '../shares.ts';
 import { state } from '../voting.ts';
-import { W } from '../words.ts';
+import { T } from './item-words.ts';
 import CandidateCard from './CandidateCard.vue';
+import OfferAnswers from './OfferAnswers.vue';
 import RestorePart from './RestorePart.vue';
 import TitleLine from './TitleLine.vue';
 
 const ask = computed(() => state.asks[state.item] as Ask);
+const item = computed(() => state.poll?.items[ask.value.position]);
+/** Those of the whole poll stand with its first question. */
+const annexes = computed(() => {
+  const own = (item.value?.type === 'committee' ? undefined : item.value?.annexes) ?? [];
+  const common = (state.item === 0 && state.poll?.annexes) || [];
+  return [...own, ...common.filter(({ sha256 }) => !own.some((annex) => annex.sha256 === sha256))];
+});
+/** What money is spent on is shown without a tap, if the answers then still come soon. */
+const showsText = computed(() => item.value?.type === 'matter' && item.value.amount !== undefined && ask.value.text.length <= 100);
 const choice = computed(() => state.choices[state.item] ?? null);
 const count = computed(() => chosen(choice.value));
 const max = computed(() => ask.value.question.max);
@@ -55,11 +68,14 @@ function go(): void {
 <template>
   <TitleLine><span lang="zh-CN">{{ ask.title }}</span></TitleLine>
   <p v-if="ask.kind === 'committee'" class="small soft last">{{ lang === 'zh' ? `共 ${ask.candidates.length} 人，最多选 ${max} 人` : `${ask.candidates.length} candidates; choose at most ${max}` }}</p>
-  <p v-if="lang === 'en'" class="soft small last">{{ say(W.original) }}</p>
-  <details v-if="ask.text" class="whole">
-    <summary>{{ say(W.wholeText) }}</summary>
+  <p v-if="ask.kind === 'choice'" class="small soft last">{{ say(T.onlyOne) }}</p>
+  <p v-if="lang === 'en'" class="soft small last">{{ say(T.original) }}</p>
+  <details v-if="ask.text" class="whole" :open="showsText">
+    <summary>{{ say(T.wholeText) }}</summary>
     <p class="text" lang="zh-CN">{{ ask.text }}</p>
   </details>
+  <CostCard v-if="item?.type === 'matter' && item.amount" :subject="item.subject" :amount="item.amount" :share="findShare(state.session?.shares, ask)" />
+  <AnnexList :poll="state.poll?.id ?? ''" :annexes="annexes" />
 
   <div v-if="ask.kind === 'committee'" class="people" role="group" :aria-label="ask.title">
     <CandidateCard
@@ -75,10 +91,12 @@ function go(): void {
     />
     <button v-if="ask.question.blank" type="button" class="answer" :class="{ chosen: choice === 'blank' }" :aria-pressed="choice === 'blank'" @click="blank">
       <span class="mark" aria-hidden="true"></span>
-      <span class="beside">{{ say(W.blank) }}<br /><small class="small">{{ say(W.blankHint) }}</small></span>
-      <span v-if="choice === 'blank'" class="told">{{ say(W.chosen) }}</span>
+      <span class="beside">{{ say(T.blank) }}<br /><small class="small">{{ say(T.blankHint) }}</small></span>
+      <span v-if="choice === 'blank'" class="told">{{ say(T.chosen) }}</span>
     </button>
   </div>
+
+  <OfferAnswers v-else-if="item?.type === 'choice'" :ask="ask" :item="item" :marked="marked" @choose="only" />
 
   <template v-else>
     <CandidateCard v-for="candidate in ask.candidates" :key="state.item" :candidate="candidate" :label="candidate.name" :struck="ask.struck?.[0]" />
@@ -94,28 +112,32 @@ function go(): void {
       >
         <span class="mark" aria-hidden="true"></span>
         <span class="words">{{ say(answerSaid(answer)) }}</span>
-        <span v-if="marked(index)" class="told">{{ say(W.chosen) }}</span>
+        <span v-if="marked(index)" class="told">{{ say(T.chosen) }}</span>
       </button>
     </div>
   </template>
 
   <div v-if="asking" class="foot">
-    <p ref="question" class="note warn" role="alert" tabindex="-1">{{ say(W.unused(max - count)) }}</p>
+    <p ref="question" class="note warn" role="alert" tabindex="-1">{{ say(T.unused(max - count)) }}</p>
     <div class="pair">
-      <button type="button" class="button" @click="asking = false">{{ say(W.chooseMore) }}</button>
-      <button type="button" class="button main" @click="next">{{ say(W.thatIsAll) }}</button>
+      <button type="button" class="button" @click="asking = false">{{ say(T.chooseMore) }}</button>
+      <button type="button" class="button main" @click="next">{{ say(T.thatIsAll) }}</button>
     </div>
   </div>
   <div v-else class="foot">
-    <p v-if="full" class="note warn" role="alert">{{ say(W.tooMany) }}</p>
-    <p v-else-if="wanting" class="note warn" role="alert">{{ say(W.first) }}</p>
+    <p v-if="full" class="note warn" role="alert">{{ say(T.tooMany) }}</p>
+    <p v-else-if="wanting" class="note warn" role="alert">{{ say(T.first) }}</p>
     <RestorePart />
     <div class="row">
       <p v-if="ask.kind === 'committee'" class="grow" role="status">
         <b>{{ lang === 'zh' ? `已选 ${count} 人` : `${count} chosen` }}</b><br />
         <span class="soft small">{{ lang === 'zh' ? `还可选 ${max - count} 人` : `${max - count} more` }}</span>
       </p>
-      <button type="button" class="button main grow" @click="go">{{ say(last ? W.toReview : W.next) }}</button>
+      <p v-else-if="ask.kind === 'choice' && complete" class="grow picked" role="status">
+        <span class="soft small">{{ say(T.chosen) }}</span><br />
+        <b v-for="own in choiceSaid(ask, choice)" :key="own.zh" :lang="langOf(own)">{{ say(own) }}</b>
+      </p>
+      <button type="button" class="button main grow" @click="go">{{ say(last ? T.toReview : T.next) }}</button>
     </div>
   </div>
 </template>

@@ -2,11 +2,14 @@
 /** Everything chosen, in the words of the ballot. It is sealed meanwhile: its fingerprint stands here before anybody casts or checks. */
 import { CircleAlert } from 'lucide';
 import { computed } from 'vue';
+import { said, type Said } from '../../audit/said.ts';
 import { lang, langOf, say } from '../../base/lang.ts';
+import { money } from '../../base/money.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
-import { choiceSaid, chosen } from '../asks.ts';
+import { choiceSaid, chosen, type Ask } from '../asks.ts';
 import { fingerprint } from '../format.ts';
 import { correct } from '../choosing.ts';
+import { findShare } from '../shares.ts';
 import { castBallot, check, fillInAgain, state } from '../voting.ts';
 import { W } from '../words.ts';
 import TitleLine from './TitleLine.vue';
@@ -17,6 +20,14 @@ const ready = computed(() => state.signed || state.hash !== '');
 function unused(index: number): number {
   const count = chosen(state.choices[index] ?? null);
   return count === 0 ? 0 : (state.asks[index]?.question.max ?? count) - count;
+}
+
+const IF_PASSED = said('如果通过，您家预计分摊 ', 'If it passes, your estimated share is ');
+/** The voter's share of a matter, or of the offer that was chosen. */
+function shareOf(ask: Ask, index: number): Said[] {
+  const choice = state.choices[index];
+  const share = findShare(state.session?.shares, ask, ask.kind === 'choice' && Array.isArray(choice) ? choice.indexOf(true) : undefined);
+  return share === undefined ? [] : [money(share)];
 }
 </script>
 
@@ -30,6 +41,7 @@ function unused(index: number): number {
     <ul>
       <li v-for="own in choiceSaid(ask, state.choices[index] ?? null)" :key="own.zh"><span :lang="langOf(own)">{{ say(own) }}</span></li>
     </ul>
+    <p v-for="share in shareOf(ask, index)" :key="share.zh" class="small soft last">{{ say(IF_PASSED) }}{{ say(share) }}</p>
     <p v-if="unused(index) > 0" class="small is-warn last">{{ lang === 'zh' ? `还可以再选 ${unused(index)} 人` : `You may choose ${unused(index)} more` }}</p>
     <button type="button" class="quiet" @click="correct(index)">{{ say(W.change) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ ask.title }}</span></button>
   </section>

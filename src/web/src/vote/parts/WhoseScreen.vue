@@ -2,6 +2,7 @@
 /** Whose ballot this is, and how it counts. */
 import { computed, ref } from 'vue';
 import HelperPart from '../../base/HelperPart.vue';
+import { extentSaid } from '../../base/extent.ts';
 import { area, people } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import { titleOf } from '../../base/poll-title.ts';
@@ -46,6 +47,7 @@ const isWeChat = /MicroMessenger/.test(navigator.userAgent);
     </div>
     <dl>
       <template v-if="voter"><dt>{{ say(W.weight) }}</dt><dd>{{ say(people(1)) }} · {{ say(area(voter.area)) }}</dd></template>
+      <template v-if="state.poll?.extent"><dt>{{ say(W.extent) }}</dt><dd>{{ say(extentSaid(state.poll.extent)) }}</dd></template>
       <dt>{{ say(W.content) }}</dt><dd>{{ say(W.itemCount(state.asks.length)) }}</dd>
       <template v-if="ends"><dt>{{ say(W.ends) }}</dt><dd class="time">{{ endSaid(ends) }}</dd></template>
     </dl>

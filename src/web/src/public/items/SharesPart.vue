@@ -1,0 +1,60 @@
+<script setup lang="ts">
+/** Looks up what a flat would bear of each amount. */
+import { ref, shallowRef } from 'vue';
+import { said } from '../../audit/said.ts';
+import { json } from '../../base/api.ts';
+import { query, type Answer } from '../../base/asked.ts';
+import { ESTIMATE } from '../../base/comparison.ts';
+import { area, room } from '../../base/figures.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import { money } from '../../base/money.ts';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import '../../base/styles/cost.css';
+import UnitFields from '../parts/UnitFields.vue';
+import { unitComplaints } from '../parts/unit.ts';
+import { path } from '../poll.ts';
+
+const unit = ref({ building: '', stair: '', room: '' });
+const found = shallowRef<Answer<'/api/v1/public/polls/{poll}/shares'>>();
+const { problem, wrong, send } = useForm();
+
+const find = (): Promise<unknown> =>
+  send(async () => {
+    found.value = undefined;
+    const { building, stair, room: number } = unit.value;
+    found.value = await json(path(`shares${query({ building: building.trim(), stair: stair.trim(), room: number.trim() })}`));
+  });
+
+const T = {
+  title: said('查我家预计分摊多少', 'Look up a flat’s estimated share'),
+  find: said('查分摊', 'Look up'),
+  none: said(
+    '分摊的房屋里没有这个房号。请检查写法；不在表决范围里的房屋不分摊。',
+    'No such flat shares the cost. Check how you wrote it; flats outside the extent bear nothing.',
+  ),
+  more: said('还有同样房号的，请填上楼栋和单元。', 'More flats have this number: fill in building and stair.'),
+};
+</script>
+
+<template>
+  <form class="card" aria-labelledby="shares" @submit.prevent="find">
+    <h2 id="shares">{{ say(T.title) }}</h2>
+    <UnitFields v-model:building="unit.building" v-model:stair="unit.stair" v-model:room="unit.room" :wrong="unitComplaints(wrong)" />
+    <FormProblem :problem="problem" />
+    <button class="button">{{ say(T.find) }}</button>
+    <div role="status">
+      <template v-if="found">
+        <div v-for="(flat, index) in found.items" :key="index" class="panel cost">
+          <p><b>{{ say(room(flat)) }}</b> <span class="soft">{{ say(area(flat.area_centi_m2)) }}</span></p>
+          <p v-for="(cost, at) in found.costs" :key="at">
+            <span lang="zh-CN">{{ cost.item + 1 }}. {{ cost.name }}</span> <b class="own-share">{{ say(money(flat.amounts[at] ?? 0)) }}</b>
+          </p>
+        </div>
+        <p v-if="found.items.length === 0" class="panel warn">{{ say(T.none) }}</p>
+        <p v-else-if="found.next" class="panel warn">{{ say(T.more) }}</p>
+      </template>
+    </div>
+    <p class="small soft">{{ say(ESTIMATE) }}</p>
+  </form>
+</template>

@@ -1,0 +1,72 @@
+<script setup lang="ts">
+/** One of several: the comparison, then all answers in boxes of one size. An offer's box repeats its price. */
+import { ChevronDown, Columns3 } from 'lucide';
+import { computed } from 'vue';
+import { choiceRuleSaid } from '../../base/choice.ts';
+import { ESTIMATE, listPoints } from '../../base/comparison.ts';
+import { langOf, say } from '../../base/lang.ts';
+import AnnexList from '../../base/parts/AnnexList.vue';
+import AppIcon from '../../base/parts/AppIcon.vue';
+import OfferTable from '../../base/parts/OfferTable.vue';
+import { answerSaid, type Ask, type ChoiceItem } from '../asks.ts';
+import { findShare } from '../shares.ts';
+import { state } from '../voting.ts';
+import { T } from './item-words.ts';
+
+const { ask, item } = defineProps<{ ask: Ask; item: ChoiceItem; marked: (index: number) => boolean }>();
+defineEmits<{ choose: [index: number] }>();
+
+const shares = computed(() => item.offers.map((_, offer) => findShare(state.session?.shares, ask, offer)));
+const points = computed(() => listPoints(item.columns, item.offers, shares.value));
+const isComparable = computed(() => points.value.length > 0 || item.offers.some(({ annexes }) => annexes));
+/** More than this would be cut off or make every box tall; it is read in the comparison. */
+const MAX_BRIEF = 24;
+const brief = computed(() => {
+  const money = points.value.filter(({ isMoney }) => isMoney);
+  return money.length > 0 ? money : points.value.slice(0, 1).filter(({ values }) => values.every(({ zh }) => zh.length <= MAX_BRIEF));
+});
+const answers = computed(() =>
+  ask.question.answers.map((answer, index) => ({
+    words: answerSaid(answer),
+    facts: brief.value.flatMap(({ name, values }) => values.slice(index, index + 1).map((value) => ({ name, value }))),
+    meaning: [T.noneMeans, T.abstainMeans][index - item.offers.length],
+  })),
+);
+
+/** The comparison gets the whole screen. */
+function showWhole({ target }: Event): void {
+  if (target instanceof HTMLDetailsElement && target.open) target.scrollIntoView();
+}
+</script>
+
+<template>
+  <details v-if="isComparable" class="compare" @toggle="showWhole">
+    <summary><AppIcon :icon="Columns3" /><b class="grow">{{ say(T.compare(item.offers.length)) }}</b><AppIcon :icon="ChevronDown" /></summary>
+    <OfferTable :columns="item.columns" :offers="item.offers" :shares="shares">
+      <template #annexes="{ offer }"><AnnexList :poll="state.poll?.id ?? ''" :annexes="offer.annexes" /></template>
+    </OfferTable>
+  </details>
+  <div class="offers" role="group" :aria-label="ask.title">
+    <button
+      v-for="({ words, facts, meaning }, index) in answers"
+      :key="index"
+      type="button"
+      class="answer"
+      :class="{ chosen: marked(index) }"
+      :aria-pressed="marked(index)"
+      @click="$emit('choose', index)"
+    >
+      <span class="mark" aria-hidden="true"></span>
+      <span class="grow">
+        <span class="words" :lang="langOf(words)">{{ say(words) }}</span>
+        <span v-if="marked(index)" class="told">{{ say(T.chosen) }}</span>
+        <span v-for="({ name, value }, line) in facts" :key="line" class="meaning">
+          <span :lang="langOf(name)">{{ say(name) }}</span> <b :lang="langOf(value)">{{ say(value) }}</b>
+        </span>
+        <span v-if="meaning" class="meaning">{{ say(meaning) }}</span>
+      </span>
+    </button>
+  </div>
+  <p class="small soft">{{ say(choiceRuleSaid(item.majority, state.poll?.follows !== undefined)) }}</p>
+  <p v-if="shares.some((share) => share !== undefined)" class="small soft">{{ say(ESTIMATE) }}</p>
+</template>

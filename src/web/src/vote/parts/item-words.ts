@@ -1,0 +1,25 @@
+/** Words of the questions. They stand apart from `words.ts`, which every owner waits for. */
+import { said } from '../../audit/said.ts';
+
+export const T = {
+  chosen: said('已选', 'Chosen'),
+  tooMany: said('已经选满了。想换人，请先点一下已选的人，取消他。', 'That is the most. To choose somebody else, tap one of the chosen first to take it back.'),
+  blank: said('一个也不选（空白票）', 'Nobody (a blank vote)'),
+  blankHint: said('算参加投票，不投给任何人。', 'Counts as taking part, and for nobody.'),
+  resume: said('简历', 'CV'),
+  plans: said('任职打算', 'Plans'),
+  wholeText: said('看全文', 'The whole text'),
+  age: said('岁', 'years'),
+  original: said('选票的内容是中文原文。', 'The ballot’s own words stand here in Chinese.'),
+  next: said('下一步', 'Next'),
+  toReview: said('去核对', 'Review'),
+  unused: (count: number) => said(`还可以再选 ${String(count)} 人。不再选了吗？`, `You may choose ${String(count)} more. Is that all?`),
+  chooseMore: said('再看看', 'Look again'),
+  thatIsAll: said('就选这些', 'That is all'),
+  first: said('请先选一项。', 'Choose first.'),
+
+  onlyOne: said('只选一个。', 'Choose one.'),
+  compare: (count: number) => said(`对比 ${String(count)} 个方案`, `Compare the ${String(count)} offers`),
+  noneMeans: said('这些方案都不要', 'Against all of these'),
+  abstainMeans: said('算参加表决，不表态', 'Takes part, and takes no side'),
+} as const;
