@@ -124,7 +124,7 @@ impl Election {
         if parameters.group != "Ed25519" {
             return Err(ParametersFault::Group(json::shown(&parameters.group)));
         }
-        if parameters.uuid.len() < 14 || !is_base58(&parameters.uuid) {
+        if !is_uuid(&parameters.uuid) {
             return Err(ParametersFault::Uuid);
         }
         let public_key = parameters.public_key.decode()?;
@@ -169,6 +169,11 @@ pub(crate) const BASE58: &[u8; 58] = b"123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefgh
 
 fn is_base58(text: &str) -> bool {
     text.bytes().all(|byte| BASE58.contains(&byte))
+}
+
+/// Whether the text can be the uuid of an election.
+pub(super) fn is_uuid(text: &str) -> bool {
+    text.len() >= 14 && is_base58(text)
 }
 
 #[cfg(test)]

@@ -5,16 +5,23 @@ use crate::election::certificate::{CertificateFault, DecideFault, Difference};
 use crate::election::channels::check::ChannelsFault;
 use crate::election::channels::line::{LineFault, LineProblem, MAX_ATTESTORS, MAX_NAME};
 use crate::election::channels::turnout::TurnoutFault;
+use crate::election::json::JsonFault;
 use crate::election::jws::JwsFault;
 use crate::election::log::note::NoteKeyFault;
 use crate::election::log::opening::{Named, OpeningFault};
 use crate::election::outcome::OutcomeFault;
-use crate::election::package::{PackageFault, PackageProblem};
+use crate::election::package::{AgendaProblem, PackageFault, PackageProblem};
 use crate::election::paper::check::PaperFault;
 
 impl Chinese for PackageFault {
     fn zh(&self) -> String {
         match self {
+            Self::Json(fault @ JsonFault::Shape { path, reason }) => {
+                match AgendaProblem::from_reason(reason).map(|problem| problem.words()) {
+                    Some([chinese, _]) => format!("{path}：{chinese}"),
+                    None => fault.zh(),
+                }
+            }
             Self::Json(fault) => fault.zh(),
             Self::At { path, problem } => format!("{path}：{}", problem.zh()),
         }
@@ -24,7 +31,7 @@ impl Chinese for PackageFault {
 impl Chinese for PackageProblem {
     fn zh(&self) -> String {
         match self {
-            Self::Version(version) => format!("不认识版本 {version}，只有 1"),
+            Self::Version(version) => format!("不认识版本 {version}，请用新版的程序核验"),
             Self::TooLong(limit) => format!("超过 {limit} 字节"),
             Self::Text(fault) => format!("文字不能照原样印出来（程序原话：{fault}）"),
             Self::Count { count, most } => format!("有 {count} 个，应是 1 到 {most} 个"),

@@ -66,7 +66,7 @@ pub struct TurnoutByChannel {
 /// Votes for one answer by channel.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct OptionTotals {
-    /// `favour`, `against` or `abstain`, or a candidate's name as the ballot has it.
+    /// `favour`, `against` or `abstain`, or a candidate's name or the answer of a choice as the ballot has it.
     pub name: String,
     /// Ballots, decrypted.
     pub electronic: Weight,
@@ -132,7 +132,7 @@ pub struct CommitteeResult {
     pub sentences: Vec<Sentence>,
 }
 
-/// A candidate.
+/// A candidate, or an offer.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Candidate {
     /// Position in the published order.

@@ -2,12 +2,14 @@
 //!
 //! Electronic and paper totals are added only where the law counts both together: who took part, and who was in favour.
 
-use super::content::{Candidate, CommitteeResult, ItemResult, MatterResult, OptionTotals, Sentence, TurnoutByChannel};
+use super::content::{Candidate, CommitteeResult, MatterResult, OptionTotals, Sentence, TurnoutByChannel};
+use super::decision::{ChoiceResult, DecisionItem};
+use super::items::{CountedChoice, CountedItem};
 use crate::election::channels::turnout::Participation;
 use crate::election::outcome::{
-    Committee, CommitteeReading, CommitteeVotes, Language, Matter, MatterReading, MatterVotes, OutcomeFault, Readings, Subject,
-    Turnout, candidate_sentence, committee_sentence, matter_sentence, nobody_sentence, participation_sentence, reading_label,
-    struck_sentence,
+    Choice, ChoiceReading, Committee, CommitteeReading, CommitteeVotes, Language, Matter, MatterReading, MatterVotes,
+    OutcomeFault, Readings, Subject, Turnout, candidate_sentence, choice_sentences, committee_sentence, matter_sentence,
+    nobody_sentence, participation_sentence, reading_label, struck_sentence,
 };
 use crate::election::paper::{QuestionTotals, Sheet};
 use crate::election::parameters::Question;
@@ -100,17 +102,17 @@ struct Answers {
 }
 
 /// Decides all items.
-pub(super) fn decide(items: &[Item], totals: &Totals<'_>, strikes: &[Strike]) -> Result<Vec<ItemResult>, DecideFault> {
+pub(super) fn decide(items: &[CountedItem], totals: &Totals<'_>, strikes: &[Strike]) -> Result<Vec<DecisionItem>, DecideFault> {
     let mut results = Vec::with_capacity(items.len());
     let mut next = 0_usize;
     for (at, item) in items.iter().enumerate() {
-        let count = match &item.kind {
-            Kind::Committee { candidates, each: true, .. } => candidates.len(),
-            Kind::Committee { each: false, .. } | Kind::Matter { .. } => 1,
+        let count = match item {
+            CountedItem::Plain(Item { kind: Kind::Committee { candidates, each: true, .. }, .. }) => candidates.len(),
+            CountedItem::Plain(_) | CountedItem::Choice(_) => 1,
         };
         let questions = next..next.saturating_add(count);
         next = questions.end;
-        let fits = |asked: &&Question| fits(&item.kind, asked);
+        let fits = |asked: &&Question| fits(item, asked);
         let answers = |question: usize| totals.answers(question, totals.questions.get(question).filter(fits)?);
         let answers = questions.map(|question| answers(question).ok_or(Refusal::Shape));
         let struck: Vec<&Strike> = strikes.iter().filter(|strike| strike.item == at).collect();
@@ -127,17 +129,17 @@ pub(super) fn decide(items: &[Item], totals: &Totals<'_>, strikes: &[Strike]) ->
 }
 
 /// Whether a question is the one of this item (protocol.md Part I, 3): the meaning of each total depends on it.
-fn fits(kind: &Kind, asked: &Question) -> bool {
+fn fits(item: &CountedItem, asked: &Question) -> bool {
     let max = usize::try_from(asked.max).unwrap_or(usize::MAX);
-    match kind {
-        Kind::Committee { committee, candidates, each: false } => {
+    let takes_one = !asked.allows_blank() && asked.min == 1 && asked.max == 1;
+    match item {
+        CountedItem::Plain(Item { kind: Kind::Committee { committee, candidates, each: false }, .. }) => {
             // With fewer candidates than seats, `max` may be any number from one to the other.
             let all = (committee.seats.min(candidates.len())..=committee.seats).contains(&max);
             asked.answers == *candidates && asked.allows_blank() && asked.min == 1 && all
         }
-        Kind::Committee { each: true, .. } | Kind::Matter { .. } => {
-            asked.answers == THREE && !asked.allows_blank() && asked.min == 1 && asked.max == 1
-        }
+        CountedItem::Plain(_) => asked.answers == THREE && takes_one,
+        CountedItem::Choice(choice) => asked.answers == choice.answers && takes_one,
     }
 }
 
@@ -178,16 +180,22 @@ impl Totals<'_> {
     }
 }
 
-fn decide_item(item: &Item, answers: &[Answers], blank: BlankBallots, struck: &[&Strike]) -> Result<ItemResult, Refusal> {
-    match &item.kind {
-        Kind::Matter { subject } => {
-            let [answers] = answers else { return Err(Refusal::Shape) };
-            Ok(ItemResult::Matter(matter(&item.title, *subject, answers, blank)?))
-        }
-        Kind::Committee { committee, candidates, each } => {
+fn decide_item(
+    item: &CountedItem,
+    answers: &[Answers],
+    blank: BlankBallots,
+    struck: &[&Strike],
+) -> Result<DecisionItem, Refusal> {
+    match (item, answers) {
+        (CountedItem::Plain(item @ Item { kind: Kind::Committee { committee, candidates, each }, .. }), _) => {
             let (turnout, options) = favour(answers, candidates, *each)?;
-            Ok(ItemResult::Committee(elect(item, committee, *each, (turnout, options), struck)?))
+            Ok(DecisionItem::Committee(elect(item, committee, *each, (turnout, options), struck)?))
         }
+        (CountedItem::Plain(Item { title, kind: Kind::Matter { subject } }), [answers]) => {
+            Ok(DecisionItem::Matter(matter(title, *subject, answers, blank)?))
+        }
+        (CountedItem::Choice(choice), [answers]) => Ok(DecisionItem::Choice(choose(choice, answers, blank)?)),
+        _ => Err(Refusal::Shape),
     }
 }
 
@@ -211,16 +219,19 @@ fn favour(answers: &[Answers], candidates: &[String], each: bool) -> Result<(Tur
     Ok((turnout, options.collect::<Result<_, _>>()?))
 }
 
-/// The three answers of a question, which each channel's valid ballots must add up to.
+/// The three answers of a question.
 fn three(answers: &Answers) -> Result<[(Weight, Weight); 3], Refusal> {
     let [favour, against, abstain] = answers.options[..] else { return Err(Refusal::Shape) };
-    let sums = |of: fn((Weight, Weight)) -> Weight| Weight::sum([favour, against, abstain].map(of));
-    if sums(|(electronic, _)| electronic) != Some(answers.electronic.valid)
-        || sums(|(_, paper)| paper) != Some(answers.paper.valid)
-    {
-        return Err(Refusal::Outcome(OutcomeFault::OptionsDiffer));
-    }
+    check_sums(answers)?;
     Ok([favour, against, abstain])
+}
+
+/// Where a ballot has exactly one answer, the answers of each channel add up to its valid ballots.
+fn check_sums(answers: &Answers) -> Result<(), OutcomeFault> {
+    let sum = |of: fn(&(Weight, Weight)) -> Weight| Weight::sum(answers.options.iter().map(of));
+    let adds_up = sum(|(electronic, _)| *electronic) == Some(answers.electronic.valid)
+        && sum(|(_, paper)| *paper) == Some(answers.paper.valid);
+    if adds_up { Ok(()) } else { Err(OutcomeFault::OptionsDiffer) }
 }
 
 fn turnout(answers: &Answers) -> Result<TurnoutByChannel, Refusal> {
@@ -250,6 +261,37 @@ fn matter(title: &str, subject: Subject, answers: &Answers, blank: BlankBallots)
     Ok(MatterResult { title: title.to_owned(), subject, majority, turnout, options, readings, sentences })
 }
 
+fn choose(item: &CountedChoice, answers: &Answers, blank: BlankBallots) -> Result<ChoiceResult, Refusal> {
+    check_sums(answers)?;
+    let options = item.answers.iter().zip(&answers.options).map(|(name, votes)| option(name, *votes));
+    let options = options.collect::<Result<Vec<_>, _>>()?;
+    let (turnout, majority) = (turnout(answers)?, item.subject.majority());
+    let votes: Vec<Weight> = options.iter().map(|option| option.both).collect();
+    let Choice { readings, .. } = Choice::decide(majority, item.run_off, turnout.both, &votes, blank)?;
+    let named: Vec<(&str, Weight)> = item.answers.iter().map(String::as_str).zip(votes).collect();
+    let sentences = sentences(&readings, blank, |language, reading: &ChoiceReading| {
+        let mut said = vec![participation_sentence(language, reading.took_part, turnout.both.total)];
+        said.extend(choice_sentences(language, &item.title, majority, &named, reading));
+        said
+    });
+    Ok(ChoiceResult {
+        title: item.title.clone(),
+        subject: item.subject,
+        majority,
+        turnout,
+        winner: name_positions(&options, readings.by_rule.winner.as_slice()).pop(),
+        run_off: name_positions(&options, &readings.by_rule.run_off),
+        options,
+        readings,
+        sentences,
+    })
+}
+
+fn name_positions(options: &[OptionTotals], positions: &[usize]) -> Vec<Candidate> {
+    let candidate = |position: &usize| Some(Candidate { position: *position, name: options.get(*position)?.name.clone() });
+    positions.iter().filter_map(candidate).collect()
+}
+
 fn elect(
     item: &Item,
     committee: &Committee,
@@ -274,10 +316,6 @@ fn elect(
         said.extend(candidates);
         said
     });
-    let named = |positions: &[usize]| {
-        let candidate = |position: &usize| Some(Candidate { position: *position, name: options.get(*position)?.name.clone() });
-        positions.iter().filter_map(candidate).collect()
-    };
     Ok(CommitteeResult {
         title: item.title.clone(),
         seats: committee.seats,
@@ -285,8 +323,8 @@ fn elect(
         alternate_places: committee.alternates,
         each,
         turnout,
-        elected: named(&readings.by_rule.elected),
-        alternates: named(&readings.by_rule.alternates),
+        elected: name_positions(&options, &readings.by_rule.elected),
+        alternates: name_positions(&options, &readings.by_rule.alternates),
         options,
         readings,
         sentences,

@@ -4,11 +4,15 @@
 //! vote, who did, the totals of each item by people, area and channel, and the outcome in the words of the law. Every field
 //! follows from the other files of the record, so a verifier builds the same certificate ([`expected`]) and compares
 //! ([`check`]). Nothing in it has to be believed, and no program reads it for anything but this comparison.
+//!
+//! [`Decision`] is the certificate of a package of either version. [`Certificate`] has no choice and no extent, and converts into it.
 
 mod compare;
 mod content;
 mod decide;
+mod decision;
 mod first_words;
+mod items;
 mod second_tally;
 #[cfg(test)]
 mod tests;
@@ -18,6 +22,9 @@ pub use content::{
     Candidate, Certificate, CommitteeResult, Head, ItemResult, MatterResult, OptionTotals, Sentence, TurnoutByChannel,
 };
 pub use decide::{DecideFault, Item, Kind, Totals};
+pub use decision::{ChoiceResult, Decision, DecisionItem};
+pub(in crate::election) use items::CountedItem;
+pub(in crate::election) use second_tally::follow_majorities;
 pub use second_tally::{SecondTallyItem, second_tally, second_tally_without};
 
 // Released under these names.
@@ -36,6 +43,8 @@ use crate::election::json::JsonFault;
 use crate::election::jws::{self, JwsFault, Purpose};
 use crate::election::log::opening::Opening;
 use crate::election::log::replay::History;
+use crate::election::outcome::{Language, extent_sentence};
+use crate::election::package::{Agenda, extent_label};
 use crate::election::paper::Sheet;
 use crate::election::parameters::Election;
 use crate::election::roll;
@@ -51,6 +60,30 @@ pub struct Parts<'a> {
     pub election: &'a Election,
     /// The items, in the order of the package.
     pub items: &'a [Item],
+    /// The rule set.
+    pub rules: &'a RuleSet,
+    /// The totals of the masked roll.
+    pub roll: roll::Totals,
+    /// The turnout.
+    pub participation: Participation,
+    /// The decrypted totals of `people.bel`.
+    pub people: &'a ElectionResult,
+    /// The decrypted totals of `area.bel`.
+    pub area: &'a ElectionResult,
+    /// The sheet of the paper ballots.
+    pub paper: &'a Sheet,
+    /// The log.
+    pub history: &'a History,
+    /// Every file of the record by its name, except certificate, README and manifest.
+    pub files: BTreeMap<String, Digest>,
+}
+
+/// As [`Parts`], without the items: [`Decision::of`] takes them from the package.
+pub struct Sources<'a> {
+    /// The opening.
+    pub opening: &'a Opening,
+    /// The election.
+    pub election: &'a Election,
     /// The rule set.
     pub rules: &'a RuleSet,
     /// The totals of the masked roll.
@@ -99,6 +132,13 @@ pub fn expected(parts: Parts<'_>) -> Result<Certificate, CertificateFault> {
 
 /// The certificate of a record with these strikes.
 pub fn expected_without(parts: Parts<'_>, strikes: &[Strike]) -> Result<Certificate, CertificateFault> {
+    let Parts { opening, election, items, rules, roll, participation, people, area, paper, history, files } = parts;
+    let sources = Sources { opening, election, rules, roll, participation, people, area, paper, history, files };
+    // Only the question of a choice could keep it from being a `Certificate`, and these items have none.
+    Ok(decide_all(sources, &CountedItem::wrap(items), strikes)?.to_certificate().ok_or(DecideFault::MoreQuestions)?)
+}
+
+fn decide_all(parts: Sources<'_>, items: &[CountedItem], strikes: &[Strike]) -> Result<Decision, CertificateFault> {
     let sheet = parts.history.sheet.ok_or(CertificateFault::NotCounted)?;
     let counted = if parts.roll.parking_counts { parts.roll.with_parking } else { parts.roll.without_parking };
     if counted != parts.participation.entitled {
@@ -112,17 +152,43 @@ pub fn expected_without(parts: Parts<'_>, strikes: &[Strike]) -> Result<Certific
         paper: parts.paper,
         blank: parts.rules.rules().blank_or_invalid.value,
     };
-    Ok(Certificate {
+    Ok(Decision {
         phi: parts.election.phi().to_owned(),
         uuid: parts.opening.uuid.clone(),
         origin: parts.opening.origin.clone(),
         rules: parts.rules.digest(),
         files: parts.files,
+        extent: Vec::new(),
         roll: parts.roll,
-        items: decide::decide(parts.items, &totals, strikes)?,
+        items: decide::decide(items, &totals, strikes)?,
         participation: parts.participation,
         checkpoint: Head { size: sheet.size, root: sheet.root },
     })
+}
+
+impl Decision {
+    /// The certificate that follows from a record with this package and these strikes.
+    pub fn of(sources: Sources<'_>, agenda: &Agenda, strikes: &[Strike]) -> Result<Self, CertificateFault> {
+        let items = CountedItem::list(agenda, sources.rules.rules());
+        let mut decision = Self { extent: agenda.extent.clone(), ..decide_all(sources, &items, strikes)? };
+        if !agenda.extent.is_empty() {
+            // Every item says it, because its sentences are quoted without the others.
+            let say = |language| extent_sentence(language, &extent_label(&agenda.extent));
+            let sentence = Sentence { zh: say(Language::Chinese), en: say(Language::English) };
+            decision.items.iter_mut().for_each(|item| item.sentences_mut().insert(0, sentence.clone()));
+        }
+        Ok(decision)
+    }
+
+    /// The bytes of the certificate, signed with the key `certificate` of the opening.
+    pub fn sign(&self, key: &SigningKey) -> Result<Vec<u8>, JsonFault> {
+        Ok(jws::sign(Purpose::Certificate, key, self)?.into_bytes())
+    }
+
+    /// Checks that `bytes` are this certificate, signed by `key`. Returns the first difference in each field of the whole.
+    pub fn faults(&self, bytes: &[u8], key: &VerifyingKey) -> Vec<CertificateFault> {
+        compared(bytes, key, self).unwrap_or_else(|fault| vec![fault])
+    }
 }
 
 impl Certificate {
@@ -140,12 +206,13 @@ pub fn check(bytes: &[u8], key: &VerifyingKey, expected: &Certificate) -> Result
 /// As [`check`], but returns the first difference in each field of the whole: a wrong outcome and a wrong list of files are two
 /// faults.
 pub fn faults(bytes: &[u8], key: &VerifyingKey, expected: &Certificate) -> Vec<CertificateFault> {
-    compared(bytes, key, expected).unwrap_or_else(|fault| vec![fault])
+    Decision::from(expected.clone()).faults(bytes, key)
 }
 
-fn compared(bytes: &[u8], key: &VerifyingKey, expected: &Certificate) -> Result<Vec<CertificateFault>, CertificateFault> {
+fn compared(bytes: &[u8], key: &VerifyingKey, expected: &Decision) -> Result<Vec<CertificateFault>, CertificateFault> {
     let found = jws::payload(Purpose::Certificate, key, bytes).map_err(CertificateFault::Jws)?;
-    let first = first_words::in_first_words(expected).map(|first| to_jcs(&first)).transpose()?;
+    let first = expected.to_certificate().and_then(|certificate| first_words::in_first_words(&certificate));
+    let first = first.map(|first| to_jcs(&first)).transpose()?;
     let expected = to_jcs(expected)?;
     if found == expected || first.is_some_and(|first| found == first) {
         return Ok(Vec::new());

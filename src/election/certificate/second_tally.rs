@@ -6,9 +6,12 @@
 
 use super::content::{ItemResult, Sentence};
 use super::decide::{Item, Kind};
+use super::decision::{ChoiceResult, DecisionItem};
+use super::items::CountedItem;
 use crate::election::outcome::{
-    CommitteeVotes, Language, Matter, MatterVotes, OutcomeFault, candidate_sentence, committee_sentence,
-    followed_committee_without, followed_matter, matter_sentence, participation_sentence, reading_label, struck_sentence,
+    Choice, CommitteeVotes, Language, Matter, MatterVotes, OutcomeFault, candidate_sentence, choice_sentences,
+    committee_sentence, followed_choice, followed_committee_without, followed_matter, matter_sentence, participation_sentence,
+    reading_label, struck_sentence,
 };
 use crate::election::rules::BlankBallots;
 use crate::election::strike::Strike;
@@ -41,8 +44,19 @@ pub fn second_tally_without(
     strikes: &[Strike],
     (silent, blank): (Weight, BlankBallots),
 ) -> Result<Vec<SecondTallyItem>, OutcomeFault> {
-    let one = |(at, (item, result)): (usize, (&Item, &ItemResult))| match (&item.kind, result) {
-        (Kind::Committee { committee, .. }, ItemResult::Committee(result)) => {
+    let results: Vec<DecisionItem> = results.iter().cloned().map(DecisionItem::from).collect();
+    follow_majorities(&CountedItem::wrap(items), &results, strikes, (silent, blank))
+}
+
+/// As [`second_tally_without`], for items of either version.
+pub(in crate::election) fn follow_majorities(
+    items: &[CountedItem],
+    results: &[DecisionItem],
+    strikes: &[Strike],
+    (silent, blank): (Weight, BlankBallots),
+) -> Result<Vec<SecondTallyItem>, OutcomeFault> {
+    let one = |(at, (item, result)): (usize, (&CountedItem, &DecisionItem))| match (item, result) {
+        (CountedItem::Plain(item @ Item { kind: Kind::Committee { committee, .. }, .. }), DecisionItem::Committee(result)) => {
             let turnout = result.turnout.both;
             let votes = CommitteeVotes { turnout, favour: result.options.iter().map(|option| option.both).collect() };
             let struck: Vec<&Strike> = strikes.iter().filter(|strike| strike.item == at).collect();
@@ -62,7 +76,7 @@ pub fn second_tally_without(
             };
             Ok(SecondTallyItem { title: item.title.clone(), sentences: labelled(say) })
         }
-        (_, ItemResult::Matter(result)) => {
+        (CountedItem::Plain(item), DecisionItem::Matter(result)) => {
             let [favour, against, abstain] = result.options.each_ref().map(|option| option.both);
             let turnout = result.turnout.both;
             let matter = Matter::decide(result.majority, MatterVotes { turnout, favour, against, abstain }, blank)?;
@@ -76,10 +90,26 @@ pub fn second_tally_without(
             });
             Ok(SecondTallyItem { title: item.title.clone(), sentences: sentences.unwrap_or_default() })
         }
+        (CountedItem::Choice(_), DecisionItem::Choice(result)) => follow_choice(result, silent, blank),
         // Results are those of the items.
-        (Kind::Matter { .. }, ItemResult::Committee(_)) => Err(OutcomeFault::OtherItem),
+        _ => Err(OutcomeFault::OtherItem),
     };
     items.iter().zip(results).enumerate().map(one).collect()
+}
+
+fn follow_choice(result: &ChoiceResult, silent: Weight, blank: BlankBallots) -> Result<SecondTallyItem, OutcomeFault> {
+    let ChoiceResult { title, majority, turnout, options, .. } = result;
+    let votes: Vec<Weight> = options.iter().map(|option| option.both).collect();
+    let choice = Choice::decide(*majority, None, turnout.both, &votes, blank)?;
+    let sentences = followed_choice(&choice, silent)?.map(|(votes, reading)| {
+        let named: Vec<(&str, Weight)> = options.iter().map(|option| option.name.as_str()).zip(votes).collect();
+        labelled(|language| {
+            let mut said = vec![participation_sentence(language, reading.took_part, turnout.both.total)];
+            said.extend(choice_sentences(language, title, *majority, &named, &reading));
+            said
+        })
+    });
+    Ok(SecondTallyItem { title: title.clone(), sentences: sentences.unwrap_or_default() })
 }
 
 fn labelled(say: impl Fn(Language) -> Vec<String>) -> Vec<Sentence> {

@@ -173,8 +173,8 @@ impl Committee {
     }
 }
 
-/// Compares two candidates by rank: `Less` comes first, `Equal` is a tie.
-fn compare(ranking: Ranking, a: Weight, b: Weight, took_part: Weight) -> Ordering {
+/// Compares two candidates or offers by rank: `Less` comes first, `Equal` is a tie.
+pub(super) fn compare(ranking: Ranking, a: Weight, b: Weight, took_part: Weight) -> Ordering {
     let people = b.people.cmp(&a.people);
     let area = b.area.cmp(&a.area);
     match ranking {

@@ -5,6 +5,7 @@
 //! those who took part, and to the side that already has more than half of both counts. If no side has, there is no second
 //! tally.
 
+use super::choice::{self, Choice, ChoiceReading};
 use super::committee::{Committee, CommitteeReading, CommitteeVotes};
 use super::majority::Majority;
 use super::matter::{Matter, MatterReading, MatterVotes, read};
@@ -29,6 +30,25 @@ pub fn followed_matter(matter: &Matter, silent: Weight) -> Result<Option<(Matter
         return Ok(None);
     };
     Ok(Some((votes, read(matter.majority, &votes, after))))
+}
+
+/// Adds the silent to the answer of a choice that has more than half of both counts, and decides it again. Returns the votes for
+/// each answer and the reading, or `None` if no answer has. Several offers together are no majority that could be followed.
+pub fn followed_choice(choice: &Choice, silent: Weight) -> Result<Option<(Vec<Weight>, ChoiceReading)>, OutcomeFault> {
+    let Matter { majority, votes, .. } = choice.offers.first().ok_or(OutcomeFault::OtherItem)?;
+    let took_part = choice.readings.by_rule.took_part;
+    let after = added(&votes.turnout, took_part, silent)?;
+    let offers = choice.offers.iter().map(|offer| offer.votes.favour);
+    let mut answers: Vec<Weight> = offers.chain([votes.against, choice.abstain]).collect();
+    let Some(leader) = answers.iter_mut().find(|answer| Majority::Ordinary.approval(**answer, took_part).carried) else {
+        return Ok(None);
+    };
+    *leader = leader.plus(silent).ok_or(OutcomeFault::TooLarge)?;
+    let [offers @ .., against, _] = answers.as_slice() else { return Err(OutcomeFault::OtherItem) };
+    let read_offer =
+        |favour: &Weight| (*favour, read(*majority, &MatterVotes { favour: *favour, against: *against, ..*votes }, after));
+    let reading = choice::read(&offers.iter().map(read_offer).collect::<Vec<_>>(), None)?;
+    Ok(Some((answers, reading)))
 }
 
 /// As [`followed_committee_without`], with nobody struck off.

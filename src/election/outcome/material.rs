@@ -5,6 +5,7 @@
 //! combination and with any choices; people and area are bounded separately. So "no" is certain: no decision about any of these
 //! ballots changes the result. "Yes" means that the numbers alone do not exclude it.
 
+use super::choice::Choice;
 use super::committee::{Committee, CommitteeReading, CommitteeVotes};
 use super::majority::{Majority, times};
 use super::matter::{Matter, MatterVerdict};
@@ -39,6 +40,11 @@ pub fn material_to_matter(matter: &Matter, disputed: Disputed) -> Result<bool, O
         MatterVerdict::Carried => can_fail(matter.majority, people) || can_fail(matter.majority, area),
         _ => can_carry(matter.majority, people) && can_carry(matter.majority, area),
     })
+}
+
+/// Whether the disputed ballots could change which offer wins, or whether one does. `Err` if more is disputed than can be.
+pub fn material_to_choice(choice: &Choice, disputed: Disputed) -> Result<bool, OutcomeFault> {
+    choice.offers.iter().try_fold(false, |is_material, offer| Ok(material_to_matter(offer, disputed)? || is_material))
 }
 
 /// Whether the disputed ballots could change whether a candidate is certain of a seat. `Err` if more is disputed than can be, or

@@ -7,6 +7,7 @@
 //!
 //! "Carried" here is about numbers only. Whether notice was given or a signature is real cannot be computed.
 
+mod choice;
 mod committee;
 mod following;
 mod majority;
@@ -18,13 +19,16 @@ mod turnout;
 #[cfg(test)]
 mod tests;
 
+pub use choice::{Choice, ChoiceReading};
 pub use committee::{Committee, CommitteeReading, CommitteeVerdict, CommitteeVotes, Tie, choose_up_to_is_unreachable};
-pub use following::{followed_committee, followed_committee_without, followed_matter};
+pub use following::{followed_choice, followed_committee, followed_committee_without, followed_matter};
 pub use majority::{Approval, Both, Majority, Standing, Subject, least_participation};
-pub use material::{Disputed, material_to_candidate, material_to_matter};
+pub use material::{Disputed, material_to_candidate, material_to_choice, material_to_matter};
 pub use matter::{Matter, MatterReading, MatterVerdict, MatterVotes};
 pub use sentence::{
     Language, candidate_sentence, committee_sentence, matter_sentence, participation_sentence, reading_label, struck_sentence,
 };
-pub(in crate::election) use sentence::{matter_in_figures, nobody_sentence, participation_in_figures};
+pub(in crate::election) use sentence::{
+    choice_sentences, extent_sentence, matter_in_figures, nobody_sentence, participation_in_figures,
+};
 pub use turnout::{OutcomeFault, Readings, Turnout, few_paper_ballots_show_choices};

@@ -1,5 +1,6 @@
 //! The result in the words of the law, in Chinese and English. No other file has these sentences.
 
+use super::choice::ChoiceReading;
 use super::committee::{CommitteeReading, CommitteeVerdict};
 use super::majority::{Both, Majority, Standing};
 use super::matter::{MatterReading, MatterVerdict};
@@ -220,6 +221,64 @@ pub fn committee_sentence(language: Language, seats: usize, reading: &CommitteeR
         (English, CommitteeVerdict::Tied) => format!("{elected} elected for {seats} seats; a tie leaves {open} open."),
         (English, CommitteeVerdict::SeatsEmpty) => format!("{elected} elected for {seats} seats; the others stay empty."),
         (English, CommitteeVerdict::Complete) => format!("{elected} elected for {seats} seats."),
+    }
+}
+
+/// The outcome of a choice called `title`, then the votes for each offer. `answers`: names and votes of the offers, 都不同意 and 弃权.
+pub(in crate::election) fn choice_sentences(
+    language: Language,
+    title: &str,
+    majority: Majority,
+    answers: &[(&str, Weight)],
+    reading: &ChoiceReading,
+) -> Vec<String> {
+    if reading.took_part == Weight::ZERO {
+        return vec![nobody_sentence(language, title)];
+    }
+    let offers = answers.iter().zip(&reading.approvals).map(|((name, favour), approval)| {
+        let (votes, standing) = (figures(language, *favour), both(language, approval.standing, of_majority(language, majority)));
+        match language {
+            Chinese => format!("“{name}”得到 {votes}同意，{standing}。"),
+            English => format!("“{name}”: {votes} in favour, {standing} of those who took part."),
+        }
+    });
+    std::iter::once(choice_sentence(language, title, answers, reading)).chain(offers).collect()
+}
+
+fn choice_sentence(language: Language, title: &str, answers: &[(&str, Weight)], reading: &ChoiceReading) -> String {
+    let quote = |offers: &[usize]| {
+        let names = offers.iter().filter_map(|offer| answers.get(*offer)).map(|(name, _)| format!("“{name}”"));
+        names.collect::<Vec<_>>().join(if language == Chinese { "、" } else { ", " })
+    };
+    let (winner, run_off) = (quote(reading.winner.as_slice()), quote(&reading.run_off));
+    let against = figures(language, answers.get(reading.approvals.len()).map_or(Weight::ZERO, |(_, votes)| *votes));
+    let verdict = match (language, reading.verdict) {
+        (Chinese, MatterVerdict::TooFewTookPart) => "未达参与比例，未形成有效决定".to_owned(),
+        (Chinese, MatterVerdict::Carried) => format!("选定{winner}"),
+        (Chinese, MatterVerdict::Rejected) => format!("{against}选择“都不同意”，都过半数，各方案均未通过"),
+        (Chinese, MatterVerdict::NoDecision) => "没有一个方案的人数和面积都达到所需的多数，未形成有效决定".to_owned(),
+        (English, MatterVerdict::TooFewTookPart) => "too few took part, no effective decision".to_owned(),
+        (English, MatterVerdict::Carried) => format!("{winner} is chosen"),
+        (English, MatterVerdict::Rejected) => {
+            format!("{against} chose none of them, both more than half: all offers are rejected")
+        }
+        (English, MatterVerdict::NoDecision) => {
+            "no offer has the majority of both people and area, no effective decision".to_owned()
+        }
+    };
+    match (language, run_off.is_empty()) {
+        (Chinese, true) => format!("{title}：{verdict}（民法典第二百七十八条）。"),
+        (Chinese, false) => format!("{title}：{verdict}（民法典第二百七十八条）。可以就{run_off}再次表决。"),
+        (English, true) => format!("{title}: {verdict} (Civil Code, article 278)."),
+        (English, false) => format!("{title}: {verdict} (Civil Code, article 278). A run-off may be held among {run_off}."),
+    }
+}
+
+/// Says that a part of the estate decided alone. `extent`: its label.
+pub(in crate::election) fn extent_sentence(language: Language, extent: &str) -> String {
+    match language {
+        Chinese => format!("表决范围：{extent}。以下的“全体”指这个范围内的业主。"),
+        English => format!("Extent of the vote: {extent}. All totals below are those of its owners."),
     }
 }
 

@@ -1,11 +1,14 @@
 //! Makes the questions of the ballot from the announced items (protocol.md Part I section 3).
 
-use super::Package;
-use super::item::{Candidate, CommitteeItem, CommitteeVote, Item};
+use super::item::{Candidate, CommitteeItem, CommitteeVote};
+use super::{Agenda, AgendaItem, ChoiceItem, Package};
 use crate::election::parameters::Question;
 
 /// The answers of a matter, in their order on the ballot and in every total.
 pub const FAVOUR_AGAINST_ABSTAIN: [&str; 3] = ["同意", "反对", "弃权"];
+
+/// The answers of a choice after its offers.
+pub const NONE_ABSTAIN: [&str; 2] = ["都不同意", "弃权"];
 
 // Released under this name.
 #[doc(hidden)]
@@ -33,20 +36,51 @@ pub enum QuestionTopic {
     },
 }
 
-impl Package {
+/// As [`QuestionTopic`], for a package of either version.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum AgendaTopic {
+    /// Answers are the candidates of this item in their order; a blank vote is possible.
+    Committee {
+        /// The item.
+        item: usize,
+    },
+    /// 同意, 反对, 弃权 on one candidate.
+    Candidate {
+        /// The item.
+        item: usize,
+        /// The candidate in the published order.
+        candidate: usize,
+    },
+    /// 同意, 反对, 弃权 on a matter.
+    Matter {
+        /// The item.
+        item: usize,
+    },
+    /// Answers are the offers of this item in their order, 都不同意 and 弃权.
+    Choice {
+        /// The item.
+        item: usize,
+    },
+}
+
+impl Agenda {
     /// All questions in the order of the ballot, each with its topic.
-    pub fn asked(&self) -> Vec<(QuestionTopic, Question)> {
+    pub fn asked(&self) -> Vec<(AgendaTopic, Question)> {
         let mut asked = Vec::new();
         for (item, content) in self.items.iter().enumerate() {
             match content {
-                Item::Matter(matter) => asked.push((QuestionTopic::Matter { item }, three_way(matter.title.clone()))),
-                Item::Committee(committee) => match committee.vote {
-                    CommitteeVote::UpToSeats => asked.push((QuestionTopic::Committee { item }, up_to_seats(committee))),
+                AgendaItem::Matter(matter) => asked.push((AgendaTopic::Matter { item }, three_way(matter.title.clone()))),
+                AgendaItem::Choice(choice) => {
+                    asked.push((AgendaTopic::Choice { item }, one_of(choice.title.clone(), choice.answers())));
+                }
+                AgendaItem::Committee(committee) => match committee.vote {
+                    CommitteeVote::UpToSeats => asked.push((AgendaTopic::Committee { item }, up_to_seats(committee))),
                     CommitteeVote::Each => {
                         let labels = committee.labels().into_iter().enumerate();
                         asked.extend(labels.map(|(candidate, label)| {
                             let question = three_way(format!("{}：{label}", committee.title));
-                            (QuestionTopic::Candidate { item, candidate }, question)
+                            (AgendaTopic::Candidate { item, candidate }, question)
                         }));
                     }
                 },
@@ -58,6 +92,31 @@ impl Package {
     /// The questions alone: the election's `questions`.
     pub fn questions(&self) -> Vec<Question> {
         self.asked().into_iter().map(|(_, question)| question).collect()
+    }
+}
+
+impl Package {
+    /// All questions in the order of the ballot, each with its topic.
+    pub fn asked(&self) -> Vec<(QuestionTopic, Question)> {
+        let convert = |(topic, question)| match topic {
+            AgendaTopic::Committee { item } => Some((QuestionTopic::Committee { item }, question)),
+            AgendaTopic::Candidate { item, candidate } => Some((QuestionTopic::Candidate { item, candidate }, question)),
+            AgendaTopic::Matter { item } => Some((QuestionTopic::Matter { item }, question)),
+            AgendaTopic::Choice { .. } => None,
+        };
+        Agenda::from(self).asked().into_iter().filter_map(convert).collect()
+    }
+
+    /// The questions alone: the election's `questions`.
+    pub fn questions(&self) -> Vec<Question> {
+        Agenda::from(self).questions()
+    }
+}
+
+impl ChoiceItem {
+    /// The answers on the ballot: the offers, 都不同意 and 弃权.
+    pub fn answers(&self) -> Vec<String> {
+        self.offers.iter().map(|offer| offer.name.clone()).chain(NONE_ABSTAIN.map(str::to_owned)).collect()
     }
 }
 
@@ -81,5 +140,9 @@ fn up_to_seats(item: &CommitteeItem) -> Question {
 }
 
 fn three_way(question: String) -> Question {
-    Question { answers: FAVOUR_AGAINST_ABSTAIN.map(str::to_owned).to_vec(), blank: None, min: 1, max: 1, question }
+    one_of(question, FAVOUR_AGAINST_ABSTAIN.map(str::to_owned).to_vec())
+}
+
+const fn one_of(question: String, answers: Vec<String>) -> Question {
+    Question { answers, blank: None, min: 1, max: 1, question }
 }

@@ -1,11 +1,10 @@
 //! Checks a package: by itself, under a rule set, and against an election and its opening.
 
-use super::Package;
-use super::item::{Candidate, CommitteeItem, CommitteeVote, Item, Scope};
+use super::item::{Candidate, CommitteeItem, CommitteeVote, Scope};
+use super::{Agenda, AgendaFault, AgendaItem, check_additions};
 use crate::crypto::hash::Digest;
 use crate::election::json::JsonFault;
 use crate::election::log::opening::Opening;
-use crate::election::outcome::Subject;
 use crate::election::parameters::{MAX_BALLOT, Parameters};
 use crate::election::rules::RuleSet;
 use crate::election::text::{TextFault, check_line, check_text};
@@ -15,9 +14,9 @@ const MAX_ITEMS: usize = 50;
 /// Candidates of an election at most.
 const MAX_CANDIDATES: usize = 500;
 /// Characters of a title.
-const TITLE: usize = 200;
+pub(super) const TITLE: usize = 200;
 /// Characters of a name.
-const NAME: usize = 60;
+pub(super) const NAME: usize = 60;
 /// Characters of a candidate's text.
 const STATEMENT: usize = 5_000;
 /// Characters of an item's full text.
@@ -39,17 +38,11 @@ pub enum PackageFault {
     },
 }
 
-impl PackageFault {
-    pub(super) fn at(path: impl Into<String>, problem: PackageProblem) -> Self {
-        Self::At { path: path.into(), problem }
-    }
-}
-
 /// The fault of a value.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum PackageProblem {
-    /// A version that is not 1.
-    #[error("version {0} is not known, only 1")]
+    /// A version that this program, or this type, cannot read.
+    #[error("version {0} is not known")]
     Version(u32),
     /// Too many bytes.
     #[error("more than {0} bytes")]
@@ -115,57 +108,47 @@ pub enum PackageProblem {
 /// Whether a package is still being written.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Stage {
-    /// Being written: it may lack items, and candidates who come later.
+    /// Being written: it may lack items, candidates and offers.
     Draft,
     /// To be announced.
     Whole,
 }
 
 /// The package alone.
-pub(super) fn alone(package: &Package, stage: Stage) -> Result<(), PackageFault> {
-    let fault = |path: &str, problem| Err(PackageFault::at(path, problem));
-    if package.version != 1 {
-        return fault("version", PackageProblem::Version(package.version));
-    }
+pub(super) fn alone(package: &Agenda, stage: Stage) -> Result<(), AgendaFault> {
+    check_additions::version(package)?;
     line("community", &package.community, NAME)?;
     line("title", &package.title, TITLE)?;
     text("text", &package.text, TEXT)?;
     if stage == Stage::Whole || !package.items.is_empty() {
         count("items", package.items.len(), MAX_ITEMS)?;
     }
-    let mut titles: Vec<&str> = Vec::new();
     for (index, item) in package.items.iter().enumerate() {
         let at = |field: &str| format!("items[{index}].{field}");
-        let (title, body) = match item {
-            Item::Committee(item) => (&item.title, &item.text),
-            Item::Matter(item) => (&item.title, &item.text),
-        };
-        line(&at("title"), title, TITLE)?;
-        text(&at("text"), body, TEXT)?;
-        if let Some(first) = titles.iter().position(|other| other == title) {
-            return fault(&at("title"), PackageProblem::SameAs(first));
+        line(&at("title"), item.title(), TITLE)?;
+        text(&at("text"), item.text(), TEXT)?;
+        if let Some(first) = package.items.iter().take(index).position(|other| other.title() == item.title()) {
+            return Err(AgendaFault::at(at("title"), PackageProblem::SameAs(first)));
         }
-        titles.push(title);
         match item {
-            Item::Committee(item) => committee(index, item, stage)?,
-            Item::Matter(item) if item.subject == Subject::Committee => {
-                return fault(&at("subject"), PackageProblem::CommitteeAsMatter);
-            }
-            Item::Matter(_) => {}
+            AgendaItem::Committee(item) => committee(index, item, stage)?,
+            AgendaItem::Matter(item) => check_additions::matter(index, item)?,
+            AgendaItem::Choice(item) => check_additions::choice(index, item, stage)?,
         }
     }
+    check_additions::poll(package)?;
     let questions = package.questions();
     let sizes = questions.iter().map(|q| u64::try_from(q.ciphertexts()).unwrap_or(u64::MAX).saturating_add(q.overall_branches()));
     if sizes.fold(0, u64::saturating_add) > MAX_BALLOT {
-        return fault("items", PackageProblem::BallotTooLarge);
+        return Err(AgendaFault::at("items", PackageProblem::BallotTooLarge));
     }
     Ok(())
 }
 
-fn committee(index: usize, item: &CommitteeItem, stage: Stage) -> Result<(), PackageFault> {
+fn committee(index: usize, item: &CommitteeItem, stage: Stage) -> Result<(), AgendaFault> {
     let at = |field: &str| format!("items[{index}].{field}");
     if item.seats == 0 {
-        return Err(PackageFault::at(at("seats"), PackageProblem::NoSeats));
+        return Err(AgendaFault::at(at("seats"), PackageProblem::NoSeats));
     }
     if stage == Stage::Whole || !item.candidates.is_empty() {
         count(&at("candidates"), item.candidates.len(), MAX_CANDIDATES)?;
@@ -182,25 +165,17 @@ fn committee(index: usize, item: &CommitteeItem, stage: Stage) -> Result<(), Pac
         text(&at("resume"), resume, STATEMENT)?;
         text(&at("plans"), plans, STATEMENT)?;
     }
-    let mut labels: Vec<String> = Vec::new();
-    for (number, label) in item.labels().into_iter().enumerate() {
-        // Same name and same building: the ballot could not tell them apart.
-        if let Some(first) = labels.iter().position(|other| *other == label) {
-            return Err(PackageFault::at(at(&format!("candidates[{number}].name")), PackageProblem::SameAs(first)));
-        }
-        labels.push(label);
-    }
-    Ok(())
+    // Same name and same building: the ballot could not tell them apart.
+    distinct(item.labels().into_iter(), |number| at(&format!("candidates[{number}].name")))
 }
 
 /// The package under the rules of its place.
-pub(super) fn rules(package: &Package, set: &RuleSet) -> Result<(), PackageFault> {
+pub(super) fn rules(package: &Agenda, set: &RuleSet) -> Result<(), AgendaFault> {
     if package.rules != set.digest() {
-        return Err(PackageFault::at("rules", PackageProblem::OtherRules));
+        return Err(AgendaFault::at("rules", PackageProblem::OtherRules));
     }
     let (seats, rules) = (set.rules().seats.value, set.rules());
-    for (index, item) in package.items.iter().enumerate() {
-        let Item::Committee(item) = item else { continue };
+    for (index, item) in package.elections() {
         let at = |field: &str| format!("items[{index}].{field}");
         let odd = item.seats.rem_euclid(2) == 1;
         let allowed = match item.scope {
@@ -209,36 +184,36 @@ pub(super) fn rules(package: &Package, set: &RuleSet) -> Result<(), PackageFault
             Scope::Vacancies => item.seats <= seats.max,
         };
         if !allowed {
-            return Err(PackageFault::at(at("seats"), PackageProblem::Seats(item.seats)));
+            return Err(AgendaFault::at(at("seats"), PackageProblem::Seats(item.seats)));
         }
         let most = rules.alternates.value.most(usize::from(item.seats));
         if usize::from(item.alternates) > most {
-            return Err(PackageFault::at(at("alternates"), PackageProblem::Alternates { given: item.alternates, most }));
+            return Err(AgendaFault::at(at("alternates"), PackageProblem::Alternates { given: item.alternates, most }));
         }
         if item.vote != CommitteeVote::from(rules.candidate_vote.value) {
-            return Err(PackageFault::at(at("vote"), PackageProblem::OtherVote));
+            return Err(AgendaFault::at(at("vote"), PackageProblem::OtherVote));
         }
     }
     Ok(())
 }
 
 /// Checks the seats for an estate with so many households: small estates may have fewer seats.
-pub(super) fn households(package: &Package, set: &RuleSet, households: usize) -> Result<(), PackageFault> {
+pub(super) fn households(package: &Agenda, set: &RuleSet, households: usize) -> Result<(), AgendaFault> {
     let seats = set.rules().seats.value;
     let most = seats.small_households;
-    for (index, item) in package.items.iter().enumerate() {
-        let Item::Committee(CommitteeItem { scope: Scope::Whole, seats: asked, .. }) = *item else { continue };
+    for (index, item) in package.elections() {
+        let CommitteeItem { scope: Scope::Whole, seats: asked, .. } = *item else { continue };
         if asked < seats.min && households > usize::from(most) {
             let fault = PackageProblem::NotSmall { seats: asked, households, most };
-            return Err(PackageFault::at(format!("items[{index}].seats"), fault));
+            return Err(AgendaFault::at(format!("items[{index}].seats"), fault));
         }
     }
     Ok(())
 }
 
 /// Returns every contradiction between the package and the rest of its record.
-pub(super) fn record(package: &Package, opening: &Opening, set: &RuleSet, election: &Parameters) -> Vec<PackageFault> {
-    let mut faults: Vec<PackageFault> = rules(package, set).err().into_iter().collect();
+pub(super) fn record(package: &Agenda, opening: &Opening, set: &RuleSet, election: &Parameters) -> Vec<AgendaFault> {
+    let mut faults: Vec<AgendaFault> = rules(package, set).err().into_iter().collect();
     let digest = package.to_bytes().map(|bytes| Digest::of(&bytes));
     let named = [
         (".", digest == Ok(opening.package), "opening"),
@@ -248,24 +223,36 @@ pub(super) fn record(package: &Package, opening: &Opening, set: &RuleSet, electi
         ("text", election.description == package.text, "election"),
     ];
     let differs =
-        |(path, same, other): (&str, bool, &'static str)| (!same).then(|| PackageFault::at(path, PackageProblem::Differs(other)));
+        |(path, same, other): (&str, bool, &'static str)| (!same).then(|| AgendaFault::at(path, PackageProblem::Differs(other)));
     faults.extend(named.into_iter().filter_map(differs));
     let asked = package.questions();
     let longest = asked.len().max(election.questions.len());
     if let Some(question) = (0..longest).find(|at| asked.get(*at) != election.questions.get(*at)) {
-        faults.push(PackageFault::at("items", PackageProblem::Question(question)));
+        faults.push(AgendaFault::at("items", PackageProblem::Question(question)));
     }
     faults
 }
 
-fn count(path: &str, count: usize, most: usize) -> Result<(), PackageFault> {
-    if (1..=most).contains(&count) { Ok(()) } else { Err(PackageFault::at(path, PackageProblem::Count { count, most })) }
+/// Refuses the first value that an earlier one repeats. `path` names the value at a position.
+pub(super) fn distinct<T: PartialEq>(values: impl Iterator<Item = T>, path: impl Fn(usize) -> String) -> Result<(), AgendaFault> {
+    let mut earlier = Vec::new();
+    for value in values {
+        if let Some(first) = earlier.iter().position(|other| *other == value) {
+            return Err(AgendaFault::at(path(earlier.len()), PackageProblem::SameAs(first)));
+        }
+        earlier.push(value);
+    }
+    Ok(())
 }
 
-fn line(path: &str, value: &str, most: usize) -> Result<(), PackageFault> {
-    check_line(value, most).map_err(|fault| PackageFault::at(path, fault.into()))
+pub(super) fn count(path: &str, count: usize, most: usize) -> Result<(), AgendaFault> {
+    if (1..=most).contains(&count) { Ok(()) } else { Err(AgendaFault::at(path, PackageProblem::Count { count, most })) }
 }
 
-fn text(path: &str, value: &str, most: usize) -> Result<(), PackageFault> {
-    check_text(value, most).map_err(|fault| PackageFault::at(path, fault.into()))
+pub(super) fn line(path: &str, value: &str, most: usize) -> Result<(), AgendaFault> {
+    check_line(value, most).map_err(|fault| AgendaFault::at(path, PackageProblem::Text(fault)))
+}
+
+pub(super) fn text(path: &str, value: &str, most: usize) -> Result<(), AgendaFault> {
+    check_text(value, most).map_err(|fault| AgendaFault::at(path, PackageProblem::Text(fault)))
 }

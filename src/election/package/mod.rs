@@ -5,19 +5,30 @@
 //! to the opening. The notice of the meeting and the opening have its SHA-256 (protocol.md Part I section 4), so the items
 //! announced fifteen days before are the ones on the ballot (物业管理条例 14; nothing else may be voted on). [`ask`] makes the
 //! questions from it.
+//!
+//! [`Agenda`] is a package of either version and has all the rules. [`Package`] is version 1 alone, and converts into it.
 
+mod agenda;
 pub mod ask;
 mod check;
+mod check_additions;
+mod extent;
 mod item;
+mod offer;
+mod problem;
 mod warning;
 mod words;
 
 #[cfg(test)]
 mod tests;
 
+pub use agenda::{Agenda, AgendaItem, AgendaMatter};
 pub use check::{PackageFault, PackageProblem};
+pub use extent::{Part, extent_covers, extent_label, may_have_extent};
 pub use item::{Candidate, CommitteeItem, CommitteeVote, Item, MatterItem, Scope};
-pub use warning::{Warning, warnings};
+pub use offer::{Annex, ChoiceItem, Offer};
+pub use problem::{AgendaFault, AgendaProblem};
+pub use warning::{Warning, agenda_warnings, warnings};
 
 // Released under this name.
 #[doc(hidden)]
@@ -35,7 +46,7 @@ use crate::election::rules::RuleSet;
 /// Bytes of a `package.json` at most.
 pub const MAX_BYTES: usize = 4 << 20;
 
-/// `package.json`.
+/// `package.json` of version 1.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Package {
@@ -59,9 +70,7 @@ impl Package {
     /// Reads the exact bytes of a `package.json`, which must be canonical and valid by itself. [`Package::check_rules`] checks
     /// it under a rule set.
     pub fn parse(bytes: &[u8]) -> Result<Self, PackageFault> {
-        if bytes.len() > MAX_BYTES {
-            return Err(PackageFault::at(".", PackageProblem::TooLong(MAX_BYTES)));
-        }
+        agenda::check_length(bytes)?;
         let package: Self = from_jcs(bytes)?;
         package.check()?;
         Ok(package)
@@ -69,12 +78,7 @@ impl Package {
 
     /// The bytes. Refuses a package that is not valid by itself.
     pub fn to_bytes(&self) -> Result<Vec<u8>, PackageFault> {
-        self.check()?;
-        let bytes = to_jcs(self)?;
-        if bytes.len() > MAX_BYTES {
-            return Err(PackageFault::at(".", PackageProblem::TooLong(MAX_BYTES)));
-        }
-        Ok(bytes)
+        Ok(self.to_agenda()?.to_bytes()?)
     }
 
     /// SHA-256 of the bytes, as the notice of the meeting prints it.
@@ -84,35 +88,29 @@ impl Package {
 
     /// SHA-256 of the candidates as published ([`candidates_digest`]); `None` without an election.
     pub fn candidates_digest(&self) -> Result<Option<Digest>, JsonFault> {
-        let elections = self.items.iter().filter_map(|item| match item {
-            Item::Committee(item) => Some(item.candidates.as_slice()),
-            Item::Matter(_) => None,
-        });
-        let elections: Vec<&[Candidate]> = elections.collect();
-        if elections.is_empty() { Ok(None) } else { candidates_digest(&elections).map(Some) }
+        Agenda::from(self).candidates_digest()
     }
 
     /// Checks the package by itself.
     pub fn check(&self) -> Result<(), PackageFault> {
-        check::alone(self, check::Stage::Whole)
+        Ok(self.to_agenda()?.check()?)
     }
 
     /// Checks a package that is still being written: refuses everything that adding items and candidates could not make valid
     /// under this rule set.
     pub fn check_draft(&self, rules: &RuleSet) -> Result<(), PackageFault> {
-        check::alone(self, check::Stage::Draft)?;
-        check::rules(self, rules)
+        Ok(self.to_agenda()?.check_draft(rules)?)
     }
 
     /// Checks the package under a rule set.
     pub fn check_rules(&self, rules: &RuleSet) -> Result<(), PackageFault> {
-        check::rules(self, rules)
+        Ok(Agenda::from(self).check_rules(rules)?)
     }
 
     /// Refuses a number of seats that this rule set allows only on smaller estates; `households`:
     /// [`crate::election::roll::MaskedRoll::households`].
     pub fn check_households(&self, rules: &RuleSet, households: usize) -> Result<(), PackageFault> {
-        check::households(self, rules, households)
+        Ok(Agenda::from(self).check_households(rules, households)?)
     }
 
     /// Whether a committee, or some of its members, are elected.
@@ -123,7 +121,12 @@ impl Package {
     /// Returns every contradiction between the package and the rule set, opening and election of its record. `Opening::faults`
     /// checks that the election names the opening.
     pub fn faults(&self, opening: &Opening, rules: &RuleSet, election: &Parameters) -> Vec<PackageFault> {
-        check::record(self, opening, rules, election)
+        Agenda::from(self).faults(opening, rules, election).into_iter().map(PackageFault::from).collect()
+    }
+
+    /// The same as an [`Agenda`], which alone may have another version than 1.
+    fn to_agenda(&self) -> Result<Agenda, AgendaFault> {
+        if self.version == 1 { Ok(self.into()) } else { Err(AgendaFault::at("version", PackageProblem::Version(self.version))) }
     }
 }
 

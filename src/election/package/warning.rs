@@ -1,7 +1,7 @@
 //! Warnings about items that are allowed but probably a mistake, to be shown before anything is printed.
 
-use super::Package;
 use super::item::{CommitteeItem, CommitteeVote, Item};
+use super::{Agenda, AgendaItem, Package};
 use crate::election::outcome::{Language, choose_up_to_is_unreachable};
 
 /// A warning about an item, which counts from 0.
@@ -40,11 +40,23 @@ impl Package {
     }
 }
 
+impl Agenda {
+    /// All warnings, in the order of the items.
+    pub fn warnings(&self) -> Vec<Warning> {
+        agenda_warnings(&self.items)
+    }
+}
+
 /// All warnings about items, in their order.
 pub fn warnings(items: &[Item]) -> Vec<Warning> {
-    let of = |(item, content): (usize, &Item)| match content {
-        Item::Committee(committee) => warning(item, committee),
-        Item::Matter(_) => None,
+    agenda_warnings(&items.iter().cloned().map(AgendaItem::from).collect::<Vec<_>>())
+}
+
+/// As [`warnings`], for items of either version.
+pub fn agenda_warnings(items: &[AgendaItem]) -> Vec<Warning> {
+    let of = |(item, content): (usize, &AgendaItem)| match content {
+        AgendaItem::Committee(committee) => warning(item, committee),
+        AgendaItem::Matter(_) | AgendaItem::Choice(_) => None,
     };
     items.iter().enumerate().filter_map(of).collect()
 }

@@ -13,7 +13,7 @@ use crate::election::log::closing::ClosingFault;
 use crate::election::log::note::NoteKeyFault;
 use crate::election::log::opening::OpeningFault;
 use crate::election::log::replay::LogFault;
-use crate::election::package::PackageFault;
+use crate::election::package::{AgendaFault, PackageFault};
 use crate::election::paper::check::PaperFault;
 use crate::election::rules::RulesFault;
 use crate::election::shape::ShapeFault;
@@ -205,4 +205,10 @@ pub enum RecordFault {
     /// The input failed.
     #[error("cannot be read: {0}")]
     Read(String),
+}
+
+impl From<AgendaFault> for RecordFault {
+    fn from(fault: AgendaFault) -> Self {
+        Self::Package(fault.into())
+    }
 }

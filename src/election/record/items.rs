@@ -1,24 +1,14 @@
-//! Converts the announced items to the form that the count uses.
+//! The items of a package of version 1 as the count takes them.
 
-use crate::election::certificate::{Item, Kind};
-use crate::election::package::{self, CommitteeVote, Package};
+use crate::election::certificate::{CountedItem, Item};
+use crate::election::package::Package;
 use crate::election::rules::Rules;
 
 /// The items to decide, in the order of the package.
 pub fn counted_items(package: &Package, rules: &Rules) -> Vec<Item> {
-    package.items.iter().map(|item| counted(item, rules)).collect()
-}
-
-fn counted(item: &package::Item, rules: &Rules) -> Item {
-    match item {
-        package::Item::Matter(matter) => Item { title: matter.title.clone(), kind: Kind::Matter { subject: matter.subject } },
-        package::Item::Committee(election) => Item {
-            title: election.title.clone(),
-            kind: Kind::Committee {
-                committee: election.committee(rules),
-                candidates: election.labels(),
-                each: election.vote == CommitteeVote::Each,
-            },
-        },
-    }
+    let plain = |item| match item {
+        CountedItem::Plain(item) => Some(item),
+        CountedItem::Choice(_) => None,
+    };
+    CountedItem::list(&package.into(), rules).into_iter().filter_map(plain).collect()
 }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, HashMap};
 
 use crate::crypto::group::Encoding;
 use crate::election::certificate::{
-    Certificate, Item, ItemResult, OptionTotals, SecondTallyItem, TurnoutByChannel, second_tally_without,
+    CountedItem, Decision, DecisionItem, OptionTotals, SecondTallyItem, TurnoutByChannel, follow_majorities,
 };
 use crate::election::channels::line::Line;
 use crate::election::channels::turnout::Participation;
@@ -123,9 +123,9 @@ pub(super) struct RecordFacts<'a> {
     pub(super) cosigned: &'a [String],
     pub(super) lines: &'a [Line],
     pub(super) rules: &'a Rules,
-    pub(super) items: &'a [Item],
+    pub(super) items: &'a [CountedItem],
     pub(super) participation: Option<Participation>,
-    pub(super) outcome: Option<&'a Certificate>,
+    pub(super) outcome: Option<&'a Decision>,
     pub(super) strikes: &'a [Strike],
 }
 
@@ -187,7 +187,7 @@ fn area(facts: &RecordFacts<'_>, credential: &Encoding) -> Option<u64> {
     Some(facts.areas.find(credential)?.1.weight)
 }
 
-fn exposed(facts: &RecordFacts<'_>, items: &[ItemResult]) -> Vec<ExposedChoice> {
+fn exposed(facts: &RecordFacts<'_>, items: &[DecisionItem]) -> Vec<ExposedChoice> {
     let areas = |credentials: Vec<Encoding>| counts(credentials.iter().filter_map(|credential| area(facts, credential)));
     let groups = [
         (TallyPart::Electronic, areas(facts.history.counting().map(|ballot| ballot.credential).collect())),
@@ -195,10 +195,7 @@ fn exposed(facts: &RecordFacts<'_>, items: &[ItemResult]) -> Vec<ExposedChoice> 
     ];
     let mut exposed = Vec::new();
     for (at, item) in items.iter().enumerate() {
-        let (turnout, options) = match item {
-            ItemResult::Committee(item) => (item.turnout, item.options.as_slice()),
-            ItemResult::Matter(item) => (item.turnout, item.options.as_slice()),
-        };
+        let (turnout, options) = (item.turnout(), item.options());
         for (apart, areas) in &groups {
             for (answer, votes) in answers(*apart, turnout, options) {
                 let found = chosen_by(votes, all(*apart, turnout), areas);
@@ -258,7 +255,7 @@ fn second(facts: &RecordFacts<'_>) -> Option<SecondTally> {
     let (participation, outcome) = (facts.participation?, facts.outcome?);
     let silent = participation.entitled.less(participation.took_part);
     let added = (silent, facts.rules.blank_or_invalid.value);
-    let items = second_tally_without(facts.items, &outcome.items, facts.strikes, added).ok()?;
+    let items = follow_majorities(facts.items, &outcome.items, facts.strikes, added).ok()?;
     Some(SecondTally { silent, items })
 }
 

@@ -50,7 +50,8 @@ pub struct RecordReport {
     pub cancelled: Option<Cancellation>,
     /// Who took part, recomputed.
     pub participation: Option<Participation>,
-    /// The expected certificate, recomputed from the totals.
+    /// The expected certificate, recomputed from the totals. With a choice or an extent it is `None`, and only
+    /// [`super::AuditedRecord::decision`] has it.
     pub outcome: Option<Certificate>,
     /// Remarks on the result that are not faults.
     pub remarks: Remarks,

@@ -14,6 +14,7 @@ mod order;
 mod publish;
 mod related;
 mod row;
+mod shares;
 
 #[cfg(test)]
 mod tests;
@@ -24,3 +25,4 @@ pub use finding::{Finding, RollFault};
 pub use mask::masked_name;
 pub use publish::{MaskedRoll, MaskedUnit, MaskedVoter, SALT_BYTES, Totals};
 pub use row::{AreaBasis, DeveloperHolding, HolderRow, Identity, IdentityKind, UnitAddress, UnitUse};
+pub use shares::shares;

@@ -8,7 +8,7 @@ use crate::cli::text::{
 };
 use crate::cli::verify::human::{BAD, GOOD, HEADING, Page, TEXT, check, paint};
 use crate::election::audit::{Report, Status};
-use crate::election::certificate::{Certificate, ItemResult, OptionTotals, Sentence, TurnoutByChannel};
+use crate::election::certificate::{Decision, DecisionItem};
 use crate::election::envelope::EnvelopeCounts;
 use crate::election::record::{
     AuditedRecord, ContinuedLog, RecordCheck, RecordCheckResult, RecordComparison, RecordReport, Side,
@@ -33,7 +33,7 @@ pub(super) fn report(given: &Given<'_>, checked: &Checked, lang: Lang) -> String
     text.push_str(&page.checks());
     text.push_str(&page.given(checked));
     text.push_str(&page.turnout());
-    if let Some(outcome) = &report.outcome {
+    if let Some(outcome) = &checked.record.decision {
         text.push_str(&page.outcome(outcome));
     }
     text.push_str(&page.remarks(&checked.record));
@@ -255,35 +255,26 @@ impl RecordPage<'_> {
         text
     }
 
-    fn outcome(&self, outcome: &Certificate) -> String {
+    fn outcome(&self, outcome: &Decision) -> String {
         let mut text = self.heading("结果", "Result");
         text.push_str(&self.warning());
         for (number, item) in (1_u32..).zip(&outcome.items) {
-            let (title, turnout, options, sentences) = match item {
-                ItemResult::Committee(item) => (&item.title, item.turnout, item.options.as_slice(), &item.sentences),
-                ItemResult::Matter(item) => (&item.title, item.turnout, item.options.as_slice(), &item.sentences),
-            };
-            text.push_str(&self.item(number, title, &turnout, options, sentences));
+            text.push_str(&self.item(number, item));
         }
         text
     }
 
-    fn item(
-        &self,
-        number: u32,
-        title: &str,
-        turnout: &TurnoutByChannel,
-        options: &[OptionTotals],
-        sentences: &[Sentence],
-    ) -> String {
+    fn item(&self, number: u32, item: &DecisionItem) -> String {
+        let turnout = item.turnout();
         let lang = self.lang;
         let head = match lang {
             Lang::Zh => format!("  第 {number} 项  "),
             Lang::En => format!("  Item {number}: "),
         };
-        let mut text = hanging(&head, &printable(title, TEXT));
+        let mut text = hanging(&head, &printable(item.title(), TEXT));
         // Both channels together: the totals of the smaller one alone would show choices.
-        let mut rows: Vec<(String, Weight)> = options.iter().map(|option| (answer(&option.name, lang), option.both)).collect();
+        let mut rows: Vec<(String, Weight)> =
+            item.options().iter().map(|option| (answer(item, &option.name, lang), option.both)).collect();
         let others = [
             (lang.pick("（空白票）", "(blank)"), turnout.both.blank),
             (lang.pick("（无效票）", "(invalid)"), turnout.both.invalid),
@@ -301,7 +292,7 @@ impl RecordPage<'_> {
             let (owners, metres) = (lang.pick("人", "people"), lang.pick("㎡", "m²"));
             text.push_str(&format!("    {}  {:>people$} {owners}  {square:>area$} {metres}\n", pad(&last, names), both.people));
         }
-        for sentence in sentences {
+        for sentence in item.sentences() {
             let said = match lang {
                 Lang::Zh => &sentence.zh,
                 Lang::En => &sentence.en,
@@ -322,7 +313,7 @@ impl RecordPage<'_> {
         let mut said: String = ballots::describe_losses(record, self.lang).iter().map(|loss| hanging("  · ", loss)).collect();
         said.extend(EnvelopeCounts::of(&record.envelopes).map(|counts| hanging("  · ", &remarks::envelopes(counts, self.lang))));
         said.extend(remarks::describe_exposure(record, self.lang).iter().map(|line| hanging("  · ", line)));
-        said.push_str(&remarks::remarks(self.report, self.lang));
+        said.push_str(&remarks::remarks(record, self.lang));
         if !said.is_empty() {
             text.push_str(&self.heading("还应该知道", "To be known besides"));
             text.push_str(&said);
@@ -380,8 +371,12 @@ const fn demand(status: Status, lang: Lang) -> &'static str {
 }
 
 /// An answer's name; those of a matter have names for machines.
-pub(super) fn answer(name: &str, lang: Lang) -> String {
+pub(super) fn answer(item: &DecisionItem, name: &str, lang: Lang) -> String {
+    let is_choice = matches!(item, DecisionItem::Choice(_));
     match name {
+        "都不同意" if is_choice => lang.pick("都不同意", "none of them").to_owned(),
+        "弃权" if is_choice => lang.pick("弃权", "abstain").to_owned(),
+        name if is_choice => printable(name, TEXT),
         "favour" => lang.pick("同意", "in favour").to_owned(),
         "against" => lang.pick("反对", "against").to_owned(),
         "abstain" => lang.pick("弃权", "abstain").to_owned(),

@@ -13,7 +13,7 @@ use crate::cli::text::{RECORD_LIMITS, record_stage_code};
 use crate::cli::verify::json::{CheckObject, NotProven, check};
 use crate::crypto::hash::Digest;
 use crate::election::audit::{Report, Status};
-use crate::election::certificate::ItemResult;
+use crate::election::certificate::DecisionItem;
 use crate::election::envelope::EnvelopeCounts;
 use crate::election::log::leaf::State;
 use crate::election::log::loss::{Loss, LostVotes};
@@ -82,7 +82,7 @@ struct Object<'r> {
     election: Option<Election<'r>>,
     log: Log<'r>,
     participation: Option<Value>,
-    items: Option<&'r [ItemResult]>,
+    items: Option<&'r [DecisionItem]>,
     remarks: RemarksObject<'r>,
     statement: Option<String>,
     checks: Vec<RecordCheckObject<'r>>,
@@ -229,7 +229,7 @@ pub(super) fn object(given: &Given<'_>, checked: &Checked) -> String {
             envelopes: EnvelopeCounts::of(&checked.record.envelopes),
         },
         participation: report.participation.as_ref().and_then(|participation| serde_json::to_value(participation).ok()),
-        items: report.outcome.as_ref().map(|outcome| outcome.items.as_slice()),
+        items: checked.record.decision.as_ref().map(|outcome| outcome.items.as_slice()),
         remarks: remarks(&checked.record),
         statement: report.statement.as_ref().map(ToString::to_string),
         checks: report.checks.iter().map(ran).collect(),

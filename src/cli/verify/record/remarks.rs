@@ -3,7 +3,7 @@
 use crate::cli::lang::Lang;
 use crate::cli::terminal::{hanging, printable};
 use crate::cli::verify::human::TEXT;
-use crate::election::certificate::{Certificate, ItemResult};
+use crate::election::certificate::Decision;
 use crate::election::envelope::EnvelopeCounts;
 use crate::election::exposure::{SAFE_VOTERS, is_small};
 use crate::election::log::opening::Maker;
@@ -15,7 +15,8 @@ use crate::election::weight::{SquareMetres, Weight};
 const LISTED: usize = 20;
 
 /// Everything, a paragraph each; empty if there is nothing.
-pub(super) fn remarks(report: &RecordReport, lang: Lang) -> String {
+pub(super) fn remarks(record: &AuditedRecord, lang: Lang) -> String {
+    let report = &record.report;
     let mut said = Vec::new();
     said.extend(window(report, lang));
     said.extend(parking(report, lang));
@@ -24,7 +25,7 @@ pub(super) fn remarks(report: &RecordReport, lang: Lang) -> String {
     said.extend(report.opening.as_ref().map(|opening| maker(opening.credentials.made_by, lang).to_owned()));
     said.extend(levels(report, lang));
     said.extend(unique(report, lang));
-    if let Some(outcome) = &report.outcome {
+    if let Some(outcome) = &record.decision {
         let exposed = &report.remarks.exposed;
         said.extend(exposed.iter().take(LISTED).map(|exposed| shown(exposed, outcome, lang)));
         let more = exposed.len().saturating_sub(LISTED);
@@ -189,18 +190,13 @@ pub(in crate::cli) fn describe_exposure(record: &AuditedRecord, lang: Lang) -> V
     channels.into_iter().filter_map(of_channel).chain([always.to_owned()]).collect()
 }
 
-fn shown(exposed: &ExposedChoice, outcome: &Certificate, lang: Lang) -> String {
+fn shown(exposed: &ExposedChoice, outcome: &Decision, lang: Lang) -> String {
     let number = exposed.item.saturating_add(1);
-    let options = outcome.items.get(exposed.item).map(|item| match item {
-        ItemResult::Committee(item) => item.options.as_slice(),
-        ItemResult::Matter(item) => item.options.as_slice(),
-    });
-    let answer = match exposed.answer {
-        None => lang.pick("空白", "blank").to_owned(),
-        Some(at) => options
-            .and_then(|options| options.get(at))
-            .map_or_else(String::new, |option| super::human::answer(&option.name, lang)),
+    let name = |at: usize| {
+        let item = outcome.items.get(exposed.item)?;
+        Some(super::human::answer(item, &item.options().get(at)?.name, lang))
     };
+    let answer = exposed.answer.map_or_else(|| lang.pick("空白", "blank").to_owned(), |at| name(at).unwrap_or_default());
     let apart = match exposed.apart {
         TallyPart::Electronic => lang.pick("网上", "electronic"),
         TallyPart::Paper => lang.pick("纸质", "paper"),

@@ -6,7 +6,7 @@ use std::io::{Read, Seek};
 use super::{Setup, Sides, Work};
 use crate::crypto::group::Encoding;
 use crate::election::audit::{AuditedArchive, Totals};
-use crate::election::certificate::{self, Certificate, CertificateFault, Parts};
+use crate::election::certificate::{CertificateFault, Decision, Sources};
 use crate::election::channels::turnout::Participation;
 use crate::election::count::Count;
 use crate::election::exposure::{ByChannel, ChannelTotals};
@@ -16,7 +16,6 @@ use crate::election::paper::Sheet;
 use crate::election::record::check::RecordCheck;
 use crate::election::record::fault::RecordFault;
 use crate::election::record::files::{self, CERTIFICATE, CLOSING, PEOPLE};
-use crate::election::record::items::counted_items;
 use crate::election::strike::Strike;
 use crate::election::strong::{self, Decryption};
 use crate::election::tally::ElectionResult;
@@ -81,15 +80,14 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         paper: Option<&Sheet>,
         participation: Option<Participation>,
         strikes: &[Strike],
-    ) -> Option<Certificate> {
+    ) -> Option<Decision> {
         let bytes = self.files.get(CERTIFICATE)?;
         let (opening, rules, package) = (setup.opening.as_ref()?, setup.rules.as_ref()?, setup.package.as_ref()?);
         let (people, area) = (result(&sides.people)?, result(&sides.area)?);
         let certified = self.digests.iter().filter(|(name, _)| files::is_certified(name));
-        let parts = Parts {
+        let sources = Sources {
             opening,
             election: sides.people.facts.election.as_ref()?,
-            items: &counted_items(package, rules.rules()),
             rules,
             roll: setup.roll.as_ref()?.totals,
             participation: participation?,
@@ -100,7 +98,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             files: certified.map(|(name, digest)| (name.clone(), *digest)).collect(),
         };
         self.findings.examine(RecordCheck::Outcome, package.items.len());
-        let expected = match certificate::expected_without(parts, strikes) {
+        let expected = match Decision::of(sources, package, strikes) {
             Ok(expected) => expected,
             Err(fault) => {
                 self.findings.fail(RecordCheck::Outcome, PEOPLE, fault);
@@ -108,7 +106,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             }
         };
         self.findings.examine(RecordCheck::Certificate, 1);
-        for fault in certificate::faults(bytes, &opening.keys.certificate, &expected) {
+        for fault in expected.faults(bytes, &opening.keys.certificate) {
             self.findings.fail(concerns(&fault), CERTIFICATE, fault);
         }
         Some(expected)
@@ -144,7 +142,7 @@ fn result(side: &AuditedArchive) -> Option<ElectionResult> {
 fn concerns(fault: &CertificateFault) -> RecordCheck {
     match fault {
         CertificateFault::Differs(difference) => {
-            let outcome = ["items", "participation", "roll"].iter().any(|field| difference.path.starts_with(field));
+            let outcome = ["extent", "items", "participation", "roll"].iter().any(|field| difference.path.starts_with(field));
             if outcome { RecordCheck::Outcome } else { RecordCheck::Certificate }
         }
         CertificateFault::NotCounted | CertificateFault::Roll | CertificateFault::Decide(_) => RecordCheck::Outcome,

@@ -20,7 +20,6 @@ use std::io::{Read, Seek};
 use super::check::RecordCheck;
 use super::fault::{RecordFault, Side};
 use super::files::{self, CERTIFICATE, CLOSING, MANIFEST};
-use super::items::counted_items;
 use super::manifest::{Manifest, ManifestFault};
 use super::reader::Record;
 use super::remarks::{RecordFacts, Remarks};
@@ -28,6 +27,7 @@ use super::report::{LogCounts, RecordFindings, RecordReport, RecordStage};
 use crate::crypto::elgamal::Ciphertext;
 use crate::crypto::hash::Digest;
 use crate::election::audit::{AuditedArchive, Progress, Stage, audit_pair};
+use crate::election::certificate::{CountedItem, Decision};
 use crate::election::envelope::EnvelopeNote;
 use crate::election::exposure::{ByChannel, ChannelTotals};
 use crate::election::log::closing::{Closing, Statement};
@@ -36,7 +36,7 @@ use crate::election::log::loss::{Loss, LostVotes};
 use crate::election::log::opening::Opening;
 use crate::election::log::replay::{History, LoggedBallot};
 use crate::election::log::stage::Stage as LogStage;
-use crate::election::package::Package;
+use crate::election::package::Agenda;
 use crate::election::parameters::Election;
 use crate::election::roll::MaskedRoll;
 use crate::election::rules::RuleSet;
@@ -49,6 +49,10 @@ use strikes::Notices;
 pub struct AuditedRecord {
     /// Check by check.
     pub report: RecordReport,
+    /// What was announced, if it can be read.
+    pub agenda: Option<Agenda>,
+    /// The expected certificate, recomputed from the totals.
+    pub decision: Option<Decision>,
     /// The tallies to sign and decrypt. `None` unless the record has no fault.
     pub decryption: Option<ToDecrypt>,
     /// The hashes of the log's leaves, as far as the log could be read: for checkpoints and receipts kept elsewhere.
@@ -151,7 +155,7 @@ impl Sides {
 struct Setup {
     opening: Option<Opening>,
     rules: Option<RuleSet>,
-    package: Option<Package>,
+    package: Option<Agenda>,
     roll: Option<MaskedRoll>,
 }
 
@@ -322,7 +326,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 cosigned: &cosigned,
                 lines: &lines,
                 rules: rules.rules(),
-                items: &setup.package.as_ref().map_or_else(Vec::new, |package| counted_items(package, rules.rules())),
+                items: &setup.package.as_ref().map_or_else(Vec::new, |package| CountedItem::list(package, rules.rules())),
                 participation,
                 outcome: outcome.as_ref(),
                 strikes: &strikes,
@@ -356,7 +360,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             voids: history.voids,
             cancelled: history.cancelled,
             participation,
-            outcome,
+            outcome: outcome.as_ref().and_then(Decision::to_certificate),
             remarks,
             statement: statement.clone(),
             digests: self.digests,
@@ -377,6 +381,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         AuditedRecord {
             totals: totals.filter(|_| report.is_valid()).unwrap_or(ByChannel::UNKNOWN),
             report,
+            agenda: setup.package,
+            decision: outcome,
             decryption,
             leaf_hashes: history.leaf_hashes,
             log_stage: history.stage,

@@ -8,7 +8,7 @@ use crate::crypto::dlog;
 use crate::crypto::hash::Digest;
 use crate::election::jcs::from_jcs;
 use crate::election::log::opening::{Materials, Named, Opening, OpeningFault};
-use crate::election::package::Package;
+use crate::election::package::{Agenda, AgendaFault, AgendaProblem};
 use crate::election::record::check::RecordCheck;
 use crate::election::record::fault::RecordFault;
 use crate::election::record::files::{AREA, OPENING, PACKAGE, PEOPLE, ROLL, RULES};
@@ -30,7 +30,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         Setup {
             opening: self.parse(RecordCheck::Opening, OPENING, Opening::parse),
             rules,
-            package: self.parse(RecordCheck::Package, PACKAGE, Package::parse),
+            package: self.parse(RecordCheck::Package, PACKAGE, Agenda::parse),
             roll,
         }
     }
@@ -119,7 +119,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         }
     }
 
-    /// Checks the masked roll by itself and by the rule set.
+    /// Checks the masked roll by itself, by the rule set and by the extent. Only the published roll can show that no unit is missing.
     fn roll(&mut self, roll: &MaskedRoll, setup: &Setup) {
         self.findings.examine(RecordCheck::Roll, roll.voters.len());
         let counting = setup.rules.as_ref().map(|rules| Counting { parking_as_area: rules.rules().parking_as_area.value });
@@ -140,6 +140,11 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             }
             if !voter.units.iter().all(|unit| addresses.insert(&unit.address)) {
                 self.fail(RecordCheck::Roll, ROLL, RecordFault::RollUnitTwice(at));
+            }
+            let is_outside = |unit: &MaskedUnit| setup.package.as_ref().is_some_and(|package| !package.covers(&unit.address));
+            if let Some(unit) = voter.units.iter().position(is_outside) {
+                let fault = AgendaFault::at(format!("voters[{at}].units[{unit}]"), AgendaProblem::OutsideExtent);
+                self.fail(RecordCheck::Roll, ROLL, fault);
             }
             let all = |parking: bool| {
                 let units = voter.units.iter().filter(|unit| parking || unit.purpose != UnitUse::Parking);

@@ -8,7 +8,7 @@ use crate::crypto::hash::Digest;
 use crate::election::json::JsonFault;
 use crate::election::log::leaf::{Entry, Leaf};
 use crate::election::log::replay::History;
-use crate::election::package::{Item, Package};
+use crate::election::package::{Agenda, AgendaItem};
 use crate::election::record::check::RecordCheck;
 use crate::election::record::files::STRIKES;
 use crate::election::strike::{self, Strike};
@@ -51,7 +51,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
 }
 
 /// Returns the first fault of each strike. `logged`: whether the log has its digest in time.
-fn faults(strikes: &[Strike], uuid: &str, package: &Package, logged: impl Fn(&Digest) -> bool) -> Vec<JsonFault> {
+fn faults(strikes: &[Strike], uuid: &str, package: &Agenda, logged: impl Fn(&Digest) -> bool) -> Vec<JsonFault> {
     let shape = |path: String, reason: &str| JsonFault::Shape { path, reason: reason.into() };
     if strikes.is_empty() {
         return vec![shape(".".into(), "nobody was struck off")];
@@ -59,7 +59,7 @@ fn faults(strikes: &[Strike], uuid: &str, package: &Package, logged: impl Fn(&Di
     let wrong = |(at, strike): (usize, &Strike)| {
         let line = at.saturating_add(1);
         let label = match package.items.get(strike.item) {
-            Some(Item::Committee(election)) => election.labels().into_iter().nth(strike.candidate),
+            Some(AgendaItem::Committee(election)) => election.labels().into_iter().nth(strike.candidate),
             _ => None,
         };
         let place = (strike.item, strike.candidate);
