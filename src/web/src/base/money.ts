@@ -28,4 +28,5 @@ export const agreedShares = <A extends { readonly title: string }>(item: { reado
   item.annexes?.find(({ title }) => title.includes(AGREED.zh));
 
 /** Whether the service splits a cost of this item over the units. */
-export const hasShares = (item: Costed): boolean => isShared(item.subject) && !agreedShares(item) && [item, ...(item.offers ?? [])].some(({ amount }) => !!amount);
+export const hasShares = (item: Costed): boolean =>
+  isShared(item.subject) && !agreedShares(item) && [item, ...(item.offers ?? [])].some(({ amount }) => !!amount);

@@ -26,7 +26,10 @@ const {
 const T = {
   annex: said('附件', 'Annex'),
   pending: said('会议公告发布后可以打开', 'opens once the meeting is announced'),
-  inWeChat: said('微信里打不开的，请长按下面的网址，复制到手机浏览器里打开。', 'If WeChat does not open it, press and hold this address and copy it into the phone’s browser.'),
+  inWeChat: said(
+    '微信里打不开的，请长按下面的网址，复制到手机浏览器里打开。',
+    'If WeChat does not open it, press and hold this address and copy it into the phone’s browser.',
+  ),
 };
 const isWeChat = navigator.userAgent.includes('MicroMessenger');
 const { origin } = location;

@@ -39,7 +39,12 @@ onBeforeUnmount(() => {
 });
 watch(large, measure, { flush: 'post' });
 
-const hasColumns = computed(() => fitAbreast(offers.map(({ name }) => name), width.value));
+const hasColumns = computed(() =>
+  fitAbreast(
+    offers.map(({ name }) => name),
+    width.value,
+  ),
+);
 const isAbreast = (texts: readonly string[]): boolean => hasColumns.value && fitAbreast(texts, width.value);
 const points = computed(() => listPoints(columns, offers, shares).map((point) => ({ ...point, isAbreast: isAbreast(point.values.map(say)) })));
 const titles = computed(() => offers.map(({ annexes = [] }) => annexes.map(({ title }) => title).join('\n')));

@@ -21,7 +21,10 @@ const annexes = defineModel<readonly Annex[] | undefined>({ required: true });
 const T = {
   annexes: said('附件', 'Annexes'),
   add: said('添加附件', 'Attach a file'),
-  kinds: said('PDF 或照片，每份最大 10 MB。Word、WPS、Excel 文件请先另存为 PDF。', 'PDF or pictures of at most 10 MB each. Save Word, WPS and Excel files as PDF first.'),
+  kinds: said(
+    'PDF 或照片，每份最大 10 MB。Word、WPS、Excel 文件请先另存为 PDF。',
+    'PDF or pictures of at most 10 MB each. Save Word, WPS and Excel files as PDF first.',
+  ),
   title: said('附件名称', 'Title of the annex'),
   look: said('下载查看', 'Download to look'),
   remove: said('移除', 'Remove'),

@@ -36,7 +36,9 @@ export async function uploadAnnex(community: string, file: File): Promise<Annex>
   // A browser that is still sending does not hear the service's refusal, and would say that the network is down.
   if (content.size > MAX_BYTES) throw tooLarge(content.size);
   const headers = { 'Content-Type': 'application/octet-stream' };
-  const { sha256, bytes } = await read(api.POST('/api/v1/communities/{community}/annexes', { params: { path: { community } }, headers, body: '', bodySerializer: () => content }));
+  const { sha256, bytes } = await read(
+    api.POST('/api/v1/communities/{community}/annexes', { params: { path: { community } }, headers, body: '', bodySerializer: () => content }),
+  );
   return { title: titleOf(file.name), sha256, bytes };
 }
 

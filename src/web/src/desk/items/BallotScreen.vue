@@ -7,12 +7,16 @@ import { said } from '../../audit/said.ts';
 import { ask, type Schema } from '../../base/asked.ts';
 import { buildingOf } from '../../base/candidate.ts';
 import { lang, say } from '../../base/lang.ts';
+import { money } from '../../base/money.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { answerSaid } from '../../vote/asks.ts';
 import { W } from '../../vote/words.ts';
+import AnnexLinks from '../annexes/AnnexLinks.vue';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import './items.css';
+import { O } from './offer-words.ts';
+import OffersPart from './OffersPart.vue';
 import { T } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
@@ -34,12 +38,14 @@ interface Shown {
   readonly most: number;
   /** Whether the candidates are still to come. */
   readonly waits: boolean;
+  /** Unless it is an election. */
+  readonly item?: Exclude<Schema<'PollItem'>, { type: 'committee' }>;
 }
 
 /** The screens of a question: several where owners vote on each candidate. */
 function questionsOf(item: Schema<'PollItem'>): Shown[] {
   const { title, text } = item;
-  if (item.type === 'matter') return [{ title, text, candidates: [], most: 0, waits: false }];
+  if (item.type !== 'committee') return [{ title, text, candidates: [], most: 0, waits: false, item }];
   const { candidates } = item;
   if (item.vote === 'up_to_seats')
     return [{ title, text, candidates, most: Math.min(item.seats, candidates.length || item.seats), waits: candidates.length === 0 }];
@@ -47,6 +53,8 @@ function questionsOf(item: Schema<'PollItem'>): Shown[] {
   return candidates.map((own) => ({ title, text, candidates: [own], most: 0, waits: false }));
 }
 const ANSWERS = [said('同意', 'for'), said('反对', 'against'), said('弃权', 'abstain')].map(({ zh }) => answerSaid(zh));
+const LAST_ANSWERS = [said('都不同意', 'none of them'), said('弃权', 'abstain')].map(({ zh }) => answerSaid(zh));
+const answersOf = ({ item }: Shown) => (item?.type === 'choice' ? [...item.offers.map(({ name }) => said(name, name)), ...LAST_ANSWERS] : ANSWERS);
 /** Where two have the same name, the ballot adds the building. */
 const labelOf = ({ name, building }: Schema<'Candidate'>, all: readonly Schema<'Candidate'>[]): string =>
   all.filter((other) => other.name === name).length > 1 ? `${name}（${building}）` : name;
@@ -61,6 +69,7 @@ const factsOf = (candidate: Schema<'Candidate'>): string =>
   <AskedPart v-slot="{ value: { own, questions, final } }" :asked="asked">
     <div class="ballot">
       <p lang="zh-CN"><strong>{{ own.title }}</strong></p>
+      <p v-if="!own.meeting && own.items.some(({ type }) => type === 'choice')" class="panel">{{ say(O.order) }}</p>
       <section v-for="(question, index) in questions" :key="index" class="card ballot-page" :aria-labelledby="`question-${index}`">
         <p class="soft">{{ say(W.question) }} {{ index + 1 }} {{ say(W.of) }} {{ questions.length }} {{ say(W.items) }}</p>
         <h2 :id="`question-${index}`"><span lang="zh-CN">{{ question.title }}</span><template v-if="question.most > 0">{{ lang === 'zh' ? `（${W.atMost.zh} ${question.most} 人）` : ` (at most ${question.most})` }}</template></h2>
@@ -68,6 +77,9 @@ const factsOf = (candidate: Schema<'Candidate'>): string =>
           <summary>{{ say(W.wholeText) }}</summary>
           <p class="full-text" lang="zh-CN" tabindex="0">{{ question.text }}</p>
         </details>
+        <p v-if="question.item?.type === 'matter' && question.item.amount"><strong>{{ say(money(question.item.amount)) }}</strong></p>
+        <AnnexLinks :community="community" :annexes="question.item?.annexes" />
+        <OffersPart v-if="question.item?.type === 'choice'" :columns="question.item.columns" :offers="question.item.offers" />
         <p v-if="question.waits" class="panel">{{ say(T.candidatesLater) }}</p>
         <div v-for="(candidate, place) in question.candidates" :key="place" class="ballot-answer">
           <span v-if="question.most > 0" class="ballot-mark several" aria-hidden="true"></span>
@@ -83,7 +95,7 @@ const factsOf = (candidate: Schema<'Candidate'>): string =>
         </div>
         <p v-if="question.most > 0" class="ballot-answer"><span class="ballot-mark several" aria-hidden="true"></span><span>{{ say(W.blank) }}<br /><small>{{ say(W.blankHint) }}</small></span></p>
         <template v-else>
-          <p v-for="answer in ANSWERS" :key="answer.zh" class="ballot-answer"><span class="ballot-mark" aria-hidden="true"></span><strong>{{ say(answer) }}</strong></p>
+          <p v-for="answer in answersOf(question)" :key="answer.zh" class="ballot-answer"><span class="ballot-mark" aria-hidden="true"></span><strong>{{ say(answer) }}</strong></p>
         </template>
       </section>
       <section class="card ballot-page">

@@ -2,8 +2,11 @@
 /** 表决事项与规则: what the ballot asks, who helps owners, and the rules in a few sentences. */
 import { computed, ref } from 'vue';
 import { ask, type Schema } from '../../base/asked.ts';
+import { choiceRuleSaid } from '../../base/choice.ts';
 import { say } from '../../base/lang.ts';
+import { money } from '../../base/money.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import AnnexLinks from '../annexes/AnnexLinks.vue';
 import { api, read, readVersion } from '../client.ts';
 import { linkTo } from '../link.ts';
 import PageActions from '../parts/PageActions.vue';
@@ -11,6 +14,9 @@ import { tell } from '../told.ts';
 import { isInGroup, rolesIn, usePlace } from '../work.ts';
 import ContactDialog from './ContactDialog.vue';
 import './items.css';
+import { O } from './offer-words.ts';
+import { MIN_OFFERS } from './offers.ts';
+import OffersPart from './OffersPart.vue';
 import { summaryOf } from './rules.ts';
 import { COMMITTEE, majorityOf, SUBJECTS } from './subjects.ts';
 import { seatsSaid, T } from './words.ts';
@@ -37,7 +43,8 @@ const asked = ask(async () => {
 
 const changeable = computed(() => ['draft', 'roll_published', 'nominating', 'candidates_published'].includes(asked.value?.own.value.state ?? ''));
 const helpChanges = computed(() => prepares.value && !['final', 'filed', 'cancelled'].includes(asked.value?.own.value.state ?? ''));
-const lacksText = (item: Schema<'PollItem'>): boolean => item.type === 'matter' && item.text === '' && SUBJECTS[item.subject]?.document === true;
+const lacksText = (item: Schema<'PollItem'>): boolean =>
+  item.type === 'matter' && item.text === '' && !item.annexes?.length && SUBJECTS[item.subject]?.document === true;
 
 const open = ref(false);
 async function done(): Promise<void> {
@@ -50,7 +57,7 @@ async function done(): Promise<void> {
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
   <AskedPart v-slot="{ value: { own, rules, warnings } }" :asked="asked">
-    <p class="soft">{{ say(changeable ? T.changeable : own.value.state === 'cancelled' ? T.cancelled : T.fixed) }}</p>
+    <p class="soft">{{ say(changeable ? (own.value.follows ? O.fixed : T.changeable) : own.value.state === 'cancelled' ? T.cancelled : T.fixed) }}</p>
     <div v-for="warning in warnings" :key="warning.code" class="panel warn">
       <p><strong>{{ say(warning.words) }}</strong></p>
       <p v-if="warning.code === 'unreachable' && changeable">{{ say(T.unreachable) }}</p>
@@ -66,16 +73,24 @@ async function done(): Promise<void> {
             <div class="grow">
               <strong lang="zh-CN">{{ item.title }}</strong>
               <p v-if="item.type === 'committee'">{{ say(seatsSaid(item.seats, item.alternates)) }}</p>
-              <p>{{ say(majorityOf(item.type === 'committee' ? COMMITTEE : item.subject)) }}</p>
+              <p v-if="item.type === 'matter' && item.amount">{{ say(money(item.amount)) }}</p>
+              <template v-if="item.type === 'choice'">
+                <p>{{ say(choiceRuleSaid(item.majority, own.value.follows !== undefined)) }} {{ say(own.value.meeting ? O.ordered : O.order) }}</p>
+                <div v-if="item.offers.length < MIN_OFFERS && changeable" class="panel warn">{{ say(O.tooFew) }}</div>
+                <OffersPart v-if="item.offers.length > 0" :columns="item.columns" :offers="item.offers" />
+              </template>
+              <p v-else>{{ say(majorityOf(item.type === 'committee' ? COMMITTEE : item.subject)) }}</p>
               <div v-if="lacksText(item) && changeable" class="panel warn">{{ say(T.document) }}</div>
               <details v-if="item.text">
                 <summary>{{ say(T.whole) }}</summary>
                 <div class="full-text" lang="zh-CN" tabindex="0">{{ item.text }}</div>
               </details>
+              <AnnexLinks v-if="item.type !== 'committee'" :community="community" :annexes="item.annexes" />
             </div>
           </li>
         </ol>
-        <RouterLink v-if="prepares && changeable" class="button" :to="linkTo('items/edit', community, poll)">{{ say(T.edit) }}</RouterLink>
+        <AnnexLinks :community="community" :annexes="own.value.annexes" />
+        <RouterLink v-if="prepares && changeable" class="button" :to="linkTo('items/edit', community, poll)">{{ say(own.value.follows ? O.editName : T.edit) }}</RouterLink>
         <RouterLink class="button" :to="linkTo('items/ballot', community, poll)">{{ say(T.ballot) }}</RouterLink>
       </section>
 

@@ -16,7 +16,7 @@ import { tell } from '../told.ts';
 import { loadWork, usePlace } from '../work.ts';
 import { W } from '../words.ts';
 import PollForm from './PollForm.vue';
-import { bodyOf, firstAssembly, type PollText } from './questions.ts';
+import { bodyOf, emptyPoll, firstAssembly, type PollText } from './questions.ts';
 import { T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
@@ -30,7 +30,7 @@ interface Own extends PollText {
   /** Whether somebody has begun to write. */
   begun: boolean;
 }
-const own = useDraft<Own>(`poll/new/${community}`, { begun: false, title: '', text: '', questions: [] });
+const own = useDraft<Own>(`poll/new/${community}`, { begun: false, ...emptyPoll() });
 const { sending, problem, wrong, key, send } = useForm();
 
 function electAgain(): void {

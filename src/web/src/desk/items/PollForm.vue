@@ -3,7 +3,9 @@
 import { nextTick, ref, shallowRef, useTemplateRef } from 'vue';
 import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
-import { newQuestion, type PollText, type Question } from './questions.ts';
+import AnnexField from '../annexes/AnnexField.vue';
+import { O } from './offer-words.ts';
+import { newChoice, newQuestion, type PollText, type Question } from './questions.ts';
 import QuestionCard from './QuestionCard.vue';
 import { COMMITTEE, majorityOf, SUBJECTS } from './subjects.ts';
 import { T } from './words.ts';
@@ -17,6 +19,8 @@ const {
   wrong: Readonly<Record<string, string>>;
   seats?: readonly number[];
   alternates?: (seats: number) => number;
+  /** Of a run-off only title and text can be changed. */
+  isRunOff?: boolean;
 }>();
 const fields = defineModel<PollText>({ required: true });
 
@@ -47,9 +51,9 @@ function putBack(): void {
 
 const adding = ref(false);
 const taken = (subject: string): boolean => subject === COMMITTEE && fields.value.questions.some((own) => own.subject === COMMITTEE);
-function add(subject: string): void {
+function add(subject: string, create = newQuestion): void {
   adding.value = false;
-  fields.value.questions.push(newQuestion(subject, fields.value.questions));
+  fields.value.questions.push(create(subject, fields.value.questions));
   void goTo(fields.value.questions.length - 1);
 }
 </script>
@@ -58,11 +62,13 @@ function add(subject: string): void {
   <section class="card">
     <TextField v-model="fields.title" :label="say(T.title)" :hint="say(T.titleHint)" :wrong="wrong['title']" />
     <TextField v-model="fields.text" :label="say(T.text)" :lines="2" :most="200000" :wrong="wrong['text']" optional />
+    <AnnexField v-if="!isRunOff" v-model="fields.annexes" :label="say(T.pollAnnexes)" :wrong="(field) => wrong[field]" />
   </section>
 
-  <h2>{{ say(T.questions) }}</h2>
+  <p v-if="isRunOff" class="panel">{{ say(O.fixed) }}</p>
+  <h2 v-else>{{ say(T.questions) }}</h2>
   <p v-if="wrong['items']" class="complaint">✗ {{ wrong['items'] }}</p>
-  <div ref="list">
+  <div v-if="!isRunOff" ref="list">
     <template v-for="(question, index) in fields.questions" :key="question.key">
       <p v-if="removed?.at === index" class="panel" role="status">{{ say(T.removed) }}{{ removed.question.title }} <button type="button" class="small-button" @click="putBack">{{ say(T.undo) }}</button></p>
       <QuestionCard v-model="fields.questions[index]!" :number="index + 1" :seats="seats" :alternates="alternates" :wrong="(field) => wrong[`items/${index}/${field}`]">
@@ -75,10 +81,16 @@ function add(subject: string): void {
     <p v-if="removed && removed.at >= fields.questions.length" class="panel" role="status">{{ say(T.removed) }}{{ removed.question.title }} <button type="button" class="small-button" @click="putBack">{{ say(T.undo) }}</button></p>
   </div>
 
-  <button type="button" class="button" :aria-expanded="adding" @click="adding = !adding">+ {{ say(T.add) }}</button>
+  <button v-if="!isRunOff" type="button" class="button" :aria-expanded="adding" @click="adding = !adding">+ {{ say(T.add) }}</button>
   <section v-if="adding" class="card">
     <h3>{{ say(T.addWhat) }}</h3>
     <ul class="subjects">
+      <li>
+        <button type="button" @click="add('property_company', newChoice)">
+          <strong>{{ say(O.addChoice) }}</strong>
+          <small>{{ say(O.addChoiceNote) }}</small>
+        </button>
+      </li>
       <li v-for="(subject, key) in SUBJECTS" :key="key">
         <button type="button" :disabled="taken(key)" @click="add(key)">
           <strong>{{ say(subject.name) }}</strong>

@@ -1,10 +1,17 @@
 <script setup lang="ts">
 /** One question in the form: its words, and for an election the number of seats. */
 import { computed, useId } from 'vue';
+import { choiceRuleSaid } from '../../base/choice.ts';
 import { say } from '../../base/lang.ts';
+import { isShared } from '../../base/money.ts';
+import ChoiceField from '../../base/parts/ChoiceField.vue';
 import TextField from '../../base/parts/TextField.vue';
+import AnnexField from '../annexes/AnnexField.vue';
+import AmountField from './AmountField.vue';
 import managementRules from './models/management_rules.txt?raw';
 import rulesOfProcedure from './models/rules_of_procedure.txt?raw';
+import { O } from './offer-words.ts';
+import OffersForm from './OffersForm.vue';
 import type { Question } from './questions.ts';
 import { COMMITTEE, majorityOf, SUBJECTS } from './subjects.ts';
 import { T } from './words.ts';
@@ -23,6 +30,15 @@ const question = defineModel<Question>({ required: true });
 const id = useId();
 const subject = computed(() => SUBJECTS[question.value.subject]);
 const elects = computed(() => question.value.subject === COMMITTEE);
+const isChoice = computed(() => question.value.kind === 'choice');
+const example = computed(() => (isChoice.value ? O.example : subject.value?.example));
+const kinds = computed(
+  () =>
+    [
+      { value: 'matter', name: say(O.yesNo) },
+      { value: 'choice', name: say(O.choice) },
+    ] as const,
+);
 const MODELS: Readonly<Record<string, string>> = { management_rules: managementRules, rules_of_procedure: rulesOfProcedure };
 const model = computed(() => MODELS[question.value.subject]);
 
@@ -39,8 +55,9 @@ const alternateChoices = computed(() => withOwn(upTo(alternates(question.value.s
 <template>
   <fieldset class="card question">
     <legend>{{ number }}. {{ subject ? say(subject.name) : question.subject }}</legend>
-    <p class="soft">{{ say(majorityOf(question.subject)) }}</p>
-    <TextField v-model="question.title" :label="say(T.question)" :hint="subject?.example ? say(subject.example) : ''" :wrong="wrong('title')" />
+    <p class="soft">{{ say(isChoice ? choiceRuleSaid(subject?.special ? 'special' : 'ordinary', false) : majorityOf(question.subject)) }}</p>
+    <ChoiceField v-if="!elects && (isChoice || !subject?.document)" v-model="question.kind" class="inline" :label="say(O.kind)" :choices="kinds" />
+    <TextField v-model="question.title" :label="say(T.question)" :hint="example ? say(example) : ''" :wrong="wrong('title')" />
     <div v-if="elects" class="numbers">
       <div class="field">
         <label :for="`${id}-scope`">{{ say(T.scope) }}</label>
@@ -64,11 +81,14 @@ const alternateChoices = computed(() => withOwn(upTo(alternates(question.value.s
         <p v-if="wrong('alternates')" class="complaint">{{ wrong('alternates') }}</p>
       </div>
     </div>
+    <OffersForm v-else-if="isChoice" v-model="question.comparison" :subject="question.subject" :wrong="wrong" />
+    <AmountField v-else-if="!subject?.document || question.amount !== null" v-model="question.amount" :label="say(O.amount)" :hint="isShared(question.subject) ? say(O.amountShared) : ''" :wrong="wrong('amount')" />
     <TextField v-model="question.text" :class="{ document: subject?.document }" :label="say(subject?.document ? T.fullDocument : T.full)" :hint="say(T.fullHint)" :lines="subject?.document ? (question.text ? 20 : 8) : 3" :most="200000" :wrong="wrong('text')" optional />
     <p v-if="model">
       <button v-if="!question.text.trim()" type="button" class="small-button" @click="question.text = model">{{ say(T.useModel) }}</button>
       <small class="soft">{{ ' ' }}{{ say(T.modelNote) }}</small>
     </p>
+    <AnnexField v-if="!elects" v-model="question.annexes" :wrong="wrong" />
     <slot />
   </fieldset>
 </template>

@@ -1,6 +1,10 @@
 /** The questions of a poll as a form has them. */
 import type { Schema } from '../../base/asked.ts';
 import { said } from '../../audit/said.ts';
+import type { Annex } from '../../base/annex.ts';
+import type { Part } from '../../base/extent.ts';
+import { O } from './offer-words.ts';
+import { newComparison, offersBody, padOffers, trimAnnexes, type Comparison } from './offers.ts';
 import { COMMITTEE, SUBJECTS } from './subjects.ts';
 
 export interface Question {
@@ -14,19 +18,37 @@ export interface Question {
   scope: Schema<'ElectionScope'>;
   seats: number;
   alternates: number;
+  /** Of any other question. What was typed for the other kind stays in the form, and is not sent. */
+  kind: 'matter' | 'choice';
+  annexes: readonly Annex[];
+  /** Of a matter, in fen. */
+  amount: number | null;
+  /** Of a choice. */
+  comparison: Comparison;
 }
 
 /** What a poll asks, as it is typed. */
 export interface PollText {
   title: string;
   text: string;
+  /** Empty for the whole estate. */
+  extent: readonly Part[];
+  annexes: readonly Annex[];
   questions: Question[];
 }
+
+export const emptyPoll = (): PollText => ({ title: '', text: '', extent: [], annexes: [], questions: [] });
 
 /** A new question with the usual words. */
 export function newQuestion(subject: string, others: readonly Question[]): Question {
   const key = 1 + Math.max(0, ...others.map((own) => own.key));
-  return { key, subject, title: SUBJECTS[subject]?.title.zh ?? '', text: '', scope: 'whole', seats: 5, alternates: 2 };
+  const words = { title: SUBJECTS[subject]?.title.zh ?? '', text: '' };
+  return { key, subject, ...words, scope: 'whole', seats: 5, alternates: 2, kind: 'matter', annexes: [], amount: null, comparison: newComparison(subject) };
+}
+
+/** A new question among several offers. */
+export function newChoice(subject: string, others: readonly Question[]): Question {
+  return { ...newQuestion(subject, others), kind: 'choice', title: subject === 'property_company' ? O.companyTitle.zh : '' };
 }
 
 /** What a first assembly usually decides. `estate` is the community's name. */
@@ -34,27 +56,31 @@ export function firstAssembly(estate: string): PollText {
   const questions: Question[] = [];
   for (const subject of [COMMITTEE, 'management_rules', 'rules_of_procedure']) questions.push(newQuestion(subject, questions));
   const title = said(`${estate}首次业主大会会议`, `First assembly of ${estate}`);
-  return { title: title.zh, text: '', questions };
+  return { ...emptyPoll(), title: title.zh, questions };
 }
 
 export function textOf(poll: Schema<'Poll'>): PollText {
   const questions = poll.items.map((item, index): Question => {
     const { title, text } = item;
-    const own = { key: index + 1, title, text };
-    return item.type === 'committee'
-      ? { ...own, subject: COMMITTEE, scope: item.scope, seats: item.seats, alternates: item.alternates }
-      : { ...own, subject: item.subject, scope: 'whole', seats: 5, alternates: 0 };
+    const question = { ...newQuestion(item.type === 'committee' ? COMMITTEE : item.subject, []), key: index + 1, title, text };
+    if (item.type === 'committee') return { ...question, scope: item.scope, seats: item.seats, alternates: item.alternates };
+    const annexes = item.annexes ?? [];
+    if (item.type === 'matter') return { ...question, annexes, amount: item.amount ?? null };
+    const offers = item.offers.map(({ name, cells, amount = null, annexes = [] }, at) => ({ key: at + 1, name, cells: [...cells], amount, annexes }));
+    return { ...question, kind: 'choice', annexes, comparison: padOffers({ columns: [...item.columns], offers }) };
   });
-  return { title: poll.title, text: poll.text, questions };
+  return { title: poll.title, text: poll.text, extent: poll.extent ?? [], annexes: poll.annexes ?? [], questions };
 }
 
-/** As the service takes it. */
-export function bodyOf({ title, text, questions }: PollText): Schema<'AboutPoll'> {
-  const items = questions.map((own): Schema<'NewItem'> => {
-    const words = { title: own.title.trim(), text: own.text.trim() };
-    return own.subject === COMMITTEE
-      ? { type: 'committee', ...words, scope: own.scope, seats: own.seats, alternates: own.alternates }
-      : { type: 'matter', ...words, subject: own.subject };
-  });
-  return { title: title.trim(), text: text.trim(), items };
+function itemOf({ subject, kind, amount, comparison, scope, seats, alternates, ...question }: Question): Schema<'NewItem'> {
+  const words = { title: question.title.trim(), text: question.text.trim() };
+  if (subject === COMMITTEE) return { type: 'committee', ...words, scope, seats, alternates };
+  const common = { ...words, subject, annexes: trimAnnexes(question.annexes) };
+  if (kind === 'matter') return { type: 'matter', ...common, ...(amount !== null && { amount }) };
+  return { type: 'choice', ...common, columns: comparison.columns.map((column) => column.trim()), offers: offersBody(comparison.offers) };
+}
+
+/** As the service takes it. It replaces the whole poll, so whatever `textOf` has read goes back. */
+export function bodyOf({ title, text, extent, annexes, questions }: PollText): Schema<'AboutPoll'> {
+  return { title: title.trim(), text: text.trim(), extent: [...extent], annexes: trimAnnexes(annexes), items: questions.map(itemOf) };
 }

@@ -33,29 +33,28 @@ export function alternatesAllowed(rules: Rules): (seats: number) => number {
 /** How many rules no text fixes. */
 export const assumed = (rules: Rules): number => rules.filter((own) => own.basis === 'A').length;
 
-const mostNamed = (seats: number | undefined): Said =>
-  seats === undefined
-    ? said('选委员：一张票最多选应选的人数，可以少选。', 'Committee: a ballot names at most as many as there are seats.')
-    : said(`选委员：一张票最多选 ${seats} 人，可以少选。`, `Committee: a ballot names at most ${seats}.`);
+const mostNamed = (seats: number): Said => said(`选委员：一张票最多选 ${seats} 人，可以少选。`, `Committee: a ballot names at most ${seats}.`);
 
-/** The rules in a few sentences: enough for most people. */
+/** The rules in a few sentences: enough for most people. `seats` is left out where nobody is elected. */
 export function summaryOf(rules: Rules, seats?: number): readonly Said[] {
   const of = (key: string): Said => wordsOf(key, valueOf(rules, key));
   const [roll, candidates, notice, window] = [of('roll_publish_days'), of('candidate_publish_days'), of('notice_days'), of('vote_window_days')];
   const [channel, revote, parking] = [of('channel'), of('revote'), of('parking_as_area')];
   const each = valueOf(rules, 'candidate_vote') === 'each';
+  const onEach = said('选委员：对每位候选人投同意、反对或弃权。', 'Committee: for, against or abstain on each candidate.');
+  const listed = seats === undefined ? { zh: '', en: '' } : said(`候选人公示 ${candidates.zh}，`, `, the candidates for ${candidates.en}`);
   return [
     said(
       '全体业主中，人数、面积都有三分之二以上参加，表决才有效。',
       'The vote is valid if at least two thirds of all owners take part, by people and by area.',
     ),
     said(
-      `名册公示 ${roll.zh}，候选人公示 ${candidates.zh}，会议提前 ${notice.zh}公告。`,
-      `The roll hangs out for ${roll.en}, the candidates for ${candidates.en}; the meeting is announced ${notice.en} before.`,
+      `名册公示 ${roll.zh}，${listed.zh}会议提前 ${notice.zh}公告。`,
+      `The roll hangs out for ${roll.en}${listed.en}; the meeting is announced ${notice.en} before.`,
     ),
     said(`投票 ${window.zh}。${channel.zh}。`, `The voting takes ${window.en} days. Ways of voting: ${channel.en}.`),
     said(`投出后能不能改：${revote.zh}。`, `Voting again: ${revote.en}.`),
-    each ? said('选委员：对每位候选人投同意、反对或弃权。', 'Committee: for, against or abstain on each candidate.') : mostNamed(seats),
+    ...(seats === undefined ? [] : [each ? onEach : mostNamed(seats)]),
     said(`车位面积${parking.zh}。`, `The area of parking ${parking.en}.`),
   ];
 }

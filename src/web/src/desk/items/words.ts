@@ -49,6 +49,7 @@ export const T = {
   title: said('这次会议叫什么', 'What this vote is called'),
   titleHint: said('印在选票和公告上。', 'Printed on the ballot and on notices.'),
   text: said('说明（可以不写）', 'Explanation (may be empty)'),
+  pollAnnexes: said('整个会议的附件', 'Annexes of the whole meeting'),
   questions: said('选票上的事项，按这个顺序', 'The questions, in the order of the ballot'),
   question: said('选票上怎么问', 'As the ballot asks it'),
   full: said('全文（可以不写）', 'Full text (may be empty)'),

@@ -1,0 +1,16 @@
+<script setup lang="ts">
+/** The comparison that owners see, with annexes that the staff can open before the announcement. */
+import type { Schema } from '../../base/asked.ts';
+import OfferTable from '../../base/parts/OfferTable.vue';
+import AnnexLinks from '../annexes/AnnexLinks.vue';
+import { usePlace } from '../work.ts';
+
+defineProps<{ columns: readonly string[]; offers: readonly Schema<'Offer'>[] }>();
+const { community } = usePlace();
+</script>
+
+<template>
+  <OfferTable :columns="columns" :offers="offers">
+    <template #annexes="{ offer }"><AnnexLinks :community="community?.community ?? ''" :annexes="offer.annexes" /></template>
+  </OfferTable>
+</template>
