@@ -8,7 +8,7 @@ const MAX_FEN = 10n ** 12n;
 const BEFORE = said('人民币|RMB|CNY|¥', 'signs of the currency');
 const AFTER = said('元整|圆整|元|圆|块|yuan|RMB|CNY', 'names of the currency');
 /** Each multiplies by ten to this power. */
-const POWERS: Readonly<Record<string, number>> = { '': 0, w: 4, [said('万', '10⁴').zh]: 4, [said('萬', '10⁴').zh]: 4, [said('亿', '10⁸').zh]: 8 };
+const POWERS: Readonly<Record<string, number>> = { '': 0, w: 4, [said('万', 'ten thousand').zh]: 4, [said('亿', 'hundred million').zh]: 8 };
 const FORM = new RegExp(`^(?:${BEFORE.zh})*(\\d{1,3}(?:,\\d{3})+|\\d+)(?:\\.(\\d*))?(${Object.keys(POWERS).join('|')})(?:${AFTER.zh})?$`, 'i');
 
 export type Reading = { readonly fen: number | null } | { readonly fault: 'form' | 'fraction' | 'zero' | 'large' };
