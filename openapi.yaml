@@ -256,6 +256,99 @@ paths:
             application/problem+json:
               schema:
                 $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/annexes:
+    post:
+      tags:
+      - polls
+      summary: Upload the file of an annex.
+      description: |-
+        Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. A PDF is stored unchanged, a picture as a JPEG without metadata. Any poll of
+        the community can then name the file by `sha256` and `bytes`. A file that no poll names is deleted after 7 days.
+      operationId: polls_upload_annex
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        description: The PDF or picture
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+        required: true
+      responses:
+        '201':
+          description: Stored
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/AnnexFile'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/annexes/{sha256}:
+    get:
+      tags:
+      - polls
+      summary: Download an annex as staff, also before the announcement.
+      operationId: polls_download_annex
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: sha256
+        in: path
+        description: SHA-256 of the file.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The file
+          content:
+            image/jpeg:
+              schema:
+                type: string
+                format: binary
+            application/pdf:
+              schema:
+                type: string
+                format: binary
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
   /api/v1/communities/{community}/audit:
     get:
       tags:
@@ -15227,6 +15320,27 @@ components:
         override_reasons:
           $ref: '#/components/schemas/OverrideReasons'
       additionalProperties: false
+    AnnexFile:
+      type: object
+      description: A stored file that polls can name as an annex.
+      required:
+      - sha256
+      - bytes
+      - media
+      properties:
+        bytes:
+          type: integer
+          format: int64
+          description: The size of the stored file.
+        media:
+          type: string
+          description: '`image/jpeg` or `application/pdf`.'
+          enum:
+          - image/jpeg
+          - application/pdf
+        sha256:
+          type: string
+          description: SHA-256 of the stored file. For a picture it differs from that of the upload.
     Announcement:
       type: object
       description: The voting period.

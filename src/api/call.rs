@@ -38,6 +38,14 @@ use crate::store::StoreError;
 /// The `body` argument of [`Call::write_signed_in`] for requests without a body.
 pub(super) const NO_BODY: Bytes = Bytes::new();
 
+/// What to do about a file that is too large, in Chinese and English.
+const SEND_A_SMALLER_FILE: [&str; 2] = ["请换小一点的文件", "send a smaller one"];
+/// The same for an annex, for which no other file will do.
+const SHRINK_THE_ANNEX: [&str; 2] = [
+    "扫描件请用黑白或 150 dpi 重新扫描，或者分成几份；Word、WPS 文件请先另存为 PDF",
+    "scan it again in black and white or at 150 dpi, or split it; save a Word or WPS file as PDF first",
+];
+
 /// The result of every handler.
 pub(super) type Answer = Result<HttpResponse, Problem>;
 
@@ -386,20 +394,18 @@ impl Call {
     pub(super) async fn receive_file(&self, payload: web::Payload, max_bytes: usize) -> Result<Bytes, Problem> {
         let permit =
             self.service.uploads().staff_slots.acquire(self.client_ip()).await.map_err(|code| self.problem(code.into()))?;
-        Ok(permit.attach_to(self.read_file(payload, max_bytes).await?))
+        Ok(permit.attach_to(self.read_file(payload, max_bytes, SEND_A_SMALLER_FILE).await?))
     }
 
-    /// Reads a body of at most `max_bytes` bytes, within two minutes.
-    async fn read_file(&self, payload: web::Payload, max_bytes: usize) -> Result<Bytes, Problem> {
+    /// Reads a body of at most `max_bytes` bytes, within two minutes. `advice` says what to do about a larger one.
+    async fn read_file(&self, payload: web::Payload, max_bytes: usize, advice: [&str; 2]) -> Result<Bytes, Problem> {
         let result = actix_web::rt::time::timeout(Duration::from_secs(120), payload.to_bytes_limited(max_bytes)).await;
         match result {
             Ok(Ok(Ok(bytes))) => Ok(bytes),
             Ok(Err(_)) => {
                 let max_mib = max_bytes.div_ceil(1 << 20);
-                let messages = [
-                    format!("文件最大 {max_mib} MiB；请换小一点的文件"),
-                    format!("A file has at most {max_mib} MiB; send a smaller one"),
-                ];
+                let [zh, en] = advice;
+                let messages = [format!("文件最大 {max_mib} MiB；{zh}"), format!("A file has at most {max_mib} MiB; {en}")];
                 let explanation = crate::flows::Explanation { messages, latest: None, fields: Vec::new() };
                 Err(self.problem(Code::TooLarge.into()).with_explanation(Some(Box::new(explanation))))
             }
@@ -440,7 +446,8 @@ impl Call {
     ) -> Result<Upload, Problem> {
         let (uploads, problem) = (self.service.uploads(), |code: Code| self.problem(code.into()));
         let permit = uploads.slots(sender).acquire(self.client_ip()).await.map_err(problem)?;
-        let file = self.sanitize_file(self.read_file(payload, files::MAX_UPLOAD_BYTES).await?, kind).await?;
+        let advice = if kind == files::Kind::Annex { SHRINK_THE_ANNEX } else { SEND_A_SMALLER_FILE };
+        let file = self.sanitize_file(self.read_file(payload, files::MAX_UPLOAD_BYTES, advice).await?, kind).await?;
         let has_quota = |address| self.service.limits().allow_upload(address, file.content().len());
         if sender == Uploader::Visitor && !self.client_ip().is_none_or(has_quota) {
             return Err(problem(Code::UploadQuota));

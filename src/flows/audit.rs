@@ -240,6 +240,7 @@ text_enum! {
         BoxesInUse = "papers.boxes_in_use",
         /// Somebody confirmed the time at which a ballot box was sealed.
         BoxSealConfirmed = "papers.box_seal_confirmed",
+        AnnexUploaded = "annex.uploaded",
         DocumentAdded = "document.added",
         DocumentRemoved = "document.removed",
         LookedAtDocument = "document.looked",

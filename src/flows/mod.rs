@@ -11,6 +11,7 @@
 //! only [`access`] can create.
 
 pub(crate) mod access;
+pub(crate) mod annexes;
 pub(crate) mod audit;
 pub(crate) mod audit_list;
 pub(crate) mod card;

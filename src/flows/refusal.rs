@@ -135,6 +135,18 @@ pub(crate) enum Refusal {
     PictureTooLarge,
     /// The maximum number of files is already attached to this object.
     FilesFull,
+    /// An annex is a file of Word, WPS, Excel or a similar program.
+    AnnexIsOfficeFile,
+    /// An annex is a photo in the HEIC format.
+    AnnexIsHeic,
+    /// An annex is a PDF that is cut off or has other data around it.
+    AnnexDamaged,
+    /// An annex has no bytes.
+    AnnexEmpty,
+    /// An annex is neither a PDF nor a picture, and not of a kind that has its own advice.
+    AnnexKind,
+    /// The community stores as many annexes as it may.
+    AnnexesFull,
     /// The poll's state machine does not allow this step.
     Course(CourseRefusal),
     /// The poll has no committee election.

@@ -14,6 +14,16 @@ text_enum! {
     pub(crate) enum StoredMediaType { Jpeg = "image/jpeg", Pdf = "application/pdf" }
 }
 
+impl StoredMediaType {
+    /// The usual ending of a file name, without the dot.
+    pub(crate) const fn extension(self) -> &'static str {
+        match self {
+            Self::Jpeg => "jpg",
+            Self::Pdf => "pdf",
+        }
+    }
+}
+
 /// A file's metadata, without its content.
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = files, treat_none_as_default_value = false)]
@@ -67,5 +77,11 @@ pub(crate) fn remove(conn: &mut Connection, ids: &[String]) -> Result<()> {
 pub(crate) fn set_expiry(conn: &mut Connection, kind: OwnerKind, owner: &str, at: Option<Millis>) -> Result<()> {
     let rows = files::table.filter(files::owner_kind.eq(kind)).filter(files::owner_id.eq(owner));
     diesel::update(rows).set(files::expires_at.eq(at)).execute(conn)?;
+    Ok(())
+}
+
+/// Records that a file was uploaded again.
+pub(crate) fn set_created_at(conn: &mut Connection, id: &str, at: Millis) -> Result<()> {
+    diesel::update(files::table.find(id)).set(files::created_at.eq(at)).execute(conn)?;
     Ok(())
 }

@@ -13,6 +13,7 @@
     reason = "a test may panic"
 )]
 
+mod annexes;
 #[path = "../interop/archive.rs"]
 #[expect(dead_code, reason = "other tests cut archives as well")]
 mod archive;

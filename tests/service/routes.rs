@@ -2,6 +2,7 @@
 //! versions. A route that is not in the table below fails the test, so none is forgotten.
 
 mod across;
+mod annexes;
 mod casting;
 mod claims;
 mod counting;
@@ -91,6 +92,7 @@ impl<'s> World<'s> {
         let claims = ["3-2-501", "3-2-502"]
             .map(|unit| crate::claims::submit(server, &community, &crate::claims::of(unit, "王小明", "13904310001")));
         let paper = text(&claims[0].attaches(server, "application/pdf", PAPER.as_bytes()).ok(201)["id"]);
+        crate::annexes::attach(chair, &format!("/api/v1/communities/{community}"), "合同", PAPER.as_bytes());
         let listed = chair.get(&format!("/api/v1/communities/{community}/claims")).ok(200);
         let mut ids = listed["items"].as_array().unwrap().iter().map(|claim| text(&claim["id"]));
         let claims = claims.map(|held| (held, ids.next().unwrap()));
@@ -232,6 +234,7 @@ impl<'s> World<'s> {
             .replace("{visit}", "none")
             .replace("{request}", "none")
             .replace("{code}", "K7P4-92XD-M3TA")
+            .replace("{sha256}", &yepiao::crypto::hash::Digest::of(PAPER.as_bytes()).to_string())
             .replace("{digest}", &self.notice_digest)
     }
 }
@@ -290,6 +293,7 @@ fn table() -> impl Iterator<Item = &'static Known> {
         nominations::TABLE,
         papers::TABLE,
         filing::TABLE,
+        annexes::TABLE,
         people::TABLE,
         rolls::TABLE,
         people::AFTERWARDS,
@@ -481,6 +485,7 @@ fn each_role_may_what_the_table_says_and_nothing_else(server: &Server) {
                         (true, _) => (428, "version_required"),
                         (false, true) if known.path.ends_with("/postings") || known.path.ends_with("/scan") => (415, "file_kind"),
                         (false, true) if known.path.ends_with("{folder}") => (415, "file_kind"),
+                        (false, true) if known.path.ends_with("/annexes") => (415, "annex_kind"),
                         (false, true) if known.path.ends_with("/points") => (400, "bad_body"),
                         (false, true) => (422, "roll_file_no_columns"),
                         (false, false) => (400, "bad_body"),

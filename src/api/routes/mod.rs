@@ -4,6 +4,7 @@
 //! These modules do not use each other; shared code is in [`paths`](super::paths) and [`views`](super::views). OpenAPI operation
 //! ids are older than the handler names. Do not change them, because clients are generated from them.
 
+mod annexes;
 mod audit;
 mod claims;
 mod communities;
@@ -65,6 +66,7 @@ fn build_router() -> Router {
     messages::routes(&mut router);
     notices::routes(&mut router);
     polls::routes(&mut router);
+    annexes::routes(&mut router);
     counting::routes(&mut router);
     opening::routes(&mut router);
     doors::routes(&mut router);

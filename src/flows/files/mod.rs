@@ -4,6 +4,7 @@
 //! size and number per object are limited. Images are always re-encoded ([`ImageEncoder`]) before they are stored, which removes the
 //! location, the author, embedded files and malformed data. PDF files are stored unchanged.
 
+mod advice;
 mod media;
 
 pub(crate) use media::MediaType;
@@ -32,6 +33,8 @@ pub(crate) enum Kind {
     PaperSheet,
     /// A scan or photo in one of a poll's folders ([`super::documents`]).
     Document,
+    /// A file that polls can name as an annex. It belongs to the community ([`super::annexes`]).
+    Annex,
 }
 
 /// The object that a file belongs to: its kind and id.
@@ -45,9 +48,9 @@ impl Kind {
             Self::Claim => OwnerKind::Claim,
             Self::Nomination => OwnerKind::Nomination,
             Self::Posting => OwnerKind::Posting,
-            // SQLite cannot alter the column's CHECK constraint, so these two kinds share one value. Their owner ids still
-            // differ: one is a poll's id, the other names a folder of the poll.
-            Self::PaperSheet | Self::Document => OwnerKind::PaperSheet,
+            // SQLite cannot alter the column's CHECK constraint, so these kinds share one value. Their owner ids still differ:
+            // a poll's id, a folder of a poll, and a community's id.
+            Self::PaperSheet | Self::Document | Self::Annex => OwnerKind::PaperSheet,
         }
     }
 
@@ -60,18 +63,19 @@ impl Kind {
             Self::Posting => 12,
             Self::PaperSheet => 1,
             Self::Document => 40,
+            Self::Annex => 500,
         }
     }
 
     /// Whether PDF files are accepted as well as pictures.
     const fn accepts_pdf(self) -> bool {
-        matches!(self, Self::Claim | Self::PaperSheet | Self::Document)
+        matches!(self, Self::Claim | Self::PaperSheet | Self::Document | Self::Annex)
     }
 
     /// Maximum length of a stored picture's longer side, in pixels. A title deed or a face is still clear at this size.
     const fn max_side_px(self) -> u32 {
         match self {
-            Self::Claim | Self::Posting | Self::PaperSheet | Self::Document => 2400,
+            Self::Claim | Self::Posting | Self::PaperSheet | Self::Document | Self::Annex => 2400,
             Self::Nomination => 1200,
         }
     }
@@ -115,8 +119,9 @@ impl SanitisedFile {
 /// Checks an upload of at most [`MAX_UPLOAD_BYTES`] bytes and re-encodes it if it is a picture. This is slow and needs a lot of
 /// memory, so it is called without a database connection.
 pub(crate) fn sanitise(encoder: &impl ImageEncoder, kind: Kind, bytes: &[u8]) -> Result<SanitisedFile, Refusal> {
-    let media =
-        MediaType::detect(bytes).filter(|media| *media != MediaType::Pdf || kind.accepts_pdf()).ok_or(Refusal::FileKind)?;
+    let Some(media) = MediaType::detect(bytes).filter(|media| *media != MediaType::Pdf || kind.accepts_pdf()) else {
+        return Err(if kind == Kind::Annex { advice::refuse_annex(bytes) } else { Refusal::FileKind });
+    };
     if media == MediaType::Pdf {
         return Ok(SanitisedFile { kind, media: StoredMediaType::Pdf, bytes: Zeroizing::new(bytes.to_vec()) });
     }

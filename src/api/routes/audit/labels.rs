@@ -125,6 +125,7 @@ const ACTION_LABELS: &[(&str, BilingualStr)] = &[
     ("papers.boxes_opened", ["登记开箱", "Recorded the opening of the boxes"]),
     ("papers.boxes_in_use", ["票箱留到截止后再取信封", "Boxes will be emptied after the end"]),
     ("papers.box_seal_confirmed", ["确认封箱时间", "Confirmed when a box was sealed"]),
+    ("annex.uploaded", ["上传附件", "Uploaded an annex"]),
     ("document.added", ["上传材料", "Uploaded a document"]),
     ("document.removed", ["删除材料", "Deleted a document"]),
     ("document.looked", ["查看材料", "Looked at a document"]),

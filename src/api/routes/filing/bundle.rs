@@ -13,7 +13,6 @@ use crate::api::print::notice_data::render_notice;
 use crate::api::print::pictures::{self, PictureSize};
 use crate::api::print::report::Report;
 use crate::api::print::{self, Document, ballots, heading};
-use crate::api::routes::filing::documents::file_extension;
 use crate::api::routes::filing::sheets::{self, SheetContext};
 use crate::api::service::Service;
 use crate::api::{Answer, Call, PathParams, PollPath, Result, Router, add_routes, reply, transaction};
@@ -94,7 +93,7 @@ fn build_bundle(ctx: &mut Context<'_>, service: &Service, source: &SheetContext<
     }
     if paper::state(ctx, poll)?.scan.is_some() {
         let (media, bytes) = paper::scan(ctx, poll)?;
-        let path = format!("计票/纸质票计票单.{}", file_extension(media));
+        let path = format!("计票/纸质票计票单.{}", media.extension());
         bundle.add(&path, &bytes)?;
         bundle.append_uploads("纸质选票计票单", PictureSize::Scan, vec![path])?;
     }
@@ -200,7 +199,7 @@ impl BundleWriter {
         let mut paths = Vec::new();
         for (page, file) in (1_u32..).zip(documents::list(ctx, poll, folder)?) {
             let (_, bytes) = documents::open(ctx, poll, folder, &file.id)?;
-            let path = format!("{name}-{page}.{}", file_extension(file.media));
+            let path = format!("{name}-{page}.{}", file.media.extension());
             self.add(&path, &bytes)?;
             paths.push(path);
         }

@@ -66,13 +66,6 @@ struct PollFolder {
     may_remove: bool,
 }
 
-pub(super) const fn file_extension(media: StoredMediaType) -> &'static str {
-    match media {
-        StoredMediaType::Jpeg => "jpg",
-        StoredMediaType::Pdf => "pdf",
-    }
-}
-
 /// List the documents of a folder.
 ///
 /// The required role depends on the kind of documents in the folder.
@@ -137,7 +130,7 @@ async fn download_document(call: Call, path: PathParams<DocumentPath>) -> Answer
         Ok(document)
     });
     let (file, bytes) = pending.await?;
-    Ok(reply::file(file.media.as_str(), &format!("document.{}", file_extension(file.media)), &bytes))
+    Ok(reply::file(file.media.as_str(), &format!("document.{}", file.media.extension()), &bytes))
 }
 
 /// Delete a document.

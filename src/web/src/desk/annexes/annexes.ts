@@ -12,7 +12,7 @@ const MAX_BYTES = 10 * 1024 * 1024;
 /** The longer side of a picture as the service stores it, in pixels. */
 const PICTURE_SIDE = 2400;
 /** Characters of a title. */
-export const MAX_TITLE = 100;
+export const MAX_TITLE = 200;
 
 const tooLarge = (bytes: number): Refused =>
   new Refused(
