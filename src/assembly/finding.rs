@@ -17,6 +17,8 @@ pub(crate) enum Finding {
     TextMissing(Vec<String>),
     /// The texts of matters with these titles still have the model's line for whoever adapts it.
     TextUnadapted(Vec<String>),
+    /// Another poll of the estate that is under way has the same title.
+    SameTitle,
     /// A notice is due and not frozen.
     NoticeUnwritten(Kind),
     /// A notice has no photo from these places.
@@ -73,6 +75,7 @@ impl Finding {
         match self {
             Self::TextMissing(_) => "text_missing",
             Self::TextUnadapted(_) => "text_unadapted",
+            Self::SameTitle => "same_title",
             Self::NoticeUnwritten(_) => "notice_unwritten",
             Self::NoticeUnposted(..) => "notice_unposted",
             Self::PeriodsOverlap { .. } => "periods_overlap",
@@ -146,6 +149,10 @@ impl Finding {
                 format!("投票要到筹备期限（{}）以后才截止", say_day(*day)),
                 format!("The voting would end after the preparatory group's last day, {day}"),
             ],
+            Self::SameTitle => {
+                ["本小区另一次正在进行的表决也叫这个名字", "Another vote of the estate that is under way has the same title"]
+                    .map(str::to_owned)
+            }
             Self::NoHttps => [
                 "现在还不能请独立的制作方：本系统的网址不是 https 开头的加密网址".to_owned(),
                 "The service has no https address, so an independent authority cannot make the credentials".to_owned(),
@@ -214,6 +221,10 @@ impl Finding {
                     format!("Allow at least {MIN_VOTING_DAYS} days, for a second round of visits"),
                 ]);
             }
+            Self::SameTitle => [
+                "通知单、选票和公告都靠名字区分，请在“修改事项”里改一个名字",
+                "Slips, ballots and notices are told apart by the title. Change it under “Change the questions”",
+            ],
             Self::GroupLimit(_) => ["请先问街道能否延长筹备期限", "Ask the subdistrict office for more time first"],
             Self::NoHttps => [
                 "资格码由本系统制作的，不受影响。要请独立的制作方，先让系统管理员换好网址，再锁定名册",

@@ -12,6 +12,7 @@
 //! | [`nomination`] | nomination forms, reviews, the order on the ballot |
 //! | [`notice`] | texts and periods of public notices 公告 |
 //! | [`message`] | texts and quiet hours of SMS |
+//! | `convener` | who convenes a meeting, and how papers name that body |
 //! | `filing` | what an office asks for when a result is filed |
 //! | `plan` | the proposed calendar |
 //! | `finding` | what speaks against a step without forbidding it |
@@ -19,6 +20,7 @@
 //! | [`role`] | roles of the staff |
 //! | `short_code` | the 查票码 in a form that people can type |
 
+pub(crate) mod convener;
 pub mod course;
 #[cfg(feature = "service")]
 pub(crate) mod filing;

@@ -39,7 +39,7 @@ pub(crate) fn load_utc_offset(ctx: &mut Context<'_>, access: &CommunityAccess) -
     Ok(utc_offset(&community.time_zone))
 }
 
-pub(crate) fn rules(community: &Community) -> Result<RuleSet> {
+fn rules(community: &Community) -> Result<RuleSet> {
     let rule_set = find_place(&community.rules).and_then(|text| RuleSet::parse(text.as_bytes()).ok());
     Ok(rule_set.ok_or(Fault::Impossible("a community with an unknown rule set"))?)
 }

@@ -178,6 +178,8 @@ pub(crate) enum Refusal {
     RollCountsOtherwise,
     /// Some voters have right holders in common, and no decision has been made about them yet.
     OverlapsUndecided,
+    /// A text of the poll still has a gap of its template.
+    GapsUnfilled,
     /// The person is a candidate and must not handle the poll's ballots or slips.
     CandidateServes,
     /// The subject of the objection has not been published.

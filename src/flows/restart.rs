@@ -1,4 +1,4 @@
-//! Restarts a cancelled poll by copying its texts, questions, rules, contact and nominations to a new poll.
+//! Restarts a cancelled poll by copying its texts, questions, rules, convener, contact and nominations to a new poll.
 //!
 //! The new poll is a draft and goes through the usual steps. Roll, candidates and notice are published for their full periods,
 //! because everybody must be told again who may vote, who the candidates are and when the voting is. The roll belongs to the
@@ -28,6 +28,7 @@ pub(crate) fn restart(ctx: &mut Context<'_>, access: &CommunityAccess, cancelled
         ..polls::new_poll_row(ctx, cancelled.row.community_id.clone(), rules)?
     };
     poll::add(ctx.conn, &row)?;
+    polls::record_origin(ctx, cancelled, &row.id, cancelled.origin.convener)?;
     polls::copy_contact(ctx, &cancelled.row.id, &row.id)?;
     let poll = Poll::read(ctx, row)?;
     let copied_count = nominations::copy_active_nominations(ctx, cancelled, &poll)?;

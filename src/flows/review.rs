@@ -70,6 +70,7 @@ pub(crate) fn review(ctx: &mut Context<'_>, poll: &Poll, options: ReviewOptions<
         concerns.extend(find_officer_concern(ctx, poll)?);
     }
     concerns.extend(find_trustee_concern(ctx, poll)?);
+    concerns.extend(find_title_concern(ctx, poll)?);
     concerns.extend(find_ballot_concerns(ctx, poll)?);
     let lacks_https = options.origin.is_some_and(|origin| !origin.starts_with("https://"));
     if lacks_https && poll.phase() == Phase::Announced {
@@ -106,6 +107,12 @@ fn find_trustee_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Con
     let has_spare_trustee = state.joint_holder_count() == count && state.ceremony.threshold.is_some_and(is_below_total);
     let finding = if count == 1 { Finding::SingleTrustee } else { Finding::NoSpareTrustee };
     Ok((!has_spare_trustee).then_some(Concern::for_step(WarnedStep::PrepareOpening, finding)))
+}
+
+/// Warns if owners could not tell this poll from another one. Applies only while the title can still be changed.
+fn find_title_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Concern>> {
+    let is_ambiguous = poll.phase() < Phase::Announced && store::poll::has_running_namesake(ctx.conn, &poll.row)?;
+    Ok(is_ambiguous.then_some(Concern::for_step(WarnedStep::Announce, Finding::SameTitle)))
 }
 
 /// Checks that the officers of a newly elected committee have been recorded.

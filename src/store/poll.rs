@@ -59,6 +59,13 @@ pub(crate) fn ids_by_state(conn: &mut Connection, state: Phase) -> Result<Vec<St
     Ok(polls::table.filter(polls::state.eq(state)).order(polls::id).select(polls::id).load(conn)?)
 }
 
+/// Whether another poll of the community has the same title, and is public and not yet final or cancelled.
+pub(crate) fn has_running_namesake(conn: &mut Connection, poll: &Poll) -> Result<bool> {
+    let rows = polls::table.filter(polls::community_id.eq(&poll.community_id)).filter(polls::id.ne(&poll.id));
+    let rows = rows.filter(polls::title.eq(&poll.title)).filter(polls::public_since.is_not_null());
+    Ok(rows.filter(polls::state.ne_all([Phase::Final, Phase::Filed, Phase::Cancelled])).count().get_result::<i64>(conn)? > 0)
+}
+
 /// Returns a page of a community's polls, oldest first. The page starts after the given time and id.
 pub(crate) fn page(
     conn: &mut Connection,

@@ -207,6 +207,21 @@ diesel::table! {
 }
 
 diesel::table! {
+    poll_origins (poll_id) {
+        poll_id -> Text,
+        convener -> Text,
+        previous_poll_id -> Nullable<Text>,
+    }
+}
+
+diesel::table! {
+    community_rules (community_id) {
+        community_id -> Text,
+        changes -> Text,
+    }
+}
+
+diesel::table! {
     poll_offices (poll_id, role) {
         poll_id -> Text,
         role -> Text,

@@ -6,6 +6,7 @@ use diesel::backend::Backend;
 use diesel::deserialize::{self, FromSql};
 use diesel::sql_types::Text;
 
+use crate::assembly::convener::Convener;
 use crate::assembly::course::Phase;
 use crate::assembly::message::delivery::Failure;
 use crate::assembly::notice::posting::Seen;
@@ -138,6 +139,10 @@ impl_text_enum!(notice::Kind);
 impl_text_enum!(Seen);
 impl_text_enum!(Channel { Electronic = "electronic", Paper = "paper", Assisted = "assisted" });
 impl_text_enum!(ConflictRule { FirstValid = "first_valid", Paper = "paper" });
+impl_text_enum!(Convener {
+    PreparatoryGroup = "preparatory_group", OwnersCommittee = "owners_committee", RenewalGroup = "renewal_group",
+    ManagementBoard = "management_board", ResidentsCommittee = "residents_committee", StreetOffice = "street_office"
+});
 impl_text_enum!(Failure { Refused = "refused", Undeliverable = "undeliverable", Attempts = "attempts", Expired = "expired" });
 impl_text_enum!(Identification { Sms = "sms", Witness = "witness", Official = "official", Digits = "digits" });
 impl_text_enum!(Maker { Authority = "authority", Service = "service" });
@@ -147,7 +152,7 @@ impl_text_enum!(State {
 });
 impl_text_enum!(UnitUse { Residential = "residential", Shop = "shop", Parking = "parking", Storage = "storage" });
 
-text_column!(Phase, notice::Kind, Seen, Channel, ConflictRule, Failure, Identification, Maker, RevoteRule, State);
+text_column!(Phase, notice::Kind, Seen, Channel, ConflictRule, Convener, Failure, Identification, Maker, RevoteRule, State);
 
 #[cfg(test)]
 mod tests {
@@ -225,6 +230,7 @@ mod tests {
             ("papers.fate", words::<store::paper::PaperStatus>(&[])),
             ("poll_keys.purpose", words::<store::poll_key::Purpose>(&[])),
             ("poll_offices.role", poll_roles.clone()),
+            ("poll_origins.convener", words::<Convener>(&[])),
             ("poll_staff.role", poll_roles.clone()),
             ("poll_timers.action", words::<store::timer::TimerAction>(&[])),
             ("postings.seen", words::<Seen>(&[])),

@@ -15,6 +15,7 @@ use crate::store::schema::{
     stair_reminders, tie_lots, trustee_boards, trustee_messages, trustee_seats, trustee_shares, turnouts, voter_lists,
     voter_reminders, voter_requests,
 };
+use crate::store::schema::{community_rules, poll_origins};
 use crate::store::{Connection, Result, guards};
 
 /// Deletes from each listed table the rows that belong to the given polls or community.
@@ -86,8 +87,9 @@ pub(crate) fn delete_community(conn: &mut Connection, id: &str) -> Result<bool> 
     delete!(conn, poll_id = &ids, [voter_lists, trustee_messages, trustee_seats, trustee_boards]);
     delete!(conn, poll_id = &ids, [candidate_strikes, candidate_orders, candidate_draws, objections, poll_offices]);
     delete!(conn, poll_id = &ids, [poll_steps, announced_packages, tie_lots, revotes]);
+    delete!(conn, poll_id = &ids, [poll_origins]);
     let community = [id];
-    delete!(conn, community_id = community, [polls, claims, sms_reports]);
+    delete!(conn, community_id = community, [polls, claims, sms_reports, community_rules]);
     let file_ids = files::table.filter(files::community_id.eq(id)).select(files::id);
     diesel::delete(file_contents::table.filter(file_contents::id.eq_any(file_ids))).execute(conn)?;
     delete!(

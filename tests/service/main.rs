@@ -40,6 +40,7 @@ mod machines;
 mod messages;
 mod mishaps;
 mod names;
+mod next_vote;
 mod nominations;
 mod notices;
 mod one_roll;

@@ -212,6 +212,7 @@ fn erasure_is_announced_held_by_a_dispute_and_leaves_what_is_in_use(server: &Ser
         units["items"].as_array().unwrap().iter().map(|unit| look(unit)["owners"][0]["phones"].clone()).collect();
     assert_eq!(json!(phones), json!([["13804310000"], ["13904310002"], [], []]));
     assert!(open.begin(&open.voters[0]).status < 500);
+    super::next_vote::begins_from_an_erased_poll(&chair, &open.poll.path, &newest);
 
     wait_days(server, &mut chair, 30);
     wait_for("the import is announced", || find_task(&chair, "erasures").is_some());

@@ -131,7 +131,7 @@ pub(in crate::api) fn render_poster(ctx: &mut Context<'_>, service: &Service, po
     let calendar = &poll.rules.rules().calendar.value;
     let remark = match polls::objection_deadline(poll).and_then(|until| calendar.end_in_words(until).ok()) {
         _ if poll.course.result().is_none() => "结果还没有公布，这一张不能张贴。".to_owned(),
-        Some([until, _]) => format!("对结果有异议的，请在 {until} 前扫码提出，或者向筹备组书面提出。"),
+        Some([until, _]) => format!("对结果有异议的，请在 {until} 前扫码提出，或者向{}书面提出。", poll.origin.convener.name()),
         None => String::new(),
     };
     let poster = Poster {
@@ -143,7 +143,7 @@ pub(in crate::api) fn render_poster(ctx: &mut Context<'_>, service: &Service, po
         election: poll.election(),
         photos: &load_photos(ctx, poll, Audience::Staff)?,
         remark: &remark,
-        issuer: &format!("{community}业主大会筹备组"),
+        issuer: &poll.origin.convener.signature(&community),
         date: &calendar.date_at(ctx.now).map(spoken).unwrap_or_default(),
     };
     Ok(poster.to_document())

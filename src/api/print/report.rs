@@ -34,7 +34,7 @@ enum Block {
     /// A labelled empty box for handwriting.
     Blank(&'static str, BlankSize),
     /// Lines to sign on, each with the signer's title.
-    Signatures(&'static [&'static str]),
+    Signatures(Vec<String>),
     /// Starts a new page.
     PageBreak,
 }
@@ -86,8 +86,8 @@ impl Report {
     }
 
     /// Adds a signature line for each signer.
-    pub(in crate::api) fn with_signatures(mut self, signers: &'static [&'static str]) -> Self {
-        self.blocks.push(Block::Signatures(signers));
+    pub(in crate::api) fn with_signatures(mut self, signers: &[&str]) -> Self {
+        self.blocks.push(Block::Signatures(signers.iter().copied().map(str::to_owned).collect()));
         self
     }
 
@@ -118,7 +118,7 @@ fn render_block(block: &Block, calendar: &Calendar) -> Markup {
             div.beside { @for (title, table) in tables { section { h2 { (title) } (render_table(table, calendar)) } } }
         },
         Block::Blank(label, size) => html! { p.room.tall[*size == BlankSize::HalfPage] { (label) } },
-        Block::Signatures(signers) => html! { div.sign { @for signer in *signers { p { (signer) "\n　　　年　　月　　日" } } } },
+        Block::Signatures(signers) => html! { div.sign { @for signer in signers { p { (signer) "\n　　　年　　月　　日" } } } },
         Block::PageBreak => html! { div.turn {} },
     }
 }

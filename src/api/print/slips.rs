@@ -111,7 +111,7 @@ impl Header {
     fn help_text(&self) -> String {
         let hours = self.hours.as_ref().map(|hours| format!("（{hours}）")).unwrap_or_default();
         let contact_text =
-            self.contact.as_ref().map_or_else(|| "请联系筹备组。".to_owned(), |contact| format!("请找 {contact}{hours}。"));
+            self.contact.as_ref().map_or_else(|| "请联系工作人员。".to_owned(), |contact| format!("请找 {contact}{hours}。"));
         if self.boxes.is_empty() { contact_text } else { format!("{contact_text}投票箱：{}。", self.boxes.join("、")) }
     }
 
@@ -233,7 +233,7 @@ mod tests {
         assert!(page.contains("<h1>湖光小区　业主&lt;大会&gt;</h1>") && !page.contains("<大会>"));
         assert!(page.contains("请找 王书记 0431-88880000（每天9点到17点）。投票箱：社区服务站、3栋&lt;门厅&gt;。"));
         let page = render(&Header { boxes: Vec::new(), contact: None, ..head.clone() }, 9);
-        assert!(page.contains("请联系筹备组") && !page.contains("投票箱"));
+        assert!(page.contains("请联系工作人员") && !page.contains("投票箱"));
         for size in [SlipSize::Quarter, SlipSize::Whole] {
             let page = render(&Header { size, is_paper_only: true, from: Some("3月20日09:00".into()), ..head.clone() }, 1);
             assert!(

@@ -5,6 +5,7 @@ use utoipa::ToSchema;
 
 use crate::api::clock::to_rfc3339;
 use crate::api::{Result, reply};
+use crate::assembly::convener::Convener;
 use crate::assembly::course::{LegalPeriod, NoticeRecord, PeriodDates, Phase};
 use crate::election::log::loss::Loss;
 use crate::election::outcome::{Language, Majority, Subject};
@@ -282,6 +283,11 @@ pub(in crate::api) struct PollSummary {
     revote_of: Option<String>,
     /// The questions in ballot order. They cannot change after the announcement.
     items: Vec<PollItem>,
+    /// Who convenes the meeting and signs its notices.
+    convener: Convener,
+    /// The id of the poll whose arrangements this one took over.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    began_from: Option<String>,
     state: Phase,
     state_name: BilingualText,
     /// The round number, starting at 1. It increases when the poll returns to an earlier state or a list is published again.
@@ -357,6 +363,8 @@ impl From<&polls::Poll> for PollSummary {
             text: row.text.clone(),
             revote_of: poll.revote_of.clone(),
             items: poll.items.iter().map(item_view).collect(),
+            convener: poll.origin.convener,
+            began_from: poll.origin.previous_poll_id.clone(),
             state: course.phase(),
             state_name: course.phase().names().into(),
             round: course.version(),

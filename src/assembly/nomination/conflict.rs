@@ -45,7 +45,7 @@ impl Conflict {
                 ["物业企业人员不能担任监票、计票或上门工作。", "Staff of the property company may not be teller or canvasser."]
             }
             Self::CandidateInGroup => {
-                ["筹备组成员要参选，须先退出筹备组。", "Who stands must leave the preparatory group first."]
+                ["本次表决的组长、成员要参选，须先退出这项工作。", "A chair or member who stands must give up that role first."]
             }
         }
     }

@@ -24,7 +24,7 @@ pub const GAP: &str = "【请填写】";
 
 /// Who can stand (指导规则 31), and what the nomination form asks.
 const CONDITIONS: &str = "报名条件：本小区业主，年满 18 周岁，有完全民事行为能力；遵守法律和管理规约，热心公益，有必要的工作时间。\n\
-    报名时须如实说明：是否在本小区的物业企业任职，是否欠缴物业费或维修资金，有无违法搭建、失信或刑事记录。筹备组据此审查。";
+    报名时须如实说明：是否在本小区的物业企业任职，是否欠缴物业费或维修资金，有无违法搭建、失信或刑事记录。";
 
 /// The facts that a draft is made from.
 #[derive(Debug, Clone, Copy)]
@@ -143,13 +143,14 @@ fn text(kind: Kind, part: Part, (facts, known): (&Facts<'_>, &Known), window: Op
         Part::EffectOfSilence => silence_words(Language::Chinese, facts.rules.non_response.value).into(),
         Part::Objections => objections(kind, facts, known, window),
         Part::Annexes => annexes(kind, facts.package),
-        Part::Signature => format!("{community}业主大会筹备组"),
+        Part::Signature => known.convener.signature(community),
         Part::Date => facts.rules.calendar.value.date_at(facts.now).map_or_else(|_| GAP.into(), spoken),
     }
 }
 
 fn matter(kind: Kind, facts: &Facts<'_>, known: &Known) -> String {
     let package = facts.package;
+    let convener = known.convener.name();
     match kind {
         Kind::GroupFormed => {
             let [chairs, members] = known.group.each_ref().map(|names| listed(names));
@@ -162,7 +163,7 @@ fn matter(kind: Kind, facts: &Facts<'_>, known: &Known) -> String {
         Kind::CandidateMethod => format!("业主委员会候选人的产生办法如下：{GAP}"),
         Kind::CallForCandidates => election(package).map_or_else(
             || GAP.into(),
-            |item| format!("业主委员会委员{}。业主可以自荐，也可以由其他业主推荐并经本人同意。\n{CONDITIONS}", format_seats(item)),
+            |item| format!("业主委员会委员{}。业主可以自荐，也可以由其他业主推荐并经本人同意。\n{CONDITIONS}{convener}据此审查。", format_seats(item)),
         ),
         Kind::Candidates => format!("业主委员会候选人名单如下，次序就是选票上的次序。{}见附件。\n{}", profiles(package), candidates(package)),
         Kind::Meeting => {
@@ -178,7 +179,8 @@ fn matter(kind: Kind, facts: &Facts<'_>, known: &Known) -> String {
         Kind::FirstCommitteeMeeting => format!("业主委员会召开首次会议，推选主任、副主任。会议内容：{GAP}"),
         Kind::Filing => {
             let day = known.filed.and_then(|at| facts.rules.calendar.value.date_at(at).ok()).map_or_else(|| GAP.into(), spoken);
-            format!("业主大会的决定和业主委员会已于{day}向{GAP}备案。")
+            let committee = if election(package).is_some() { "和业主委员会" } else { "" };
+            format!("业主大会的决定{committee}已于{day}向{GAP}备案。")
         }
         Kind::Correction => facts
             .corrected
@@ -249,8 +251,9 @@ fn objections(kind: Kind, facts: &Facts<'_>, known: &Known, window: Option<Windo
     };
     let later = if matches!(kind, Kind::Roll | Kind::Candidates) { "（晚贴出的，相应顺延）" } else { "" };
     let [name, place, phone] = [&known.name, &known.place, &known.phone].map(|text| or_gap(text));
+    let convener = known.convener.name();
     format!(
-        "有异议的，请在{until}前{later}向筹备组书面提出，或者在网上提出。受理人：{name}；地点：{place}；电话：{phone}。每一条异议都会答复。"
+        "有异议的，请在{until}前{later}向{convener}书面提出，或者在网上提出。受理人：{name}；地点：{place}；电话：{phone}。每一条异议都会答复。"
     )
 }
 

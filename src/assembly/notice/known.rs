@@ -1,10 +1,13 @@
 //! What the service knows of a poll and a library's caller may not: drafts are filled in with it.
 
 use super::draft::GAP;
+use crate::assembly::convener::Convener;
 
 /// What the service knows beside the facts. Where it knows nothing, the draft has a gap.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Known {
+    /// Who signs the notice and takes objections.
+    pub(crate) convener: Convener,
     /// The day on which the preparatory group was formed.
     pub(crate) formed: Option<jiff::civil::Date>,
     /// Whom owners can turn to; empty if nobody was named yet, as the next two.

@@ -161,8 +161,8 @@ fn fetch_lost(client: &Client, poll: &Poll, tracker: &str, path: Option<&Path>, 
     let answer = answer.ok_or_else(|| Unusable(lang.pick("公开记录里没有这张选票", "the log has no such ballot").into()))?;
     let in_log = cast::keep(client, poll, (&answer, tracker), path, lang)?;
     let what = lang.pick(
-        "这张通知单已经投过票，这次没有再投。如果不是您投的，请马上联系筹备组。已经取回那张选票的回执",
-        "a ballot was cast with this slip before, and none was cast now. If it was not you, tell the preparatory group at once. \
+        "这张通知单已经投过票，这次没有再投。如果不是您投的，请马上联系工作人员。已经取回那张选票的回执",
+        "a ballot was cast with this slip before, and none was cast now. If it was not you, tell the staff at once. \
          Its receipt is here again",
     );
     say(what, tracker, in_log, lang)

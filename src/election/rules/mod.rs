@@ -27,7 +27,7 @@ pub(crate) use places::find_place;
 #[cfg(all(test, feature = "service"))]
 pub(crate) use places::list_places;
 #[cfg(feature = "service")]
-pub(crate) use places::update::update_rules;
+pub(crate) use places::update::{list_choices, update_rules};
 pub use profile::{BuiltIn, RuleSet, Rules, RulesFault};
 pub use values::{
     Alternates, Basis, BlankBallots, CandidateVote, ChairBody, Channel, Conflict, DayUnit, Extension, Identification,

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 /// How sure the source of a value is.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Basis {
     /// Read in the statute or judicial interpretation itself.
     L,

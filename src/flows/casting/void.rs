@@ -27,7 +27,7 @@ pub(crate) fn void(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll,
         return Err(Refusal::VotingEnded.into());
     }
     let appended_leaf =
-        writer.append(ctx, Entry::Void { voided: ballot_index, reason, authority: format!("筹备组组长 {name}") })?;
+        writer.append(ctx, Entry::Void { voided: ballot_index, reason, authority: poll.origin.convener.name_chair(&name) })?;
     writer.finish(ctx)?;
     // Notify the voter automatically while they can still vote again. Do not rely on the person who voided the ballot to do it.
     notify_voters(ctx, access.community(), &[&row], Kind::BallotVoided)?;

@@ -15,7 +15,7 @@ pub(crate) use annex::{Annex, Audience, ResultFigures, list_annexes, read_result
 pub(crate) use current::{CurrentNotice, find_current_notice};
 pub(crate) use duties::{PostingStatus, RequiredNotice, find_nomination_dates, list_required_notices};
 pub(crate) use posting::{PostingCheck, list_postings, open_photo, posting_summary, record_posting_check};
-pub(crate) use write::{DraftUpdate, create, discard, freeze, list_draft_faults, update, warnings};
+pub(crate) use write::{DraftUpdate, create, discard, find_latest_places, freeze, list_draft_faults, update, warnings};
 
 use crate::assembly::notice;
 use crate::crypto::hash::Digest;

@@ -16,7 +16,7 @@ const MAX_ROWS: i64 = 500;
 /// Collects the data that prefills a notice of this kind.
 pub(super) fn collect_prefill(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, kind: Kind) -> Result<Known> {
     let id = &poll.row.id;
-    let mut prefill = Known::default();
+    let mut prefill = Known { convener: poll.origin.convener, ..Known::default() };
     if let Some(contact) = poll.contact.clone() {
         let polls::Contact { name, phone, place, boxes, .. } = contact;
         prefill = Known { name, phone, place, boxes, ..prefill };

@@ -138,10 +138,16 @@ fn to_json(text: &notice::Notice) -> Result<String> {
     Ok(column::to_json("notices.text", text)?)
 }
 
-/// Returns the places of the poll's previous notice. For the first notice, returns one board per building on the roll.
+/// Returns the places of the newest notice of a poll, or else of the polls that it began from.
+pub(crate) fn find_latest_places(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Vec<String>>> {
+    let places = polls::find_in_lineage(ctx, poll, |ctx, id| Ok(rows::latest_locations(ctx.conn, id)?))?;
+    Ok(places.map(|places| column::from_json("notices.places", &places)).transpose()?)
+}
+
+/// Returns the places of the previous notice. For the first notice, returns one board per building on the roll.
 fn default_places(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<String> {
-    if let Some(places) = rows::latest_locations(ctx.conn, &poll.row.id)? {
-        return Ok(places);
+    if let Some(places) = find_latest_places(ctx, poll)? {
+        return Ok(column::to_json("notices.places", &places)?);
     }
     let buildings = rolls::units::buildings(ctx, access)?;
     let places: Vec<String> = buildings.into_iter().map(|(name, _)| board_name(&name)).take(MAX_PLACES).collect();

@@ -1,5 +1,6 @@
 //! Creates polls and changes their questions until the announcement.
 
+use crate::assembly::convener::Convener;
 use crate::assembly::course::{Course, CourseRefusal, Phase};
 use crate::assembly::pasted::{clean_line, clean_text};
 use crate::election::credential::base58_character;
@@ -17,6 +18,8 @@ const MAX_TITLE_LEN: usize = 200;
 /// A poll's texts and items, as entered.
 #[derive(Debug, Clone)]
 pub(crate) struct PollContent {
+    /// `None` keeps the poll's convener.
+    pub(crate) convener: Option<Convener>,
     pub(crate) title: String,
     /// Description; may be empty.
     pub(crate) text: String,
@@ -78,14 +81,15 @@ pub(crate) fn new_poll_row(ctx: &mut Context<'_>, community_id: String, rules: S
     })
 }
 
-/// Creates a poll under its community's rule set.
-pub(crate) fn create(ctx: &mut Context<'_>, access: &CommunityAccess, content: PollContent) -> Result<Poll> {
+/// Creates a poll under its estate's rules. `last` is the poll whose rules apply if the estate has saved none.
+pub(crate) fn create(ctx: &mut Context<'_>, access: &CommunityAccess, content: PollContent, last: Option<&Poll>) -> Result<Poll> {
     let community = communities::get(ctx, access)?;
-    let rules = super::holidays::rules_for_region(ctx.holidays, &community.rules)?;
+    let (rules, convener) = (super::load_starting_rules(ctx, &community, last)?.text, content.convener);
     let row = new_poll_row(ctx, community.id.clone(), rules)?;
     let mut poll = Poll::from_row(row)?;
     set_content(ctx, access, &mut poll, content)?;
     poll::add(ctx.conn, &poll.row)?;
+    super::origin::set_convener(ctx, &mut poll, convener)?;
     audit::record_in_community(
         ctx,
         access,
@@ -101,7 +105,9 @@ pub(crate) fn update(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut
     if poll.phase() >= Phase::Announced {
         return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());
     }
+    super::origin::set_convener(ctx, poll, content.convener)?;
     set_content(ctx, access, poll, content)?;
+    super::gaps::check_public_texts(poll)?;
     save(ctx, poll)?;
     audit::record_in_community(ctx, access, Entry::PollChanged, &poll.row.id, &[("version", poll.row.version.into())])
 }

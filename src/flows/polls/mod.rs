@@ -14,8 +14,11 @@ mod begin;
 mod cleanup;
 mod contact;
 mod corrections;
+mod estate_rules;
+mod gaps;
 mod holidays;
 mod open;
+mod origin;
 mod plan;
 mod reasons;
 mod result;
@@ -30,8 +33,10 @@ pub(crate) use announce::{Meeting, announce, load_announced_package, prepare_ann
 pub(crate) use begin::{NewItem, PollContent, create, new_poll_row, update};
 pub(crate) use contact::{Contact, MAX_LINE_LEN, copy_contact, set_contact, validate_box_places};
 pub(crate) use corrections::{current_version_id, has_public_corrections, load_public_corrections};
+pub(crate) use estate_rules::{StartingRules, counts_parking, load_starting_rules, save_estate_rules};
 pub(crate) use holidays::{MissingHolidays, add_missing_holidays, find_missing_holidays};
 pub(crate) use open::{notice_posted_since, waive_notice_period};
+pub(crate) use origin::{find_in_lineage, record_origin};
 pub(crate) use plan::{
     CalendarPlan, Milestone, find_nomination_end, list_milestones, local_day, plan_calendar, plan_first_assembly,
     propose_nomination_dates, read_history,
@@ -64,6 +69,7 @@ use crate::flows::notices::CurrentNotice;
 use crate::flows::{CommunityAccess, Context, Error, Fault, Refusal, Result, column, log, rehearsals, retention};
 use crate::store::community::{self, Community};
 use crate::store::poll::{self, Poll as Row};
+use crate::store::poll_origin::{self, Origin};
 use crate::store::poll_step::{self, Step, StepAction};
 use crate::store::{Millis, published, revote as revotes, timer};
 
@@ -84,6 +90,8 @@ pub(crate) struct Poll {
     pub(crate) removed_candidates: Vec<RemovedCandidate>,
     /// The notice for the poll's current publication. It is not loaded when polls are listed.
     pub(crate) notice: Option<CurrentNotice>,
+    /// The convener, and the poll that this one began from. They are not loaded when polls are listed.
+    pub(crate) origin: Origin,
 }
 
 impl Poll {
@@ -100,8 +108,17 @@ impl Poll {
         let items: Vec<Item> = column::from_json("polls.items", &row.items)?;
         let candidates: Option<Vec<Candidate>> =
             row.candidates.as_deref().map(|text| column::from_json("polls.candidates", text)).transpose()?;
-        let mut poll =
-            Self { row, course, rules, revote_of: None, items, contact: None, notice: None, removed_candidates: Vec::new() };
+        let mut poll = Self {
+            row,
+            course,
+            rules,
+            revote_of: None,
+            items,
+            contact: None,
+            notice: None,
+            origin: Origin::default(),
+            removed_candidates: Vec::new(),
+        };
         poll.set_voting_method();
         poll.set_candidates(candidates)?;
         Ok(poll)
@@ -112,6 +129,7 @@ impl Poll {
         let (revote_of, contact) = (revotes::tied_poll(ctx.conn, &row.id)?, contact::find(ctx, &row.id)?);
         let struck = strikes::list_removed_candidates(ctx, &row.id)?;
         let mut poll = Self { revote_of, contact, removed_candidates: struck, ..Self::from_row(row)? };
+        poll.origin = poll_origin::get(ctx.conn, &poll.row.id)?;
         reasons::reload_notice(ctx, &mut poll)?;
         Ok(poll)
     }

@@ -2,6 +2,7 @@
 
 use jiff::civil::Date;
 
+use crate::assembly::convener::Convener;
 use crate::assembly::course::{NoticeRecord, Phase};
 use crate::assembly::plan::{History, Planner, Stage, Voting};
 use crate::election::rules::CalendarFault;
@@ -29,9 +30,10 @@ pub(crate) fn read_history(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<
         return Ok(None);
     }
     let planner = Planner::new(poll.rules.rules());
-    // Ignore the preparatory group's deadline if the poll was created after that deadline.
+    // Ignore the preparatory group's deadline if another body convenes, or if the poll was created after that deadline.
     let created_on = local_day(poll, poll.row.created_at)?;
     let group_formed_on = group_formation_date(&community)
+        .filter(|_| poll.origin.convener == Convener::PreparatoryGroup)
         .filter(|formed_date| planner.group_limit(*formed_date).is_ok_and(|limit| created_on <= limit));
     let mut history = History::new(local_day(poll, ctx.now)?, group_formed_on, poll.election().is_some());
     for milestone in list_milestones(ctx, poll)? {

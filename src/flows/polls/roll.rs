@@ -48,8 +48,12 @@ fn add_new_holidays(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut 
 }
 
 /// Checks that a version can be published for a poll. It must use the poll's counting rule, all overlaps between voters must be
-/// decided, and the poll's record must be able to hold this many voters.
+/// decided, and the poll's record must be able to hold this many voters. The poll becomes public with it, so its texts must be
+/// complete.
 pub(crate) fn check_publishable(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, stored: &StoredRoll) -> Result<()> {
+    if !super::gaps::find_gaps(poll)?.is_empty() {
+        return Err(Refusal::GapsUnfilled.into());
+    }
     if stored.version.parking_as_area != poll.rules.rules().parking_as_area.value {
         return Err(Refusal::RollCountsOtherwise.into());
     }

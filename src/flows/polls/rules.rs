@@ -21,14 +21,8 @@ pub(crate) fn choose_variants(
     if poll.phase() != Phase::Draft {
         return Err(Refusal::Course(CourseRefusal::OtherRules).into());
     }
-    if changes.len() > MAX_CHANGES {
-        return Err(Error::field("/changes", "too_long", ["太多", "too many"]));
-    }
     let base_rules = rules_for_region(ctx.holidays, &poll.rules.rules().id)?;
-    let text = adjusted(&base_rules, changes).map_err(|fault| adjustment_error(&fault, &base_rules, changes))?;
-    let rules = RuleSet::parse(text.as_bytes()).map_err(|faults| rules_error(&faults, changes))?;
-    poll.row.rules = text;
-    poll.rules = rules;
+    (poll.row.rules, poll.rules) = apply_changes(&base_rules, changes)?;
     poll.set_voting_method();
     let community = communities::get(ctx, access)?;
     // The existing questions must also be valid under the new rules.
@@ -40,6 +34,16 @@ pub(crate) fn choose_variants(
     let keys: Vec<&str> = changes.iter().map(|change| change.key.as_str()).collect();
     let details = [("rules", poll.rules.digest().to_string().into()), ("chosen", keys.into())];
     audit::record_in_community(ctx, access, Entry::RulesChosen, &poll.row.id, &details)
+}
+
+/// Returns the changed rules as text and parsed, or errors that point into `/changes`.
+pub(super) fn apply_changes(base_rules: &str, changes: &[Adjustment]) -> Result<(String, RuleSet)> {
+    if changes.len() > MAX_CHANGES {
+        return Err(Error::field("/changes", "too_long", ["太多", "too many"]));
+    }
+    let text = adjusted(base_rules, changes).map_err(|fault| adjustment_error(&fault, base_rules, changes))?;
+    let rules = RuleSet::parse(text.as_bytes()).map_err(|faults| rules_error(&faults, changes))?;
+    Ok((text, rules))
 }
 
 fn adjustment_error(fault: &AdjustFault, base_rules: &str, changes: &[Adjustment]) -> Error {

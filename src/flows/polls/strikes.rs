@@ -56,7 +56,7 @@ pub(crate) fn remove_candidate_by_chair(
     remove_candidate(
         ctx,
         poll,
-        NewRemoval { candidate, cause, reason, recorded_by: Some((account, format!("筹备组组长 {name}"))) },
+        NewRemoval { candidate, cause, reason, recorded_by: Some((account, poll.origin.convener.name_chair(&name))) },
     )
 }
 

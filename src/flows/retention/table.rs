@@ -145,7 +145,7 @@ pub(crate) const DATA_KINDS: &[DataKind] = &[
         until: RetentionLimit::Term,
     },
     DataKind {
-        description: ["公告、筹备组的联系方式、异议人的姓", "notices, the preparatory group's contact, objectors' surnames"],
+        description: ["公告、召集人的联系方式、异议人的姓", "notices, the convener's contact, objectors' surnames"],
         purpose: ["依法公告", "the law wants them published"],
         audience: AUDIENCE_PUBLIC,
         until: RetentionLimit::Retention,

@@ -109,8 +109,7 @@ pub(crate) fn load_draft(ctx: &mut Context<'_>, access: &CommunityAccess, id: &s
 
 pub(super) fn counting_rule_and_today(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<(Counting, jiff::civil::Date)> {
     let community = communities::get(ctx, access)?;
-    let rules = communities::rules(&community)?;
-    let counting = Counting { parking_as_area: rules.rules().parking_as_area.value };
+    let counting = Counting { parking_as_area: crate::flows::polls::counts_parking(ctx, &community)? };
     Ok((counting, communities::local_date(&community, ctx.now)?))
 }
 

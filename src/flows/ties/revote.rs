@@ -57,6 +57,7 @@ pub(crate) fn create_revote(ctx: &mut Context<'_>, access: &CommunityAccess, tie
     };
     poll::add(ctx.conn, &row)?;
     revotes::add(ctx.conn, &row.id, &tied_poll.row.id)?;
+    polls::record_origin(ctx, tied_poll, &row.id, tied_poll.origin.convener)?;
     let poll = Poll::read(ctx, row)?;
     nominations::copy_tied_candidates(ctx, tied_poll, &tie.candidates, &poll)?;
     let details = [("rules", poll.rules.digest().to_string().into()), ("revote_of", tied_poll.row.id.as_str().into())];

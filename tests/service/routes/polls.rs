@@ -184,6 +184,28 @@ pub(super) const TABLE: &[Known] = &[
         body: none,
         done: 409,
     },
+    Known {
+        method: "GET",
+        path: "/api/v1/communities/{community}/polls/{poll}/next",
+        who: Roles(PREPARE),
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "POST",
+        path: "/api/v1/communities/{community}/polls/{poll}/next",
+        who: Roles(PREPARE),
+        body: |_| asked(),
+        done: 201,
+    },
+    Known { method: "GET", path: "/api/v1/communities/{community}/rules", who: Roles(&ROLES), body: none, done: 200 },
+    Known {
+        method: "PUT",
+        path: "/api/v1/communities/{community}/rules",
+        who: Roles(CHAIR),
+        body: |_| json!({ "changes": [] }),
+        done: 200,
+    },
     // No result yet: the story of the whole goes on.
     Known {
         method: "POST",

@@ -230,6 +230,12 @@ fn from_a_messy_file_to_a_result_that_stands(server: &Server) {
     // The rule set has the owners vote again between the two who are tied.
     again::vote_again(server, &voting.open.poll, &version, &took_part);
 
+    // A committee was elected, so it convenes from now on.
+    let chair = server.signs_in(&voting.open.poll.chair.login, super::server::PASSWORD);
+    assert_eq!(chair.get(&format!("{}/next", voting.open.poll.path)).ok(200)["convener"], "owners_committee");
+    let rules = format!("/api/v1/communities/{}/rules", voting.open.poll.community);
+    chair.request("PUT", &rules).json(&json!({ "changes": [] })).send().ok(200);
+
     // Everything that can happen has happened here: what a rehearsal would leave behind is seen best now.
     leaves_nothing(server, &voting.open.poll.community);
 }

@@ -1,6 +1,7 @@
 //! Staff routes for polls (表决): editing the questions and changing the state.
 
 mod contact;
+mod next_vote;
 mod objections;
 mod preview;
 mod public;
@@ -22,6 +23,7 @@ use crate::api::{
     Call, Code, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams, Result, Router, add_routes,
     parse_cursor_key, reply,
 };
+use crate::assembly::convener::Convener;
 use crate::assembly::course::Phase;
 use crate::election::outcome::Subject;
 use crate::flows::access::{Caller, CommunityAccess};
@@ -32,6 +34,11 @@ use crate::flows::{Context, Right, access, polls};
 #[serde(deny_unknown_fields)]
 #[schema(as = AboutPoll)]
 struct PollBody {
+    /// Who convenes the meeting and signs its notices. If omitted, a poll keeps its convener, a new one gets `preparatory_group`,
+    /// and `…/next` uses the one that it proposes.
+    #[serde(default)]
+    #[schema(nullable = false)]
+    convener: Option<Convener>,
     /// The poll's title, as printed on the ballot.
     #[schema(min_length = 1, max_length = 200, example = "湖光小区首次业主大会")]
     title: String,
@@ -90,7 +97,7 @@ impl From<PollBody> for polls::PollContent {
             }
             NewItem::Matter { subject, title, text } => polls::NewItem::Matter { subject, title, text },
         };
-        Self { title: body.title, text: body.text, items: body.items.into_iter().map(item).collect() }
+        Self { convener: body.convener, title: body.title, text: body.text, items: body.items.into_iter().map(item).collect() }
     }
 }
 
@@ -109,6 +116,7 @@ pub(super) fn routes(router: &mut Router) {
     steps::routes(router);
     revote::routes(router);
     restart::routes(router);
+    next_vote::routes(router);
     tie_lot::routes(router);
     timeline::routes(router);
     preview::routes(router);
@@ -157,7 +165,7 @@ fn list_polls(call: Call, path: PathParams<CommunityPath>, page: QueryParams<Pag
     })
 }
 
-/// Create a poll under the community's rule set.
+/// Create a poll under the community's rule set, with the rules that the estate has saved.
 ///
 /// Only the chair and members may do this.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/polls",
@@ -166,7 +174,7 @@ fn list_polls(call: Call, path: PathParams<CommunityPath>, page: QueryParams<Pag
 fn create_poll(call: Call, path: PathParams<CommunityPath>, body: Body<PollBody, LARGE_BODY_LIMIT>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
-        let poll = polls::create(ctx, &access, body.read()?.into())?;
+        let poll = polls::create(ctx, &access, body.read()?.into(), None)?;
         let location = format!("/api/v1/communities/{}/polls/{}", path.community, poll.row.id);
         Ok(reply::with_header(poll_reply(201, &poll)?, "Location", location))
     })

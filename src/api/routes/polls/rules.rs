@@ -1,4 +1,4 @@
-//! The rules of a poll with their sources.
+//! The rules of a poll with their sources, and the rules that an estate has adopted.
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -6,10 +6,12 @@ use utoipa::ToSchema;
 
 use crate::api::routes::polls::lock_for_update;
 use crate::api::views::polls::{Poll, poll_reply};
-use crate::api::{Body, Call, PathParams, PendingAnswer, PollPath, PublicPollPath, Result, Router, add_routes, reply};
+use crate::api::{
+    Body, Call, CommunityPath, PathParams, PendingAnswer, PollPath, PublicPollPath, Result, Router, add_routes, reply,
+};
 use crate::assembly::pasted::clean_text;
 use crate::election::rules::{Adjustment, Basis, Cited, cited};
-use crate::flows::{Error, Fault, Right, access, polls};
+use crate::flows::{Error, Fault, Right, access, communities, polls};
 
 /// The rule set of a poll.
 #[derive(Serialize, ToSchema)]
@@ -83,6 +85,29 @@ impl From<RuleOverride> for Adjustment {
     }
 }
 
+/// How the rules from which a new poll starts differ from those of the estate's place.
+#[derive(Serialize, ToSchema)]
+pub(super) struct EstateRules {
+    /// Whether the estate has saved rules of its own.
+    saved: bool,
+    changes: Vec<Rule>,
+    /// Changes that are left out, because the rules of the place no longer allow them.
+    dropped: Vec<Rule>,
+}
+
+impl From<polls::StartingRules> for EstateRules {
+    fn from(rules: polls::StartingRules) -> Self {
+        let to_rule = |Adjustment { key, value, basis, source }: Adjustment| Rule {
+            key,
+            value,
+            basis: if basis == Basis::S { "S" } else { "A" }.to_owned(),
+            source,
+        };
+        let [changes, dropped] = [rules.changes, rules.dropped].map(|list| list.into_iter().map(to_rule).collect::<Vec<_>>());
+        Self { saved: rules.is_saved, changes, dropped }
+    }
+}
+
 fn build_rules_view(poll: &polls::Poll) -> Result<PollRules> {
     let rule_set = poll.rules.rules();
     let cited_rules = cited(&poll.row.rules).ok_or(Error::Internal(Fault::Impossible("a poll without a sound rule set")))?;
@@ -96,7 +121,34 @@ fn build_rules_view(poll: &polls::Poll) -> Result<PollRules> {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, show_rules, choose_rules, show_public_rules, download_rules);
+    add_routes!(router, show_rules, choose_rules, show_public_rules, download_rules, show_estate_rules, save_estate_rules);
+}
+
+/// Get the rules that the estate has adopted.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/rules",
+    tag = "polls", params(CommunityPath), responses((status = 200, description = "The saved changes", body = EstateRules)))]
+fn show_estate_rules(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let community = communities::get(ctx, &access)?;
+        reply::json(200, &EstateRules::from(polls::load_starting_rules(ctx, &community, None)?))
+    })
+}
+
+/// Save the rules that the estate has adopted.
+///
+/// Every new poll starts from them; existing polls do not change. The limits are those of a poll's overrides. `calendar`, and
+/// whatever repeats the rules of the place, is not saved. Only the chair may do this.
+#[utoipa::path(put, path = "/api/v1/communities/{community}/rules",
+    tag = "polls", params(CommunityPath), request_body = RuleOverridesBody,
+    responses((status = 200, description = "Saved", body = EstateRules)))]
+fn save_estate_rules(call: Call, path: PathParams<CommunityPath>, body: Body<RuleOverridesBody>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        polls::save_estate_rules(ctx, &access, body.read()?.changes.into_iter().map(Adjustment::from).collect())?;
+        let community = communities::get(ctx, &access)?;
+        reply::json(200, &EstateRules::from(polls::load_starting_rules(ctx, &community, None)?))
+    })
 }
 
 /// Get a poll's rules with their sources.

@@ -11,14 +11,17 @@ const GUESSED: &str = "; unread: ";
 /// them. `None` if they are up to date.
 pub(crate) fn update_rules(text: &str, id: &str) -> Option<String> {
     let place = find_place(id).filter(|place| head(place) != head(text))?;
-    let chosen = cited(text)?.into_iter().filter(|rule| text.contains(&format!("[{}]\n{CHOSEN}", rule.key)));
-    let choices: Vec<Adjustment> = chosen
-        .filter(|rule| !rule.source.contains(GUESSED))
-        .map(|rule| {
-            let basis = if rule.basis == "S" { Basis::S } else { Basis::A };
-            Adjustment { key: rule.key, value: rule.value, basis, source: rule.source }
-        })
-        .filter(|choice| adjusted(place, std::slice::from_ref(choice)).is_ok())
-        .collect();
+    let mut choices = list_choices(text)?;
+    choices.retain(|choice| adjusted(place, std::slice::from_ref(choice)).is_ok());
     adjusted(place, &choices).ok()
+}
+
+/// The rules that were chosen for a poll. `None` if the text is not a rule set.
+pub(crate) fn list_choices(text: &str) -> Option<Vec<Adjustment>> {
+    let chosen = cited(text)?.into_iter().filter(|rule| text.contains(&format!("[{}]\n{CHOSEN}", rule.key)));
+    let choices = chosen.filter(|rule| !rule.source.contains(GUESSED)).map(|rule| {
+        let basis = if rule.basis == "S" { Basis::S } else { Basis::A };
+        Adjustment { key: rule.key, value: rule.value, basis, source: rule.source }
+    });
+    Some(choices.collect())
 }

@@ -77,8 +77,9 @@ pub(super) fn build_objection_form(source: &SheetContext<'_>) -> Report {
         .as_ref()
         .map(|contact| format!("（{}，{}）", contact.place, contact.format_line()))
         .unwrap_or_default();
+    let convener = source.poll.origin.convener.name();
     sheet.add_text(format!(
-        "请在公告写明的期限内交给筹备组{office}。有证明材料的，请附复印件。\n\
+        "请在公告写明的期限内交给{convener}{office}。有证明材料的，请附复印件。\n\
          公开的只有姓名首字、异议的摘要和答复。不要写您投票时的选择。\n\n异议编号（收件人录入后填写，凭编号查答复）：＿＿＿＿＿＿"
     ));
     sheet.with_signatures(&["提出人签名", "收件人"])
