@@ -1338,7 +1338,7 @@ paths:
     post:
       tags:
       - polls
-      summary: Create a poll under the community's rule set.
+      summary: Create a poll under the community's rule set, with the rules that the estate has saved.
       description: Only the chair and members may do this.
       operationId: polls_begin
       parameters:
@@ -3109,6 +3109,103 @@ paths:
       responses:
         '204':
           description: Withdrawn
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/next:
+    get:
+      tags:
+      - polls
+      summary: Get what a vote that begins from this poll would take over.
+      description: Only the chair and members may do this.
+      operationId: polls_show_handover
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The arrangements
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Handover'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+    post:
+      tags:
+      - polls
+      summary: Create a poll with the arrangements of this one.
+      description: The earlier poll may be in any state and does not change. Only the chair and members may do this.
+      operationId: polls_begin_next_vote
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/AboutPoll'
+        required: true
+      responses:
+        '201':
+          description: A draft
+          headers:
+            ETag:
+              schema:
+                type: string
+            Location:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Poll'
         default:
           description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
           headers:
@@ -10913,6 +11010,76 @@ paths:
             application/problem+json:
               schema:
                 $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/rules:
+    get:
+      tags:
+      - polls
+      summary: Get the rules that the estate has adopted.
+      operationId: polls_show_estate_rules
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The saved changes
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/EstateRules'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+    put:
+      tags:
+      - polls
+      summary: Save the rules that the estate has adopted.
+      description: |-
+        Every new poll starts from them; existing polls do not change. The limits are those of a poll's overrides. `calendar`, and
+        whatever repeats the rules of the place, is not saved. Only the chair may do this.
+      operationId: polls_save_estate_rules
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/Variants'
+        required: true
+      responses:
+        '200':
+          description: Saved
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/EstateRules'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
   /api/v1/communities/{community}/staff:
     get:
       tags:
@@ -15207,6 +15374,18 @@ components:
       - title
       - items
       properties:
+        convener:
+          type: string
+          description: |-
+            Who convenes the meeting and signs its notices. If omitted, a poll keeps its convener, a new one gets `preparatory_group`,
+            and `…/next` uses the one that it proposes.
+          enum:
+          - preparatory_group
+          - owners_committee
+          - renewal_group
+          - management_board
+          - residents_committee
+          - street_office
         items:
           type: array
           items:
@@ -17092,6 +17271,26 @@ components:
         since:
           type: string
           format: date-time
+    EstateRules:
+      type: object
+      description: How the rules from which a new poll starts differ from those of the estate's place.
+      required:
+      - saved
+      - changes
+      - dropped
+      properties:
+        changes:
+          type: array
+          items:
+            $ref: '#/components/schemas/Rule'
+        dropped:
+          type: array
+          items:
+            $ref: '#/components/schemas/Rule'
+          description: Changes that are left out, because the rules of the place no longer allow them.
+        saved:
+          type: boolean
+          description: Whether the estate has saved rules of its own.
     ExposedVoters:
       type: object
       description: A group of voters whose votes are added up into one total.
@@ -17274,6 +17473,105 @@ components:
           maximum: 3
           minimum: 1
       additionalProperties: false
+    Handover:
+      type: object
+      description: What a vote that begins from a poll takes over.
+      required:
+      - title
+      - convener
+      - rules
+      - notice_places
+      - staff
+      - erased
+      properties:
+        contact:
+          $ref: '#/components/schemas/PollContact'
+        convener:
+          type: string
+          description: The owners' committee if the poll elected one, otherwise the poll's own convener.
+          enum:
+          - preparatory_group
+          - owners_committee
+          - renewal_group
+          - management_board
+          - residents_committee
+          - street_office
+        erased:
+          type: boolean
+          description: Whether the poll's personal data were erased, and with them its contact, notices and appointments.
+        notice_places:
+          type: array
+          items:
+            type: string
+          description: Where notices are posted.
+        roll:
+          $ref: '#/components/schemas/HandoverRoll'
+          description: Missing if the estate has no roll.
+        rules:
+          $ref: '#/components/schemas/EstateRules'
+        staff:
+          type: array
+          items:
+            $ref: '#/components/schemas/HandoverStaff'
+          description: The tellers and canvassers who are appointed again. Empty unless the caller is a chair.
+        title:
+          type: string
+          description: The title of the earlier poll.
+        trustees:
+          $ref: '#/components/schemas/HandoverTrustees'
+          description: 'Only a proposal: trustees are appointed anew and make new keys.'
+    HandoverRoll:
+      type: object
+      description: The estate's newest roll, compared with that of the earlier poll.
+      required:
+      - version
+      properties:
+        changed_units:
+          type: integer
+          description: The number of units that differ between the two. `…/roll/versions/{version}/changes?since=` lists them.
+          minimum: 0
+        since:
+          type: string
+          description: The id of the version that the earlier poll used. Missing if it published none, or if that version was erased.
+        version:
+          type: string
+          description: The id of the newest version.
+    HandoverStaff:
+      type: object
+      description: A teller or canvasser.
+      required:
+      - account
+      - name
+      - role
+      properties:
+        account:
+          type: string
+        name:
+          type: string
+        role:
+          type: string
+          enum:
+          - chair
+          - member
+          - supervisor
+          - teller
+          - canvasser
+          - auditor
+    HandoverTrustees:
+      type: object
+      description: The trustees of the earlier poll.
+      required:
+      - names
+      - needed
+      properties:
+        names:
+          type: array
+          items:
+            type: string
+        needed:
+          type: integer
+          description: How many of them the count needed.
+          minimum: 0
     Health:
       type: object
       description: The service's state.
@@ -20920,6 +21218,7 @@ components:
       - title
       - text
       - items
+      - convener
       - state
       - state_name
       - round
@@ -20930,6 +21229,9 @@ components:
       - struck
       - created_at
       properties:
+        began_from:
+          type: string
+          description: The id of the poll whose arrangements this one took over.
         cancelled:
           type: string
           description: The reason why the poll was cancelled.
@@ -20941,6 +21243,16 @@ components:
         contact:
           $ref: '#/components/schemas/PollContact'
           description: The contact person whom owners can ask for help. Missing until it is set.
+        convener:
+          type: string
+          description: Who convenes the meeting and signs its notices.
+          enum:
+          - preparatory_group
+          - owners_committee
+          - renewal_group
+          - management_board
+          - residents_committee
+          - street_office
         created_at:
           type: string
           format: date-time

@@ -289,7 +289,7 @@ const fn error_info(code: Code) -> ErrorInfo {
             Refusal::NotSmall => ErrorInfo(409, "not_small", "名册的户数超过了规则允许少设委员的上限；请增加席位", "The roll has more households than the rules allow for so few seats; ask for more seats"),
             Refusal::RollCountsOtherwise => ErrorInfo(409, "roll_counts_otherwise", "这一版名册的车位计算方式与本次表决的规则不同，请按规则重新导入", "This version of the roll counts parking otherwise than the poll's rules; take it again by the rules"),
             Refusal::OverlapsUndecided => ErrorInfo(409, "overlaps_undecided", "有的权利人部分重合，还没有人核对并写明理由；请先在名册里逐一核对", "Some voters share right holders, and nobody recorded yet why they are two; do that in the roll first"),
-            Refusal::GapsUnfilled => ErrorInfo(409, "gaps_unfilled", "表决事项里还有标着“请填写”的地方；请先在“修改事项”里填好", "The questions still have gaps marked “请填写”; fill them in under “Change the questions”"),
+            Refusal::GapsUnfilled => ErrorInfo(409, "gaps_unfilled", "表决事项里还有标着“请填写”的地方；请先在“修改事项”里填好", "The questions still have gaps in brackets; fill them in under “Change the questions”"),
             Refusal::CandidateServes => ErrorInfo(422, "candidate_serves", "本次表决的候选人不能做计票人或三长；请指定别人", "Whoever stands in this poll may not be its teller or canvasser; name somebody else"),
             Refusal::NotPublished => ErrorInfo(409, "not_published", "这一项还没有公示；公示以后才能提异议", "It is not published yet; objections are possible afterwards"),
             Refusal::ObjectionsOver => ErrorInfo(409, "objections_over", "异议期已过；请直接联系工作人员，或者向街道、社区反映", "It is too late to object here; turn to the staff, or to the street office"),

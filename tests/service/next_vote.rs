@@ -227,7 +227,7 @@ fn two_polls_of_one_estate_are_open_at_once(server: &Server) {
     // A slip, a paper and a teller belong to one poll.
     second.open.begin(&first.open.voters[0]).problem(403, "not_proven");
     first.does(0, "", &json!({ "count": 2 })).ok(201);
-    second.takes(&first.gives(3), "intact").problem(404, "paper_unknown");
+    second.takes(&first.gives(3), "sound").problem(404, "paper_unknown");
     assert_eq!(first.tellers[0].post(&format!("{}/papers", second.open.poll.path), &json!({ "count": 1 })).status, 403);
     // Having voted in one is nothing to the other.
     first.open.votes(&first.tellers[0], 0, 0, 1);

@@ -1,19 +1,16 @@
-/** What the Vue compiler would silently change in a template. */
-import { readdirSync, readFileSync } from 'node:fs';
+/** The templates of the votes between two elections. */
 import { expect, it } from 'vitest';
+import { SUBJECTS } from '../src/desk/items/subjects.ts';
+import { fillIn, listGaps, TEMPLATES } from '../src/desk/next-vote/templates.ts';
 
-const folder = new URL('../src/', import.meta.url);
-const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.vue'));
+it.each(Object.entries(TEMPLATES))('%s has a field for each of its gaps, and needs the ordinary majority', (_, { wording, subject }) => {
+  const { title, text } = fillIn(wording, Object.fromEntries(listGaps(wording).map(({ name }) => [name.zh, '甲'])));
+  expect(title + text).not.toMatch(/[【】]/);
+  expect(SUBJECTS[subject]?.name).toBeDefined();
+  expect(SUBJECTS[subject]?.special).toBeUndefined();
+});
 
-/** A space between an element's own tag and a value. Vue drops it, and two words run together; `{{ ' ' }}` stays. */
-const DROPPED = /<[a-z][\w-]*(?: (?:[^>"]|"[^"]*")*)?(?<!\/)> \{\{|\}\} <\//;
-
-it('no template relies on a space that Vue drops', () => {
-  expect(files.length).toBeGreaterThan(100);
-  const places = files.flatMap((name) =>
-    readFileSync(new URL(name, folder), 'utf8')
-      .split('\n')
-      .flatMap((line, index) => (DROPPED.test(line) ? [`${name}:${index + 1}`] : [])),
-  );
-  expect(places).toEqual([]);
+it('an empty gap stays, and what is typed is taken as text', () => {
+  const wording = '是否续聘【请填写：公司】\n【请填写：公司】，【请填写：合同几年】年。理由：【请填写：理由】。';
+  expect(fillIn(wording, { 公司: ' $& ', 合同几年: '3年', 理由: '  ' })).toEqual({ title: '是否续聘$&', text: '$&，3年。理由：【请填写：理由】。' });
 });

@@ -313,7 +313,7 @@ export interface paths {
         get: operations["polls_list"];
         put?: never;
         /**
-         * Create a poll under the community's rule set.
+         * Create a poll under the community's rule set, with the rules that the estate has saved.
          * @description Only the chair and members may do this.
          */
         post: operations["polls_begin"];
@@ -900,6 +900,30 @@ export interface paths {
          * @description The poll's tellers and canvassers may do this until the mandate has been used to vote. The mandate stays in the list.
          */
         delete: operations["papers_withdraw_mandate"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/next": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get what a vote that begins from this poll would take over.
+         * @description Only the chair and members may do this.
+         */
+        get: operations["polls_show_handover"];
+        put?: never;
+        /**
+         * Create a poll with the arrangements of this one.
+         * @description The earlier poll may be in any state and does not change. Only the chair and members may do this.
+         */
+        post: operations["polls_begin_next_vote"];
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -3141,6 +3165,28 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/communities/{community}/rules": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the rules that the estate has adopted. */
+        get: operations["polls_show_estate_rules"];
+        /**
+         * Save the rules that the estate has adopted.
+         * @description Every new poll starts from them; existing polls do not change. The limits are those of a poll's overrides. `calendar`, and
+         *     whatever repeats the rules of the place, is not saved. Only the chair may do this.
+         */
+        put: operations["polls_save_estate_rules"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/communities/{community}/staff": {
         parameters: {
             query?: never;
@@ -4954,6 +5000,12 @@ export interface components {
         };
         /** @description A poll's texts and questions. */
         AboutPoll: {
+            /**
+             * @description Who convenes the meeting and signs its notices. If omitted, a poll keeps its convener, a new one gets `preparatory_group`,
+             *     and `…/next` uses the one that it proposes.
+             * @enum {string}
+             */
+            convener?: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
             /** @description The questions, in the order of the ballot. */
             items: components["schemas"]["NewItem"][];
             /** @description The poll's description. It can be empty. */
@@ -5922,6 +5974,14 @@ export interface components {
             /** Format: date-time */
             since: string;
         };
+        /** @description How the rules from which a new poll starts differ from those of the estate's place. */
+        EstateRules: {
+            changes: components["schemas"]["Rule"][];
+            /** @description Changes that are left out, because the rules of the place no longer allow them. */
+            dropped: components["schemas"]["Rule"][];
+            /** @description Whether the estate has saved rules of its own. */
+            saved: boolean;
+        };
         /** @description A group of voters whose votes are added up into one total. */
         ExposedVoters: {
             /**
@@ -6010,6 +6070,50 @@ export interface components {
              * @description The ceremony step. 1: public key from `keygen`, or certificate; 2: polynomial; 3: the member's part of the joint key.
              */
             step: number;
+        };
+        /** @description What a vote that begins from a poll takes over. */
+        Handover: {
+            contact?: components["schemas"]["PollContact"];
+            /**
+             * @description The owners' committee if the poll elected one, otherwise the poll's own convener.
+             * @enum {string}
+             */
+            convener: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
+            /** @description Whether the poll's personal data were erased, and with them its contact, notices and appointments. */
+            erased: boolean;
+            /** @description Where notices are posted. */
+            notice_places: string[];
+            /** @description Missing if the estate has no roll. */
+            roll?: components["schemas"]["HandoverRoll"];
+            rules: components["schemas"]["EstateRules"];
+            /** @description The tellers and canvassers who are appointed again. Empty unless the caller is a chair. */
+            staff: components["schemas"]["HandoverStaff"][];
+            /** @description The title of the earlier poll. */
+            title: string;
+            /** @description Only a proposal: trustees are appointed anew and make new keys. */
+            trustees?: components["schemas"]["HandoverTrustees"];
+        };
+        /** @description The estate's newest roll, compared with that of the earlier poll. */
+        HandoverRoll: {
+            /** @description The number of units that differ between the two. `…/roll/versions/{version}/changes?since=` lists them. */
+            changed_units?: number;
+            /** @description The id of the version that the earlier poll used. Missing if it published none, or if that version was erased. */
+            since?: string;
+            /** @description The id of the newest version. */
+            version: string;
+        };
+        /** @description A teller or canvasser. */
+        HandoverStaff: {
+            account: string;
+            name: string;
+            /** @enum {string} */
+            role: "chair" | "member" | "supervisor" | "teller" | "canvasser" | "auditor";
+        };
+        /** @description The trustees of the earlier poll. */
+        HandoverTrustees: {
+            names: string[];
+            /** @description How many of them the count needed. */
+            needed: number;
         };
         /** @description The service's state. */
         Health: {
@@ -7866,6 +7970,8 @@ export interface components {
         };
         /** @description The public data of a poll. */
         PollStands: {
+            /** @description The id of the poll whose arrangements this one took over. */
+            began_from?: string;
             /** @description The reason why the poll was cancelled. */
             cancelled?: string;
             candidates?: components["schemas"]["CandidatesPublished"];
@@ -7873,6 +7979,11 @@ export interface components {
             community: string;
             /** @description The contact person whom owners can ask for help. Missing until it is set. */
             contact?: components["schemas"]["PollContact"];
+            /**
+             * @description Who convenes the meeting and signs its notices.
+             * @enum {string}
+             */
+            convener: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
             /** Format: date-time */
             created_at: string;
             /** @description The poll's id: 22 Base58 characters. It is also used in links. */
@@ -11839,6 +11950,87 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    polls_show_handover: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The arrangements */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Handover"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    polls_begin_next_vote: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AboutPoll"];
+            };
+        };
+        responses: {
+            /** @description A draft */
+            201: {
+                headers: {
+                    ETag?: string;
+                    Location?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Poll"];
+                };
             };
             /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
             default: {
@@ -17623,6 +17815,78 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    polls_show_estate_rules: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The saved changes */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EstateRules"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    polls_save_estate_rules: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Variants"];
+            };
+        };
+        responses: {
+            /** @description Saved */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EstateRules"];
+                };
             };
             /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
             default: {

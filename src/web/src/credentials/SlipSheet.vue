@@ -17,7 +17,7 @@ const { heading, contact, boxes } = defineProps<{
   /** A page for each slip, instead of a quarter. */
   isWhole: boolean;
 }>();
-const help = computed(() => `${contact ? `请找 ${contact}` : '请联系筹备组'}。${boxes && `投票箱：${boxes}。`}`);
+const help = computed(() => `${contact ? `请找 ${contact}` : '请联系工作人员'}。${boxes && `投票箱：${boxes}。`}`);
 /** Longer texts are printed smaller, so that four slips still fill a sheet. */
 const long = computed(() => heading.length > 24 || help.value.length > 70);
 const BLANKS = ['签收人', '与业主关系', '日期'];

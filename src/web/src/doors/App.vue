@@ -109,6 +109,7 @@ function dropSecondTap(event: MouseEvent): void {
         <p v-else>{{ say(W.waiting) }}</p>
       </template>
       <template v-else-if="round && !isHome">
+        <p v-if="rounds.length > 1" class="panel" lang="zh-CN">{{ round.title }}</p>
         <DoorScreen v-if="door" :key="door.number" :door="door" :photo-rule="round.photoRule" @note="record(round, door, $event)" @withdraw="withdraw(round, door, $event)" />
         <ScanScreen v-else-if="place.scans" :doors="round.doors" />
         <StairScreen v-else-if="stair" :doors="stair" />

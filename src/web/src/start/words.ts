@@ -14,7 +14,7 @@ export const T = {
   owner: said('我是业主', 'I am an owner'),
   ownerHint: said('去投票，或查我的票', 'Vote, or find my ballot'),
   staff: said('我是工作人员', 'I am staff'),
-  staffHint: said('筹备组、街道社区的工作台', 'The desk of those who run a vote'),
+  staffHint: said('筹备组、业委会、街道社区的工作台', 'The desk of those who run a vote'),
   auditor: said('我来核对结果', 'I check a result'),
   auditorHint: said('不用登录，谁都可以核对', 'Anybody can, without an account'),
   contact: said('找谁帮忙', 'Who helps'),

@@ -23,7 +23,14 @@ const IDLE = 15 * 60_000;
 /** Signatures that came as single files: the file's name by its text. */
 const looseSignatures = new Map<string, string>();
 
-export const keyFileName = (version: keyof typeof KEY_FILES): string => `${say(KEY_FILES[version])}-${me.value?.name ?? ''}.key`;
+/** The end of the poll's title, in characters: with it a file's name stays within the 255 bytes that disks allow. */
+const TITLE_IN_NAME = 30;
+
+/** The name tells the poll, because a trustee may serve in several. */
+export function keyFileName(version: keyof typeof KEY_FILES): string {
+  const title = [...(board.value?.title ?? '').replace(/[^\p{L}\p{N}]/gu, '')].slice(-TITLE_IN_NAME).join('');
+  return `${[say(KEY_FILES[version]), me.value?.name, title].filter(Boolean).join('-')}.key`;
+}
 
 const memberNumbered = (number: number): Colleague | undefined => board.value?.trustees.find(({ member }) => member === number);
 

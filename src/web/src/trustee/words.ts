@@ -113,8 +113,8 @@ export const T = {
   anew: said('口令想不起来了，重新做一把', 'I forgot the passphrase; make another key'),
 
   where: said(
-    '文件名以“业票钥匙”开头，一般在“下载”文件夹里。有好几个，就选最新的。',
-    'Its name begins with “yepiao-key”, and it is usually in the folder Downloads. Of several, choose the newest.',
+    '文件名以“业票钥匙”开头，一般在“下载”文件夹里。有好几个，就选写着这次表决名称的、最新的那个。',
+    'Its name begins with “yepiao-key”, and it is usually in the folder Downloads. Of several, choose the newest that names this vote.',
   ),
   notMine: said(
     '您从来没有做过钥匙？那就是别人用了您的名义，请马上告诉街道、社区。',

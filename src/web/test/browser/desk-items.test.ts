@@ -136,7 +136,7 @@ it('a rule is chosen with its reason, and taken back', async () => {
   // The notes of a rule set are half in English; they are not shown.
   expect(await page.locator('.rules').allTextContents().then(String)).not.toMatch(/[a-z]{3} [a-z]{3}/);
   await dialog.getByLabel(/对每人投同意/).check();
-  await dialog.getByLabel(/没有：筹备组/).check();
+  await dialog.getByLabel(/没有：召集人/).check();
   await dialog.getByLabel(/^依据/).fill('筹备组 4 月 2 日会议');
   await dialog.getByRole('button', { name: '保存' }).click();
   await page.getByText('规则改好了').waitFor();

@@ -594,7 +594,7 @@ it('the chair publishes the result, hands the bundle in, completes it for the of
   await shoot(page, 'desk-filed');
   expect(await page.locator('main').innerText()).not.toMatch(/还没有表决|筹备期限/);
   await goTo(page, '事项与候选人');
-  await page.locator('.button.main', { hasText: '自己写' }).waitFor();
+  await page.getByRole('heading', { name: '沿用上一次的安排' }).waitFor();
   expect(await page.locator('main').innerText()).not.toContain('第一次');
   await shoot(page, 'desk-later-poll');
   await presses(page, '从这三项改起');

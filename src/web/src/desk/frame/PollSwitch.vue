@@ -41,6 +41,7 @@ const NEW = said('新建表决', 'New vote');
       <button v-for="other in community.polls" :key="other.poll" type="button" :aria-current="other.poll === poll.id" @click="choose(other.poll)">
         <AppIcon :icon="Check" class="mark" />
         <span class="grow" lang="zh-CN">{{ other.title }}</span>
+        <span v-if="community.polls.length > 1" class="tag">{{ say(STATES[other.state]) }}</span>
         <TaskBadge :count="countTasks(other.tasks)" />
       </button>
       <RouterLink v-if="isInGroup(community)" :to="linkTo('polls/new', community.community)"><AppIcon :icon="Plus" />{{ say(NEW) }}</RouterLink>

@@ -3,15 +3,19 @@
 import { computed, ref } from 'vue';
 import { ask, type Schema } from '../../base/asked.ts';
 import { choiceRuleSaid } from '../../base/choice.ts';
+import { CONVENERS } from '../../base/conveners.ts';
 import { say } from '../../base/lang.ts';
 import { money } from '../../base/money.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import AnnexLinks from '../annexes/AnnexLinks.vue';
 import { api, read, readVersion } from '../client.ts';
 import { linkTo } from '../link.ts';
+import { hasGap, namesPreparatoryGroup } from '../next-vote/leftovers.ts';
+import { T as NEXT } from '../next-vote/words.ts';
 import PageActions from '../parts/PageActions.vue';
 import { tell } from '../told.ts';
 import { isInGroup, rolesIn, usePlace } from '../work.ts';
+import { COLON } from '../words.ts';
 import ContactDialog from './ContactDialog.vue';
 import './items.css';
 import { O } from './offer-words.ts';
@@ -58,6 +62,7 @@ async function done(): Promise<void> {
   <h1 class="unseen">{{ say(T.heading) }}</h1>
   <AskedPart v-slot="{ value: { own, rules, warnings } }" :asked="asked">
     <p class="soft">{{ say(changeable ? (own.value.follows ? O.fixed : T.changeable) : own.value.state === 'cancelled' ? T.cancelled : T.fixed) }}</p>
+    <p v-if="hasGap(own.value)" class="panel warn">{{ say(NEXT.unfilled) }}</p>
     <div v-for="warning in warnings" :key="warning.code" class="panel warn">
       <p><strong>{{ say(warning.words) }}</strong></p>
       <p v-if="warning.code === 'unreachable' && changeable">{{ say(T.unreachable) }}</p>
@@ -96,6 +101,8 @@ async function done(): Promise<void> {
 
       <section class="card">
         <h2>{{ say(T.contact) }}</h2>
+        <p>{{ say(NEXT.convener) }}{{ say(COLON) }}{{ say(CONVENERS[own.value.convener]) }}</p>
+        <p v-if="helpChanges && namesPreparatoryGroup(own.value)" class="panel warn">{{ say(NEXT.staleContact) }}</p>
         <p v-if="own.value.contact" lang="zh-CN">
           <strong>{{ own.value.contact.name }} {{ own.value.contact.phone }}</strong><br />
           {{ [own.value.contact.place, own.value.contact.hours].filter(Boolean).join(' · ') }}

@@ -1,48 +1,86 @@
 <script setup lang="ts">
-/** Begins a poll: with one click for a first assembly, or with questions of one's own. */
-import { computed } from 'vue';
+/** Begins a poll: a first assembly with one click, a later vote from a template or with questions of one's own. */
+import { computed, ref, watch } from 'vue';
 import { useRouter } from 'vue-router';
-import { said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
+import type { Convener } from '../../base/conveners.ts';
+import { moment } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { serviceNow } from '../../base/service.ts';
 import { api, read } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { linkTo } from '../link.ts';
+import { readHandover } from '../next-vote/handover.ts';
+import HandoverCard from '../next-vote/HandoverCard.vue';
+import TemplateForm from '../next-vote/TemplateForm.vue';
+import TemplateList from '../next-vote/TemplateList.vue';
+import { fillIn, TEMPLATES, type Template } from '../next-vote/templates.ts';
+import { nameVote, T as NEXT } from '../next-vote/words.ts';
 import { listPolls } from '../polls.ts';
 import { tell } from '../told.ts';
 import { loadWork, usePlace } from '../work.ts';
 import { W } from '../words.ts';
 import PollForm from './PollForm.vue';
-import { bodyOf, emptyPoll, firstAssembly, type PollText } from './questions.ts';
+import { bodyOf, emptyPoll, firstAssembly, newChoice, newQuestion, type PollText } from './questions.ts';
 import { T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const place = usePlace();
 const router = useRouter();
-const first = computed(() => firstAssembly(place.community.value?.name ?? ''));
-/** An estate that has filed a vote has had its first assembly. */
-const hasFiled = ask(async () => (await listPolls(community)).some(({ state }) => state === 'filed'));
+const estate = computed(() => place.community.value?.name ?? '');
+const first = computed(() => firstAssembly(estate.value));
+const history = ask(async () => {
+  const polls = await listPolls(community);
+  const last = polls.filter(({ state }) => state !== 'draft' && state !== 'cancelled').pop()?.id;
+  // An estate that has filed a vote has had its first assembly.
+  return { hasFiled: polls.some(({ state }) => state === 'filed'), last, handover: last ? await readHandover(community, last) : undefined };
+});
 
 interface Own extends PollText {
   /** Whether somebody has begun to write. */
   begun: boolean;
+  /** The template whose gaps are being filled in, and what was typed into them. */
+  template: string;
+  values: Record<string, string>;
+  amount: number | null;
 }
-const own = useDraft<Own>(`poll/new/${community}`, { begun: false, ...emptyPoll() });
+const own = useDraft<Own>(`poll/new/${community}`, { ...emptyPoll(), begun: false, template: '', values: {}, amount: null });
+const addsTemplate = ref(false);
+const template = computed(() => TEMPLATES[own.fields.template]);
 const { sending, problem, wrong, key, send } = useForm();
+watch([template, () => own.fields.begun], () => window.scrollTo(0, 0));
+
+const titleFor = (matter: Template['name']): string => nameVote(estate.value, moment(serviceNow()).zh.slice(0, 4), matter).zh;
+function begin(usual: Convener, text: Partial<PollText> = {}): void {
+  Object.assign(own.fields, { convener: history.value?.handover?.convener ?? usual }, text, { begun: true });
+}
 
 function electAgain(): void {
-  const estate = place.community.value?.name ?? '';
-  const title = said(`${estate}业主大会会议`, `Assembly of ${estate}`);
-  Object.assign(own.fields, first.value, { title: title.zh, begun: true });
+  begin('preparatory_group', { title: titleFor(T.again), questions: firstAssembly(estate.value).questions });
+  if (own.fields.convener === 'owners_committee') own.fields.convener = 'renewal_group';
+}
+
+function addFilled({ name, subject, wording, needs }: Template): void {
+  const { fields } = own;
+  if (!fields.begun) begin('owners_committee', { title: titleFor(name) });
+  const question = (needs === 'offers' ? newChoice : newQuestion)(subject, fields.questions);
+  fields.questions.push({ ...question, ...fillIn(wording, fields.values), amount: needs === 'amount' ? fields.amount : null });
+  Object.assign(fields, { template: '', values: {}, amount: null });
+  addsTemplate.value = false;
 }
 
 const create = (text: PollText): Promise<void> =>
   send(async () => {
-    const body = bodyOf(text);
-    const made = await read(api.POST('/api/v1/communities/{community}/polls', { params: { path: { community }, header: key(body) }, body }));
+    const [body, poll] = [bodyOf(text), history.value?.last];
+    const header = key(body);
+    const made = await read(
+      poll
+        ? api.POST('/api/v1/communities/{community}/polls/{poll}/next', { params: { path: { community, poll }, header }, body })
+        : api.POST('/api/v1/communities/{community}/polls', { params: { path: { community }, header }, body }),
+    );
     own.clear();
     await loadWork();
     await router.replace(linkTo('items', community, made.id));
@@ -52,35 +90,44 @@ const create = (text: PollText): Promise<void> =>
 
 <template>
   <h1>{{ say(T.newHeading) }}</h1>
-  <AskedPart v-if="!own.fields.begun" v-slot="{ value: isLater }" :asked="hasFiled">
-    <FormProblem :problem="problem" />
-    <div class="grid halves">
-      <section v-if="!isLater" class="card">
-        <h2>{{ say(T.first) }}</h2>
-        <ol>
-          <li v-for="question in first.questions" :key="question.key" lang="zh-CN">{{ question.title }}</li>
-        </ol>
-        <p class="soft">{{ say(T.firstNote) }}</p>
-        <button type="button" class="button main" :disabled="sending" @click="create(first)">{{ say(T.firstGo) }}</button>
-      </section>
-      <section class="card">
-        <h2>{{ say(T.other) }}</h2>
-        <p class="soft">{{ say(T.otherNote) }}</p>
-        <button type="button" class="button" :class="{ main: isLater }" @click="own.fields.begun = true">{{ say(T.otherGo) }}</button>
-      </section>
-      <section v-if="isLater" class="card">
-        <h2>{{ say(T.again) }}</h2>
-        <p class="soft">{{ say(T.againNote) }}</p>
-        <button type="button" class="button" @click="electAgain">{{ say(T.againGo) }}</button>
-      </section>
-    </div>
+  <AskedPart v-slot="{ value: { hasFiled, handover } }" :asked="history">
+    <TemplateForm v-if="template" v-model="own.fields.values" v-model:amount="own.fields.amount" :template="template" @done="addFilled(template)" @back="own.fields.template = ''" />
+    <form v-else-if="own.fields.begun" @submit.prevent="create(own.fields)">
+      <FormProblem :problem="problem" />
+      <PollForm v-model="own.fields" :wrong="wrong" />
+      <p><button type="button" class="button" :aria-expanded="addsTemplate" @click="addsTemplate = !addsTemplate">+ {{ say(NEXT.another) }}</button></p>
+      <TemplateList v-if="addsTemplate" @pick="own.fields.template = $event" />
+      <HandoverCard v-if="handover" :community="community" :handover="handover" />
+      <div class="actions kept">
+        <button type="submit" class="button main" :disabled="sending">{{ say(T.create) }}</button>
+        <button type="button" class="button" @click="own.clear()">{{ say(W.cancel) }}</button>
+      </div>
+    </form>
+    <template v-else>
+      <FormProblem :problem="problem" />
+      <TemplateList v-if="handover" @pick="own.fields.template = $event" />
+      <div class="grid halves">
+        <section v-if="!hasFiled" class="card">
+          <h2>{{ say(T.first) }}</h2>
+          <ol>
+            <li v-for="question in first.questions" :key="question.key" lang="zh-CN">{{ question.title }}</li>
+          </ol>
+          <p class="soft">{{ say(T.firstNote) }}</p>
+          <button type="button" class="button" :class="{ main: !handover }" :disabled="sending" @click="create(first)">{{ say(T.firstGo) }}</button>
+        </section>
+        <section class="card">
+          <h2>{{ say(T.other) }}</h2>
+          <p class="soft">{{ say(T.otherNote) }}</p>
+          <button type="button" class="button" @click="begin('preparatory_group')">{{ say(T.otherGo) }}</button>
+        </section>
+        <section v-if="hasFiled" class="card">
+          <h2>{{ say(T.again) }}</h2>
+          <p class="soft">{{ say(T.againNote) }}</p>
+          <button type="button" class="button" @click="electAgain">{{ say(T.againGo) }}</button>
+        </section>
+      </div>
+      <HandoverCard v-if="handover" :community="community" :handover="handover" />
+      <TemplateList v-else @pick="own.fields.template = $event" />
+    </template>
   </AskedPart>
-  <form v-else @submit.prevent="create(own.fields)">
-    <FormProblem :problem="problem" />
-    <PollForm v-model="own.fields" :wrong="wrong" />
-    <div class="actions kept">
-      <button type="submit" class="button main" :disabled="sending">{{ say(T.create) }}</button>
-      <button type="button" class="button" @click="own.clear()">{{ say(W.cancel) }}</button>
-    </div>
-  </form>
 </template>

@@ -4,6 +4,7 @@ import { nextTick, ref, shallowRef, useTemplateRef } from 'vue';
 import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
 import AnnexField from '../annexes/AnnexField.vue';
+import ConvenerField from '../next-vote/ConvenerField.vue';
 import { O } from './offer-words.ts';
 import { newChoice, newQuestion, type PollText, type Question } from './questions.ts';
 import QuestionCard from './QuestionCard.vue';
@@ -61,6 +62,7 @@ function add(subject: string, create = newQuestion): void {
 <template>
   <section class="card">
     <TextField v-model="fields.title" :label="say(T.title)" :hint="say(T.titleHint)" :wrong="wrong['title']" />
+    <ConvenerField v-model="fields.convener" />
     <TextField v-model="fields.text" :label="say(T.text)" :lines="2" :most="200000" :wrong="wrong['text']" optional />
     <AnnexField v-if="!isRunOff" v-model="fields.annexes" :label="say(T.pollAnnexes)" :wrong="(field) => wrong[field]" />
   </section>

@@ -10,6 +10,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { KEYS } from '../../public/items/words.ts';
 import { api, read, readVersion } from '../client.ts';
 import { linkTo } from '../link.ts';
+import EstateRulesCard from '../next-vote/EstateRulesCard.vue';
 import { tell } from '../told.ts';
 import { rolesIn, usePlace } from '../work.ts';
 import { COLON } from '../words.ts';
@@ -44,10 +45,10 @@ const open = shallowRef<Rule>();
 const form = useForm();
 
 /** The service takes all choices at once and forgets the others, so each goes along as it is. */
+const listChoices = (rules: readonly Rule[]): Schema<'Variant'>[] =>
+  rules.flatMap(({ key, value, basis, source }): Schema<'Variant'>[] => (basis === 'S' || basis === 'A' ? [{ key, value, basis, source }] : []));
 const choose = async (rules: readonly Rule[]): Promise<void> => {
-  const changes = rules.flatMap(({ key, value, basis, source }): Schema<'Variant'>[] =>
-    basis === 'S' || basis === 'A' ? [{ key, value, basis, source }] : [],
-  );
+  const changes = listChoices(rules);
   const params = { path, header: { 'If-Match': asked.value?.version ?? '' } };
   await read(api.PUT('/api/v1/communities/{community}/polls/{poll}/rules', { params, body: { changes } }));
   await asked.again();
@@ -111,6 +112,7 @@ const ASSUMED = computed(() => {
         </li>
       </ul>
     </component>
+    <EstateRulesCard v-if="rolesIn(place.community.value).includes('chair')" :community="community" :changes="listChoices(rules)" />
     <RuleDialog v-if="open" :key="open.key" :rule="open" :form="form" @close="open = undefined" @save="save" />
   </AskedPart>
 </template>

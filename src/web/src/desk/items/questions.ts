@@ -1,6 +1,7 @@
 /** The questions of a poll as a form has them. */
 import type { Schema } from '../../base/asked.ts';
 import { said } from '../../audit/said.ts';
+import type { Convener } from '../../base/conveners.ts';
 import type { Annex } from '../../base/annex.ts';
 import type { Part } from '../../base/extent.ts';
 import { O } from './offer-words.ts';
@@ -29,6 +30,7 @@ export interface Question {
 
 /** What a poll asks, as it is typed. */
 export interface PollText {
+  convener: Convener;
   title: string;
   text: string;
   /** Empty for the whole estate. */
@@ -37,7 +39,7 @@ export interface PollText {
   questions: Question[];
 }
 
-export const emptyPoll = (): PollText => ({ title: '', text: '', extent: [], annexes: [], questions: [] });
+export const emptyPoll = (): PollText => ({ convener: 'preparatory_group', title: '', text: '', extent: [], annexes: [], questions: [] });
 
 /** A new question with the usual words. */
 export function newQuestion(subject: string, others: readonly Question[]): Question {
@@ -69,7 +71,7 @@ export function textOf(poll: Schema<'Poll'>): PollText {
     const offers = item.offers.map(({ name, cells, amount = null, annexes = [] }, at) => ({ key: at + 1, name, cells: [...cells], amount, annexes }));
     return { ...question, kind: 'choice', annexes, comparison: padOffers({ columns: [...item.columns], offers }) };
   });
-  return { title: poll.title, text: poll.text, extent: poll.extent ?? [], annexes: poll.annexes ?? [], questions };
+  return { convener: poll.convener, title: poll.title, text: poll.text, extent: poll.extent ?? [], annexes: poll.annexes ?? [], questions };
 }
 
 function itemOf({ subject, kind, amount, comparison, scope, seats, alternates, ...question }: Question): Schema<'NewItem'> {
@@ -81,6 +83,6 @@ function itemOf({ subject, kind, amount, comparison, scope, seats, alternates, .
 }
 
 /** As the service takes it. It replaces the whole poll, so whatever `textOf` has read goes back. */
-export function bodyOf({ title, text, extent, annexes, questions }: PollText): Schema<'AboutPoll'> {
-  return { title: title.trim(), text: text.trim(), extent: [...extent], annexes: trimAnnexes(annexes), items: questions.map(itemOf) };
+export function bodyOf({ convener, title, text, extent, annexes, questions }: PollText): Schema<'AboutPoll'> {
+  return { convener, title: title.trim(), text: text.trim(), extent: [...extent], annexes: trimAnnexes(annexes), items: questions.map(itemOf) };
 }

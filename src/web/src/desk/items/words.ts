@@ -6,7 +6,7 @@ export const T = {
   firstNote: said('选票上先放这三项，建好以后都可以改。', 'The ballot begins with these three questions; you can change them all.'),
   firstGo: said('就用这份，新建', 'Begin with these'),
   other: said('表决别的事，自己写', 'Write the questions yourself'),
-  otherNote: said('例如换物业公司、动用维修资金、补选委员。', 'For example another property company, use of the fund, or vacant seats.'),
+  otherNote: said('例如补选委员、改建、利用公共部分经营。', 'For example vacant seats, rebuilding, or business on common parts.'),
   otherGo: said('自己写', 'Write them'),
   again: said('重新选举业主委员会', 'Elect the committee anew'),
   againNote: said(

@@ -28,7 +28,7 @@ export const T = {
   ),
   doubt: said('这几位按笔画分不出先后：', 'The strokes do not tell these apart: '),
   decide: said(
-    '只有这几位的先后由筹备组定，例如按房号：用“上移”排好，并写明理由。也可以改用公开抽签。',
+    '只有这几位的先后由召集人定，例如按房号：用“上移”排好，并写明理由。也可以改用公开抽签。',
     'The group orders only these, for example by flat: move them with “Up”, and say why. Or use a public lot.',
   ),
   reason: said('这样排的理由（会公开）', 'Why in this order (published)'),

@@ -59,7 +59,8 @@ const lines = computed((): readonly Line[] => {
   const known = KINDS.filter((kind) => elects || !kind.election).flatMap((kind): Line[] => {
     const line = { kind, name: nameKind(kind.kind), time: timeOf(kind, own.state) };
     const written = notices.filter((notice) => notice.kind === kind.kind);
-    if (written.length === 0) return own.state === 'cancelled' ? [] : [line];
+    const isForAnother = kind.kind === 'group_formed' && own.convener !== 'preparatory_group';
+    if (written.length === 0) return own.state === 'cancelled' || isForAnother ? [] : [line];
     return written.map((notice) => ({ ...line, notice, name: nameKind(notice.kind, notice.parts[0]?.text) }));
   });
   const corrections = notices

@@ -102,7 +102,7 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], of: (stair: Schema<'Slip
     </ol>
     <p v-if="lacksTellers && ['announced', 'open'].includes(value.poll.state)" class="panel warn">{{ say(T.fewTellers) }} <RouterLink :to="linkTo('staff', community, poll)">{{ say(T.toTellers) }}</RouterLink></p>
 
-    <TrusteesDialog v-if="open === 'trustees'" :community="community" :poll="poll" :began="(value.trustees?.messages.length ?? 0) > 0" @close="open = undefined" @done="named" />
+    <TrusteesDialog v-if="open === 'trustees'" :community="community" :poll="poll" :began-from="value.poll.began_from" :began="(value.trustees?.messages.length ?? 0) > 0" @close="open = undefined" @done="named" />
     <VotersDialog v-else-if="open === 'voters'" :community="community" :poll="poll" @close="open = undefined" @done="done('voters')" />
     <OpeningDialog v-else-if="open === 'opening'" :community="community" :poll="value.poll" @close="open = undefined" @done="done('opening')" />
   </AskedPart>

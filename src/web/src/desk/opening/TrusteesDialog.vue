@@ -2,21 +2,25 @@
 /** Names the trustees, and how many of them are needed for the count. */
 import { computed, useId } from 'vue';
 import { said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
+import { ask, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { api, read } from '../client.ts';
 import { useDraft } from '../draft.ts';
+import { readHandover } from '../next-vote/handover.ts';
+import { T as NEXT } from '../next-vote/words.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import { W } from '../words.ts';
 import { STEPS, T } from './words.ts';
 
-const { community, poll, began } = defineProps<{
+const { community, poll, began, beganFrom = '' } = defineProps<{
   community: string;
   poll: string;
   /** Whether trustees have handed in something, which this would discard. */
   began: boolean;
+  /** The earlier poll, whose trustees are proposed. */
+  beganFrom?: string | undefined;
 }>();
 const emit = defineEmits<{ close: []; done: [links: readonly Schema<'TrusteeLink'>[]] }>();
 const MOST = 32;
@@ -24,6 +28,12 @@ const MOST = 32;
 const id = useId();
 const { fields, clear } = useDraft(`trustees/${poll}`, { names: ['', '', ''], threshold: 0 });
 const given = computed(() => fields.names.map((name) => name.trim()).filter(Boolean));
+const isProposed = ask(async () => {
+  const trustees = beganFrom ? (await readHandover(community, beganFrom)).trustees : undefined;
+  if (!trustees || given.value.length > 0) return false;
+  Object.assign(fields, { names: [...trustees.names], threshold: trustees.needed });
+  return true;
+});
 /** From more than half to all. Fewer than three people share no key: each has one, and all are needed. */
 const choices = computed(() => {
   const all = given.value.length;
@@ -55,6 +65,7 @@ const several = (count: number) => said(`${count} 位`, `${count} of them`);
     <form @submit.prevent="name">
       <FormProblem :problem="problem" />
       <p>{{ say(T.who) }}</p>
+      <p v-if="isProposed.value" class="panel">{{ say(NEXT.trusteesProposed) }}</p>
       <p v-if="began" class="panel warn">{{ say(T.anewNote) }}</p>
       <fieldset class="field" :class="{ wrong: wrong['singles'] ?? wrong['members'] }">
         <legend>{{ say(T.names) }}</legend>

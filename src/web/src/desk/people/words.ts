@@ -3,7 +3,7 @@ import type { Role } from '../screen.ts';
 
 /** What each role does, in a sentence. */
 export const JOBS: Readonly<Record<Exclude<Role, 'operator'>, Said>> = {
-  chair: said('带领筹备组，公布每一步，安排人员。', 'Leads the preparatory group, takes each step, and appoints the others.'),
+  chair: said('主持表决，公布每一步，安排人员。', 'Leads the vote, takes each step, and appoints the others.'),
   member: said('一起准备：核对名册、审查报名、答复异议。', 'Helps to prepare: checks the roll, reviews nominations, answers objections.'),
   supervisor: said(
     '街道或社区的人，看着每一步是否合规。',
@@ -41,7 +41,7 @@ export const T = {
     'This estate has no chair yet. Invite one; if it is you, no invitation is needed.',
   ),
   secretary: said(
-    '秘书、经办人没有单独的身份：要替筹备组办每一步的，请当组长；只帮着准备的，请当成员。这只是系统里的权限，公告上请写筹备组真正的组长。',
+    '秘书、经办人没有单独的身份：要替召集人办每一步的，请当组长；只帮着准备的，请当成员。这只是系统里的权限，公告上请写真正的负责人。',
     'A secretary has no role of that name: to take each step for the group, be a chair; to help prepare, be a member. That is only a right in this system: notices should name the real chair.',
   ),
   iAmChair: said('我就是组长', 'I am the chair'),

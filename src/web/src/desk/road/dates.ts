@@ -125,7 +125,7 @@ export function listDates(poll: Schema<'Poll'>, road: Schema<'PollRoad'>, groupU
     }
     if (due?.states.includes(poll.state)) milestones.push({ day: last, name: due.name, brief: due.brief });
   }
-  if (groupUntil && !poll.meeting) {
+  if (groupUntil && !poll.meeting && poll.convener === 'preparatory_group') {
     const name = said('筹备期限：投票最好在这天以前截止', 'The preparatory group’s time is up: best end the voting by then');
     milestones.push({ day: dayFrom(groupUntil), name, brief: said('筹备期限', 'limit') });
   }

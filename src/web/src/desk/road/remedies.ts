@@ -23,6 +23,7 @@ export const REMEDIES: Readonly<Record<string, Remedy>> = {
   roll_differs: VERSIONS,
   package_unsound: ITEMS,
   not_small: ITEMS,
+  gaps_unfilled: { of: 'poll', path: 'items/edit', name: said('先填好表决事项里的空', 'First fill in the gaps of the questions') },
   objections_unanswered: { of: 'poll', path: 'objections', name: said('先答复异议', 'First answer the objections') },
   no_candidates: NOMINATIONS,
   nominations_undecided: NOMINATIONS,

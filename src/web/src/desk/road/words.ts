@@ -190,7 +190,7 @@ export const NEXT = {
   mayObject: said('公示期间，业主可以提异议。', 'Meanwhile owners can object.'),
   early: said('要提前，须写明原因，原因会公开。', 'Going on early takes a reason, which is published.'),
   despite: said('也可以不等，但要写明原因，原因会公开。', 'You can also go on now, with a reason that is published.'),
-  groupOnly: said('这一步由筹备组来做。', 'The preparatory group sees to this.'),
+  groupOnly: said('这一步由组长和成员来做。', 'The chair and members see to this.'),
   deliver: said('把投票通知单送到每一户', 'Deliver a slip to every home'),
   opensByItself: said('到时间投票会自动开始。', 'The voting begins by itself at its time.'),
   toDeliveries: said('去登记送达', 'Note deliveries'),

@@ -57,7 +57,7 @@ export const PLACES: Readonly<Record<string, string>> = {
 
 /** The line below each, and its button. */
 export const TASK_HINTS: Readonly<Record<string, { readonly hint: Said; readonly button: Said }>> = {
-  chair_missing: { hint: said('组长带着筹备组办完整个表决', 'The chair leads the group through the whole vote'), button: said('去邀请', 'Invite') },
+  chair_missing: { hint: said('组长带着大家办完整个表决', 'The chair leads the group through the whole vote'), button: said('去邀请', 'Invite') },
   member_missing: { hint: said('每份报名要两个人审查', 'Each nomination needs two reviews'), button: said('去邀请', 'Invite') },
   roll_missing: { hint: said('每套房一行：房号、面积和产权人', 'One row for each flat: number, area and owners'), button: said('去导入', 'Import') },
   imports: { hint: said('核对完、采用以后，名册才算数', 'A roll counts once it is checked and taken'), button: said('去核对', 'Continue') },
@@ -135,7 +135,12 @@ export const T = {
   rehearseHint: said('从头到尾练一遍，不作数，也不用等公示期', 'Go through it all: nothing counts, and no period is waited for'),
   suggested: said('建议', 'suggested'),
   noPoll: said('这个小区现在没有进行中的表决。', 'No vote is under way in this estate.'),
-  filedHint: said('已经备案。以后要再表决，请到“事项与候选人”新建。', 'It is filed. Another vote is begun under “Ballot”.'),
+  filedHint: said('已经备案。', 'It is filed.'),
+  nextVoteHint: said(
+    '要选聘物业、使用维修资金或者修改规约，可以接着发起表决。名册和规则都沿用，不用再导入。',
+    'A property company, the fund or new rules take another vote. It begins with this roll and these rules, without an import.',
+  ),
+  nextVote: said('发起下一次表决', 'Begin the next vote'),
   toFiled: said('看结果和材料', 'See the result and the papers'),
   onlyOperator: said(
     '这个小区由它的组长办理。您是系统管理员，看不到其中的表决。',

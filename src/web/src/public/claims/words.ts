@@ -3,8 +3,8 @@ import { said, type Said } from '../../audit/said.ts';
 
 export const W = {
   intro: said(
-    '名册上没有您，或者姓名、面积写错了，在这里登记。筹备组核对证明以后改名册。',
-    'If you are not on the roll, or your name or area is wrong, register here. The preparatory group checks your papers and puts the roll right.',
+    '名册上没有您，或者姓名、面积写错了，在这里登记。工作人员核对证明以后改名册。',
+    'If you are not on the roll, or your name or area is wrong, register here. The staff check your papers and put the roll right.',
   ),
   over: said('会议已经公告，名册不再改。发现名册有错，请提出异议。', 'The meeting is announced and the roll stands. Whoever finds a mistake can object.'),
   object: said('提出异议', 'Object'),
@@ -19,12 +19,12 @@ export const W = {
   sending: said('正在提交…', 'Sending…'),
   taken: said('登记已经收到', 'Your registration is received'),
   files: said('证明的照片', 'Photos of your papers'),
-  filesHint: said('请拍下证明的内容页，看得清字就行，最多六张。照片加密保存，只有筹备组核对时看。', 'Photograph the page that says it; the writing has to be legible. Six at most. They are kept encrypted and seen only by those who check them.'),
+  filesHint: said('请拍下证明的内容页，看得清字就行，最多六张。照片加密保存，只有工作人员核对时看。', 'Photograph the page that says it; the writing has to be legible. Six at most. They are kept encrypted and seen only by those who check them.'),
   remove: said('删除', 'Remove'),
   looked: said('查看登记', 'Look at a registration'),
   mine: said('我登记过，查看结果', 'I have registered: what became of it?'),
   state: said('现在', 'Now'),
-  answer: said('筹备组的答复', 'Answer of the preparatory group'),
+  answer: said('工作人员的答复', 'Answer of the staff'),
   registered: said('登记于', 'Registered'),
   withdraw: said('撤回登记', 'Take the registration back'),
   withdrawSure: said('撤回以后，您填的内容和照片立即删除。确定撤回', 'What you told and the photos are erased at once. Take it back'),

@@ -26,6 +26,7 @@ const CountNow = defineAsyncComponent(() => import('../count/CountNow.vue'));
 const RoundLinks = defineAsyncComponent(() => import('../parts/RoundLinks.vue'));
 const loadResultCards = (): Promise<typeof import('./ResultCards.vue')> => import('./ResultCards.vue');
 const ResultCards = defineAsyncComponent(loadResultCards);
+const OtherPolls = defineAsyncComponent(() => import('../../base/parts/OtherPolls.vue'));
 const { poll } = defineProps<{ poll: Poll }>();
 
 const result = ask(async () => {
@@ -68,6 +69,7 @@ const rollStillHangs = computed(() => poll.state !== 'roll_published' && rollHan
     </template>
     <RoundLinks v-if="poll.run_off || poll.follows" :poll="poll" />
     <StruckNote v-if="!isCancelled" :struck="poll.struck" />
+    <OtherPolls :community="poll.community" :poll="poll.id" />
     <section v-if="isWide && !isCancelled" class="card" aria-labelledby="road">
       <h2 id="road">{{ say(W.road) }}</h2>
       <RoadList :poll="poll" />

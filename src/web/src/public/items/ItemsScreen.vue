@@ -4,6 +4,7 @@ import { FileText, Info, Scale } from 'lucide';
 import { computed } from 'vue';
 import { json } from '../../base/api.ts';
 import { choiceRuleSaid } from '../../base/choice.ts';
+import { CONVENERS } from '../../base/conveners.ts';
 import { extentSaid } from '../../base/extent.ts';
 import { sourceSaid } from '../../base/known-rules.ts';
 import { langOf, say } from '../../base/lang.ts';
@@ -70,6 +71,7 @@ const showsShares = computed(() => reached(poll, 'announced') && !reached(poll, 
 
   <section class="card" aria-labelledby="rules">
     <h2 id="rules">{{ say(W.rules) }}</h2>
+    <p>{{ say(W.convener) }}{{ say(CONVENERS[poll.convener]) }}</p>
     <p>{{ say(poll.extent ? participationWithin(extentSaid(poll.extent)) : W.participationLaw) }}</p>
     <p v-if="poll.meeting" class="small soft">{{ say(W.fixed) }}</p>
   </section>

@@ -3,8 +3,8 @@ import { said, type Said } from '../../audit/said.ts';
 
 export const W = {
   intro: said(
-    '填好报名表后，要用名册上登记的手机收一条验证码。名册上没有您的手机号，请带身份证找筹备组报名。',
-    'After the form, a code goes to the phone that the roll has for you. If it has none, take your ID card to the preparatory group instead.',
+    '填好报名表后，要用名册上登记的手机收一条验证码。名册上没有您的手机号，请带身份证找工作人员报名。',
+    'After the form, a code goes to the phone that the roll has for you. If it has none, take your ID card to the staff instead.',
   ),
   recommended: said('有人推荐您当候选人。同意的话，请填报名表，再收一条短信验证码。', 'Somebody recommended you. If you agree, fill in the form; then a code is sent to you.'),
   toCode: said('下一步：发验证码', 'Next: send me a code'),
@@ -16,7 +16,7 @@ export const W = {
   mine: said('我报过名，或被人推荐', 'I have a nomination already'),
   name: said('您的姓名', 'Your name'),
   nameHint: said('和名册上一样', 'As on the roll'),
-  codeSent: said('验证码已发到名册上您登记的手机。没有登记过手机的，收不到，请带身份证找筹备组报名。', 'A code went to the phone that the roll has for you. If it has none, no code comes: take your ID card to the preparatory group.'),
+  codeSent: said('验证码已发到名册上您登记的手机。没有登记过手机的，收不到，请带身份证找工作人员报名。', 'A code went to the phone that the roll has for you. If it has none, no code comes: take your ID card to the staff.'),
   code: said('短信里的六位数字', 'The six digits in the message'),
   again: said('没收到，再发一次', 'It did not come: send another'),
   againWait: said('一分钟以后可以再发一次', 'Another can be sent after a minute'),
@@ -83,7 +83,7 @@ export const REASONS: Readonly<Record<string, Said>> = {
   illegal_building: said('有违法搭建未改正', 'illegal building not removed'),
   dishonest_or_convicted: said('有失信或刑事记录', 'dishonest debtor or convicted'),
   untrue_statement: said('报名陈述不属实', 'an untrue statement'),
-  conflict_of_office: said('仍在筹备组，或担任监票、计票、上门工作', 'holds an office in this vote'),
+  conflict_of_office: said('仍是本次表决的组长、成员，或担任监票、计票、上门工作', 'holds an office in this vote'),
   objection_upheld: said('公示异议成立', 'an objection was upheld'),
   local_rule: said('不符合议事规则或地方规定', 'excluded by local rule'),
 };

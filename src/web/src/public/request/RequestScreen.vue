@@ -22,9 +22,9 @@ const W = {
   what: said('您需要什么', 'What you need'),
   slip: said('补一张投票通知单', 'A new slip'),
   paper: said('要一张纸质选票', 'A paper ballot'),
-  send: said('告诉筹备组', 'Tell the preparatory group'),
+  send: said('告诉工作人员', 'Tell the staff'),
   taken: said('已经登记', 'It is noted'),
-  seen: said('筹备组会看到您的申请。着急的话，请直接找工作人员。', 'The preparatory group will see your request. If it is urgent, ask the staff directly.'),
+  seen: said('工作人员会看到您的申请。着急的话，请直接找工作人员。', 'The staff will see your request. If it is urgent, ask the staff directly.'),
   slipStays: said('工作人员换发新的以前，原来的通知单仍然能用。', 'Your old slip works until the staff replace it.'),
   notVoted: said('这还不是投票：拿到纸质选票后，请在截止前填好交回。', 'This is no vote yet: fill in the paper ballot and hand it back before the end.'),
 };

@@ -5,6 +5,7 @@ import { computed, nextTick, ref } from 'vue';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
+import OtherPolls from '../../base/parts/OtherPolls.vue';
 import { shortCode } from '../../base/short-code.ts';
 import { inFours, timeSaid } from '../format.ts';
 import { loadPicture } from '../later.ts';
@@ -53,6 +54,7 @@ function save(): void {
     </div>
     <p class="note"><AppIcon :icon="ScanLine" />{{ say(W.scanAgain) }}</p>
     <p class="small">{{ say(counted.seen ? W.seen : W.notSeen) }}</p>
+    <OtherPolls v-if="state.poll" :community="state.poll.community" :poll="counted.poll" />
     <figure v-if="picture" ref="figure" class="receipt">
       <figcaption>{{ say(W.hold) }} <a :href="picture" download="yepiao.png">{{ say(W.picture) }}</a></figcaption>
       <img :src="picture" :alt="say(W.picture)" />

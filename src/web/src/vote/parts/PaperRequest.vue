@@ -18,7 +18,7 @@ const send = (): Promise<void> =>
   });
 
 const ASK = said('请给我家送纸质选票', 'Bring me a paper ballot');
-const SENT = said('已经告诉筹备组了。快到截止还没送来，请打电话。', 'The staff have been told. Call them if it has not come shortly before the end.');
+const SENT = said('已经告诉工作人员了。快到截止还没送来，请打电话。', 'The staff have been told. Call them if it has not come shortly before the end.');
 const NOT_VOTED = said(
   '您还没有投票，也仍然可以用手机投；投了以后，这个申请自动取消。',
   'You have not voted yet, and can still vote here; that ends this request.',

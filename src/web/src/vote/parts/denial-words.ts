@@ -3,8 +3,8 @@ import { said } from '../../audit/said.ts';
 
 export const T = {
   how: said(
-    '如果这一票不是您投的，请填写下面两项。这会作为异议登记，筹备组必须查清并公开答复。您写的内容会加密保存，只公布姓。',
-    'If this ballot was not cast by you, fill in these two fields. It is taken as an objection, which the preparatory group must look into and answer in public. What you write is kept encrypted; only your family name is shown.',
+    '如果这一票不是您投的，请填写下面两项。这会作为异议登记，工作人员必须查清并公开答复。您写的内容会加密保存，只公布姓。',
+    'If this ballot was not cast by you, fill in these two fields. It is taken as an objection, which the staff must look into and answer in public. What you write is kept encrypted; only your family name is shown.',
   ),
   name: said('姓名', 'Name'),
   contact: said('电话', 'Telephone'),

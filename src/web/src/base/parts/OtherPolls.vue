@@ -1,0 +1,43 @@
+<script setup lang="ts">
+/** The estate's other votes that are under way. Each has its own slip, which an owner who has voted once may not expect. */
+import { said, type Said } from '../../audit/said.ts';
+import { json } from '../api.ts';
+import { ask, type Page, type RowOf } from '../asked.ts';
+import { say } from '../lang.ts';
+
+const { community, poll } = defineProps<{ community: string; poll: string }>();
+
+const PREPARING = said('正在筹办', 'Being prepared');
+const STATES: Readonly<Record<string, Said>> = {
+  roll_published: PREPARING,
+  nominating: PREPARING,
+  candidates_published: PREPARING,
+  announced: said('即将投票', 'Voting soon'),
+  open: said('正在投票', 'Voting now'),
+  closed: said('正在计票', 'Counting'),
+  counted: said('计票完成', 'Counted'),
+  published: said('结果公示', 'Result'),
+};
+const HEADING = said('本小区还有别的表决', 'Other votes of this estate');
+const APART = said('每次表决各有一张投票通知单，要分别投票。有的只由部分楼栋表决。', 'Each vote has a slip of its own, and you vote in each. Some are only for part of the estate.');
+
+// Without an answer the page lacks only this hint.
+const others = ask(async () => {
+  const { items } = await json<Page<RowOf<'/api/v1/public/communities/{community}/polls'>>>(`communities/${encodeURIComponent(community)}/polls?limit=200`);
+  return items.flatMap(({ id, title, state }) => {
+    const tag = STATES[state];
+    return tag && id !== poll ? [{ id, title, tag }] : [];
+  });
+});
+</script>
+
+<template>
+  <section v-if="others.value?.length" class="card">
+    <h2>{{ say(HEADING) }}</h2>
+    <p v-for="{ id, title, tag } in others.value" :key="id">
+      <span class="tag">{{ say(tag) }}</span>
+      <a class="button" :href="`/p/${id}`" lang="zh-CN">{{ title }}</a>
+    </p>
+    <p class="small soft">{{ say(APART) }}</p>
+  </section>
+</template>

@@ -1,0 +1,20 @@
+<script setup lang="ts">
+/** Chooses who convenes the meeting. */
+import { useId } from 'vue';
+import { CONVENERS, type Convener } from '../../base/conveners.ts';
+import { say } from '../../base/lang.ts';
+import { T } from './words.ts';
+
+const convener = defineModel<Convener>({ required: true });
+const id = useId();
+</script>
+
+<template>
+  <div class="field">
+    <label :for="id">{{ say(T.convener) }}</label>
+    <p :id="`${id}-hint`" class="hint">{{ say(T.convenerHint) }}</p>
+    <select :id="id" v-model="convener" :aria-describedby="`${id}-hint`">
+      <option v-for="(name, value) in CONVENERS" :key="value" :value="value">{{ say(name) }}</option>
+    </select>
+  </div>
+</template>

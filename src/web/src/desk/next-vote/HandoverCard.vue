@@ -1,0 +1,52 @@
+<script setup lang="ts">
+/** What a new vote takes over from the last one. */
+import type { Schema } from '../../base/asked.ts';
+import { say } from '../../base/lang.ts';
+import { linkTo } from '../link.ts';
+import './next-vote.css';
+import RuleChanges from './RuleChanges.vue';
+import { basedOn, rollChanged, T } from './words.ts';
+
+defineProps<{ community: string; handover: Schema<'Handover'> }>();
+const inRow = (names: readonly string[]): string => [...new Set(names)].join('、');
+</script>
+
+<template>
+  <section class="card">
+    <h2>{{ say(T.handover) }}</h2>
+    <p class="soft">{{ say(basedOn(handover.title)) }} {{ say(T.handoverNote) }}</p>
+    <p v-if="handover.erased" class="panel warn">{{ say(T.erased) }}</p>
+    <dl class="handover">
+      <template v-if="handover.roll">
+        <dt>{{ say(T.roll) }}</dt>
+        <dd v-if="handover.roll.changed_units">
+          {{ say(rollChanged(handover.roll.changed_units)) }}
+          <RouterLink :to="{ path: linkTo(`roll/versions/${handover.roll.version}`, community), query: { since: handover.roll.since } }">{{ say(T.seeChanges) }}</RouterLink>
+        </dd>
+        <dd v-else>{{ say(handover.roll.since ? T.rollSame : T.rollPresent) }}</dd>
+      </template>
+      <dt>{{ say(T.rules) }}</dt>
+      <dd><RuleChanges :rules="handover.rules" /></dd>
+      <template v-if="handover.contact">
+        <dt>{{ say(T.contact) }}</dt>
+        <dd lang="zh-CN">{{ handover.contact.name }} {{ handover.contact.phone }} · {{ handover.contact.place }}</dd>
+      </template>
+      <template v-if="handover.contact?.boxes?.length">
+        <dt>{{ say(T.boxes) }}</dt>
+        <dd lang="zh-CN">{{ inRow(handover.contact.boxes) }}</dd>
+      </template>
+      <template v-if="handover.notice_places.length > 0">
+        <dt>{{ say(T.places) }}</dt>
+        <dd lang="zh-CN">{{ inRow(handover.notice_places) }}</dd>
+      </template>
+      <template v-if="handover.staff.length > 0">
+        <dt>{{ say(T.staff) }}</dt>
+        <dd lang="zh-CN">{{ inRow(handover.staff.map(({ name }) => name)) }}</dd>
+      </template>
+      <template v-if="handover.trustees">
+        <dt>{{ say(T.trustees) }}</dt>
+        <dd><span lang="zh-CN">{{ inRow(handover.trustees.names) }}</span><br /><small>{{ say(T.trusteesNote) }}</small></dd>
+      </template>
+    </dl>
+  </section>
+</template>

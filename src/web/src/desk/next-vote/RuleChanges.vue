@@ -1,0 +1,22 @@
+<script setup lang="ts">
+/** How the rules of a new poll differ from those of the place. */
+import { said } from '../../audit/said.ts';
+import type { Schema } from '../../base/asked.ts';
+import { say } from '../../base/lang.ts';
+import { KEYS } from '../../public/items/words.ts';
+import { wordsOf } from '../items/rules.ts';
+import { COLON } from '../words.ts';
+import { T } from './words.ts';
+
+defineProps<{ rules: Schema<'EstateRules'> }>();
+const nameRule = ({ key, value }: Schema<'Rule'>): string => say(KEYS[key] ?? said(key, key)) + say(COLON) + say(wordsOf(key, value));
+</script>
+
+<template>
+  <p>{{ say(rules.changes.length === 0 ? T.rulesUsual : rules.saved ? T.rulesSaved : T.rulesLast) }}</p>
+  <p v-for="rule in rules.changes" :key="rule.key">{{ nameRule(rule) }}</p>
+  <div v-if="rules.dropped.length > 0" class="panel warn">
+    <p>{{ say(T.rulesDropped) }}</p>
+    <p v-for="rule in rules.dropped" :key="rule.key">{{ nameRule(rule) }}</p>
+  </div>
+</template>

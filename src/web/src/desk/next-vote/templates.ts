@@ -1,0 +1,200 @@
+/** The usual votes between two elections: the wording of each, the gaps that a chair fills in, and what the law asks around it. */
+import { said, type Said } from '../../audit/said.ts';
+import { GAP_START } from './leftovers.ts';
+import dismissal from './templates/dismissal.txt?raw';
+import fee from './templates/fee.txt?raw';
+import fund from './templates/fund.txt?raw';
+import managementRules from './templates/management_rules.txt?raw';
+import renewal from './templates/renewal.txt?raw';
+import rulesOfProcedure from './templates/rules_of_procedure.txt?raw';
+import selection from './templates/selection.txt?raw';
+import selectionPlan from './templates/selection_plan.txt?raw';
+
+export interface Template {
+  readonly name: Said;
+  /** When to take it. */
+  readonly use: Said;
+  /** A key of `SUBJECTS`, which decides the majority. */
+  readonly subject: string;
+  /** The question in the first line, then its text. */
+  readonly wording: string;
+  readonly hints: readonly Said[];
+  /** What it needs beside its gaps: offers to choose from, or an amount of money. */
+  readonly needs?: 'offers' | 'amount';
+}
+
+const WHOLE_TEXT = said(
+  '要制定全文或者整篇换新的，请返回选“自己写”，那里有全文的范本。',
+  'For a whole new text, go back and write the questions yourself: there is a model of the whole text.',
+);
+
+export const TEMPLATES: Readonly<Record<string, Template>> = {
+  selection: {
+    name: said('选聘物业公司', 'Choose a property company'),
+    use: said('几家公司，业主选一家', 'Owners choose one of several offers'),
+    subject: 'property_company',
+    wording: selection,
+    needs: 'offers',
+    hints: [
+      said(
+        '得票最多不算选定，人数、面积都要过半（民法典 278）。公司越多越难过半，最好只留两三家。现在的物业公司也可以是其中一家。',
+        'The most votes are not enough: an offer needs more than half, by people and by area (Civil Code 278). Two or three offers make that easier. The present company may be one of them.',
+      ),
+      said(
+        '上海、杭州要先表决选聘方案；深圳要公开招标；重庆要在表决前公示合同草案。请向街道核实本地的要求。',
+        'Shanghai and Hangzhou vote on the plan of selection first, Shenzhen asks for a public tender, and Chongqing publishes the draft contract before the vote. Ask the subdistrict what applies here.',
+      ),
+    ],
+  },
+  selection_plan: {
+    name: said('物业选聘方案', 'Plan for choosing a company'),
+    use: said('先定怎么选、什么条件', 'First settle how, and on what terms'),
+    subject: 'property_company',
+    wording: selectionPlan,
+    hints: [
+      said(
+        '上海、杭州规定选聘方案要先经业主大会表决。方案通过以后，聘哪一家还要再表决一次。',
+        'Shanghai and Hangzhou ask for this vote first. Which company is hired takes another vote.',
+      ),
+    ],
+  },
+  renewal: {
+    name: said('续聘物业公司', 'Renew the property company'),
+    use: said('合同快到期，还用这一家', 'The contract ends soon, and the company is to stay'),
+    subject: 'property_company',
+    wording: renewal,
+    hints: [
+      said(
+        '续聘没有通过，不等于解聘：物业公司继续服务的，原合同继续有效，变成不定期（民法典 948）。',
+        'A failed renewal is no dismissal: if the company goes on, so does the contract, without a fixed term (Civil Code 948).',
+      ),
+      said(
+        '请早点表决：北京要在合同到期前 6 个月，重庆、西安在到期前 90 天。',
+        'Vote early: Beijing asks for 6 months before the contract ends, Chongqing and Xi’an for 90 days.',
+      ),
+    ],
+  },
+  dismissal: {
+    name: said('解聘物业公司', 'Dismiss the property company'),
+    use: said('不再用现在这一家', 'The present company is to go'),
+    subject: 'property_company',
+    wording: dismissal,
+    hints: [
+      said(
+        '通过以后，要提前 60 天书面通知物业公司，合同另有约定的除外；造成损失的，业主可能要赔偿（民法典 946）。请先看合同。',
+        'The company gets 60 days’ written notice unless the contract says otherwise, and owners may owe damages (Civil Code 946). Read the contract first.',
+      ),
+      said('解聘不会带来新的物业公司，选聘要另外表决。', 'A dismissal hires nobody: the next company takes a question of its own.'),
+    ],
+  },
+  fee: {
+    name: said('调整物业费', 'Change the property fee'),
+    use: said('涨价或者降价', 'Up or down'),
+    subject: 'other_major',
+    wording: fee,
+    hints: [
+      said(
+        '杭州规定，涨价以前要把审计报告和调价方案公示 30 天。请向街道核实本地的要求。',
+        'Before a rise, Hangzhou has the audit and the plan posted for 30 days. Ask the subdistrict what applies here.',
+      ),
+    ],
+  },
+  fund: {
+    name: said('使用维修资金', 'Use the maintenance fund'),
+    use: said('修屋顶、电梯、外墙等', 'For a roof, a lift or a facade'),
+    subject: 'use_of_fund',
+    wording: fund,
+    needs: 'amount',
+    hints: [
+      said(
+        '维修资金只能用于共有部分的维修、更新和改造（民法典 281）。只修一栋楼或一个单元的，由那里的业主表决、分摊：请在下一步选好范围。',
+        'The fund pays only for repairing, renewing and altering common parts (Civil Code 281). Work on one building or stair is decided and paid by its owners: choose them in the next step.',
+      ),
+      said(
+        '紧急维修不用表决，可以直接向维修资金管理部门申请（民法典 281）。',
+        'An emergency needs no vote: apply to the fund’s office at once (Civil Code 281).',
+      ),
+    ],
+  },
+  rules_of_procedure: {
+    name: said('修改议事规则', 'Amend the rules of procedure'),
+    use: said('怎么开会、怎么表决', 'How the assembly meets and decides'),
+    subject: 'rules_of_procedure',
+    wording: rulesOfProcedure,
+    hints: [
+      said(
+        '法定的参与比例和通过比例（民法典 278）不能改低。通过以后，请在下一次表决的“全部规则”里照着改，存为本小区的规则。',
+        'The law’s quorum and majorities (Civil Code 278) cannot be lowered. Once it is passed, enter it under “All rules” of the next vote and save it for the estate.',
+      ),
+      WHOLE_TEXT,
+    ],
+  },
+  management_rules: {
+    name: said('修改管理规约', 'Amend the management rules'),
+    use: said('养犬、停车、装修等约定', 'Dogs, parking, building work'),
+    subject: 'management_rules',
+    wording: managementRules,
+    hints: [said('管理规约对全体业主有约束力，不能违反法律法规。', 'The management rules bind every owner, and must keep the law.'), WHOLE_TEXT],
+  },
+};
+
+export interface Gap {
+  /** In Chinese, what stands in the wording. */
+  readonly name: Said;
+  readonly example: Said;
+  readonly lines?: number;
+}
+
+const DAY = said('例：2028年6月30日', 'In Chinese, as the ballot is');
+const FEE = said('每平方米每月多少元，只写数字。例：1.80', 'Yuan per square metre and month, the number alone: 1.80');
+const PASTE = said('可以从 Word 里复制、粘贴。', 'You can paste it from Word.');
+const FACTS = said('写事实，一两句话。', 'The facts, in a sentence or two.');
+
+const GAPS: readonly Gap[] = [
+  { name: said('物业公司全称', 'The company’s full name'), example: said('照合同写。例：绿园物业服务有限公司', 'As in the contract') },
+  { name: said('新合同哪天开始', 'When the new contract begins'), example: DAY },
+  { name: said('现合同哪天到期', 'When the present contract ends'), example: DAY },
+  { name: said('哪天起执行', 'From which day'), example: DAY },
+  { name: said('合同几年', 'Years of the contract'), example: said('只写数字。例：3', 'The number alone: 3') },
+  { name: said('怎样找企业', 'How companies are found'), example: said('例：公开招标', 'For example by public tender') },
+  { name: said('对企业的要求', 'What a company must have'), example: said('例：管理住宅小区三年以上，没有严重失信记录', 'For example three years with housing estates'), lines: 2 },
+  { name: said('服务内容和标准', 'Services and their standard'), example: said('例：门岗 24 小时值守，楼道每天清扫一次', 'For example a gate that is manned day and night'), lines: 3 },
+  { name: said('物业费上限', 'The highest fee'), example: FEE },
+  { name: said('续聘后的物业费', 'The fee after the renewal'), example: FEE },
+  { name: said('现在的物业费', 'The present fee'), example: FEE },
+  { name: said('调整后的物业费', 'The new fee'), example: FEE },
+  { name: said('与现合同相比有什么变化', 'What differs from the present contract'), example: said('没有变化就写：与现合同相同', 'If nothing does, say so'), lines: 2 },
+  { name: said('解聘的理由', 'Why it is dismissed'), example: FACTS, lines: 3 },
+  { name: said('调整的理由', 'Why the fee changes'), example: FACTS, lines: 3 },
+  { name: said('修改的理由', 'Why it is amended'), example: FACTS, lines: 2 },
+  { name: said('以后由谁服务', 'Who serves afterwards'), example: said('例：三个月内公开选聘新的物业服务企业', 'For example: another company is sought within three months') },
+  { name: said('修什么', 'What is repaired'), example: said('例：维修3栋屋面防水', 'For example: to repair the roof of building 3') },
+  { name: said('坏到什么程度', 'What is wrong with it'), example: said('例：防水层老化，顶层六户漏雨', 'For example: six flats on the top floor have leaks'), lines: 2 },
+  { name: said('准备怎么修', 'The work'), example: said('例：铲除旧防水层，重铺约 600 平方米，保修五年', 'For example: 600 m² are sealed anew, with five years’ warranty'), lines: 2 },
+  { name: said('施工单位怎么定', 'How the contractor is chosen'), example: said('例：三家比价，选符合要求的最低价', 'For example the lowest of three sound offers') },
+  { name: said('工期', 'How long it takes'), example: said('例：批准后 30 天内完工', 'For example 30 days from the approval') },
+  { name: said('由谁验收', 'Who accepts the work'), example: said('例：业主代表、业主委员会和物业公司共同验收', 'For example owners, committee and company together') },
+  { name: said('改哪一条', 'Which article'), example: said('例：第九条', 'For example article 9') },
+  { name: said('现在的条文', 'The article as it is'), example: PASTE, lines: 4 },
+  { name: said('修改后的条文', 'The article as it is to be'), example: PASTE, lines: 4 },
+];
+
+const GAP = new RegExp(`${GAP_START}(.+?)\\u3011(\\u3002|\\u5143|\\u5e74)?`, 'g');
+
+/** The gaps of a wording, each once, in the order of the text. */
+export function listGaps(wording: string): Gap[] {
+  const names = new Set(Array.from(wording.matchAll(GAP), ([, name]) => name));
+  return [...names].flatMap((name) => GAPS.find((gap) => gap.name.zh === name) ?? []);
+}
+
+/** The question and its text with these values, by the Chinese names of the gaps. A gap without a value stays. */
+export function fillIn(wording: string, values: Readonly<Record<string, string>>): { title: string; text: string } {
+  const fill = (text: string): string =>
+    text.replace(GAP, (gap: string, name: string, after: string | undefined = '') => {
+      const value = values[name]?.trim();
+      // People type the full stop or the unit that the wording has already.
+      return value ? (value.endsWith(after) ? value : value + after) : gap;
+    });
+  const [title = '', ...lines] = wording.trim().split(/\r?\n/);
+  return { title: fill(title), text: fill(lines.join('\n')) };
+}

@@ -1,0 +1,187 @@
+/** From a filed election to the next vote, as a chair finds the way; then two votes at once, as each person sees them. */
+import type { Browser, Locator, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { Schema } from '../../src/base/asked.ts';
+import { confirmWarnings, inspect, sitDown } from './desk.ts';
+import { enterStair, takePhone } from './doors.ts';
+import { Program } from './program.ts';
+import { launch, shoot } from './site.ts';
+import { HELPER, lastFour, OWNERS, Stage } from './stage.ts';
+import { appointTellers, handOutPapers } from './tellers.ts';
+import { castIt, chooseAll, openSlip, recogniseByDigits } from './voter.ts';
+import { PHOTO, Voting } from './voting.ts';
+
+let browser: Browser;
+let program: Program;
+let election: Stage;
+let renewal: Stage;
+let fee: Stage;
+const votings: Voting[] = [];
+
+function votingOf(stage: Stage): Voting {
+  const voting = new Voting(stage);
+  votings.push(voting);
+  return voting;
+}
+
+async function fileElection(): Promise<Stage> {
+  const rules = [{ key: 'roll_publish_days', value: { count: 9, unit: 'days' }, basis: 'S', source: '议事规则第九条' }];
+  const stage = await Stage.new(program, rules, [{ type: 'committee', title: '选举业主委员会委员', scope: 'whole', seats: 5, alternates: 1 }], 'national');
+  await stage.toAnnouncement();
+  const voting = votingOf(stage);
+  await voting.open();
+  const [one, other] = await appointTellers(stage);
+  const papers = await handOutPapers(stage, one, OWNERS.length);
+  for (const { serial } of papers) await other.ok('POST', `${stage.path}/papers/return`, { body: { serial, envelope: 'sound' } });
+  await voting.end();
+  const votes = (people: number) => ({ people, area: papers.slice(0, people).reduce((sum, { area }) => sum + area, 0) });
+  const questions = [{ options: [8, 7, 7, 6, 6, 2].map(votes), valid: votes(8), blank: votes(0), invalid: votes(0) }];
+  for (const teller of [one, other]) {
+    await teller.signIn();
+    await teller.ok('POST', `${stage.path}/papers/tally`, { body: { pile: { valid: 8, void: 0, duplicate: 0, unused: 0 }, questions } });
+  }
+  await other.ok('POST', `${stage.path}/papers/seal`, { body: await one.ok('PUT', `${stage.path}/papers/scan`, { raw: Buffer.from(PHOTO, 'base64') }) });
+  await voting.count();
+  await stage.step('publish-result', {});
+  await program.wait(20 * 86_400);
+  await stage.comesTo('final');
+  await stage.step('file', {});
+  return stage;
+}
+
+beforeAll(async () => {
+  [browser, program] = await Promise.all([launch(), Program.start()]);
+  election = await fileElection();
+}, 600_000);
+afterAll(async () => {
+  for (const voting of votings) voting.close();
+  await browser.close();
+  program.stop();
+});
+
+const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name, exact: true }).last();
+const readPoll = ({ chair, path }: Stage): Promise<Schema<'Poll'>> => chair.ok<Schema<'Poll'>>('GET', path);
+async function type(page: Page, label: string, text: string): Promise<void> {
+  await page.getByLabel(label, { exact: true }).click();
+  await page.keyboard.insertText(text);
+}
+async function create(page: Page): Promise<Stage> {
+  await button(page, '新建').click();
+  await page.getByText('已经新建').waitFor();
+  return new Stage(program, election.chair, election.members, election.community, /\/p\/(\w+)\/items/.exec(page.url())?.[1] ?? '');
+}
+
+it('from a filed election to the published next vote in at most 25 clicks, without an import', async () => {
+  const { page, complaints, close } = await sitDown(browser, program, election.chair);
+  let clicks = 0;
+  await page.exposeFunction('countClick', () => (clicks += 1));
+  await page.evaluate("addEventListener('pointerdown', () => countClick(), true)");
+
+  await page.getByRole('link', { name: '发起下一次表决' }).click();
+  const handover = page.locator('.handover');
+  await handover.waitFor();
+  for (const kept of ['上一次以后没有改过', '9 天', '王书记 0431-88880000', '3栋门厅', '3栋公告栏', '街道赵书记']) expect(await handover.innerText()).toContain(kept);
+  await inspect(page, 'next-templates');
+  await button(page, /^续聘物业公司/).click();
+  await page.getByText('续聘没有通过，不等于解聘').waitFor();
+  await type(page, '物业公司全称', '绿园物业服务有限公司');
+  await type(page, '现合同哪天到期', '2028年6月30日');
+  await type(page, '合同几年', '3年');
+  await type(page, '续聘后的物业费', '1.80');
+  await type(page, '与现合同相比有什么变化', '与现合同相同。');
+  await inspect(page, 'next-gaps');
+  await button(page, '下一步').click();
+  expect(await page.getByLabel('由谁召集').inputValue()).toBe('owners_committee');
+  await inspect(page, 'next-form');
+  renewal = await create(page);
+  await page.getByRole('link', { name: '没有问题，去看下一步' }).click();
+  await button(page, /公布业主名册/).click();
+  await confirmWarnings(page);
+  await page.getByRole('dialog').getByText('湖光示范小区业主委员会', { exact: true }).waitFor();
+  expect(await page.getByRole('dialog').innerText()).not.toContain('筹备组');
+  await page.getByRole('dialog').locator('.button.main').click();
+  await renewal.comesTo('roll_published');
+  expect(clicks).toBeGreaterThan(10);
+  expect(clicks).toBeLessThanOrEqual(25);
+
+  const { items, contact } = await readPoll(renewal);
+  expect(items).toMatchObject([{ title: '是否续聘绿园物业服务有限公司', subject: 'property_company', majority: 'ordinary' }]);
+  expect(items[0]?.text).toMatch(/续聘期限：3年，.*每月1\.80元。.*与现合同相同。\n/s);
+  expect(contact).toEqual(HELPER);
+
+  await page.goto(`${program.url}/desk#/c/${renewal.community}/p/${renewal.poll}/opening`);
+  await button(page, /^指定/).click();
+  await page.getByText('下面是上一次的受托人').waitFor();
+  expect(await page.getByRole('dialog').getByRole('textbox').inputValue()).toBe('街道赵书记');
+  expect(complaints).toEqual([]);
+  await close();
+});
+
+it('a second vote begins beside it, is held back by a gap, and saves its rules for the estate', async () => {
+  const { page, complaints, close } = await sitDown(browser, program, election.chair);
+  await button(page, /切换表决/).click();
+  await page.getByRole('link', { name: '新建表决' }).click();
+  await button(page, /^调整物业费/).click();
+  for (const [label, text] of Object.entries({ 调整后的物业费: '2.00', 物业公司全称: '绿园物业', 现在的物业费: '1.80', 调整的理由: '人工上涨', 与现合同相比有什么变化: '不变' }))
+    await type(page, label, text);
+  await button(page, '下一步').click();
+  fee = await create(page);
+  await page.getByText('还有标着“请填写”的地方').waitFor();
+  await page.getByRole('link', { name: '没有问题，去看下一步' }).click();
+  await page.getByRole('link', { name: '先填好表决事项里的空' }).click();
+  const text = page.getByLabel(/^全文/);
+  await text.fill((await text.inputValue()).replace('【请填写：哪天起执行】', '2028年7月1日'));
+  await button(page, '保存').click();
+  await page.getByRole('link', { name: '看全部规则，或者改一条' }).click();
+  await button(page, '存为本小区的规则').click();
+  await page.getByText('本小区存下的规则').waitFor();
+  const { changes } = await fee.chair.ok<Schema<'EstateRules'>>('GET', `/api/v1/communities/${fee.community}/rules`);
+  expect(changes.map(({ key }) => key)).toEqual(['roll_publish_days']);
+  await page.getByRole('link', { name: '返回表决事项' }).click();
+  await page.getByRole('link', { name: '没有问题，去看下一步' }).click();
+  await button(page, /公布业主名册/).click();
+  await confirmWarnings(page);
+  await page.getByRole('dialog').locator('.button.main').click();
+  await fee.comesTo('roll_published');
+  expect(complaints).toEqual([]);
+  await close();
+});
+
+it('with both open, chair, canvasser and owner each see which is which', async () => {
+  const [first, second] = [votingOf(renewal), votingOf(fee)];
+  await fee.waitFor('roll');
+  for (const stage of [renewal, fee]) await stage.announce();
+  for (const voting of [first, second]) await voting.prepare();
+  await second.opens();
+  await renewal.comesTo('open');
+  await election.chair.signIn();
+
+  const desk = await sitDown(browser, program, election.chair);
+  await desk.page.getByRole('heading', { name: /湖光示范小区 · .*调整物业费/ }).waitFor();
+  await button(desk.page, /切换表决.*续聘物业公司/).click();
+  await shoot(desk.page, 'desk-two-polls');
+  await button(desk.page, /调整物业费/).click();
+  await desk.page.getByRole('heading', { name: /湖光示范小区 · .*续聘物业公司/ }).waitFor();
+  await desk.close();
+
+  const doors = await takePhone(browser, program, election.chair);
+  await doors.page.getByText(/调整物业费/).waitFor();
+  await enterStair(doors.page, '3栋 2单元');
+  await doors.page.locator('.panel', { hasText: '续聘物业公司' }).waitFor();
+  await shoot(doors.page, 'doors-two-polls');
+  await doors.close();
+
+  const owner = await openSlip(browser, first.slip(1));
+  await owner.page.getByText(/续聘物业公司/).waitFor();
+  await recogniseByDigits(owner, lastFour(1));
+  await chooseAll(owner);
+  await castIt(owner);
+  const others = owner.page.locator('section', { hasText: '本小区还有别的表决' });
+  await others.scrollIntoViewIfNeeded();
+  await shoot(owner.page, 'vote-two-polls');
+  await others.getByRole('link').click();
+  await owner.page.getByRole('heading', { name: /调整物业费/ }).waitFor();
+  await expect.poll(() => others.getByRole('link').allInnerTexts()).toEqual([(await readPoll(renewal)).title]);
+  await shoot(owner.page, 'public-two-polls');
+  await owner.context.close();
+});
