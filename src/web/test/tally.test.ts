@@ -23,6 +23,12 @@ it('reads areas exactly, from any keyboard', () => {
   ]);
 });
 
+it('takes one answer to a choice, also the eleventh', () => {
+  const offers = Array.from({ length: 9 }, () => ({ name: '', cells: [] }));
+  const choice: Item = { type: 'choice', title: '', text: '', subject: 'other_major', majority: 'ordinary', columns: [], offers };
+  expect(['9', '11', '12', '1.2', '0'].map((text) => readMarks(choice, text))).toEqual([[[8]], [[10]], 'unreadable', 'too_many', 'blank']);
+});
+
 it('reads marks, and guesses nothing', () => {
   expect(['12', '1.2', '123', '11', '6', '', '0', '-'].map((text) => readMarks(committee(5), text))).toEqual([
     [[0, 1]],

@@ -5,6 +5,7 @@ import type { Committee, Decided } from '../src/public/result/shape.ts';
 import { outcomeOf, tagOf, verdictOf, type Outcome } from '../src/public/result/verdict.ts';
 
 const matter = (verdict: string): Outcome => ({ type: 'matter', verdict });
+const choice = (verdict: string, chosen?: string): Outcome => ({ type: 'choice', verdict, chosen });
 const election = (verdict: string, elected: number): Outcome => ({ type: 'committee', verdict, seats: 7, elected });
 
 describe('the verdict', () => {
@@ -15,6 +16,10 @@ describe('the verdict', () => {
     [[election('tied', 6)], 'warn', '表决有效：6 人当选', '有 1 席得票相同'],
     [[election('tied', 0)], 'warn', '表决有效：候选人得票相同', '有 7 席得票相同'],
     [[election('seats_empty', 5)], 'good', '表决有效：5 人当选', '有 2 席空缺'],
+    [[choice('carried', 'Lüyuan'), matter('carried')], 'good', '表决有效：选中Lüyuan，1 项通过', '都达到三分之二'],
+    [[choice('no_decision')], 'warn', '表决有效：没有方案被选中', '1 项未形成决定'],
+    [[choice('rejected')], 'warn', '表决有效：方案都被否决', '都达到三分之二'],
+    [[choice('too_few_took_part')], 'warn', '参与不足，没有形成有效决定', '这次没有达到'],
     [[matter('rejected')], 'warn', '表决有效：没有事项通过', '1 项未通过'],
     [[matter('carried'), matter('too_few_took_part')], 'warn', '部分事项表决有效：1 项通过', '1 项参与不足三分之二'],
   ])('of %j', (outcomes, tone, headline, detail) => {

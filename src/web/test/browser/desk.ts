@@ -41,9 +41,12 @@ export async function sitDown(browser: Browser, program: Program, person: Person
   return open(browser, program, `/desk#${screen}`, context);
 }
 
+/** A poll without an election has this entry under a shorter name. */
+const eitherName = (entry: string): string => entry.replace('事项与候选人', '(?:$&|表决事项)');
+
 /** Opens an entry of the menu, and one of its tabs. */
 export async function goTo(page: Page, entry: string, tab?: string): Promise<void> {
-  const named = (name: string): { name: RegExp } => ({ name: new RegExp(`^${name}(?: ?\\d+ ?件待办)?$`) });
+  const named = (name: string): { name: RegExp } => ({ name: new RegExp(`^${eitherName(name)}(?: ?\\d+ ?件待办)?$`) });
   const link = page.locator('.menu').getByRole('link', named(entry));
   if (!tab || (await link.getAttribute('aria-current')) === null) await link.click();
   if (tab) await page.getByRole('navigation', { name: entry, exact: true }).getByRole('link', named(tab)).click();
@@ -55,7 +58,10 @@ export async function openTab(page: Page, tab: string): Promise<void> {
   const entry = ENTRIES.find(({ tabs }) => tabs.some((path) => paths.includes(path)))?.name.zh ?? tab;
   await goTo(page, entry);
   // An entry with a single tab shows none.
-  await page.locator('.page-title').getByText(entry, { exact: true }).waitFor();
+  await page
+    .locator('.page-title')
+    .getByText(new RegExp(`^${eitherName(entry)}$`))
+    .waitFor();
   if ((await page.locator('.page-head .tabs').count()) > 0) await goTo(page, entry, tab);
 }
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** 备案: print, sign, upload, take one file to the office, and note its answer. */
 import { computed, ref } from 'vue';
-import { ask } from '../../base/asked.ts';
+import { ask, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
@@ -39,6 +39,9 @@ const asked = ask(async () => {
 const place = usePlace();
 const acts = computed(() => isInGroup(place.community.value));
 
+const listSheets = ({ items }: Schema<'Poll'>) =>
+  (Object.keys(SHEETS) as (keyof typeof SHEETS)[]).filter((sheet) => sheet !== 'members' || items.some(({ type }) => type === 'committee'));
+
 const writing = ref(false);
 const { sending, problem, send } = useForm();
 const save = (): Promise<void> => send(async () => saveBytes(await download(`/api/v1/communities/${community}/polls/${poll}/filing/bundle`), say(T.fileName)));
@@ -58,7 +61,7 @@ const save = (): Promise<void> => send(async () => saveBytes(await download(`/ap
       <p class="actions">
         <button v-if="acts" type="button" class="button" :class="{ main: !filing.minutes.host }" @click="writing = true">{{ say(T.minutes) }}</button>
         <template v-if="counted">
-          <SheetButton v-for="(name, sheet) in SHEETS" :key="sheet" v-bind="path" :sheet="sheet" :name="say(name)" />
+          <SheetButton v-for="sheet in listSheets(own)" :key="sheet" v-bind="path" :sheet="sheet" :name="say(SHEETS[sheet])" />
           <SheetButton v-for="{ sheet, name } in filing.checklist.flatMap(({ key }) => CHECKLIST_SHEETS[key] ?? [])" :key="sheet" v-bind="path" :sheet="sheet" :name="say(name)" />
         </template>
       </p>

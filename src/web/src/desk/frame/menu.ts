@@ -120,7 +120,8 @@ export function buildMenu(view: Viewpoint): MenuEntry[] {
       : undefined;
     const tabs = found.map((tab) => ({ ...tab, lit: tab.path === litTab, tasks: countTasks(view.tasks.filter(({ kind }) => PLACES[kind] === tab.path)) }));
     const first = tabs.find(({ path }) => path === opens?.tab && opens.states.includes(view.poll?.state ?? '')) ?? tabs[0];
-    return first ? [{ name, icon, group, to: first.to, lit, tasks: tabs.reduce((sum, tab) => sum + tab.tasks, 0), tabs }] : [];
+    const shown = paths.includes('nominations') && view.poll?.elects === false ? said('表决事项', 'Ballot') : name;
+    return first ? [{ name: shown, icon, group, to: first.to, lit, tasks: tabs.reduce((sum, tab) => sum + tab.tasks, 0), tabs }] : [];
   });
 }
 

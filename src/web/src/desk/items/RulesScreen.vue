@@ -30,7 +30,7 @@ const asked = ask(async () => {
     readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params: { path } })),
   ]);
-  return { version: own.version, state: own.value.state, name, rules };
+  return { version: own.version, state: own.value.state, name, rules, seats: own.value.items.find((item) => item.type === 'committee')?.seats };
 });
 const chooses = computed(() => asked.value?.state === 'draft' && rolesIn(place.community.value).includes('chair'));
 const mayChange = ({ key, basis, value }: Rule): boolean =>
@@ -38,8 +38,10 @@ const mayChange = ({ key, basis, value }: Rule): boolean =>
   (basis !== 'L' || latitudeOf({ key, value }) !== undefined) &&
   key !== 'calendar' &&
   (typeof value !== 'string' || CHOICES[key] !== undefined);
-const often = (rules: readonly Rule[]): Rule[] => OFTEN.flatMap((key) => rules.filter((own) => own.key === key));
-const rest = (rules: readonly Rule[]): Rule[] => rules.filter((own) => !OFTEN.includes(own.key));
+/** Without an election its rules are folded away with the rest. */
+const shownKeys = computed(() => OFTEN.filter((key) => asked.value?.seats !== undefined || !/^(?:candidate_|alternates|tie)/.test(key)));
+const often = (rules: readonly Rule[]): Rule[] => shownKeys.value.flatMap((key) => rules.filter((own) => own.key === key));
+const rest = (rules: readonly Rule[]): Rule[] => rules.filter((own) => !shownKeys.value.includes(own.key));
 
 const open = shallowRef<Rule>();
 const form = useForm();
@@ -89,12 +91,12 @@ const ASSUMED = computed(() => {
 
 <template>
   <h1>{{ say(T.heading) }}</h1>
-  <AskedPart v-slot="{ value: { state, name, rules } }" :asked="asked">
+  <AskedPart v-slot="{ value: { state, name, rules, seats } }" :asked="asked">
     <p>{{ say(T.place) }}<strong lang="zh-CN">{{ name }}</strong></p>
     <section class="card">
       <h2>{{ say(T.enough) }}</h2>
       <ul class="lines">
-        <li v-for="(sentence, index) in summaryOf(rules)" :key="index">{{ say(sentence) }}</li>
+        <li v-for="(sentence, index) in summaryOf(rules, seats)" :key="index">{{ say(sentence) }}</li>
         <li>{{ say(ASSUMED) }}</li>
       </ul>
       <RouterLink class="button main" :to="linkTo('items', community, poll)">{{ say(T.back) }}</RouterLink>

@@ -15,8 +15,8 @@ export const T = {
   enterSave: said('记下异议', 'Record the objection'),
   entered: said('已记下，请把编号写在异议书上，并告诉提出人', 'recorded; write the number on the form and tell the objector'),
   holds: said(
-    '对名册的异议答复完，才能开始报名；对名册和候选人的答复完，才能发布会议公告；全部答复完，结果才能生效。投票和计票不用等答复。',
-    'Those about the roll hold up the nominations; those about roll or candidates, the announcement; any of them, a final result. Voting and counting do not wait.',
+    '对公示内容的异议答复完，才能进入下一步、发布会议公告；全部答复完，结果才能生效。投票和计票不用等答复。',
+    'Those about what was published hold up the steps to the announcement; any of them, a final result. Voting and counting do not wait.',
   ),
   looks: said(
     '打开一条会看到提出人的姓名和电话，系统会记下是谁、什么时候看的。',

@@ -8,8 +8,8 @@ import TextField from '../../base/parts/TextField.vue';
 import { service } from '../../base/service.ts';
 import { NEXT } from '../road/words.ts';
 import { playVerdict } from './sound.ts';
-import { findAreaFault, readArea, readMarks, type Item, type Paper } from './tally.ts';
-import { allEntered, candidatesHint, paperNumber, T } from './words.ts';
+import { findAreaFault, listQuestions, readArea, readMarks, type Item, type Paper } from './tally.ts';
+import { allEntered, answersHint, candidatesHint, paperNumber, T } from './words.ts';
 
 const { items, areas } = defineProps<{ items: readonly Item[] /** Those of the valid papers, in 0.01 m². */; areas: readonly number[] }>();
 const expected = computed(() => areas.length);
@@ -22,7 +22,10 @@ const changed = ref<number>();
 const position = computed(() => changed.value ?? papers.value.length);
 const listed = ref(false);
 
-const hintOf = (item: Item): Said => (item.type === 'matter' ? T.threeAnswers : item.vote === 'each' ? T.eachCandidate : candidatesHint(item.seats));
+function hintOf(item: Item): Said {
+  if (item.type === 'choice') return answersHint(listQuestions(item)[0]?.names ?? []);
+  return item.type === 'matter' ? T.threeAnswers : item.vote === 'each' ? T.eachCandidate : candidatesHint(item.seats);
+}
 const fields = computed(() => [{ label: say(T.area), hint: '' }, ...items.map((item) => ({ label: item.title, hint: say(hintOf(item)) }))]);
 
 function checkArea(text: string): Said | undefined {
@@ -40,7 +43,8 @@ function findFault(field: number): Said | undefined {
   const [item, text] = [items[field - 1], typed.value[field] ?? ''];
   if (!item) return checkArea(text);
   const marks = readMarks(item, text);
-  return marks === 'too_many' ? T.tooMany : marks === 'unreadable' ? T.badMarks : undefined;
+  if (marks === 'too_many') return item.type === 'choice' ? T.onlyOne : T.tooMany;
+  return marks === 'unreadable' ? T.badMarks : undefined;
 }
 
 function focus(field: number): void {

@@ -1,4 +1,5 @@
 /** Adds up paper ballots as a teller types them, by people and by area. Areas are whole numbers of 0.01 m². */
+import { NONE_ABSTAIN } from '../../audit/record/agenda.ts';
 import type { Schema } from '../../base/asked.ts';
 
 export type Item = Schema<'PollItem'>;
@@ -14,13 +15,16 @@ type Marks = readonly (readonly number[])[] | 'blank' | 'invalid';
 /** One question of the election. A committee whose candidates are voted on singly has one for each. */
 export interface Question {
   readonly title: string;
-  /** The candidates; `undefined` where the answers are for, against and abstain. */
+  /** The numbered candidates or answers of a choice; `undefined` where the answers are for, against and abstain. */
   readonly names: readonly string[] | undefined;
 }
 
+const numbered = (names: readonly string[]): string[] => names.map((name, index) => `${index + 1} ${name}`);
+
 export function listQuestions(item: Item): Question[] {
   if (item.type === 'matter') return [{ title: item.title, names: undefined }];
-  const names = item.candidates.map(({ name }, index) => `${index + 1} ${name}`);
+  if (item.type === 'choice') return [{ title: item.title, names: numbered([...item.offers.map(({ name }) => name), ...NONE_ABSTAIN]) }];
+  const names = numbered(item.candidates.map(({ name }) => name));
   return item.vote === 'each' ? names.map((name) => ({ title: `${item.title} ${name}`, names: undefined })) : [{ title: item.title, names }];
 }
 
@@ -52,9 +56,10 @@ export function readMarks(item: Item, typed: string): Marks | 'too_many' | 'unre
   // With fewer than ten answers the digits need nothing between them.
   const chosen = (text.match(answers < 10 ? /\d/g : /\d+/g) ?? []).map((digits) => Number(digits) - 1);
   if (chosen.some((answer) => answer < 0 || answer >= answers)) return 'unreadable';
-  if (item.type === 'matter' || item.vote === 'each') return chosen.length === questions.length ? chosen.map((answer) => [answer]) : 'unreadable';
+  if (item.type === 'matter' || (item.type === 'committee' && item.vote === 'each'))
+    return chosen.length === questions.length ? chosen.map((answer) => [answer]) : 'unreadable';
   if (new Set(chosen).size < chosen.length) return 'unreadable';
-  return chosen.length > item.seats ? 'too_many' : [chosen];
+  return chosen.length > (item.type === 'choice' ? 1 : item.seats) ? 'too_many' : [chosen];
 }
 
 /** The totals of each question. Throws if a paper cannot be read: the form takes no such paper. */

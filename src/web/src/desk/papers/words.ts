@@ -130,6 +130,7 @@ export const T = {
   ),
   badMarks: said('看不懂，请照上面的说明写', 'Not understood; type it as described above'),
   tooMany: said('选的人太多。票上真是这样，这一项就无效：请写 -', 'Too many. If the paper has so many, this answer is invalid: type -'),
+  onlyOne: said('只能选一个。票上真是选了几个，这一项就无效：请写 -', 'Only one can be chosen. If the paper has several, this answer is invalid: type -'),
   badNumber: said('人数写整数，面积最多两位小数', 'People are a whole number, areas have at most two decimals'),
   add: said('录下这一张', 'Add this paper'),
   entered: said('已录的票', 'Papers entered'),
@@ -160,6 +161,7 @@ export const T = {
 
 export const paperNumber = (number: number, of: number): Said => said(`第 ${number} 张，共 ${of} 张`, `Paper ${number} of ${of}`);
 export const allEntered = (of: number): Said => said(`${of} 张都录完了。`, `All ${of} are entered.`);
+export const answersHint = (answers: readonly string[]): Said => said(answers.join('\u3000'), answers.join(', '));
 export const candidatesHint = (most: number): Said =>
   said(`打了勾的序号，用空格或小数点隔开；最多 ${most} 人`, `The numbers that are ticked, divided by spaces or points; at most ${most}`);
 

@@ -24,6 +24,8 @@ import { W } from '../words.ts';
 import { loadWork, rolesIn, usePlace } from '../work.ts';
 import CountTrustees from './CountTrustees.vue';
 import { readResult } from './result.ts';
+import RoundLink from './RoundLink.vue';
+import RunOffPart from './RunOffPart.vue';
 import TiePart from './TiePart.vue';
 import { T } from './words.ts';
 
@@ -69,6 +71,8 @@ const saveRecord = (): Promise<void> =>
       <FormProblem :problem="problem" />
       <ResultView :result="counted.result" :poll="progress.poll" :lot="counted.lot">
         <template #urgent>
+          <RoundLink :poll="progress.poll" />
+          <RunOffPart :poll="progress.poll" :result="counted.result" />
           <TiePart v-if="tied" :community="community" :poll="poll" :item="tied" :lot="counted.lot" :published="progress.road.state !== 'counted'" @changed="refresh" />
         </template>
       </ResultView>

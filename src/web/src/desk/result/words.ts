@@ -33,3 +33,21 @@ export const TIE = {
   ),
   toRevote: said('去再次表决', 'To the further vote'),
 };
+
+export const RUN_OFF = {
+  heading: said('没有选出，可以进行第二轮表决', 'No offer is chosen: there can be a run-off'),
+  among: said('进入第二轮的：', 'In the run-off: '),
+  afterPublishing: said('先公布这一轮的结果，再由组长发起。', 'The chair begins it once this result is published.'),
+  chairOnly: said('由组长发起。', 'The chair begins it.'),
+  begin: said('发起第二轮表决', 'Begin the run-off'),
+  note: said(
+    '会新建一次表决，只有领先的方案，内容不能修改。名册和会议公告要重新公示，通知单要重新发，仍要三分之二以上参加。第二轮是最后一轮。',
+    'This makes a new vote with only the leading offers, which cannot be changed. Roll and meeting are published again, there are new slips, and two thirds have to take part again. It is the last round.',
+  ),
+  begun: said('第二轮表决已经建好。', 'The run-off is there.'),
+  toBegin: said('去发起第二轮', 'To begin the run-off'),
+  exists: said('第二轮表决已经发起。', 'The run-off has been begun.'),
+  toRunOff: said('去第二轮表决', 'To the run-off'),
+  isRunOff: said('这是第二轮表决，只在第一轮领先的方案中选。', 'This is a run-off among the offers that led the first round.'),
+  toFirst: said('看第一轮的结果', 'See the result of the first round'),
+};

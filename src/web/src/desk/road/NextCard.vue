@@ -35,7 +35,8 @@ watch(
   () => progress.road.state,
   () => circumstances.again(),
 );
-const next = computed(() => findNextStep(progress, roles.value, serviceNow(), circumstances.value));
+const awaitsRunOff = computed(() => place.poll.value?.tasks.some(({ kind }) => kind === 'run_off') === true);
+const next = computed(() => findNextStep(progress, roles.value, serviceNow(), { ...circumstances.value, awaitsRunOff: awaitsRunOff.value }));
 const ways = computed(() => next.value.ways.filter((way) => 'href' in way || mayOpen(way.path, roles.value)));
 const classOf = (index: number): string => (index === 0 && next.value.step !== 'main' && !next.value.isWait ? 'button main' : 'button');
 </script>

@@ -14,6 +14,7 @@ import { serviceNow } from '../../base/service.ts';
 import StruckNote from '../../public/parts/StruckNote.vue';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
+import RoundLink from '../result/RoundLink.vue';
 import { listTasks } from '../today/tasks.ts';
 import TaskLines from '../today/TaskLines.vue';
 import { tell } from '../told.ts';
@@ -91,6 +92,7 @@ async function done(): Promise<void> {
   <AskedPart v-slot="{ value: progress }" :asked="asked">
     <h1 class="unseen" lang="zh-CN">{{ progress.poll.title }}</h1>
     <div class="card road-card"><RoadStrip :progress="progress" /></div>
+    <RoundLink :poll="progress.poll" />
     <StruckNote :struck="progress.poll.struck" />
     <FormProblem :problem="problem" />
     <div class="grid dashboard uneven">

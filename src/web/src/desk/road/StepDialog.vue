@@ -30,6 +30,7 @@ const { community, poll, version, next, road } = defineProps<{
   version: string;
   next: Schema<'NextStep'>;
   road: Schema<'PollRoad'>;
+  hasOffers?: boolean;
 }>();
 const emit = defineEmits<{ close: []; done: [] }>();
 
@@ -89,6 +90,7 @@ const take = (): Promise<void> =>
               <TimeField v-model="closes" :label="say(T.closes)" :wrong="wrong['closes']" ends />
             </div>
             <VotingDays :plan="preview.value?.plan ?? []" />
+            <p v-if="hasOffers" class="soft">{{ say(T.offersDrawn) }}</p>
           </template>
           <TextField
             v-for="name in named"

@@ -7,6 +7,7 @@ import { service } from '../../base/service.ts';
 import { deadline, moment } from '../calendar.ts';
 import { DAY } from '../local-time.ts';
 import { T as OPENING } from '../opening/words.ts';
+import { RUN_OFF } from '../result/words.ts';
 import type { Role } from '../screen.ts';
 import { subtract } from '../voting/gap.ts';
 import { closeOf, dayFrom, lastDayBefore, nameDay, withShortDays } from './dates.ts';
@@ -191,10 +192,25 @@ export interface Circumstances {
   readonly isAccepted?: boolean;
   /** Fewer than two tellers are named for this poll. */
   readonly lacksTellers?: boolean;
+  /** A choice is undecided, and the reader can begin its run-off. */
+  readonly awaitsRunOff?: boolean;
 }
 
-export function findNextStep(progress: Progress, roles: readonly Role[], now: number, { isAccepted, lacksTellers }: Circumstances = {}): NextStep {
+/** The run-off comes first while the first round only waits; else after what is due. */
+function offerRunOff(next: NextStep): NextStep {
+  const way: Way = { name: RUN_OFF.toBegin, path: 'result' };
+  if (next.isWait) return { heading: RUN_OFF.heading, lines: [RUN_OFF.note], ways: [way], step: next.step, stepName: next.stepName };
+  return { ...next, lines: [...next.lines, sentence(RUN_OFF.heading)], ways: [...next.ways, way] };
+}
+
+export function findNextStep(
+  progress: Progress,
+  roles: readonly Role[],
+  now: number,
+  { isAccepted, lacksTellers, awaitsRunOff }: Circumstances = {},
+): NextStep {
   const next = findByState(progress, roles, now, isAccepted === true);
+  if (awaitsRunOff) return offerRunOff(next);
   if (!lacksTellers) return next;
   return { ...next, lines: [...next.lines, OPENING.fewTellers], ways: [...next.ways, { name: OPENING.toTellers, path: 'staff' }] };
 }

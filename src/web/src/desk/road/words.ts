@@ -40,8 +40,8 @@ export const STEP_WORDS: Readonly<Partial<Record<StepAction, StepWords>>> = {
     name: said('发布会议公告', 'Announce the meeting'),
     publishes: said('表决的事项、规则和投票时间会公开。', 'Questions, rules and the days of the voting become public.'),
     fixes: said(
-      '发布以后不能撤回：事项、候选人和规则不能再改，谁有投票权以公示的名册为准。有错只能取消这次表决，重新开始。',
-      'This cannot be taken back: questions, candidates and rules are fixed, and the published roll says who votes. After a mistake the vote can only be cancelled and begun anew.',
+      '发布以后不能撤回：选票的内容和规则不能再改，谁有投票权以公示的名册为准。有错只能取消这次表决，重新开始。',
+      'This cannot be taken back: the ballot and the rules are fixed, and the published roll says who votes. After a mistake the vote can only be cancelled and begun anew.',
     ),
   },
   open: {
@@ -92,10 +92,11 @@ export const T = {
     '还有异议没有答复，为什么现在公布？原因会公开。',
     'Objections are not answered yet. Why publish the result now? The reason is published.',
   ),
+  offersDrawn: said('发布时抽签排定方案的顺序，可能和预览不同。', 'The order of the offers is drawn now, and may differ from the preview.'),
   beginAgain: said('用这些内容重新开始', 'Begin again with these contents'),
   beginAgainNote: said(
-    '事项、规则、联系人和报名都带过去；名册、候选人和公告要重新公示满天数。',
-    'Questions, rules, contact and nominations are taken along; roll, candidates and notice are published for their whole periods again.',
+    '已经填好的内容都带过去；公示过的，要重新公示满天数。',
+    'All that was entered is taken along; what was published is published for its whole period again.',
   ),
   begunAgain: said('新的表决已经建好，请检查。', 'The new vote is there; please check it.'),
   opens: said('投票开始', 'The voting begins'),

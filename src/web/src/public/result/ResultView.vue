@@ -12,6 +12,7 @@ import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import ProblemNote from '../../base/parts/ProblemNote.vue';
 import { certificateSays } from './certificate.ts';
+import ChoiceResult from './ChoiceResult.vue';
 import CommitteeResult from './CommitteeResult.vue';
 import FiguresTable from './FiguresTable.vue';
 import { lotHolds } from './lot.ts';
@@ -28,6 +29,7 @@ defineSlots<{ /** Below the verdict. */ urgent?(): unknown /** Below the items. 
 
 const items = computed(() => result.certified.items.map((item, index) => ({ item, number: index + 1 })));
 const elections = computed(() => items.value.flatMap(({ item, number }) => (item.type === 'committee' ? [{ item, number }] : [])));
+const choices = computed(() => items.value.flatMap(({ item, number }) => (item.type === 'choice' ? [{ item, number }] : [])));
 const matters = computed(() => items.value.flatMap(({ item, number }) => (item.type === 'matter' ? [{ item, number }] : [])));
 /** A lot gives seats here only if it comes out the same on this device. */
 const lotOf = (item: Decided): Schema<'TieLot'> | null => (lot && item.type === 'committee' && lotHolds(lot, item) ? lot : null);
@@ -50,9 +52,10 @@ const WAYS = ['electronic', 'paper', 'assisted'] as const;
     <slot name="urgent" />
     <div class="side-by-side">
       <CommitteeResult v-for="{ item, number } in elections" :key="number" :item="item" :number="number" :poll="poll" :lot="lotOf(item)" />
+      <ChoiceResult v-for="{ item, number } in choices" :key="number" :item="item" :number="number" />
       <section v-if="matters.length > 0" class="card matters">
         <header>
-          <h2>{{ say(elections.length > 0 ? W.otherMatters : W.matters) }}</h2>
+          <h2>{{ say(matters.length < items.length ? W.otherMatters : W.matters) }}</h2>
           <p>{{ say(W.markMeans) }}</p>
         </header>
         <MatterResult v-for="{ item, number } in matters" :key="number" :item="item" :number="number" />

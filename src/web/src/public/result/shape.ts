@@ -5,5 +5,6 @@ export type Result = Schema<'PollResult'>;
 export type Decided = Result['certified']['items'][number];
 export type Committee = Extract<Decided, { type: 'committee' }>;
 export type Matter = Extract<Decided, { type: 'matter' }>;
+export type Choice = Extract<Decided, { type: 'choice' }>;
 /** What is shown beside the certificate: the candidates' photos, and who was struck off. */
 export type ResultPoll = Pick<Schema<'PollStands'>, 'id' | 'items' | 'struck'>;

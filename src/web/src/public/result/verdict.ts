@@ -9,6 +9,7 @@ export type Tone = 'good' | 'warn';
 /** What the verdict needs of an item, whether it comes from the certificate or from an audit. */
 export type Outcome =
   | { readonly type: 'matter'; readonly verdict: string }
+  | { readonly type: 'choice'; readonly verdict: string; readonly chosen?: string | undefined }
   | { readonly type: 'committee'; readonly verdict: string; readonly seats: number; readonly elected: number };
 
 export interface Verdict {
@@ -39,8 +40,16 @@ const MEANINGS: Readonly<Record<string, Said>> = {
   too_few_took_part: said('参与的人数或面积不到三分之二，这一项不作数。', 'Less than two thirds took part, by people or by area, so it is not decided.'),
 };
 
+const CHOICE_MEANINGS: Readonly<Record<string, Said>> = {
+  no_decision: said(
+    '没有一个方案在人数和面积上都得到足够的同意；得票最多的也不算选中。',
+    'No offer has the majority of both people and area; to lead is not enough.',
+  ),
+  rejected: said('选“都不同意”的，人数和面积都过半。没有第二轮。', 'More than half, by people and by area, want none of the offers. There is no run-off.'),
+};
+
 /** What an outcome means whose word does not say so itself. */
-export const meaningOf = ({ verdict }: Outcome): Said | undefined => MEANINGS[verdict];
+export const meaningOf = ({ type, verdict }: Outcome): Said | undefined => (type === 'choice' ? CHOICE_MEANINGS[verdict] : undefined) ?? MEANINGS[verdict];
 
 /** The names of those who have a seat, by rank; then those whom a lot gave one. Nobody has a seat where no committee came about. */
 export function electedOf(item: Committee, lot?: Lot): string[] {
@@ -52,13 +61,22 @@ export function electedOf(item: Committee, lot?: Lot): string[] {
 export function outcomeOf(item: Decided, lot?: Lot): Outcome {
   const { verdict } = item.readings.by_rule;
   if (item.type === 'matter') return { type: 'matter', verdict };
+  if (item.type === 'choice') return { type: 'choice', verdict, chosen: item.winner?.name };
   const elected = electedOf(item, lot).length;
   return { type: 'committee', verdict: verdict === 'tied' && elected === item.seats ? 'complete' : verdict, seats: item.seats, elected };
 }
 
-export function tagOf({ verdict }: Outcome): { word: Said; tone: Tone } {
+/** Of a choice that was decided. */
+function choiceSaid(outcome: Outcome): Said | undefined {
+  if (outcome.type !== 'choice') return undefined;
+  if (outcome.chosen !== undefined) return said(`选中${outcome.chosen}`, `${outcome.chosen} is chosen`);
+  return outcome.verdict === 'rejected' ? said('方案都被否决', 'all offers rejected') : undefined;
+}
+
+export function tagOf(outcome: Outcome): { word: Said; tone: Tone } {
+  const { verdict } = outcome;
   const isGood = ['carried', 'complete', 'seats_empty'].includes(verdict);
-  return { word: VERDICTS[verdict] ?? said(verdict, verdict), tone: isGood ? 'good' : 'warn' };
+  return { word: choiceSaid(outcome) ?? VERDICTS[verdict] ?? said(verdict, verdict), tone: isGood ? 'good' : 'warn' };
 }
 
 const several = (count: number, noun: string): string => `${String(count)} ${noun}${count === 1 ? '' : 's'}`;
@@ -88,13 +106,15 @@ const QUORUM = said('参与表决的人数和面积都达到三分之二。', 'A
 
 export function verdictOf(outcomes: readonly Outcome[]): Verdict {
   const howMany = (verdict: string): number => outcomes.filter((outcome) => outcome.verdict === verdict).length;
-  const [carried, rejected, undecided, tooFew] = [howMany('carried'), howMany('rejected'), howMany('no_decision'), howMany('too_few_took_part')];
+  const matters = (verdict: string): number => outcomes.filter((outcome) => outcome.verdict === verdict && !choiceSaid(outcome)).length;
+  const [carried, rejected, undecided, tooFew] = [matters('carried'), matters('rejected'), howMany('no_decision'), howMany('too_few_took_part')];
   if (tooFew === outcomes.length) return NO_QUORUM;
 
   const elections = outcomes.map(electionSaid);
-  const done = elections.flatMap((election) => election.done ?? []);
+  const done = [...elections.flatMap((election) => election.done ?? []), ...outcomes.flatMap((outcome) => choiceSaid(outcome) ?? [])];
   if (carried > 0) done.push(said(`${String(carried)} 项通过`, `${several(carried, 'matter')} passed`));
-  const what = done.length > 0 ? join(done, '，', ', ') : said('没有事项通过', 'nothing passed');
+  const nothing = outcomes.every(({ type }) => type === 'choice') ? said('没有方案被选中', 'no offer is chosen') : said('没有事项通过', 'nothing passed');
+  const what = done.length > 0 ? join(done, '，', ', ') : nothing;
 
   const rest = elections.flatMap((election) => election.open ?? []);
   if (rejected > 0) rest.push(said(`${String(rejected)} 项未通过。`, `Rejected: ${several(rejected, 'matter')}.`));

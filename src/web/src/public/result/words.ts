@@ -28,7 +28,7 @@ export const W = {
   figuresHint: said('人数、面积和占比', 'people, area, shares'),
   peopleShare: said('人数占比', 'Share of people'),
   areaShare: said('面积占比', 'Share of area'),
-  entitled: said('全体业主', 'all owners'),
+  entitled: said('有表决权的全体业主', 'all owners entitled'),
   tookPartOfAll: said('参与表决（占全体）', 'took part (of all)'),
   blank: said('空白票', 'blank'),
   invalid: said('无效票', 'invalid'),
@@ -65,7 +65,9 @@ export const STANDINGS: Readonly<Record<Standing, Said>> = {
 };
 
 const ANSWERS: Readonly<Record<string, Said>> = { favour: W.favour, against: said('反对', 'against'), abstain: said('弃权', 'abstain') };
-export const answerName = (name: string): Said => ANSWERS[name] ?? said(name, name);
+/** The certificate names the answers of a matter in English, and those of a choice as the ballot does. */
+const LAST_ANSWERS = [said('都不同意', 'none of them'), said('弃权', 'abstain')];
+export const answerName = (name: string): Said => ANSWERS[name] ?? LAST_ANSWERS.find(({ zh }) => zh === name) ?? said(name, name);
 
 export const seatsOf = (candidates: number, seats: number): Said =>
   said(`${candidates} 选 ${seats}，人数和面积都要过半（竖线）`, `${seats} of ${candidates}; both bars have to pass the mark`);

@@ -1,0 +1,56 @@
+<script setup lang="ts">
+/** Which offer was chosen, if any: each answer with both majorities drawn, in the order of the ballot. */
+import { Check } from 'lucide';
+import { computed } from 'vue';
+import type { Said } from '../../audit/said.ts';
+import { area, people, shortPercent } from '../../base/figures.ts';
+import { langOf, say } from '../../base/lang.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
+import ShareMeter from '../../base/parts/ShareMeter.vue';
+import { describeChoice, describeOtherReading, findNeeded, listAnswers } from './choice.ts';
+import OutcomeTag from './OutcomeTag.vue';
+import type { Choice } from './shape.ts';
+import { outcomeOf } from './verdict.ts';
+import { W } from './words.ts';
+
+const { item } = defineProps<{ item: Choice; number: number }>();
+const whole = computed(() => item.readings.by_rule.took_part);
+const needed = computed(() => findNeeded(item));
+const unanswered = computed(() => whole.value.people - item.turnout.both.valid.people);
+const SIDES: readonly { side: 'people' | 'area'; words: (value: number) => Said }[] = [
+  { side: 'people', words: people },
+  { side: 'area', words: area },
+];
+</script>
+
+<template>
+  <section class="card election choice-result">
+    <header>
+      <h2>{{ number }}. <span lang="zh-CN">{{ item.title }}</span></h2>
+      <p>{{ say(needed.rule) }}</p>
+      <OutcomeTag :outcome="outcomeOf(item)" />
+    </header>
+    <p>{{ say(describeChoice(item)) }}</p>
+    <p class="ranking-head soft small">
+      <span />
+      <span>{{ say(needed.people) }}</span>
+      <span>{{ say(needed.area) }}</span>
+      <span class="standing">{{ say(W.outcome) }}</span>
+    </p>
+    <ul class="ranking">
+      <li v-for="(row, index) in listAnswers(item)" :key="index" :class="{ cut: index === item.readings.by_rule.approvals.length }">
+        <component :is="row.isChosen ? 'b' : 'span'" :lang="langOf(row.name)">{{ say(row.name) }}</component>
+        <div v-for="{ side, words } in SIDES" :key="side" class="votes" :class="{ 'by-area': side === 'area' }">
+          <ShareMeter :part="row.votes[side]" :whole="whole[side]" :needed="row.mark && whole[side] * row.mark" :pale="!row.isChosen" />
+          <span>{{ say(words(row.votes[side])) }}<br /><span class="soft">{{ shortPercent(row.votes[side], whole[side]) }}</span></span>
+        </div>
+        <div class="standing">
+          <span v-if="row.standing" :class="row.isChosen ? 'tag solid' : row.goesOn ? 'tag warn' : 'soft small'"><AppIcon v-if="row.isChosen" :icon="Check" />{{ say(row.standing) }}</span>
+        </div>
+      </li>
+    </ul>
+    <p class="soft small">
+      <template v-if="unanswered > 0">{{ say(W.unanswered) }} {{ say(people(unanswered)) }} · </template>{{ say(describeOtherReading(item)) }}
+    </p>
+  </section>
+</template>

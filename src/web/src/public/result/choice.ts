@@ -1,0 +1,83 @@
+/** The result of a choice among offers in words: what was needed, what became of each answer, and what follows. */
+import { said, type Said } from '../../audit/said.ts';
+import { area, count } from '../../base/figures.ts';
+import type { Choice } from './shape.ts';
+import { meaningOf, outcomeOf, tagOf } from './verdict.ts';
+import { answerName, areaNeeded, peopleNeeded, W } from './words.ts';
+
+const T = {
+  chosen: said('选中', 'chosen'),
+  goesOn: said('进入第二轮', 'in the run-off'),
+  fewPeople: said('人数不够', 'too few people'),
+  littleArea: said('面积不够', 'too little area'),
+  notChosen: said('未选中', 'not chosen'),
+  half: said('人数和面积都要过半（竖线）', 'both bars have to pass the mark'),
+  threeQuarters: said('人数和面积都要达到四分之三（竖线）', 'both bars have to reach the mark at three quarters'),
+};
+
+export function findNeeded({ majority, readings }: Choice): { rule: Said; people: Said; area: Said } {
+  const whole = readings.by_rule.took_part;
+  if (majority !== 'special') return { rule: T.half, people: peopleNeeded(Math.floor(whole.people / 2) + 1), area: areaNeeded(Math.floor(whole.area / 2)) };
+  const [people, least] = [count(Math.ceil((3 * whole.people) / 4)), area(Math.ceil((3 * whole.area) / 4))];
+  return {
+    rule: T.threeQuarters,
+    people: said(`人数（至少 ${people} 人）`, `People (at least ${people})`),
+    area: said(`面积（至少 ${least.zh}）`, `Area (at least ${least.en})`),
+  };
+}
+
+export interface AnswerRow {
+  readonly name: Said;
+  readonly votes: Choice['options'][number]['both'];
+  /** The share that decides; abstentions have none. */
+  readonly mark: number | undefined;
+  readonly isChosen: boolean;
+  readonly goesOn: boolean;
+  /** Of an offer. */
+  readonly standing: Said | undefined;
+}
+
+function standingOf({ majority, readings: { by_rule: reading } }: Choice, position: number): Said | undefined {
+  const approval = reading.approvals[position];
+  if (!approval || reading.verdict === 'too_few_took_part') return undefined;
+  if (reading.winner === position) return T.chosen;
+  if (reading.run_off.includes(position)) return T.goesOn;
+  const suffices = (side: 'people' | 'area'): boolean => (majority === 'special' ? approval.standing[side] !== 'below' : approval.standing[side] === 'above');
+  if (suffices('people') === suffices('area')) return T.notChosen;
+  return suffices('people') ? T.littleArea : T.fewPeople;
+}
+
+/** The offers, then 都不同意 and 弃权. */
+export function listAnswers(item: Choice): AnswerRow[] {
+  const { approvals, winner, run_off: runOff } = item.readings.by_rule;
+  // More than half reject all offers, also where an offer needs three quarters.
+  const marks = [...approvals.map(() => (item.majority === 'special' ? 3 / 4 : 1 / 2)), 1 / 2];
+  return item.options.map(({ name, both }, position) => ({
+    name: position < approvals.length ? said(name, name) : answerName(name),
+    votes: both,
+    mark: marks[position],
+    isChosen: winner === position,
+    goesOn: runOff.includes(position),
+    standing: standingOf(item, position),
+  }));
+}
+
+export function describeChoice(item: Choice): Said {
+  if (item.winner) return said(`“${item.winner.name}”得到的同意，人数和面积都够了。`, `“${item.winner.name}” has the majority of both people and area.`);
+  const meaning = meaningOf(outcomeOf(item)) ?? said('', '');
+  if (item.readings.by_rule.verdict !== 'no_decision') return meaning;
+  const then =
+    item.run_off.length > 0
+      ? said('可以在领先的方案中进行第二轮表决。', 'There can be a run-off among the leading offers.')
+      : said('没有第三轮；要再表决，须重新发起。', 'There is no third round; another vote begins anew.');
+  return said(meaning.zh + then.zh, `${meaning.en} ${then.en}`);
+}
+
+/** What the other rule for blank and invalid ballots comes to. */
+export function describeOtherReading({ readings: { by_rule: byRule, otherwise }, options }: Choice): Said {
+  const isSame = otherwise.verdict === byRule.verdict && otherwise.winner === byRule.winner;
+  const chosen = otherwise.winner === undefined ? undefined : options[otherwise.winner]?.name;
+  const { word } = tagOf({ type: 'choice', verdict: otherwise.verdict, chosen });
+  const end = isSame ? W.same : said(`${W.differs.zh}（${word.zh}），以上面的结果为准`, `${W.differs.en} (${word.en}); the result above is the one that holds`);
+  return said(W.compared.zh + end.zh, W.compared.en + end.en);
+}
