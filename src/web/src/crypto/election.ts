@@ -45,7 +45,7 @@ export const overallBranches = (question: Question): number =>
 /** Ciphertexts and branches of overall proofs in a ballot, at most: the same bound as the service's (protocol.md Part I 9). */
 const MAX_BALLOT = 16_384;
 const U32 = 0xffff_ffff;
-const UUID = /^[1-9A-HJ-NP-Za-km-z]{14,}$/;
+export const UUID = /^[1-9A-HJ-NP-Za-km-z]{14,}$/;
 
 /** An election prepared for sealing and checking ballots. */
 export class Election {

@@ -2,7 +2,7 @@
 import { STAGE_WORDS } from '../audit/archive/report.ts';
 import { compare } from '../audit/outcome/committee.ts';
 import type { Weight } from '../audit/outcome/weight.ts';
-import type { CommitteeResult, ItemResult } from '../audit/record/decide.ts';
+import type { ChoiceResult, CommitteeResult, ItemResult } from '../audit/record/decide.ts';
 import { RECORD_STAGE_WORDS } from '../audit/record/report.ts';
 import { said, type Said } from '../audit/said.ts';
 import { CAUSES } from '../base/struck.ts';
@@ -14,6 +14,10 @@ const seated = ({ readings: { byRule } }: CommitteeResult): readonly number[] =>
 
 export function outcomeOf(item: ItemResult): Outcome {
   const { verdict } = item.readings.byRule;
+  if (item.type === 'choice') {
+    const chosen = item.options[item.readings.byRule.winner ?? -1]?.name;
+    return { type: 'choice', verdict, ...(chosen !== undefined && { chosen }) };
+  }
   return item.type === 'matter' ? { type: 'matter', verdict } : { type: 'committee', verdict, seats: item.committee.seats, elected: seated(item).length };
 }
 
@@ -40,6 +44,8 @@ const STANDINGS = {
   neither: said('都未过半', 'No majority'),
   people: said('人数未过半', 'Too few people'),
   area: said('面积未过半', 'Too little area'),
+  chosen: said('选定', 'Chosen'),
+  runOff: said('可进入第二轮', 'For a run-off'),
   noSeat: said('未当选', 'Not elected'),
 };
 
@@ -54,6 +60,14 @@ function standingOf(item: CommitteeResult, position: number): Said {
   if (verdict === 'too_few_elected') return STANDINGS.noSeat;
   if (alternates.includes(position)) return STANDINGS.alternate;
   return ties.some(({ candidates }) => candidates.includes(position)) ? STANDINGS.tied : STANDINGS.noSeat;
+}
+
+/** Every answer of a choice, in the ballot's order. */
+export function listOffers({ options, readings: { byRule } }: ChoiceResult): RankedCandidate[] {
+  return options.map(({ name, both }, position) => {
+    const isElected = position === byRule.winner;
+    return { name, votes: both, isElected, standing: isElected ? STANDINGS.chosen : byRule.runOff.includes(position) ? STANDINGS.runOff : said('', '') };
+  });
 }
 
 /** Those who have a seat first, and all in the order of the rules. */

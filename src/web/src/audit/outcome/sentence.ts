@@ -1,5 +1,6 @@
 /** The result in the words of the law. The Chinese sentence is the one that is announced. */
 import { said, type Said } from '../said.ts';
+import type { ChoiceReading } from './choice.ts';
 import type { CommitteeReading } from './committee.ts';
 import { participation, type Both, type Majority, type Standing } from './law.ts';
 import type { MatterReading } from './matter.ts';
@@ -97,6 +98,33 @@ function matterInFigures(title: string, majority: Majority, favour: Weight, read
     `${title}: ${votes.en} in favour, ${standing.en} of those who took part: ${verdict.en} (Civil Code, article 278).`,
   );
 }
+
+/** What became of a choice, then the votes for each offer. `names` and `votes` are those of all answers. */
+export function choiceSentences(title: string, majority: Majority, names: readonly string[], votes: readonly Weight[], reading: ChoiceReading): Said[] {
+  const { tookPart, approvals, winner, runOff } = reading;
+  if (isNobody(tookPart)) return [nobody(title)];
+  const quote = (offer = 0): string => `“${names[offer] ?? ''}”`;
+  const against = figures(votes[approvals.length] as Weight);
+  const verdict = {
+    too_few_took_part: said('未达参与比例，未形成有效决定', 'too few took part, no effective decision'),
+    carried: said(`选定${quote(winner)}`, `${quote(winner)} is chosen`),
+    rejected: said(`${against.zh}选择“都不同意”，都过半数，各方案均未通过`, `${against.en} chose none of them, both more than half: all offers are rejected`),
+    no_decision: said('没有一个方案的人数和面积都达到所需的多数，未形成有效决定', 'no offer has the majority of both people and area, no effective decision'),
+  }[reading.verdict];
+  const leaders = runOff.map(quote);
+  const next = leaders.length > 0 ? said(`可以就${leaders.join('、')}再次表决。`, ` A run-off may be held among ${leaders.join(', ')}.`) : said('', '');
+  return [
+    said(`${title}：${verdict.zh}（民法典第二百七十八条）。${next.zh}`, `${title}: ${verdict.en} (Civil Code, article 278).${next.en}`),
+    ...approvals.map((approval, offer) => {
+      const [own, standing] = [figures(votes[offer] as Weight), both(approval.standing, OF_MAJORITY[majority])];
+      return said(`${quote(offer)}得到 ${own.zh}同意，${standing.zh}。`, `${quote(offer)}: ${own.en} in favour, ${standing.en} of those who took part.`);
+    }),
+  ];
+}
+
+/** That a part of the estate decided alone. */
+export const extentSentence = (label: string): Said =>
+  said(`表决范围：${label}。以下的“全体”指这个范围内的业主。`, `Extent of the vote: ${label}. All totals below are those of its owners.`);
 
 /** What became of the candidate at a position of the published order. */
 export function candidateSentence(name: string, favour: Weight, reading: CommitteeReading, candidate: number): Said {

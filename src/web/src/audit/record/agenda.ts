@@ -32,9 +32,15 @@ export interface ChoiceItem {
   readonly text: string;
   readonly annexes?: readonly Annex[];
   /** What the offers are compared by: price, services, term. */
-  readonly columns?: readonly string[];
+  readonly columns: readonly string[];
   /** In the published order. */
   readonly offers: readonly Offer[];
+}
+
+/** `3栋、5栋2单元`, also where the roll has only `3` and `2`. Certificates have this text, so it must never change. */
+export function labelExtent(extent: readonly Part[]): string {
+  const withWord = (name: string, word: string): string => (/[0-9A-Za-z]$/.test(name) ? name + word : name);
+  return extent.map(({ building, stair = '' }) => withWord(building, '栋') + withWord(stair, '单元')).join('、');
 }
 
 /** The answers that follow the offers, on the ballot and in every total. */

@@ -32,6 +32,7 @@ import type { Package } from './package.ts';
 import { openContainer, type NotARecord } from './reader.ts';
 import { Rebuild } from './rebuild.ts';
 import { countExposedVoters } from './exposure.ts';
+import { labelExtent } from './agenda.ts';
 import { NO_REMARKS, remarksOf } from './remarks.ts';
 import { isRecordValid, isStageAtLeast, type RecordReport, type RecordStage } from './report.ts';
 import type { MaskedRoll } from './roll.ts';
@@ -250,6 +251,8 @@ function close(work: Work, setup: Setup, history: History | undefined, sides: Si
     archives: [people.report, area.report],
     stage,
     opening,
+    extent: labelExtent(setup.package?.extent ?? []),
+    follows: setup.package?.follows,
     log: {
       leaves: history?.leafHashes.length ?? 0,
       ballots: history?.ballots.length ?? 0,

@@ -8,6 +8,7 @@ import { same, utf8 } from '../../crypto/bytes.ts';
 import type { VerifyingKey } from '../../crypto/ed25519.ts';
 import { readSorted, writeSorted, type Json } from '../../crypto/json.ts';
 import { jwsPayload } from '../../crypto/jws.ts';
+import type { ChoiceReading } from '../outcome/choice.ts';
 import type { CommitteeReading } from '../outcome/committee.ts';
 import type { Approval } from '../outcome/law.ts';
 import type { MatterReading } from '../outcome/matter.ts';
@@ -16,7 +17,7 @@ import { writeWeight } from '../outcome/weight.ts';
 import { attempt } from '../faults.ts';
 import { said, shown, type Said } from '../said.ts';
 import type { RecordCheck } from './checks.ts';
-import type { ByChannel, CommitteeResult, ItemResult } from './decide.ts';
+import type { ByChannel, ItemResult } from './decide.ts';
 
 const turnout = ({ total, valid, blank, invalid }: Turnout): Json => ({
   total: writeWeight(total),
@@ -35,20 +36,24 @@ const readings = <T>({ byRule, otherwise }: Readings<T>, write: (own: T) => Json
 });
 const approval = ({ standing, carried }: Approval): Json => ({ standing: { ...standing }, carried });
 
-const matterReading = (reading: MatterReading): Json => ({
-  took_part: writeWeight(reading.tookPart),
-  participation: { ...reading.participation },
-  approval: approval(reading.approval),
-  verdict: reading.verdict,
+const anyReading = ({ tookPart, participation, verdict }: MatterReading | ChoiceReading | CommitteeReading) => ({
+  took_part: writeWeight(tookPart),
+  participation: { ...participation },
+  verdict,
 });
-const committeeReading = ({ ties, ...reading }: CommitteeReading): Json => ({
-  took_part: writeWeight(reading.tookPart),
-  participation: { ...reading.participation },
+const matterReading = (reading: MatterReading): Json => ({ ...anyReading(reading), approval: approval(reading.approval) });
+export const choiceReading = (reading: ChoiceReading): Json => ({
+  ...anyReading(reading),
+  approvals: reading.approvals.map(approval),
+  ...(reading.winner !== undefined && { winner: reading.winner }),
+  run_off: reading.runOff,
+});
+const committeeReading = (reading: CommitteeReading): Json => ({
+  ...anyReading(reading),
   approvals: reading.approvals.map(approval),
   elected: reading.elected,
   alternates: reading.alternates,
-  ties: ties.map(({ candidates, seats, alternates }) => ({ candidates, seats, alternates })),
-  verdict: reading.verdict,
+  ties: reading.ties.map(({ candidates, seats, alternates }) => ({ candidates, seats, alternates })),
 });
 
 /** An item decided, as the certificate has it. Positions count from 0. */
@@ -60,9 +65,12 @@ export function itemJson(item: ItemResult): Json {
     options: item.options.map((option) => ({ name: option.name, ...byChannel(option, writeWeight) })),
     sentences: item.sentences.map(({ zh, en }) => ({ zh, en })),
   };
-  if (item.type === 'matter') {
-    const { subject, majority } = item;
-    return { ...common, subject, majority, readings: readings(item.readings, matterReading) };
+  const named = (position: number): Json => ({ position, name: item.options[position]?.name ?? '' });
+  if (item.type !== 'committee') {
+    const head = { ...common, subject: item.subject, majority: item.majority };
+    if (item.type === 'matter') return { ...head, readings: readings(item.readings, matterReading) };
+    const { winner, runOff } = item.readings.byRule;
+    return { ...head, readings: readings(item.readings, choiceReading), ...(winner !== undefined && { winner: named(winner) }), run_off: runOff.map(named) };
   }
   const { committee, each } = item;
   return {
@@ -72,13 +80,10 @@ export function itemJson(item: ItemResult): Json {
     alternate_places: committee.alternates,
     each,
     readings: readings(item.readings, committeeReading),
-    elected: named(item, item.readings.byRule.elected),
-    alternates: named(item, item.readings.byRule.alternates),
+    elected: item.readings.byRule.elected.map(named),
+    alternates: item.readings.byRule.alternates.map(named),
   };
 }
-
-const named = ({ options }: CommitteeResult, positions: readonly number[]): Json =>
-  positions.map((position) => ({ position, name: options[position]?.name ?? '' }));
 
 /** A difference, with the check that it concerns: a wrong outcome, or a certificate of something else. */
 export interface CertificateFault {

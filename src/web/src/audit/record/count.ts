@@ -100,7 +100,7 @@ export function checkOutcome(
   const totals = { questions: election.parameters.questions, participation, people: byPeople, area: byArea, paper: sheet.questions };
   let items: readonly ItemResult[];
   try {
-    items = decide(announced.items, totals, rules, strikes);
+    items = decide(announced, totals, rules, strikes);
   } catch (error) {
     if (error instanceof DecideFault) return fail(error.said);
     throw error;
@@ -112,6 +112,7 @@ export function checkOutcome(
     origin: opening.origin,
     files: Object.fromEntries([...work.digests].filter(([name]) => isCertified(name))),
     rules: work.digests.get(RULES) as DigestText,
+    ...(announced.extent.length > 0 && { extent: announced.extent.map((part) => ({ ...part })) }),
     roll: writeRollTotals(roll.totals),
     participation: writeParticipation(participation),
     items: own.map(itemJson),
@@ -122,7 +123,7 @@ export function checkOutcome(
   else {
     const faults = certificateFaults(bytes, opening.keys.certificate, expected.value);
     // Where nobody took part, the first release used other words.
-    const first = (): typeof expected.value => certificateOf(decide(announced.items, totals, rules, strikes, FIRST_SENTENCES));
+    const first = (): typeof expected.value => certificateOf(decide(announced, totals, rules, strikes, FIRST_SENTENCES));
     const isFirst = faults.length > 0 && certificateFaults(bytes, opening.keys.certificate, first()).length === 0;
     for (const fault of isFirst ? [] : faults) {
       work.fail(fault.check, CERTIFICATE, fault.said);

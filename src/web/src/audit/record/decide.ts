@@ -5,15 +5,17 @@
  */
 import { allowsBlank, ciphertextsOf, type Question } from '../../crypto/election.ts';
 import type { Rows } from '../election/tally.ts';
+import { decideChoice, type ChoiceReading } from '../outcome/choice.ts';
 import { decideCommittee, type Committee, type CommitteeReading } from '../outcome/committee.ts';
 import { majorityOf, type Majority, type Subject } from '../outcome/law.ts';
 import { decideMatter, optionsDiffer, type MatterReading } from '../outcome/matter.ts';
-import { committeeSentence, READING_LABELS, SENTENCES, struckSentence, type Sentences } from '../outcome/sentence.ts';
+import { choiceSentences, committeeSentence, extentSentence, READING_LABELS, SENTENCES, struckSentence, type Sentences } from '../outcome/sentence.ts';
 import { OutcomeFault, otherRule, tooLarge, withPaper, type BlankRule, type Readings, type Turnout } from '../outcome/turnout.ts';
 import { equals, minus, plus, sumOf, ZERO, type Weight } from '../outcome/weight.ts';
 import { nth, said, type Said } from '../said.ts';
+import { labelExtent, type ChoiceItem } from './agenda.ts';
 import type { Participation } from './annex.ts';
-import { committeeOf, FAVOUR_AGAINST_ABSTAIN, labelsOf, type Item } from './package.ts';
+import { committeeOf, labelsOf, listAnswers, type Item, type Package } from './package.ts';
 import type { Counted } from './paper.ts';
 import type { Rules } from './rules.ts';
 import type { Strike } from './strikes.ts';
@@ -55,7 +57,12 @@ export interface CommitteeResult extends Decided {
   readonly struck: readonly Strike[];
 }
 
-export type ItemResult = MatterResult | CommitteeResult;
+export interface ChoiceResult extends Omit<MatterResult, 'type' | 'readings'> {
+  readonly type: 'choice';
+  readonly readings: Readings<ChoiceReading>;
+}
+
+export type ItemResult = MatterResult | CommitteeResult | ChoiceResult;
 
 /** All totals of a poll. */
 export interface Totals {
@@ -84,7 +91,7 @@ class Uneven extends Error {}
 
 /** Decides all items, and says it in these words. */
 export function decide(
-  items: readonly Item[],
+  { items, extent, follows }: Package,
   totals: Totals,
   rules: Rules,
   strikes: readonly Strike[],
@@ -98,6 +105,7 @@ export function decide(
     try {
       const answers = Array.from({ length: count }, (_, index) => answersOf(item, totals, first + index));
       if (item.type === 'matter') return matter(item, answers, rules.blank, words);
+      if (item.type === 'choice') return choice(item, answers, rules.blank, follows === undefined ? rules.ranking : undefined);
       return committee(item, answers, rules, strikes.filter((own) => own.item === at), words);
     } catch (error) {
       const [zh, en] = [`第 ${nth(at)} 项：`, `items[${at}]: `];
@@ -117,7 +125,8 @@ export function decide(
   if ([totals.questions, totals.people, totals.area, totals.paper].some((all) => all.length !== next)) {
     throw new DecideFault('题目比事项多', 'there are more questions than the items have');
   }
-  return results;
+  const preface = extent.length > 0 ? [extentSentence(labelExtent(extent))] : [];
+  return results.map((result) => ({ ...result, sentences: [...preface, ...result.sentences] }));
 }
 
 /** Electronic and paper totals of one question. */
@@ -134,7 +143,7 @@ function isAsked(item: Item, { answers, min, max, ...question }: Question): bool
     const all = max >= Math.min(item.seats, item.candidates.length) && max <= item.seats;
     return sameTexts(answers, labelsOf(item)) && question.blank === true && min === 1 && all;
   }
-  return sameTexts(answers, FAVOUR_AGAINST_ABSTAIN) && question.blank !== true && min === 1 && max === 1;
+  return sameTexts(answers, listAnswers(item)) && question.blank !== true && min === 1 && max === 1;
 }
 
 const sameTexts = (a: readonly string[], b: readonly string[]): boolean =>
@@ -171,18 +180,16 @@ function optionOf(name: string, { electronic, paper }: Answers['options'][number
   return { name, electronic, paper, both };
 }
 
-/** The three answers of a question, which each channel's valid ballots must add up to. */
-function three({ options, electronic, paper }: Answers): readonly [favour: Answers['options'][number], ...rest: Answers['options'][number][]] {
-  const [favour, against, abstain, ...more] = options;
-  if (!favour || !against || !abstain || more.length > 0) throw new Misshapen();
+/** The answers of a question that takes exactly one: each channel's valid ballots must add up to them. */
+function addUp({ options, electronic, paper }: Answers): Answers['options'] {
   const sums = (channel: 'electronic' | 'paper'): Weight | undefined => sumOf(options.map((option) => option[channel]));
   if (!equals(sums('electronic'), electronic.valid) || !equals(sums('paper'), paper.valid)) throw optionsDiffer();
-  return [favour, against, abstain];
+  return options;
 }
 
 function matter({ title, subject }: Item & { type: 'matter' }, [answers]: readonly Answers[], blank: BlankRule, words: Sentences): MatterResult {
   if (!answers) throw new Misshapen();
-  const own = three(answers);
+  const own = addUp(answers);
   const options = ['favour', 'against', 'abstain'].map((name, index) => optionOf(name, own[index] as (typeof own)[number]));
   const turnout = turnoutOf(answers);
   const [favour, against, abstain] = options.map(({ both }) => both) as [Weight, Weight, Weight];
@@ -193,6 +200,20 @@ function matter({ title, subject }: Item & { type: 'matter' }, [answers]: readon
     words.matter(title, majority, favour, reading),
   ]);
   return { type: 'matter', title, subject, majority, turnout, options, readings, sentences };
+}
+
+function choice(item: ChoiceItem, [answers]: readonly Answers[], blank: BlankRule, ranking: Committee['ranking'] | undefined): ChoiceResult {
+  if (!answers) throw new Misshapen();
+  const { title, subject } = item;
+  const names = listAnswers(item);
+  const options = addUp(answers).map((own, index) => optionOf(names[index] as string, own));
+  const [turnout, majority, votes] = [turnoutOf(answers), majorityOf(subject), options.map(({ both }) => both)];
+  const readings = decideChoice(majority, { turnout: turnout.both, answers: votes }, blank, ranking);
+  const sentences = sentencesOf(readings, blank, (reading) => [
+    SENTENCES.participation(reading.tookPart, turnout.both.total),
+    ...choiceSentences(title, majority, names, votes, reading),
+  ]);
+  return { type: 'choice', title, subject, majority, turnout, options, readings, sentences };
 }
 
 function committee(
@@ -211,7 +232,7 @@ function committee(
   if (each && !answers.every((other) => same(other.paper, first.paper) && same(other.electronic, first.electronic))) {
     throw new Uneven();
   }
-  const votes = each ? answers.map((own) => three(own)[0]) : first.options;
+  const votes = each ? answers.map((own) => addUp(own)[0] as Answers['options'][number]) : first.options;
   const names = labelsOf(item);
   if (votes.length !== names.length) throw new Misshapen();
   const options = votes.map((own, index) => optionOf(names[index] as string, own));

@@ -11,9 +11,11 @@ import { SUBJECTS, type Subject } from '../outcome/law.ts';
 import { saidOf } from '../faults.ts';
 import { digestText, oneOf, readCanonical, U16, U32, type DigestText } from '../json.ts';
 import { nth, said, type Said } from '../said.ts';
+import { checkChoice, checkCost, checkPoll, checkVersion, readAnnexes, readCost, readExtent, readOffer, readTexts, type Cost } from './additions.ts';
+import { NONE_ABSTAIN, type Annex, type ChoiceItem, type Part } from './agenda.ts';
 import type { Opening } from './opening.ts';
+import { checkCount, checkDistinct, checkLine, checkNew, checkText, NAME, PackageFault, TITLE } from './package-fault.ts';
 import { mostAlternates, type Rules } from './rules.ts';
-import { lineFault, textFault } from './text.ts';
 
 export interface Candidate {
   readonly name: string;
@@ -34,13 +36,13 @@ export interface CommitteeItem {
 }
 
 /** 同意, 反对, 弃权. */
-export interface MatterItem {
+export interface MatterItem extends Cost {
   readonly type: 'matter';
   readonly subject: Subject;
   readonly title: string;
 }
 
-export type Item = CommitteeItem | MatterItem;
+export type Item = CommitteeItem | MatterItem | ChoiceItem;
 
 export interface Package {
   readonly community: string;
@@ -51,6 +53,11 @@ export interface Package {
   readonly items: readonly Item[];
   readonly rules: DigestText;
   readonly roll: DigestText;
+  /** The parts of the estate whose owners decide alone; empty for all of it. */
+  readonly extent: readonly Part[];
+  readonly annexes: readonly Annex[];
+  /** The uuid of the poll whose run-off this is. */
+  readonly follows: string | undefined;
   /** SHA-256 of `package.json`. */
   readonly digest: DigestText;
 }
@@ -60,18 +67,8 @@ const MAX_BYTES = 4 * 2 ** 20;
 const MAX_ITEMS = 50;
 const MAX_CANDIDATES = 500;
 const MAX_BALLOT = 16_384;
-/** Characters of a title, a name, a candidate's text, an item's full text. */
-const [TITLE, NAME, STATEMENT, TEXT] = [200, 60, 5_000, 200_000];
-
-/** A value that is not allowed, and where. */
-class PackageFault extends Error {
-  readonly said: Said;
-
-  constructor(path: string, zh: string, en: string) {
-    super(en);
-    this.said = said(`${path}：${zh}`, `${path}: ${en}`);
-  }
-}
+/** Characters of a candidate's text and of an item's full text. */
+const [STATEMENT, TEXT] = [5_000, 200_000];
 
 /** Reads the exact bytes of a `package.json`: canonical, and sound in itself; or tells the first fault. */
 export function readPackage(bytes: Uint8Array): { readonly value: Package } | { readonly fault: Said } {
@@ -99,7 +96,7 @@ interface Content extends Omit<Package, 'digest'> {
 }
 
 function whole(reader: Reader): Content {
-  const fields = reader.fields(['version', 'community', 'title', 'text', 'items', 'rules', 'roll']);
+  const fields = reader.fields(['version', 'community', 'title', 'text', 'items', 'rules', 'roll'], ['extent', 'annexes', 'follows']);
   const full = fields.items.list(fullItem);
   return {
     version: fields.version.count(U32),
@@ -110,14 +107,22 @@ function whole(reader: Reader): Content {
     full,
     rules: digestText(fields.rules),
     roll: digestText(fields.roll),
+    extent: readExtent(fields.extent),
+    annexes: readAnnexes(fields.annexes),
+    follows: fields.follows?.text(),
   };
 }
 
 function fullItem(reader: Reader): FullItem {
-  const type = oneOf('committee', 'matter')(reader.field('type'));
+  const type = oneOf('committee', 'matter', 'choice')(reader.field('type'));
   if (type === 'matter') {
-    const { subject, title, text } = reader.fields(['type', 'subject', 'title', 'text']);
-    return { item: { type, subject: oneOf(...SUBJECTS)(subject), title: title.text() }, text: text.text(), printed: [] };
+    const { subject, title, text, ...cost } = reader.fields(['type', 'subject', 'title', 'text'], ['amount', 'annexes']);
+    return { item: { type, subject: oneOf(...SUBJECTS)(subject), title: title.text(), ...readCost(cost) }, text: text.text(), printed: [] };
+  }
+  if (type === 'choice') {
+    const { subject, title, text, columns, offers, annexes } = reader.fields(['type', 'subject', 'title', 'text', 'columns', 'offers'], ['annexes']);
+    const head = { type, subject: oneOf(...SUBJECTS)(subject), title: title.text(), text: text.text() };
+    return { item: { ...head, annexes: readAnnexes(annexes), columns: readTexts(columns), offers: offers.list(readOffer) }, text: head.text, printed: [] };
   }
   const fields = reader.fields(['type', 'title', 'text', 'scope', 'seats', 'alternates', 'vote', 'candidates']);
   const candidates = fields.candidates.list(candidate);
@@ -158,27 +163,19 @@ function candidate(reader: Reader): { readonly candidate: Candidate; readonly pr
 
 function checkAlone(content: Content): void {
   const { version, community, title, text, full } = content;
-  if (version !== 1) throw new PackageFault('version', `不认识版本 ${version}，只有 1`, `version ${version} is not known, only 1`);
+  checkVersion(version, content);
   checkLine('community', community, NAME);
   checkLine('title', title, TITLE);
   checkText('text', text, TEXT);
   checkCount('items', full.length, MAX_ITEMS);
-  const titles: string[] = [];
+  const titles = full.map(({ item }) => item.title);
   full.forEach(({ item, text: body, printed }, index) => {
     const path = `items[${index}]`;
     checkLine(`${path}.title`, item.title, TITLE);
     checkText(`${path}.text`, body, TEXT);
-    checkNew(`${path}.title`, titles, item.title);
-    if (item.type === 'matter') {
-      if (item.subject === 'committee') {
-        throw new PackageFault(
-          `${path}.subject`,
-          '选举业主委员会不能写成一般事项',
-          'a matter cannot be the election of a committee',
-        );
-      }
-      return;
-    }
+    checkNew(`${path}.title`, titles, index);
+    if (item.type === 'matter') return checkCost(path, item);
+    if (item.type === 'choice') return checkChoice(path, item);
     if (item.seats === 0) throw new PackageFault(`${path}.seats`, '没有席位', 'no seats');
     checkCount(`${path}.candidates`, item.candidates.length, MAX_CANDIDATES);
     printed.forEach((fields, number) => {
@@ -188,34 +185,12 @@ function checkAlone(content: Content): void {
         else checkText(at, value, STATEMENT);
       }
     });
-    const labels: string[] = [];
     // Same name and same building: the ballot could not tell them apart.
-    labelsOf(item).forEach((label, number) => checkNew(`${path}.candidates[${number}].name`, labels, label));
+    checkDistinct(`${path}.candidates[].name`, labelsOf(item));
   });
+  checkPoll(content);
   const size = questionsOf(content.items).reduce((sum, q) => sum + ciphertextsOf(q) + overallBranches(q), 0);
   if (size > MAX_BALLOT) throw new PackageFault('items', '选票太大，投不了', 'a ballot of this size cannot be cast');
-}
-
-function checkLine(path: string, value: string, most: number): void {
-  const fault = lineFault(value, most);
-  if (fault) throw new PackageFault(path, fault.zh, fault.en);
-}
-
-function checkText(path: string, value: string, most: number): void {
-  const fault = textFault(value, most);
-  if (fault) throw new PackageFault(path, fault.zh, fault.en);
-}
-
-function checkCount(path: string, count: number, most: number): void {
-  if (count >= 1 && count <= most) return;
-  throw new PackageFault(path, `有 ${count} 个，应是 1 到 ${most} 个`, `${count} entries, 1 to ${most} are allowed`);
-}
-
-/** Adds a text that must be new: the totals of one could be mistaken for another's. */
-function checkNew(path: string, known: string[], text: string): void {
-  const first = known.indexOf(text);
-  if (first >= 0) throw new PackageFault(path, `与第 ${nth(first)} 个相同`, `the same as entry ${first}`);
-  known.push(text);
 }
 
 /** What the ballot calls each candidate: the name, and where two have the same name the building as well. */
@@ -225,15 +200,19 @@ export function labelsOf({ candidates }: CommitteeItem): string[] {
 }
 
 /** The answers of a matter, in their order on the ballot and in every total. */
-export const FAVOUR_AGAINST_ABSTAIN: readonly string[] = ['同意', '反对', '弃权'];
+const FAVOUR_AGAINST_ABSTAIN: readonly string[] = ['同意', '反对', '弃权'];
+
+/** The answers of an item that takes exactly one. */
+export const listAnswers = (item: Item): readonly string[] =>
+  item.type === 'choice' ? [...item.offers.map(({ name }) => name), ...NONE_ABSTAIN] : FAVOUR_AGAINST_ABSTAIN;
 
 /** The questions that the ballot asks (protocol.md Part I section 3). */
 export function questionsOf(items: readonly Item[]): Question[] {
-  const threeWay = (question: string): Question => ({ answers: FAVOUR_AGAINST_ABSTAIN, min: 1, max: 1, question });
   return items.flatMap((item) => {
-    if (item.type === 'matter') return [threeWay(item.title)];
+    const takeOne = (question: string): Question => ({ answers: listAnswers(item), min: 1, max: 1, question });
+    if (item.type !== 'committee') return [takeOne(item.title)];
     const labels = labelsOf(item);
-    if (item.vote === 'each') return labels.map((label) => threeWay(`${item.title}：${label}`));
+    if (item.vote === 'each') return labels.map((label) => takeOne(`${item.title}：${label}`));
     // Blank is the only way to be empty; never more choices than candidates, else a ballot could not be proved.
     return [{ answers: labels, blank: true, min: 1, max: Math.min(item.seats, labels.length), question: item.title }];
   });
@@ -278,7 +257,7 @@ export function packageFaults(own: Package, opening: Opening, rules: Rules, rule
 function ruleFault({ rules: named, items }: Package, rules: Rules, rulesDigest: DigestText): Said | undefined {
   if (named !== rulesDigest) return said('rules：不是约定的规则', 'rules: not the digest of the rule set');
   for (const [index, item] of items.entries()) {
-    if (item.type === 'matter') continue;
+    if (item.type !== 'committee') continue;
     const { seats, alternates, scope, vote } = item;
     const fault = (field: string, zh: string, en: string): Said =>
       said(`items[${index}].${field}：${zh}`, `items[${index}].${field}: ${en}`);

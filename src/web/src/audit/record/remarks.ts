@@ -4,8 +4,8 @@
  */
 import type { PointText } from '../../crypto/group.ts';
 import type { CredentialList } from '../election/credentials.ts';
-import { followedCommittee, followedMatter } from '../outcome/following.ts';
-import { committeeSentence, matterSentence, participationSentence, SILENT_LABEL } from '../outcome/sentence.ts';
+import { followedChoice, followedCommittee, followedMatter } from '../outcome/following.ts';
+import { choiceSentences, committeeSentence, matterSentence, participationSentence, SILENT_LABEL } from '../outcome/sentence.ts';
 import { OutcomeFault, type BlankRule, type Turnout } from '../outcome/turnout.ts';
 import { equals, lessOf, plus, sumOf, ZERO, type Weight } from '../outcome/weight.ts';
 import { said, type Said } from '../said.ts';
@@ -205,6 +205,12 @@ function followed(item: ItemResult, silent: Weight, blank: BlankRule): Said[] {
       committeeSentence(item.committee.seats, reading),
       ...item.options.map(({ name }, at) => sentenceOf(name, favour[at] as Weight, reading, at, item.struck)),
     ].map(label);
+  }
+  if (item.type === 'choice') {
+    const own = followedChoice(item.majority, { turnout, answers: votes }, blank, silent);
+    if (!own) return [];
+    const names = item.options.map(({ name }) => name);
+    return [participationSentence(own.reading.tookPart, turnout.total), ...choiceSentences(item.title, item.majority, names, own.favour, own.reading)].map(label);
   }
   const [favour, against, abstain] = votes as [Weight, Weight, Weight];
   const own = followedMatter(item.majority, { turnout, favour, against, abstain }, blank, silent);

@@ -48,6 +48,10 @@ export interface RecordReport {
   readonly archives: readonly [ArchiveReport, ArchiveReport];
   readonly stage: RecordStage;
   readonly opening: Opening | undefined;
+  /** The parts of the estate that decided alone, by name; empty for all of it. */
+  readonly extent: string;
+  /** The uuid of the poll whose run-off this is. */
+  readonly follows: string | undefined;
   /** Leaves of the log, and how many of them are ballots, ballots that count, and paper. */
   readonly log: { readonly leaves: number; readonly ballots: number; readonly counting: number; readonly papers: number };
   /** The decisions by which ballots were taken out, in the order of the log. */

@@ -2,6 +2,7 @@
 import type { Json, Reader } from '../../crypto/json.ts';
 import { oneOf, readCanonical, U32, wholeNumber } from '../json.ts';
 import { readWeight, writeWeight, type Weight } from '../outcome/weight.ts';
+import type { Part } from './agenda.ts';
 
 /** Totals under both readings of the parking rule, and which one is frozen (指导规则 25). */
 export interface RollTotals {
@@ -23,6 +24,7 @@ export const writeRollTotals = (totals: RollTotals): Json => ({
 export interface Unit {
   /** 楼栋, 单元, 房号, as one text that no other unit has. */
   readonly address: string;
+  readonly part: Part;
   readonly use: 'residential' | 'shop' | 'parking' | 'storage';
   /** In 0.01 m². */
   readonly area: number;
@@ -55,6 +57,7 @@ function unit(reader: Reader): Unit {
   const { building, stair, room } = address.fields(['building', 'stair', 'room']);
   return {
     address: JSON.stringify([building.text(), stair.text(), room.text()]),
+    part: { building: building.text(), stair: stair.text() },
     use: use(purpose),
     area: wholeNumber(area),
     counts: counts.bool(),

@@ -7,12 +7,13 @@ import { attempt } from '../faults.ts';
 import type { DigestText } from '../json.ts';
 import { equals, isWithin, plus, ZERO, type Weight } from '../outcome/weight.ts';
 import { nth, said, type Said } from '../said.ts';
+import { covers } from './agenda.ts';
 import type { Setup, Sides, Work } from './audit.ts';
 import { AREA, OPENING, PACKAGE, PEOPLE, ROLL, RULES } from './files.ts';
 import { cosignerKeys, extensionFault, logKey, openingFaults, readOpening } from './opening.ts';
 import { hasElection, householdsFault, packageFaults, readPackage } from './package.ts';
 import { frozenTotals, householdsOf, readRoll, type MaskedRoll, type Unit } from './roll.ts';
-import { readRules, type Rules } from './rules.ts';
+import { readRules } from './rules.ts';
 
 /** Reads the four files; each by itself. */
 export function readSetup(work: Work): Setup {
@@ -29,7 +30,7 @@ export function checkOpening(work: Work, setup: Setup, [{ facts: people }, { fac
   checkThreshold(work, PEOPLE, people);
   checkThreshold(work, AREA, area);
   const { opening, rules, roll } = setup;
-  if (roll) checkRoll(work, roll, rules);
+  if (roll) checkRoll(work, roll, setup);
   const { election } = people;
   if (!opening || !election) return;
   if (setup.package && rules) {
@@ -115,8 +116,8 @@ function checkThreshold(work: Work, file: string, { trustees }: Audited['facts']
   });
 }
 
-/** The masked roll by itself and by the rule set. */
-function checkRoll(work: Work, { totals, voters }: MaskedRoll, rules: Rules | undefined): void {
+/** The masked roll by itself, by the rule set and by the extent. */
+function checkRoll(work: Work, { totals, voters }: MaskedRoll, { rules, package: announced }: Setup): void {
   work.trays.examine('roll', voters.length);
   const addresses = new Set<string>();
   let [sum, listed, homes]: (Weight | undefined)[] = [ZERO, ZERO, ZERO];
@@ -142,6 +143,11 @@ function checkRoll(work: Work, { totals, voters }: MaskedRoll, rules: Rules | un
       return known;
     });
     if (twice.length > 0) fail('有一套房屋在名册上已经出现过', 'a unit that stands in the roll already');
+    const outside = units.findIndex(({ part }) => !covers(announced?.extent ?? [], part));
+    if (outside >= 0) {
+      const en = `voters[${at}].units[${outside}]: a unit outside the announced extent`;
+      work.fail('roll', ROLL, said(`名册第 ${nth(at)} 位：有一套房屋不在公告的表决范围内`, en));
+    }
     const all = (own: readonly Unit[]): Weight => ({ people: areaOf(own) > 0n ? 1n : 0n, area: areaOf(own) });
     sum = sum && plus(sum, { people: 1n, area: BigInt(area) });
     listed = listed && plus(listed, all(units));

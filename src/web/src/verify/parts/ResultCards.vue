@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The result as the audit recomputed it: each candidate and each matter once. */
+/** The result as the audit recomputed it: each candidate, each offer and each matter once. */
 import { Check } from 'lucide';
 import { computed } from 'vue';
 import type { ItemResult } from '../../audit/record/decide.ts';
@@ -7,12 +7,22 @@ import { said, type Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { meaningOf, tagOf } from '../../public/result/verdict.ts';
-import { outcomeOf, rankCandidates } from '../outcome.ts';
+import { listOffers, outcomeOf, rankCandidates } from '../outcome.ts';
 import { W } from '../words.ts';
 import MajorityBars from './MajorityBars.vue';
 
 const { items } = defineProps<{ items: readonly ItemResult[] }>();
-const elections = computed(() => items.flatMap((item, index) => (item.type === 'committee' ? [{ item, number: index + 1 }] : [])));
+const contests = computed(() =>
+  items.flatMap((item, index) => {
+    if (item.type === 'matter') return [];
+    const isSpecial = item.type === 'choice' && item.majority === 'special';
+    const own =
+      item.type === 'choice'
+        ? { rows: listOffers(item), hint: offersSaid(isSpecial), tag: tagOf(outcomeOf(item)) }
+        : { rows: rankCandidates(item), hint: seatsSaid(item.committee.seats), tag: undefined };
+    return [{ item, number: index + 1, needed: isSpecial ? 3 / 4 : 1 / 2, ...own }];
+  }),
+);
 const matters = computed(() =>
   items.flatMap((item, index) =>
     item.type === 'matter' ? [{ item, number: index + 1, tag: tagOf(outcomeOf(item)), meaning: meaningOf(outcomeOf(item)) }] : [],
@@ -20,19 +30,26 @@ const matters = computed(() =>
 );
 const seatsSaid = (seats: number): Said =>
   said(`应选 ${seats} 人，人数和面积都要过半（竖线）`, `${seats} seats; more than half is needed by people and by area (the mark)`);
+const offersSaid = (isSpecial: boolean): Said =>
+  isSpecial
+    ? said('人数和面积都要达到四分之三（竖线）', 'Three quarters are needed by people and by area (the mark)')
+    : said('人数和面积都要过半（竖线）', 'More than half is needed by people and by area (the mark)');
 </script>
 
 <template>
   <section class="results" aria-labelledby="result">
     <h2 id="result" class="unseen">{{ say(W.result) }}</h2>
-    <div v-for="{ item, number } in elections" :key="number" class="card">
-      <h3>{{ number }}. <span lang="zh-CN">{{ item.title }}</span></h3>
-      <p class="hint">{{ say(seatsSaid(item.committee.seats)) }}</p>
+    <div v-for="{ item, number, needed, rows, hint, tag } in contests" :key="number" class="card">
+      <div class="row">
+        <h3 class="grow">{{ number }}. <span lang="zh-CN">{{ item.title }}</span></h3>
+        <span v-if="tag" class="tag" :class="tag.tone">{{ say(tag.word) }}</span>
+      </div>
+      <p class="hint">{{ say(hint) }}</p>
       <ol class="candidates">
-        <li v-for="({ name, votes, isElected, standing }, rank) in rankCandidates(item)" :key="rank">
+        <li v-for="({ name, votes, isElected, standing }, rank) in rows" :key="rank">
           <b lang="zh-CN">{{ name }}</b>
           <span :class="isElected ? 'tag solid' : 'soft small'"><AppIcon v-if="isElected" :icon="Check" />{{ say(standing) }}</span>
-          <MajorityBars :part="votes" :whole="item.readings.byRule.tookPart" :needed="1 / 2" :pale="!isElected" />
+          <MajorityBars :part="votes" :whole="item.readings.byRule.tookPart" :needed="needed" :pale="!isElected" />
         </li>
       </ol>
     </div>

@@ -14,10 +14,12 @@ const { opened } = defineProps<{ opened: Audited; holds: boolean; verdict: Said;
 const title = computed(() => (opened.kind === 'record' ? opened.report.archives[0] : opened.report).election?.parameters.name);
 const summary = computed(() => summarize(opened));
 const turnout = computed(() => (opened.kind === 'record' ? opened.report.participation : undefined));
+const extent = computed(() => (opened.kind === 'record' ? opened.report.extent : ''));
 
 // The verdict is read aloud, and the keyboard goes on from there.
 const card = useTemplateRef<HTMLElement>('card');
 onMounted(() => card.value?.focus({ preventScroll: true }));
+const extentSaid = (label: string): Said => said(`表决范围：${label}，只算这里的业主。`, `Only the owners of ${label} decide.`);
 const COMMA = said('、', ', ');
 </script>
 
@@ -28,6 +30,7 @@ const COMMA = said('、', ', ');
     <h2>{{ say(verdict) }}</h2>
     <template v-if="holds">
       <p><b>{{ say(summary[0]) }}</b></p>
+      <p v-if="extent">{{ say(extentSaid(extent)) }}</p>
       <p v-if="summary[1]" class="hint">{{ say(summary[1]) }}</p>
       <MajorityBars v-if="turnout" :label="W.tookPart" :part="turnout.tookPart" :whole="turnout.entitled" :needed="2 / 3" />
     </template>
