@@ -1,10 +1,9 @@
 /** Whatever is said, is said in Chinese too. */
 import { expect, it } from 'vitest';
-import { ARCHIVE_CHECKS } from '../src/audit/archive/checks.ts';
 import { chinese } from '../src/audit/faults.ts';
 import { ARCHIVE_LIMITS, RECORD_LIMITS } from '../src/audit/limits.ts';
-import { RECORD_CHECKS } from '../src/audit/record/checks.ts';
 import { shown } from '../src/audit/said.ts';
+import { ARCHIVE_CHECKS, RECORD_CHECKS } from '../src/verify/check-words.ts';
 
 it('every check has a name and a meaning of its own in both languages', () => {
   for (const checks of [ARCHIVE_CHECKS, RECORD_CHECKS]) {

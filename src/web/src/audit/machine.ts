@@ -1,11 +1,10 @@
 /**
  * Reports for machines, field by field those of `yepiao verify --json` (formats `yepiao/verify/v1` and `yepiao/verify-record/v1`;
- * `yepiao verify --help` describes them): whoever has both programs can compare what they say.
+ * `yepiao verify --help` describes them): whoever has both programs can compare what they say. The page adds `not_proven`, whose words it has anyway.
  */
 import type { ArchiveReport } from './archive/report.ts';
 import { isValid } from './archive/report.ts';
 import { ciphertextsOf } from '../crypto/election.ts';
-import { ARCHIVE_LIMITS, RECORD_LIMITS, type Limit } from './limits.ts';
 import { writeWeight } from './outcome/weight.ts';
 import { writeParticipation } from './record/annex.ts';
 import { itemJson } from './record/certificate.ts';
@@ -16,8 +15,6 @@ import type { ArchiveFinding, Ran } from './report.ts';
 /** Numbers above 2^53 − 1 are texts of decimal digits: many readers would round them. */
 export const number = (value: bigint): number | string =>
   value <= Number.MAX_SAFE_INTEGER ? Number(value) : value.toString();
-
-export const notProven = (limits: readonly Limit[]): object[] => limits.map(({ code, what }) => ({ code, text: what.en }));
 
 /** The checks of an archive. */
 export const archiveChecks = (checks: readonly Ran<string, ArchiveFinding>[]): object[] =>
@@ -54,7 +51,6 @@ export function archiveObject(file: string, report: ArchiveReport): object {
     totals: totals(report),
     checks: archiveChecks(report.checks),
     against: null,
-    not_proven: notProven(ARCHIVE_LIMITS),
   };
 }
 
@@ -115,7 +111,6 @@ export function recordObject(file: string, report: RecordReport): object {
     against: null,
     checkpoint: null,
     receipt: null,
-    not_proven: notProven(RECORD_LIMITS),
   };
 }
 

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** Checks with what each means and what was found. */
-import type { Words } from '../../audit/archive/checks.ts';
 import { isWrong, type Ran } from '../../audit/report.ts';
 import { said, type Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
+import type { Words } from '../check-words.ts';
 import type { CheckGroup, Finding } from '../checks.ts';
 import { DEMAND, SIGNS, STATUS, W } from '../words.ts';
 

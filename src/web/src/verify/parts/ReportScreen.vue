@@ -2,6 +2,7 @@
 /** What an audit found: the verdict, whatever failed, the reader's own ballot and the result. The rest is folded. */
 import { Eye, ListChecks, TriangleAlert } from 'lucide';
 import { computed } from 'vue';
+import { ARCHIVE_LIMITS, RECORD_LIMITS } from '../../audit/limits.ts';
 import { said, type Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
@@ -42,7 +43,10 @@ const passed = computed(() => {
   const count = checks.value.others.flatMap((group) => group.checks).filter(({ status }) => status === 'passed').length;
   return said(`${count} 项通过`, `${count} passed`);
 });
-const save = (): void => saveBytes(new Blob([opened.machine], { type: 'application/json' }), `${file}.verify.json`);
+function save(): void {
+  const limits = (opened.kind === 'record' ? RECORD_LIMITS : ARCHIVE_LIMITS).map(({ code, what }) => ({ code, text: what.en }));
+  saveBytes(new Blob([JSON.stringify({ ...opened.machine, not_proven: limits })], { type: 'application/json' }), `${file}.verify.json`);
+}
 </script>
 
 <template>

@@ -76,13 +76,13 @@ export class Auditor {
       this.reply({ kind: 'progress', bytes, total, ballots });
     if (isArchive) {
       const report = await auditArchive(inputOf(source), this.checker, progress);
-      const machine = JSON.stringify(archiveObject(name, report));
+      const machine = archiveObject(name, report);
       return { kind: 'archive', report, valid: isValid(report), conclusion: conclusion(report), machine };
     }
     const report = await auditRecord(source, this.checker, progress);
     if (typeof report === 'string') return { kind: 'neither', why: report === 'no-zip' ? 'foreign' : report };
     [this.record, this.election] = [report, report.election];
-    const machine = JSON.stringify(recordObject(name, report));
+    const machine = recordObject(name, report);
     return { kind: 'record', name, report: viewOf(report), valid: isRecordValid(report), conclusion: recordConclusion(report), machine };
   }
 }

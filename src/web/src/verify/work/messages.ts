@@ -44,8 +44,8 @@ export type RecordView = Omit<RecordReport, 'opening' | 'digests' | 'leafHashes'
 
 /** A file that was audited. `machine`: the report for machines. */
 export type Opened =
-  | { readonly kind: 'record'; readonly name: string; readonly report: RecordView; readonly valid: boolean; readonly conclusion: Said; readonly machine: string }
-  | { readonly kind: 'archive'; readonly report: ArchiveReport; readonly valid: boolean; readonly conclusion: Said; readonly machine: string }
+  | { readonly kind: 'record'; readonly name: string; readonly report: RecordView; readonly valid: boolean; readonly conclusion: Said; readonly machine: object }
+  | { readonly kind: 'archive'; readonly report: ArchiveReport; readonly valid: boolean; readonly conclusion: Said; readonly machine: object }
   /** Neither. */
   | { readonly kind: 'neither'; readonly why: 'empty' | 'foreign' | 'no-manifest' };
 
