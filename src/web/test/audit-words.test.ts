@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { chinese } from '../src/audit/faults.ts';
 import { ARCHIVE_LIMITS, RECORD_LIMITS } from '../src/audit/limits.ts';
 import { shown } from '../src/audit/said.ts';
-import { ARCHIVE_CHECKS, RECORD_CHECKS } from '../src/verify/check-words.ts';
+import { ARCHIVE_CHECKS, RECORD_CHECKS } from '../src/audit/check-words.ts';
 
 it('every check has a name and a meaning of its own in both languages', () => {
   for (const checks of [ARCHIVE_CHECKS, RECORD_CHECKS]) {

@@ -1,7 +1,7 @@
 /** The checks of a file in two piles: those that failed, which the page never folds away, and the others. */
 import { isWrong, type Ran } from '../audit/report.ts';
 import { said, type Said } from '../audit/said.ts';
-import { ARCHIVE_CHECKS, RECORD_CHECKS, type Words } from './check-words.ts';
+import { ARCHIVE_CHECKS, RECORD_CHECKS, type Words } from '../audit/check-words.ts';
 import { W } from './words.ts';
 import type { Audited } from './work/messages.ts';
 

@@ -3,7 +3,7 @@
 import { isWrong, type Ran } from '../../audit/report.ts';
 import { said, type Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
-import type { Words } from '../check-words.ts';
+import type { Words } from '../../audit/check-words.ts';
 import type { CheckGroup, Finding } from '../checks.ts';
 import { DEMAND, SIGNS, STATUS, W } from '../words.ts';
 

@@ -1,7 +1,7 @@
 /** What the page calls each check. They stand apart from the audit, so that its worker does not carry them a second time. */
-import type { ArchiveCheck } from '../audit/archive/checks.ts';
-import type { RecordCheck } from '../audit/record/checks.ts';
-import { said, type Said } from '../audit/said.ts';
+import type { ArchiveCheck } from './archive/checks.ts';
+import type { RecordCheck } from './record/checks.ts';
+import { said, type Said } from './said.ts';
 
 /** What a check is called, and what holds if it passed. */
 export interface Words {
