@@ -6739,6 +6739,60 @@ paths:
             application/problem+json:
               schema:
                 $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/run-off:
+    post:
+      tags:
+      - polls
+      summary: Create a run-off between the leading offers.
+      description: |-
+        This is possible once a result is published in which a choice ended with `no_decision`. The run-off starts as a draft with the
+        offers that the certificate lists in `run_off`; they cannot be changed. It follows the usual steps and has no run-off of its
+        own. Only the chair may do this.
+      operationId: polls_create_run_off
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      responses:
+        '201':
+          description: A draft
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Poll'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
   /api/v1/communities/{community}/polls/{poll}/secrecy:
     get:
       tags:
@@ -15374,6 +15428,11 @@ components:
       - title
       - items
       properties:
+        annexes:
+          type: array
+          items:
+            $ref: '#/components/schemas/Annex'
+          description: The annexes of the whole poll.
         convener:
           type: string
           description: |-
@@ -15386,6 +15445,11 @@ components:
           - management_board
           - residents_committee
           - street_office
+        extent:
+          type: array
+          items:
+            $ref: '#/components/schemas/ExtentPart'
+          description: The buildings and stairs that decide alone. Leave it out if the whole estate decides.
         items:
           type: array
           items:
@@ -15498,6 +15562,29 @@ components:
           maxLength: 1000
         override_reasons:
           $ref: '#/components/schemas/OverrideReasons'
+      additionalProperties: false
+    Annex:
+      type: object
+      description: A document that belongs to a poll, a question or an offer (附件).
+      required:
+      - title
+      - sha256
+      - bytes
+      properties:
+        bytes:
+          type: integer
+          format: int64
+          description: The size of the stored file.
+          minimum: 0
+        sha256:
+          type: string
+          description: SHA-256 of the stored file.
+          pattern: ^[0-9a-f]{64}$
+        title:
+          type: string
+          example: 物业服务合同（草案）
+          maxLength: 200
+          minLength: 1
       additionalProperties: false
     AnnexFile:
       type: object
@@ -16193,6 +16280,11 @@ components:
         checkpoint:
           $ref: '#/components/schemas/LogHead'
           description: The checkpoint that the trustees signed. It covers the log up to the entry for the count sheet of the paper ballots.
+        extent:
+          type: array
+          items:
+            $ref: '#/components/schemas/ExtentPart'
+          description: The buildings and stairs that decided alone. Missing if the whole estate decided.
         files:
           type: object
           description: SHA-256 of every file in the record, by name.
@@ -16234,6 +16326,111 @@ components:
         nonce:
           type: string
           description: 32 bytes in hexadecimal.
+    ChoiceDecided:
+      type: object
+      description: The decision on a choice among offers.
+      required:
+      - title
+      - subject
+      - majority
+      - turnout
+      - options
+      - readings
+      - run_off
+      - sentences
+      properties:
+        majority:
+          type: string
+          description: 'The majority that an offer needs: `ordinary` (more than half) or `special` (at least three quarters).'
+          enum:
+          - ordinary
+          - special
+        options:
+          type: array
+          items:
+            $ref: '#/components/schemas/OptionCounted'
+          description: Votes for each offer in the announced order, then for 都不同意 and 弃权.
+        readings:
+          $ref: '#/components/schemas/ChoiceOutcomes'
+        run_off:
+          type: array
+          items:
+            $ref: '#/components/schemas/NamedOffer'
+          description: The offers that go into a run-off, in the announced order. Empty unless a first round ended with `no_decision`.
+        sentences:
+          type: array
+          items:
+            $ref: '#/components/schemas/SentenceSaid'
+          description: Sentences that describe the turnout, the outcome, and each offer.
+        subject:
+          type: string
+          description: The legal subject, as stated in `package.json`.
+          enum:
+          - rules_of_procedure
+          - management_rules
+          - committee
+          - property_company
+          - use_of_fund
+          - raising_of_fund
+          - rebuilding
+          - common_parts
+          - other_major
+        title:
+          type: string
+        turnout:
+          $ref: '#/components/schemas/ItemTurnout'
+        winner:
+          $ref: '#/components/schemas/NamedOffer'
+          description: The offer that was chosen. Missing if none has the majority.
+    ChoiceOutcome:
+      type: object
+      description: A choice's outcome under one rule for blank and invalid ballots. Offers are 0-based positions in the announced order.
+      required:
+      - took_part
+      - participation
+      - approvals
+      - verdict
+      - run_off
+      properties:
+        approvals:
+          type: array
+          items:
+            $ref: '#/components/schemas/ApprovalReached'
+          description: Whether each offer has the majority.
+        participation:
+          $ref: '#/components/schemas/Standings'
+          description: How the turnout compares with the required two thirds.
+        run_off:
+          type: array
+          items:
+            type: integer
+            format: int64
+            minimum: 0
+        took_part:
+          $ref: '#/components/schemas/Votes'
+        verdict:
+          type: string
+          description: '`carried` if an offer has the majority, `rejected` if the owners turned down all offers.'
+          enum:
+          - too_few_took_part
+          - carried
+          - rejected
+          - no_decision
+        winner:
+          type: integer
+          format: int64
+          minimum: 0
+    ChoiceOutcomes:
+      type: object
+      description: The outcome under the poll's rule for blank and invalid ballots, and under the alternative rule.
+      required:
+      - by_rule
+      - otherwise
+      properties:
+        by_rule:
+          $ref: '#/components/schemas/ChoiceOutcome'
+        otherwise:
+          $ref: '#/components/schemas/ChoiceOutcome'
     Claim:
       type: object
       description: A claim without personal data.
@@ -17312,6 +17509,23 @@ components:
           type: integer
           format: int64
           minimum: 0
+    ExtentPart:
+      type: object
+      description: A building, or one stair of it.
+      required:
+      - building
+      properties:
+        building:
+          type: string
+          description: The building as the roll spells it.
+          example: '3'
+          minLength: 1
+        stair:
+          type: string
+          description: The stair (单元) as the roll spells it. Missing for the whole building.
+          example: '2'
+          minLength: 1
+      additionalProperties: false
     FieldProblem:
       type: object
       description: An invalid field.
@@ -17888,6 +18102,16 @@ components:
               type: string
               enum:
               - matter
+      - allOf:
+        - $ref: '#/components/schemas/ChoiceDecided'
+        - type: object
+          required:
+          - type
+          properties:
+            type:
+              type: string
+              enum:
+              - choice
       description: The result of one question on the ballot.
     ItemTurnout:
       type: object
@@ -18522,6 +18746,20 @@ components:
         text:
           type: string
           description: The text in Chinese.
+    NamedOffer:
+      type: object
+      description: An offer.
+      required:
+      - position
+      - name
+      properties:
+        name:
+          type: string
+        position:
+          type: integer
+          format: int64
+          description: The offer's position in the announced order, starting at 0.
+          minimum: 0
     NewAnswer:
       type: object
       description: An answer to an objection. All its fields are published.
@@ -18919,6 +19157,15 @@ components:
         - title
         - type
         properties:
+          amount:
+            type: integer
+            format: int64
+            description: What the matter costs the owners together, in fen.
+            minimum: 1
+          annexes:
+            type: array
+            items:
+              $ref: '#/components/schemas/Annex'
           subject:
             type: string
             description: |-
@@ -18938,6 +19185,47 @@ components:
             type: string
             enum:
             - matter
+      - type: object
+        description: A choice of one of several offers. The possible answers are the offers, 都不同意 and 弃权.
+        required:
+        - subject
+        - title
+        - offers
+        - type
+        properties:
+          annexes:
+            type: array
+            items:
+              $ref: '#/components/schemas/Annex'
+          columns:
+            type: array
+            items:
+              type: string
+            description: The headings under which the offers are compared, such as price, services and term.
+            maxItems: 8
+          offers:
+            type: array
+            items:
+              $ref: '#/components/schemas/NewOffer'
+            description: The offers; an announcement needs at least two. Their order on the ballot is drawn by lot at the announcement.
+            maxItems: 9
+          subject:
+            type: string
+            description: The subject according to 民法典 278, as for a matter.
+            example: property_company
+          text:
+            type: string
+            description: The full text of the question. It can be empty.
+            maxLength: 200000
+          title:
+            type: string
+            description: The question as printed on the ballot.
+            maxLength: 200
+            minLength: 1
+          type:
+            type: string
+            enum:
+            - choice
       description: A question.
     NewLostReceipt:
       type: object
@@ -19139,6 +19427,33 @@ components:
           type: string
           description: The objection's text, stored encrypted. Only a summary is published, together with the answer.
           maxLength: 2000
+          minLength: 1
+      additionalProperties: false
+    NewOffer:
+      type: object
+      description: An offer, as entered.
+      required:
+      - name
+      properties:
+        amount:
+          type: integer
+          format: int64
+          description: What the offer costs the owners together, in fen.
+          minimum: 1
+        annexes:
+          type: array
+          items:
+            $ref: '#/components/schemas/Annex'
+        cells:
+          type: array
+          items:
+            type: string
+          description: One text for each of the question's columns.
+        name:
+          type: string
+          description: The name as printed on the ballot.
+          example: 绿园物业
+          maxLength: 60
           minLength: 1
       additionalProperties: false
     NewOpening:
@@ -19950,6 +20265,30 @@ components:
           type: string
         turnout:
           $ref: '#/components/schemas/Turnout'
+    Offer:
+      type: object
+      description: One of the offers among which the owners choose.
+      required:
+      - name
+      - cells
+      properties:
+        amount:
+          type: integer
+          format: int64
+          description: What the offer costs the owners together, in fen.
+          minimum: 0
+        annexes:
+          type: array
+          items:
+            $ref: '#/components/schemas/Annex'
+        cells:
+          type: array
+          items:
+            type: string
+          description: One text for each of the question's columns.
+        name:
+          type: string
+          description: The name as printed on the ballot.
     OfflinePage:
       type: object
       description: A page that can be saved as a local file and used offline.
@@ -20061,7 +20400,7 @@ components:
           $ref: '#/components/schemas/Votes'
         name:
           type: string
-          description: 'The name of the answer: `favour`, `against` or `abstain`, or a candidate''s name as printed on the ballot.'
+          description: 'The name of the answer: `favour`, `against` or `abstain`, or a candidate or an answer of a choice as printed on the ballot.'
         paper:
           $ref: '#/components/schemas/Votes'
     OrderRule:
@@ -21046,6 +21385,15 @@ components:
         - majority
         - type
         properties:
+          amount:
+            type: integer
+            format: int64
+            description: What the matter costs the owners together, in fen.
+            minimum: 0
+          annexes:
+            type: array
+            items:
+              $ref: '#/components/schemas/Annex'
           majority:
             type: string
             description: |-
@@ -21076,6 +21424,59 @@ components:
             type: string
             enum:
             - matter
+      - type: object
+        description: A choice of one of several offers. The possible answers are the offers, 都不同意 and 弃权.
+        required:
+        - subject
+        - title
+        - text
+        - majority
+        - columns
+        - offers
+        - type
+        properties:
+          annexes:
+            type: array
+            items:
+              $ref: '#/components/schemas/Annex'
+          columns:
+            type: array
+            items:
+              type: string
+            description: The headings under which the offers are compared.
+          majority:
+            type: string
+            description: The majority that an offer needs among participants, both by people and by area.
+            enum:
+            - ordinary
+            - special
+          offers:
+            type: array
+            items:
+              $ref: '#/components/schemas/Offer'
+            description: The offers in the order entered. From the announcement on, they are in the order drawn with `offer_seed`.
+          subject:
+            type: string
+            description: 'The subject: one of the nine listed in 民法典 article 278.'
+            enum:
+            - rules_of_procedure
+            - management_rules
+            - committee
+            - property_company
+            - use_of_fund
+            - raising_of_fund
+            - rebuilding
+            - common_parts
+            - other_major
+          text:
+            type: string
+          title:
+            type: string
+            description: The question as printed on the ballot.
+          type:
+            type: string
+            enum:
+            - choice
       description: A question of a poll.
     PollResult:
       type: object
@@ -21229,6 +21630,11 @@ components:
       - struck
       - created_at
       properties:
+        annexes:
+          type: array
+          items:
+            $ref: '#/components/schemas/Annex'
+          description: The annexes of the whole poll.
         began_from:
           type: string
           description: The id of the poll whose arrangements this one took over.
@@ -21256,6 +21662,14 @@ components:
         created_at:
           type: string
           format: date-time
+        extent:
+          type: array
+          items:
+            $ref: '#/components/schemas/ExtentPart'
+          description: The buildings and stairs that decide alone. Missing if the whole estate decides.
+        follows:
+          type: string
+          description: If this is a run-off, the id of the first round.
         id:
           type: string
           description: 'The poll''s id: 22 Base58 characters. It is also used in links.'
@@ -21271,6 +21685,11 @@ components:
           description: Missed deadlines.
         meeting:
           $ref: '#/components/schemas/MeetingAnnounced'
+        offer_seed:
+          type: string
+          description: |-
+            The seed of the lot that ordered the offers: the poll's id and the millisecond of the announcement. Offers are sorted by
+            the SHA-256 of `yepiao/draw/v1|SEED|NAME`. Missing before the announcement, or if there are no offers.
         overrides:
           type: array
           items:
@@ -21293,6 +21712,9 @@ components:
           minimum: 0
         rules:
           $ref: '#/components/schemas/RuleSetNamed'
+        run_off:
+          type: string
+          description: The id of this poll's run-off, unless that is cancelled. Visitors see it once the run-off is public.
         state:
           type: string
           enum:
@@ -23437,6 +23859,7 @@ components:
           - log_waits
           - erasures
           - erasure_held
+          - run_off
         oldest:
           type: string
           format: date-time

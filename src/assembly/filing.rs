@@ -4,7 +4,7 @@
 //! wants besides.
 
 use crate::election::outcome::Subject;
-use crate::election::package::Item;
+use crate::election::package::AgendaItem;
 use crate::election::rules::{Channel, NonResponse, Rules};
 
 /// The folder of the list of elected members with their offices.
@@ -19,9 +19,9 @@ pub(crate) struct Paper {
 }
 
 /// The papers for a poll with these items and rules.
-pub(crate) fn list_papers(items: &[Item], rules: &Rules) -> Vec<Paper> {
-    let elects = items.iter().any(|item| matches!(item, Item::Committee(_)));
-    let decides = |subject| items.iter().any(|item| matches!(item, Item::Matter(matter) if matter.subject == subject));
+pub(crate) fn list_papers(items: &[AgendaItem], rules: &Rules) -> Vec<Paper> {
+    let elects = items.iter().any(|item| matches!(item, AgendaItem::Committee(_)));
+    let decides = |subject| items.iter().any(|item| item.subject() == subject);
     let counts_silence = rules.non_response.value == NonResponse::FollowsMajority;
     let is_official = rules.channel.value == Channel::OfficialOnly;
     [

@@ -161,6 +161,14 @@ pub(crate) enum Refusal {
     RevoteBegun,
     /// The question of a re-vote cannot be changed.
     RevoteFixed,
+    /// A choice has fewer than two offers. A draft may have, an announcement may not.
+    TooFewOffers,
+    /// No choice of this poll ended without a decision, or the poll is a run-off itself.
+    NoRunOff,
+    /// The run-off exists already.
+    RunOffBegun,
+    /// The offers and the extent of a run-off cannot be changed.
+    RunOffFixed,
     /// Only the tied candidates take part in a re-vote.
     OnlyTheTied,
     NoRoll,

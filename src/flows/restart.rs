@@ -8,9 +8,10 @@ use crate::assembly::course::{CourseRefusal, Phase};
 use crate::flows::audit::{self, Action as Entry};
 use crate::flows::polls::Poll;
 use crate::flows::{CommunityAccess, Context, Refusal, Result, nominations, polls, ties};
-use crate::store::poll::{self, Poll as Row};
+use crate::store::poll;
 
-/// Creates a new poll from a cancelled one. If the cancelled poll was a re-vote, the new one is created from the tied poll.
+/// Creates a new poll from a cancelled one. If the cancelled poll was a re-vote or a run-off, the new one is created from
+/// the first round.
 pub(crate) fn restart(ctx: &mut Context<'_>, access: &CommunityAccess, cancelled: &Poll) -> Result<Poll> {
     if cancelled.phase() != Phase::Cancelled {
         return Err(Refusal::Course(CourseRefusal::WrongPhase(cancelled.phase())).into());
@@ -19,16 +20,14 @@ pub(crate) fn restart(ctx: &mut Context<'_>, access: &CommunityAccess, cancelled
         let tied_poll = polls::lock(ctx, access, tied)?;
         return ties::create_revote(ctx, access, &tied_poll);
     }
-    // Keep the cancelled poll's rules, but add the holidays of any years that have been announced in the meantime.
-    let rules = polls::add_missing_holidays(ctx, &cancelled.row.rules)?;
-    let row = Row {
-        title: cancelled.row.title.clone(),
-        text: cancelled.row.text.clone(),
-        items: cancelled.row.items.clone(),
-        ..polls::new_poll_row(ctx, cancelled.row.community_id.clone(), rules)?
-    };
+    if let Some(first_round) = &cancelled.follows {
+        let first_round = polls::lock(ctx, access, first_round)?;
+        return ties::create_run_off(ctx, access, &first_round);
+    }
+    let row = polls::copy_poll_row(ctx, cancelled)?;
     poll::add(ctx.conn, &row)?;
     polls::record_origin(ctx, cancelled, &row.id, cancelled.origin.convener)?;
+    polls::copy_agenda(ctx, cancelled, &row.id, None)?;
     polls::copy_contact(ctx, &cancelled.row.id, &row.id)?;
     let poll = Poll::read(ctx, row)?;
     let copied_count = nominations::copy_active_nominations(ctx, cancelled, &poll)?;

@@ -10,7 +10,7 @@ use crate::assembly::filing::MEMBERS_FOLDER;
 use crate::assembly::finding::Finding;
 use crate::assembly::notice::Kind;
 use crate::assembly::plan::{History, MIN_VOTING_DAYS, POSTING_DAYS, Planner, add_days};
-use crate::election::package::{Item, Scope};
+use crate::election::package::{AgendaItem, Scope};
 use crate::election::rules::CalendarFault;
 use crate::flows::doors::register;
 use crate::flows::notices::{self, PostingStatus, RequiredNotice};
@@ -134,9 +134,11 @@ fn find_ballot_concerns(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Concer
         return Ok(Vec::new());
     }
     let find_titles = |is_faulty: fn(&str) -> bool| {
-        let title = |item: &Item| match item {
-            Item::Matter(matter) if is_faulty(&matter.text) => Some(matter.title.clone()),
-            Item::Matter(_) | Item::Committee(_) => None,
+        let title = |item: &AgendaItem| match item {
+            AgendaItem::Matter(matter) if is_faulty(&matter.text) => Some(matter.title.clone()),
+            // The offers say what a choice is about, so it needs no text.
+            AgendaItem::Choice(choice) if !choice.text.is_empty() && is_faulty(&choice.text) => Some(choice.title.clone()),
+            AgendaItem::Matter(_) | AgendaItem::Committee(_) | AgendaItem::Choice(_) => None,
         };
         Some(poll.items.iter().filter_map(title).collect::<Vec<_>>()).filter(|titles| !titles.is_empty())
     };

@@ -13,7 +13,7 @@ use crate::flows::opening::deliveries;
 use crate::flows::paper::offline;
 use crate::flows::polls::{self, Poll};
 use crate::flows::roles::{Right, Role};
-use crate::flows::{Context, Explanation, Refusal, Result, communities, retention, rolls, timeline};
+use crate::flows::{Context, Explanation, Refusal, Result, communities, retention, rolls, ties, timeline};
 use crate::store::community::Community;
 use crate::store::task::{self, Backlog};
 use crate::store::{Millis, erasure, membership, paper, poll, restoration, text_enum, voter};
@@ -75,6 +75,8 @@ text_enum! {
         Erasures,
         /// Erasure is on hold. The hold must be lifted when the dispute ends.
         ErasureHeld,
+        /// No offer had the majority, so a run-off can be created.
+        RunOff,
     }
 }
 
@@ -208,6 +210,7 @@ fn poll_tasks(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Resu
     let mut tasks = TaskCollector::default();
     if access.has_right(Right::Conduct) {
         tasks.add(TaskKind::NextStep, (1, None));
+        tasks.add(TaskKind::RunOff, (i64::from(ties::awaits_run_off(ctx, &poll)?), None));
         tasks.add(TaskKind::LogUnconfirmed, (i64::from(restoration::awaits_checkpoint(ctx.conn, id)?), None));
     }
     let explain = |refusal: Refusal| match refusal {

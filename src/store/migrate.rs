@@ -54,6 +54,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (42, "poll-offices", include_str!("../../migrations/0042-poll-offices.sql")),
     (43, "erasures", include_str!("../../migrations/0043-erasures.sql")),
     (44, "sms-providers", include_str!("../../migrations/0044-sms-providers.sql")),
+    (45, "poll-agenda", include_str!("../../migrations/0045-poll-agenda.sql")),
     (46, "next-vote", include_str!("../../migrations/0046-next-vote.sql")),
 ];
 

@@ -89,6 +89,15 @@ diesel::table! {
 }
 
 diesel::table! {
+    poll_agendas (poll_id) {
+        poll_id -> Text,
+        extent -> Text,
+        annexes -> Text,
+        follows -> Nullable<Text>,
+    }
+}
+
+diesel::table! {
     mandates (id) {
         id -> Text,
         poll_id -> Text,

@@ -9,11 +9,11 @@ use crate::store::schema::{
     claims, closing_signatures, codes, communities, counts, door_photos, door_visits, envelope_entries, envelope_notes,
     erasure_holds, erasures, file_contents, files, held_receipts, invitations, log_leaves, log_tiles, logs, lost_receipts,
     mandates, memberships, memos, messages, nominations, notices, objections, openings, paper_counts, paper_tallies, papers,
-    participation, photo_rules, poll_contacts, poll_keys, poll_offices, poll_staff, poll_steps, poll_timers, poll_voters, polls,
-    postings, published_rolls, releases, restored_logs, results, revotes, roll_contacts, roll_imports, roll_mappings,
-    roll_overlaps, roll_units, roll_words, rolls, slip_deliveries, slip_deliveries_taken_back, slip_printers, slips, sms_reports,
-    stair_reminders, tie_lots, trustee_boards, trustee_messages, trustee_seats, trustee_shares, turnouts, voter_lists,
-    voter_reminders, voter_requests,
+    participation, photo_rules, poll_agendas, poll_contacts, poll_keys, poll_offices, poll_staff, poll_steps, poll_timers,
+    poll_voters, polls, postings, published_rolls, releases, restored_logs, results, revotes, roll_contacts, roll_imports,
+    roll_mappings, roll_overlaps, roll_units, roll_words, rolls, slip_deliveries, slip_deliveries_taken_back, slip_printers,
+    slips, sms_reports, stair_reminders, tie_lots, trustee_boards, trustee_messages, trustee_seats, trustee_shares, turnouts,
+    voter_lists, voter_reminders, voter_requests,
 };
 use crate::store::schema::{community_rules, poll_origins};
 use crate::store::{Connection, Result, guards};
@@ -87,7 +87,7 @@ pub(crate) fn delete_community(conn: &mut Connection, id: &str) -> Result<bool> 
     delete!(conn, poll_id = &ids, [voter_lists, trustee_messages, trustee_seats, trustee_boards]);
     delete!(conn, poll_id = &ids, [candidate_strikes, candidate_orders, candidate_draws, objections, poll_offices]);
     delete!(conn, poll_id = &ids, [poll_steps, announced_packages, tie_lots, revotes]);
-    delete!(conn, poll_id = &ids, [poll_origins]);
+    delete!(conn, poll_id = &ids, [poll_origins, poll_agendas]);
     let community = [id];
     delete!(conn, community_id = community, [polls, claims, sms_reports, community_rules]);
     let file_ids = files::table.filter(files::community_id.eq(id)).select(files::id);

@@ -165,7 +165,7 @@ impl Open<'_> {
         }
         let certificate = self.server.get(&self.path("certificate.jws"));
         assert_eq!(result["certificate_digest"], Digest::of(certificate.text.as_bytes()).to_string());
-        let expected = counted.report.outcome.unwrap();
+        let expected = counted.decision.unwrap();
         assert_eq!(result["certified"]["items"], serde_json::to_value(&expected.items).unwrap());
         assert_eq!(result["certified"]["participation"], serde_json::to_value(expected.participation).unwrap());
         result

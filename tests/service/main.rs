@@ -19,6 +19,7 @@ mod annexes;
 mod archive;
 mod backups;
 mod casting;
+mod choice;
 mod claims;
 mod cluster;
 mod counting;

@@ -88,7 +88,11 @@ impl Poster<'_> {
                 @for (number, item) in (1_usize..).zip(&figures.items) {
                     div.decided {
                         div.ends { h2 { (format_ordinal(number)) (item.title) } b { (self.outcome_label(item)) } }
-                        @if item.kind == ItemKind::Committee { (self.render_election_result(item)) } @else { (render_matter_result(item)) }
+                        @match item.kind {
+                            ItemKind::Committee => { (self.render_election_result(item)) }
+                            ItemKind::Matter => { (render_matter_result(item)) }
+                            ItemKind::Choice => { (render_choice_result(item)) }
+                        }
                     }
                 }
                 div.last {
@@ -148,6 +152,16 @@ fn render_progress_bar(label: &str, part: u64, total: u64) -> Markup {
             rect y="20" width="10000" height="60" fill="#ddd" {}
             rect y="20" width=(to_basis_points(part, total).unwrap_or(0)) height="60" fill="#4d918b" {}
             rect x="6642" width="50" height="100" {}
+        }
+    }
+}
+
+fn render_choice_result(item: &ItemTotals) -> Markup {
+    html! {
+        div.figures {
+            @for (index, answer) in item.options.iter().enumerate() {
+                p { b { (answer.name) } @if item.readings.by_rule.winner == Some(index) { "（选定）" } br; (render_weight(answer.votes.both)) }
+            }
         }
     }
 }

@@ -4,12 +4,13 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::api::clock::to_rfc3339;
+use crate::api::views::agenda::{Annex, ExtentPart, Offer, convert_all};
 use crate::api::{Result, reply};
 use crate::assembly::convener::Convener;
 use crate::assembly::course::{LegalPeriod, NoticeRecord, PeriodDates, Phase};
 use crate::election::log::loss::Loss;
 use crate::election::outcome::{Language, Majority, Subject};
-use crate::election::package::{CommitteeVote, Item, Scope, Warning};
+use crate::election::package::{AgendaItem, CommitteeVote, Scope, Warning};
 use crate::election::rules::CalendarFault;
 use crate::election::strike::{Strike, StrikeCause};
 use crate::flows::idempotency::Reply;
@@ -102,12 +103,35 @@ pub(in crate::api) enum PollItem {
         /// The majority required among participants, both by people and by area. `ordinary`: more than half; `special`: at least
         /// three quarters.
         majority: Majority,
+        /// What the matter costs the owners together, in fen.
+        #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+        amount: Option<u64>,
+        #[serde(skip_serializing_if = "Vec::is_empty")]
+        #[schema(required = false)]
+        annexes: Vec<Annex>,
+    },
+    /// A choice of one of several offers. The possible answers are the offers, 都不同意 and 弃权.
+    Choice {
+        /// The subject: one of the nine listed in 民法典 article 278.
+        subject: Subject,
+        /// The question as printed on the ballot.
+        title: String,
+        text: String,
+        /// The majority that an offer needs among participants, both by people and by area.
+        majority: Majority,
+        /// The headings under which the offers are compared.
+        columns: Vec<String>,
+        /// The offers in the order entered. From the announcement on, they are in the order drawn with `offer_seed`.
+        offers: Vec<Offer>,
+        #[serde(skip_serializing_if = "Vec::is_empty")]
+        #[schema(required = false)]
+        annexes: Vec<Annex>,
     },
 }
 
-fn item_view(poll_item: &Item) -> PollItem {
+fn item_view(poll_item: &AgendaItem) -> PollItem {
     match poll_item {
-        Item::Committee(item) => PollItem::Committee {
+        AgendaItem::Committee(item) => PollItem::Committee {
             title: item.title.clone(),
             text: item.text.clone(),
             scope: match item.scope {
@@ -119,11 +143,22 @@ fn item_view(poll_item: &Item) -> PollItem {
             vote: item.vote,
             candidates: item.candidates.iter().map(candidate_view).collect(),
         },
-        Item::Matter(item) => PollItem::Matter {
+        AgendaItem::Matter(item) => PollItem::Matter {
             subject: item.subject,
             title: item.title.clone(),
             text: item.text.clone(),
             majority: item.subject.majority(),
+            amount: item.amount,
+            annexes: convert_all(&item.annexes),
+        },
+        AgendaItem::Choice(item) => PollItem::Choice {
+            subject: item.subject,
+            title: item.title.clone(),
+            text: item.text.clone(),
+            majority: item.subject.majority(),
+            columns: item.columns.clone(),
+            offers: convert_all(&item.offers),
+            annexes: convert_all(&item.annexes),
         },
     }
 }
@@ -281,6 +316,24 @@ pub(in crate::api) struct PollSummary {
     /// If this is a re-vote, the id of the poll that ended in a tie.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     revote_of: Option<String>,
+    /// If this is a run-off, the id of the first round.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    follows: Option<String>,
+    /// The id of this poll's run-off, unless that is cancelled. Visitors see it once the run-off is public.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    run_off: Option<String>,
+    /// The buildings and stairs that decide alone. Missing if the whole estate decides.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    extent: Vec<ExtentPart>,
+    /// The annexes of the whole poll.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    annexes: Vec<Annex>,
+    /// The seed of the lot that ordered the offers: the poll's id and the millisecond of the announcement. Offers are sorted by
+    /// the SHA-256 of `yepiao/draw/v1|SEED|NAME`. Missing before the announcement, or if there are no offers.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    offer_seed: Option<String>,
     /// The questions in ballot order. They cannot change after the announcement.
     items: Vec<PollItem>,
     /// Who convenes the meeting and signs its notices.
@@ -362,6 +415,11 @@ impl From<&polls::Poll> for PollSummary {
             title: row.title.clone(),
             text: row.text.clone(),
             revote_of: poll.revote_of.clone(),
+            follows: poll.follows.clone(),
+            run_off: poll.run_off.as_ref().filter(|run_off| run_off.is_public).map(|run_off| run_off.id.clone()),
+            extent: convert_all(&poll.extent),
+            annexes: convert_all(&poll.annexes),
+            offer_seed: poll.offer_seed(),
             items: poll.items.iter().map(item_view).collect(),
             convener: poll.origin.convener,
             began_from: poll.origin.previous_poll_id.clone(),
@@ -419,7 +477,8 @@ pub(in crate::api) struct Poll {
 impl From<&polls::Poll> for Poll {
     fn from(poll: &polls::Poll) -> Self {
         let warnings = poll.warnings().into_iter().map(WarningView::from).collect();
-        Self { stands: poll.into(), version: poll.row.version, warnings }
+        let run_off = poll.run_off.as_ref().map(|run_off| run_off.id.clone());
+        Self { stands: PollSummary { run_off, ..poll.into() }, version: poll.row.version, warnings }
     }
 }
 

@@ -5,7 +5,7 @@ use crate::assembly::role::Role;
 use crate::crypto::hash::Digest;
 use crate::election::json::JsonFault;
 use crate::election::log::opening::Opening;
-use crate::election::package::{Package, PackageFault};
+use crate::election::package::{Agenda, AgendaFault, Package, PackageFault};
 use crate::election::rules::RuleSet;
 
 /// Who performs an action.
@@ -165,6 +165,14 @@ pub struct CheckedPackage {
 impl CheckedPackage {
     /// Checks the package alone and under the rules.
     pub fn of(package: &Package, rules: &RuleSet) -> Result<Self, PackageFault> {
+        // An agenda may also have version 2, so the package is checked as what it is first.
+        package.check_rules(rules)?;
+        package.check()?;
+        Ok(Self::from_agenda(&package.into(), rules)?)
+    }
+
+    /// Like [`Self::of`], for a package of either version.
+    pub fn from_agenda(package: &Agenda, rules: &RuleSet) -> Result<Self, AgendaFault> {
         package.check_rules(rules)?;
         Ok(Self { digest: package.digest()?, roll: package.roll, rules: package.rules, candidates: package.candidates_digest()? })
     }

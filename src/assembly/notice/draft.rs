@@ -9,14 +9,14 @@ use jiff::civil::Date;
 
 use super::known::{listed, or_gap};
 use super::period::last_day;
-use super::words::{counting_words_by_number, ranking_words};
-use super::{Kind, Known, Notice, Part, PartText, Window, counting_words, silence_words};
+use super::words::{counting_words_by_number, describe_counting, ranking_words};
+use super::{Kind, Known, Notice, Part, PartText, Window, silence_words};
 use crate::assembly::course::Course;
 use crate::assembly::nomination::shown_building;
 use crate::assembly::notice::basis::cite;
 use crate::crypto::hash::Digest;
 use crate::election::outcome::{Language, Subject};
-use crate::election::package::{Candidate, CommitteeItem, Item, MatterItem, Package};
+use crate::election::package::{Agenda, AgendaItem, AgendaMatter, Candidate, CommitteeItem, Package};
 use crate::election::rules::{Calendar, Channel, Rules};
 
 /// Marks a place that a person has to fill in. A notice that still has one cannot be frozen.
@@ -27,12 +27,14 @@ const CONDITIONS: &str = "报名条件：本小区业主，年满 18 周岁，�
     报名时须如实说明：是否在本小区的物业企业任职，是否欠缴物业费或维修资金，有无违法搭建、失信或刑事记录。";
 
 /// The facts that a draft is made from.
-#[derive(Debug, Clone, Copy)]
-pub struct Facts<'f> {
+///
+/// `P` is the type of the package: [`Package`], or [`Agenda`] for either version.
+#[derive(Debug)]
+pub struct Facts<'f, P = Package> {
     /// The poll's id.
     pub poll: &'f str,
     /// The package, as announced or as it would be announced now, with the community's name and the published candidates.
-    pub package: &'f Package,
+    pub package: &'f P,
     /// The state of the poll.
     pub course: &'f Course,
     /// By which rules.
@@ -47,14 +49,31 @@ pub struct Facts<'f> {
     pub corrected: Option<(Digest, &'f str, Date)>,
 }
 
+// A derive would demand that the package is `Copy`, although only a reference to it is copied.
+impl<P> Clone for Facts<'_, P> {
+    fn clone(&self) -> Self {
+        *self
+    }
+}
+
+impl<P> Copy for Facts<'_, P> {}
+
+impl<'f> Facts<'f> {
+    /// The same facts with the package in its general form.
+    pub(super) const fn with_package(self, package: &'f Agenda) -> Facts<'f, Agenda> {
+        let Self { poll, package: _, course, rules, masked, host, now, corrected } = self;
+        Facts { poll, package, course, rules, masked, host, now, corrected }
+    }
+}
+
 /// Makes the draft. `None` if the poll has not got that far: no notice of a meeting that is not announced, or of a result that
 /// is not published.
 pub fn draft(kind: Kind, facts: &Facts<'_>) -> Option<Notice> {
-    draft_with(kind, facts, &Known::default())
+    draft_with(kind, &facts.with_package(&facts.package.into()), &Known::default())
 }
 
 /// Makes the draft with everything that the service knows.
-pub(crate) fn draft_with(kind: Kind, facts: &Facts<'_>, known: &Known) -> Option<Notice> {
+pub(crate) fn draft_with(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> Option<Notice> {
     let names = names(kind, facts)?;
     let window = window(kind, facts);
     let text = |part| PartText { part, text: text(kind, part, (facts, known), window) };
@@ -74,7 +93,7 @@ pub(crate) fn draft_with(kind: Kind, facts: &Facts<'_>, known: &Known) -> Option
 }
 
 /// The digests that a notice of this kind has to name now; `None` if what it would publish is not there.
-pub fn names(kind: Kind, facts: &Facts<'_>) -> Option<Vec<Digest>> {
+pub fn names<P>(kind: Kind, facts: &Facts<'_, P>) -> Option<Vec<Digest>> {
     let course = facts.course;
     Some(match kind {
         Kind::Roll => {
@@ -101,7 +120,7 @@ pub fn names(kind: Kind, facts: &Facts<'_>) -> Option<Vec<Digest>> {
 }
 
 /// The time that the notice is about, as far as the poll knows it.
-pub fn window(kind: Kind, facts: &Facts<'_>) -> Option<Window> {
+pub fn window<P>(kind: Kind, facts: &Facts<'_, P>) -> Option<Window> {
     let calendar = &facts.rules.calendar.value;
     let today = calendar.date_at(facts.now).ok()?;
     let course = facts.course;
@@ -126,7 +145,7 @@ pub fn window(kind: Kind, facts: &Facts<'_>) -> Option<Window> {
     }
 }
 
-fn text(kind: Kind, part: Part, (facts, known): (&Facts<'_>, &Known), window: Option<Window>) -> String {
+fn text(kind: Kind, part: Part, (facts, known): (&Facts<'_, Agenda>, &Known), window: Option<Window>) -> String {
     let community = &facts.package.community;
     match part {
         Part::Title => format!("{community}{}", kind.names()[0]),
@@ -139,7 +158,7 @@ fn text(kind: Kind, part: Part, (facts, known): (&Facts<'_>, &Known), window: Op
             format!("{}{}", counting_words_by_number(facts.package), ranking_words(facts.rules))
         }
         Part::CountingRules if matches!(kind, Kind::Meeting | Kind::Result) => counting_words_by_number(facts.package),
-        Part::CountingRules => counting_words(Language::Chinese, facts.package),
+        Part::CountingRules => describe_counting(Language::Chinese, facts.package),
         Part::EffectOfSilence => silence_words(Language::Chinese, facts.rules.non_response.value).into(),
         Part::Objections => objections(kind, facts, known, window),
         Part::Annexes => annexes(kind, facts.package),
@@ -148,7 +167,7 @@ fn text(kind: Kind, part: Part, (facts, known): (&Facts<'_>, &Known), window: Op
     }
 }
 
-fn matter(kind: Kind, facts: &Facts<'_>, known: &Known) -> String {
+fn matter(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
     let package = facts.package;
     let convener = known.convener.name();
     match kind {
@@ -188,7 +207,7 @@ fn matter(kind: Kind, facts: &Facts<'_>, known: &Known) -> String {
     }
 }
 
-fn time(kind: Kind, facts: &Facts<'_>, window: Option<Window>) -> String {
+fn time(kind: Kind, facts: &Facts<'_, Agenda>, window: Option<Window>) -> String {
     let calendar = &facts.rules.calendar.value;
     let course = facts.course;
     let both = |from: Option<i64>, until: Option<i64>| {
@@ -217,7 +236,7 @@ fn time(kind: Kind, facts: &Facts<'_>, window: Option<Window>) -> String {
     }
 }
 
-fn place(kind: Kind, facts: &Facts<'_>, known: &Known) -> String {
+fn place(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
     let host = facts.host;
     let office = or_gap(&known.place);
     match kind {
@@ -241,7 +260,7 @@ fn place(kind: Kind, facts: &Facts<'_>, known: &Known) -> String {
     }
 }
 
-fn objections(kind: Kind, facts: &Facts<'_>, known: &Known, window: Option<Window>) -> String {
+fn objections(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known, window: Option<Window>) -> String {
     let opens = facts.course.announced().and_then(|meeting| end(&facts.rules.calendar.value, meeting.opens));
     let until = match (kind, window, opens) {
         (Kind::Roll | Kind::Candidates | Kind::Result, Some(window), _) => format!("{} 24:00 ", spoken(window.until)),
@@ -258,16 +277,16 @@ fn objections(kind: Kind, facts: &Facts<'_>, known: &Known, window: Option<Windo
 }
 
 /// The rules of the owners on which the poll decides.
-fn drafts(package: &Package) -> String {
-    let name = |item: &Item| match item {
-        Item::Matter(MatterItem { subject: Subject::RulesOfProcedure, .. }) => Some("业主大会议事规则".to_owned()),
-        Item::Matter(MatterItem { subject: Subject::ManagementRules, .. }) => Some("管理规约".to_owned()),
+fn drafts(package: &Agenda) -> String {
+    let name = |item: &AgendaItem| match item {
+        AgendaItem::Matter(AgendaMatter { subject: Subject::RulesOfProcedure, .. }) => Some("业主大会议事规则".to_owned()),
+        AgendaItem::Matter(AgendaMatter { subject: Subject::ManagementRules, .. }) => Some("管理规约".to_owned()),
         _ => None,
     };
     listed(&package.items.iter().filter_map(name).collect::<Vec<_>>())
 }
 
-fn annexes(kind: Kind, package: &Package) -> String {
+fn annexes(kind: Kind, package: &Agenda) -> String {
     match kind {
         Kind::Roll => "业主名册（公示版，按楼栋分页）".into(),
         Kind::Candidates => format!("候选人的{}", profiles(package)),
@@ -279,15 +298,15 @@ fn annexes(kind: Kind, package: &Package) -> String {
     }
 }
 
-fn election(package: &Package) -> Option<&CommitteeItem> {
+fn election(package: &Agenda) -> Option<&CommitteeItem> {
     package.items.iter().find_map(|item| match item {
-        Item::Committee(item) => Some(item),
-        Item::Matter(_) => None,
+        AgendaItem::Committee(item) => Some(item),
+        AgendaItem::Matter(_) | AgendaItem::Choice(_) => None,
     })
 }
 
 /// What the annex has of the candidates.
-fn profiles(package: &Package) -> &'static str {
+fn profiles(package: &Agenda) -> &'static str {
     let has_photos = election(package).is_some_and(|item| item.candidates.iter().any(|candidate| candidate.photo.is_some()));
     if has_photos { "照片和简历" } else { "简历" }
 }
@@ -296,10 +315,10 @@ fn format_seats(&CommitteeItem { seats, alternates, .. }: &CommitteeItem) -> Str
     if alternates == 0 { format!("应选 {seats} 人") } else { format!("应选 {seats} 人，候补不超过 {alternates} 人") }
 }
 
-pub(super) fn candidates(package: &Package) -> String {
+pub(super) fn candidates(package: &Agenda) -> String {
     let all = package.items.iter().flat_map(|item| match item {
-        Item::Committee(item) => item.candidates.iter().zip(item.labels()).collect(),
-        Item::Matter(_) => Vec::new(),
+        AgendaItem::Committee(item) => item.candidates.iter().zip(item.labels()).collect(),
+        AgendaItem::Matter(_) | AgendaItem::Choice(_) => Vec::new(),
     });
     let line = |(index, (candidate, label)): (usize, (&Candidate, String))| {
         let job = candidate.occupation.as_deref().map(|job| format!("，{job}")).unwrap_or_default();
@@ -309,15 +328,19 @@ pub(super) fn candidates(package: &Package) -> String {
     all.enumerate().map(line).collect::<Vec<_>>().join("\n")
 }
 
-fn items(package: &Package) -> String {
-    let line = |(index, item): (usize, &Item)| {
+fn items(package: &Agenda) -> String {
+    let line = |(index, item): (usize, &AgendaItem)| {
         let number = index.saturating_add(1);
         match item {
-            Item::Committee(item) => {
+            AgendaItem::Committee(item) => {
                 let candidates = item.labels().join("、");
                 format!("{number}. {}，{}。候选人：{candidates}。", item.title, format_seats(item))
             }
-            Item::Matter(item) => format!("{number}. {}", item.title),
+            AgendaItem::Matter(item) => format!("{number}. {}", item.title),
+            AgendaItem::Choice(item) => {
+                let names: Vec<&str> = item.offers.iter().map(|offer| offer.name.as_str()).collect();
+                format!("{number}. {}。可选：{}、都不同意、弃权，只选一项。方案的次序由抽签决定。", item.title, names.join("、"))
+            }
         }
     };
     package.items.iter().enumerate().map(line).collect::<Vec<_>>().join("\n")

@@ -123,7 +123,7 @@ fn what_the_service_knows_leaves_no_gap() {
         boxes: vec!["3栋门厅".into(), "社区服务站".into()],
         ..Known::default()
     };
-    let meeting = draft_with(Kind::Meeting, &world.facts(), &known).unwrap();
+    let meeting = draft_with(Kind::Meeting, &world.facts().with_package(&world.package.clone().into()), &known).unwrap();
     meeting.freeze().unwrap();
     assert!(part(&meeting, Part::PlaceAndWay).contains("投票箱在：3栋门厅、社区服务站。"));
     assert!(part(&meeting, Part::PlaceAndWay).contains("请打电话 0431-88881111 ，"));

@@ -1,13 +1,18 @@
 //! The sentences in which a notice must not be wrong: how votes are counted and what silence means.
 
 use crate::election::outcome::{Language, Majority};
-use crate::election::package::{Item, Package};
+use crate::election::package::{Agenda, AgendaItem, Package};
 use crate::election::rules::{NonResponse, Ranking, Rules, TieRule};
 
 const QUORUM: &str = "须由专有部分面积占比三分之二以上且人数占比三分之二以上的业主参与表决。";
 
 /// 计票规则, from the items: who has to take part, and what majority each item needs (民法典 278).
 pub fn counting_words(language: Language, package: &Package) -> String {
+    describe_counting(language, &package.into())
+}
+
+/// [`counting_words`] for a package of either version.
+pub(super) fn describe_counting(language: Language, package: &Agenda) -> String {
     let mut text = match language {
         Language::Chinese => format!("按人数和专有部分面积分别计算。{QUORUM}"),
         Language::English => {
@@ -15,15 +20,12 @@ pub fn counting_words(language: Language, package: &Package) -> String {
         }
     };
     for item in &package.items {
-        let (title, majority) = match item {
-            Item::Committee(item) => (&item.title, Majority::Ordinary),
-            Item::Matter(item) => (&item.title, item.subject.majority()),
-        };
+        let (title, majority) = (item.title(), item.subject().majority());
         text.push_str(&match (language, item, majority) {
-            (Language::Chinese, Item::Committee(item), _) => {
+            (Language::Chinese, AgendaItem::Committee(item), _) => {
                 format!("\n{title}：候选人得到参与表决面积过半数且人数过半数同意的，按名次当选，应选 {} 人。", item.seats)
             }
-            (Language::English, Item::Committee(item), _) => {
+            (Language::English, AgendaItem::Committee(item), _) => {
                 format!("\n{title}: with more than half of both of those who took part, elected by rank; {} seats.", item.seats)
             }
             (Language::Chinese, _, Majority::Ordinary) => format!("\n{title}：须经参与表决面积过半数且人数过半数同意。"),
@@ -40,10 +42,10 @@ pub fn counting_words(language: Language, package: &Package) -> String {
 }
 
 /// The same for a notice that has numbered the items: those with one rule share a sentence.
-pub(super) fn counting_words_by_number(package: &Package) -> String {
-    let rule = |item: &Item| match item {
-        Item::Committee(_) => "候选人得到参与表决面积过半数且人数过半数同意的，按名次当选",
-        Item::Matter(item) => match item.subject.majority() {
+pub(super) fn counting_words_by_number(package: &Agenda) -> String {
+    let rule = |item: &AgendaItem| match item {
+        AgendaItem::Committee(_) => "候选人得到参与表决面积过半数且人数过半数同意的，按名次当选",
+        AgendaItem::Matter(_) | AgendaItem::Choice(_) => match item.subject().majority() {
             Majority::Ordinary => "须经参与表决面积过半数且人数过半数同意",
             Majority::Special => "须经参与表决面积四分之三以上且人数四分之三以上同意",
         },

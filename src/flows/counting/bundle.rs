@@ -5,7 +5,7 @@ use std::io::{self, BufWriter, Read, Seek, SeekFrom, Write};
 use crate::assembly::course::Phase;
 use crate::crypto::hash::Digest;
 use crate::election::archive::{SetupFiles, Writer};
-use crate::election::certificate::{self, Parts};
+use crate::election::certificate::{Decision, Sources};
 use crate::election::channels;
 use crate::election::channels::turnout::Participation;
 use crate::election::count::Count as Number;
@@ -15,10 +15,10 @@ use crate::election::log::checkpoint::Checkpoint;
 use crate::election::log::loss::Loss;
 use crate::election::log::replay::LoggedBallot;
 use crate::election::log::tree;
-use crate::election::package::Package;
+use crate::election::package::Agenda;
 use crate::election::paper::Sheet;
 use crate::election::participants::custody::Contribution;
-use crate::election::record::{README_EN, README_ZH, RecordWriter, counted_items, files, revised_readmes};
+use crate::election::record::{README_EN, README_ZH, RecordWriter, files, revised_readmes};
 use crate::election::strike::{self, Strike};
 use crate::election::tally::ElectionResult;
 use crate::flows::counting::source::RecordSource;
@@ -227,15 +227,14 @@ pub(super) fn write<F: Read + Write + Seek>(
             let proof = to_canonical(&share.strong).or_corrupt("trustee_shares.share")?;
             writer.file(&files::strong(share.owner), &proof)?;
         }
-        let package = Package::parse(package.as_bytes()).or_corrupt("announced_packages.package")?;
+        let package = Agenda::parse(package.as_bytes()).or_corrupt("announced_packages.package")?;
         let paper = Sheet::open(inputs.sheet.as_deref().unwrap_or_default().as_bytes(), &opened.opening.keys.paper);
         let text = sign_certificate(
             ctx,
             source.id(),
-            Parts {
+            Sources {
                 opening: &opened.opening,
                 election: &opened.election,
-                items: &counted_items(&package, opened.rules.rules()),
                 rules: &opened.rules,
                 roll: totals,
                 participation,
@@ -245,6 +244,7 @@ pub(super) fn write<F: Read + Write + Seek>(
                 history: &source.history,
                 files: writer.certified(),
             },
+            &package,
             &strikes,
         )?;
         writer.file(files::CERTIFICATE, text.as_bytes())?;
@@ -254,8 +254,14 @@ pub(super) fn write<F: Read + Write + Seek>(
     Ok((OutputFiles { people, area, record }, certificate))
 }
 
-fn sign_certificate(ctx: &mut Context<'_>, id: &str, parts: Parts<'_>, strikes: &[Strike]) -> Result<String> {
-    let certificate = certificate::expected_without(parts, strikes).map_err(write_error)?;
+fn sign_certificate(
+    ctx: &mut Context<'_>,
+    id: &str,
+    sources: Sources<'_>,
+    package: &Agenda,
+    strikes: &[Strike],
+) -> Result<String> {
+    let certificate = Decision::of(sources, package, strikes).map_err(write_error)?;
     let key = log::signing_key(ctx, id, log::Purpose::Certificate)?;
     let bytes = certificate.sign(&key).or_corrupt("results.certificate")?;
     Ok(String::from_utf8(bytes).or_corrupt("results.certificate")?)

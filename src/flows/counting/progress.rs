@@ -77,7 +77,7 @@ pub(crate) struct CertifiedResult {
     pub(crate) counted_at: Millis,
     /// The content of `certificate.jws`.
     pub(crate) certificate: String,
-    /// The certificate's payload ([`crate::election::certificate::Certificate`]), after its signature was verified.
+    /// The certificate's payload ([`crate::election::certificate::Decision`]), after its signature was verified.
     pub(crate) payload: Value,
     /// SHA-256 of the certificate.
     pub(crate) digest: Digest,

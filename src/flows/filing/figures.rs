@@ -27,9 +27,10 @@ pub(crate) struct CertifiedTotals {
 pub(crate) enum ItemKind {
     Committee,
     Matter,
+    Choice,
 }
 
-/// The verdict on an item, which is either a matter or an election.
+/// The verdict on an item, which is a matter, a choice or an election.
 #[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Verdict {
@@ -43,7 +44,7 @@ pub(crate) enum Verdict {
     Complete,
 }
 
-/// The totals of one ballot item: a committee election or a matter.
+/// The totals of one ballot item: a committee election, a matter or a choice.
 #[derive(Deserialize)]
 pub(crate) struct ItemTotals {
     #[serde(rename = "type")]
@@ -68,7 +69,7 @@ pub(crate) struct BlankAndInvalid {
     pub(crate) invalid: Weight,
 }
 
-/// The votes for a candidate, or for `favour`, `against` or `abstain`.
+/// The votes for a candidate, for an answer of a choice, or for `favour`, `against` or `abstain`.
 #[derive(Deserialize)]
 pub(crate) struct OptionVotes {
     pub(crate) name: String,
@@ -90,6 +91,8 @@ pub(crate) struct ItemOutcome {
     pub(crate) elected: Vec<usize>,
     #[serde(default)]
     pub(crate) alternates: Vec<usize>,
+    /// The offer that was chosen, if the item is a choice.
+    pub(crate) winner: Option<usize>,
 }
 
 #[derive(Deserialize)]

@@ -12,7 +12,7 @@ use crate::assembly::nomination::namesakes::distinct_buildings;
 use crate::assembly::nomination::order::draw::draw;
 use crate::assembly::nomination::order::{Doubt, Group, Name, by_strokes, compound_surname};
 use crate::assembly::nomination::{Form, Standing};
-use crate::election::package::{Candidate, Item, Warning, warnings};
+use crate::election::package::{AgendaItem, Candidate, Warning, agenda_warnings};
 use crate::flows::audit::{self, Action};
 use crate::flows::nominations::{StoredNomination, circumstances_without_offices, load_all};
 use crate::flows::polls::{self, Poll};
@@ -245,7 +245,7 @@ pub(crate) fn preview_candidate_list(
     let groups = groups.iter().map(|group| (group.members.iter().filter_map(to_list_item).collect(), group.doubt)).collect();
     let mut items = poll.items.clone();
     for item in &mut items {
-        if let Item::Committee(item) = item {
+        if let AgendaItem::Committee(item) = item {
             item.candidates = accepted.iter().map(|entry| entry.candidate.clone()).collect();
         }
     }
@@ -254,7 +254,7 @@ pub(crate) fn preview_candidate_list(
         groups,
         undecided_count: undecided,
         has_changes: differs,
-        warnings: warnings(&items),
+        warnings: agenda_warnings(&items),
         draws: list_draws(ctx, &poll)?,
     })
 }

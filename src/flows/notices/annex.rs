@@ -4,7 +4,7 @@
 use crate::assembly::notice::Kind;
 use crate::crypto::hash::Digest;
 use crate::election::outcome::Subject;
-use crate::election::package::Item;
+use crate::election::package::AgendaItem;
 use crate::election::roll::MaskedVoter;
 use crate::flows::filing::figures::{self, CertifiedTotals};
 use crate::flows::notices::Notice;
@@ -98,8 +98,8 @@ fn read_roll(ctx: &mut Context<'_>, poll: &Poll, reader: Audience) -> Result<Opt
     }
 }
 
-fn find_rules_draft(item: &Item) -> Option<(String, String)> {
-    let Item::Matter(matter) = item else { return None };
+fn find_rules_draft(item: &AgendaItem) -> Option<(String, String)> {
+    let AgendaItem::Matter(matter) = item else { return None };
     let title = match matter.subject {
         Subject::RulesOfProcedure => "业主大会议事规则（草案）",
         Subject::ManagementRules => "管理规约（草案）",
@@ -109,13 +109,7 @@ fn find_rules_draft(item: &Item) -> Option<(String, String)> {
 }
 
 /// The poll's description and each item's text, with titles numbered as on the ballot.
-fn list_item_texts(description: &str, items: &[Item]) -> Vec<(String, String)> {
-    let texts = (1_u32..).zip(items).map(|(number, item)| {
-        let (title, text) = match item {
-            Item::Committee(item) => (&item.title, &item.text),
-            Item::Matter(item) => (&item.title, &item.text),
-        };
-        (format!("{number}. {title}"), text.clone())
-    });
+fn list_item_texts(description: &str, items: &[AgendaItem]) -> Vec<(String, String)> {
+    let texts = (1_u32..).zip(items).map(|(number, item)| (format!("{number}. {}", item.title()), item.text().to_owned()));
     (!description.is_empty()).then(|| ("会议说明".to_owned(), description.to_owned())).into_iter().chain(texts).collect()
 }

@@ -7,6 +7,7 @@ use crate::assembly::notice::period::{self, PeriodFault};
 use crate::assembly::notice::{Kind, NoticeFault, Part, PartText, Window};
 use crate::assembly::pasted::{clean_line, clean_text};
 use crate::crypto::hash::Digest;
+use crate::election::package::Agenda;
 use crate::flows::audit::{self, Action as Entry};
 use crate::flows::notices::prefill::{collect_prefill, copy_voting_place};
 use crate::flows::notices::{CommunityAccess, Context, Error, Notice, Poll, notice, rows};
@@ -33,7 +34,7 @@ fn with_poll_facts<T>(
     poll: &Poll,
     corrects: Option<Digest>,
     host: &str,
-    f: impl FnOnce(&Facts<'_>) -> T,
+    f: impl FnOnce(&Facts<'_, Agenda>) -> T,
 ) -> Result<T> {
     let package = polls::package(ctx, poll)?;
     let corrected_notice = match corrects {

@@ -9,7 +9,7 @@ use crate::election::json;
 use crate::election::log::note::NoteKey;
 use crate::election::log::opening::{Cosigner, Credentials, Materials, Opening};
 use crate::election::log::rules::Schedule;
-use crate::election::package::Package;
+use crate::election::package::Agenda;
 use crate::election::parameters::{Election, Parameters};
 use crate::election::rules::RuleSet;
 use crate::election::trustees::Trustees;
@@ -170,7 +170,7 @@ pub(crate) fn prepare(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Po
     let list = voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
     let trustees = trustee::find_ceremony(ctx.conn, id)?.ok_or(Refusal::TrusteesUnnamed)?.list.ok_or(Refusal::TrusteesMissing)?;
     let package = opening::package(ctx.conn, id)?.ok_or(Fault::Impossible("an announced poll without a package"))?;
-    let package = Package::parse(package.as_bytes()).or_corrupt("announced_packages.package")?;
+    let package = Agenda::parse(package.as_bytes()).or_corrupt("announced_packages.package")?;
     let roll = rolls::open(ctx, access.community(), &list.roll_version_id)?;
     let [people, area] = build_credential_lists(ctx, id)?;
     let opening = Opening {
@@ -209,7 +209,7 @@ pub(crate) fn prepare(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Po
 }
 
 /// Builds the election parameters, which refer to the opening.
-fn build_election(id: &str, package: &Package, trustees: &str, opening: &Opening) -> Result<Election> {
+fn build_election(id: &str, package: &Agenda, trustees: &str, opening: &Opening) -> Result<Election> {
     let (trustees, faults) = Trustees::parse(trustees.as_bytes());
     let key = trustees
         .joint_key()
@@ -232,7 +232,7 @@ fn build_election(id: &str, package: &Package, trustees: &str, opening: &Opening
 }
 
 /// Builds the error for an invalid `extend_until`. The message states the latest end that the rules allow.
-fn extension_error(poll: &Poll, package: &Package) -> Error {
+fn extension_error(poll: &Poll, package: &Agenda) -> Error {
     let (ends, max_days) = (poll.course.ends(), poll.rules.rules().extension.value.days(package.has_election()));
     let explanation = match ends.zip(max_days) {
         Some((ends, days)) => polls::explain_latest_end(poll, ends, ends.saturating_add(i64::from(days).saturating_mul(DAY_MS))),
@@ -254,7 +254,7 @@ fn check(
     files: &CredentialFiles,
     opening: &Opening,
     election: &Election,
-    package: &Package,
+    package: &Agenda,
     poll: &Poll,
     roll: &rolls::StoredRoll,
 ) -> Result<()> {

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::assembly::course::Phase;
 use crate::election::exposure::find_impossible;
-use crate::election::package::{CommitteeVote, Item};
+use crate::election::package::{AgendaItem, CommitteeVote};
 use crate::election::paper::check::{PaperFault, counted};
 use crate::election::paper::{Pile, QuestionTotals, differences};
 use crate::election::weight::{SquareMetres, Weight};
@@ -251,7 +251,7 @@ fn add_difference_hint(mut error: InvalidField, fault: &PaperFault, questions: &
 
 /// For elections where each candidate is voted on separately, checks that each paper is valid for all candidates or for none. On
 /// a valid paper, a candidate without a mark counts as an abstention (弃权).
-fn check_same_validity(items: &[Item], questions: &[QuestionTotals]) -> Vec<InvalidField> {
+fn check_same_validity(items: &[AgendaItem], questions: &[QuestionTotals]) -> Vec<InvalidField> {
     let mut faults = Vec::new();
     let mut next = 0_usize;
     for item in items {
@@ -274,16 +274,16 @@ fn check_same_validity(items: &[Item], questions: &[QuestionTotals]) -> Vec<Inva
     faults
 }
 
-fn count_questions(item: &Item) -> usize {
+fn count_questions(item: &AgendaItem) -> usize {
     match item {
-        Item::Committee(item) if item.vote == CommitteeVote::Each => item.candidates.len(),
-        Item::Committee(_) | Item::Matter(_) => 1,
+        AgendaItem::Committee(item) if item.vote == CommitteeVote::Each => item.candidates.len(),
+        AgendaItem::Committee(_) | AgendaItem::Matter(_) | AgendaItem::Choice(_) => 1,
     }
 }
 
 /// Checks that papers cast by proxies are blank for every item that the proxy's mandate does not cover. `uncovered_weights` holds
 /// the total weight of those papers for each item.
-fn check_proxy_authority(items: &[Item], uncovered_weights: &[Weight], questions: &[QuestionTotals]) -> Vec<InvalidField> {
+fn check_proxy_authority(items: &[AgendaItem], uncovered_weights: &[Weight], questions: &[QuestionTotals]) -> Vec<InvalidField> {
     let min_blank_weights =
         items.iter().zip(uncovered_weights).flat_map(|(item, min_blank)| std::iter::repeat_n(*min_blank, count_questions(item)));
     let fault = |(index, (min, totals)): (usize, (Weight, &QuestionTotals))| {

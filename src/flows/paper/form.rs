@@ -1,6 +1,6 @@
 //! Lists the questions and the paper ballots to print. Only papers that are issued to a voter and not yet returned are listed.
 
-use crate::election::package::Package;
+use crate::election::package::Agenda;
 use crate::flows::audit::{self, Action};
 use crate::flows::opening::voters::VoterFilter;
 use crate::flows::paper::hand_out::IssuedPaper;
@@ -17,7 +17,7 @@ pub(crate) fn list_printable_papers(
     access: &CommunityAccess,
     poll: &Poll,
     filter: &VoterFilter,
-) -> Result<(Package, Vec<IssuedPaper>)> {
+) -> Result<(Agenda, Vec<IssuedPaper>)> {
     check_teller(ctx, access, poll)?;
     check_can_issue_papers(poll)?;
     let id = poll.row.id.as_str();

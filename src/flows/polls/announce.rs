@@ -1,8 +1,10 @@
 //! Announces the meeting (会议公告): freezes the roll, questions and rules, and sets the voting dates.
 
 use crate::assembly::course::{CheckedPackage, CourseRefusal};
-use crate::election::package::{Package, PackageFault, PackageProblem};
-use crate::flows::polls::{Action, CommunityAccess, Context, Error, Fault, Poll, Refusal, WaiverReasons, apply, roll, steps};
+use crate::election::package::{Agenda, AgendaFault, AgendaProblem, PackageProblem};
+use crate::flows::polls::{
+    Action, CommunityAccess, Context, Error, Fault, Poll, Refusal, WaiverReasons, apply, offers, roll, steps,
+};
 use crate::flows::rolls::{StoredRoll, complete};
 use crate::flows::{Result, ResultExt as _, communities, nominations};
 use crate::store::objection::ObjectionTopic;
@@ -17,8 +19,8 @@ pub(crate) struct Meeting {
     pub(crate) closes: i64,
 }
 
-/// Announces the meeting, using the roll's newest corrections. The roll, questions and rules are then fixed, and the community's
-/// open roll imports are discarded. See [`roll::apply_corrections`] for `keep_version`.
+/// Announces the meeting, using the roll's newest corrections, and draws the order of offers. The roll, questions and rules are
+/// then fixed, and the community's open roll imports are discarded. See [`roll::apply_corrections`] for `keep_version`.
 pub(crate) fn announce(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -28,6 +30,7 @@ pub(crate) fn announce(
     reasons: WaiverReasons,
 ) -> Result<()> {
     roll::apply_corrections(ctx, access, poll, keep_version)?;
+    offers::draw_offer_order(poll, ctx.now)?;
     let (action, package) = prepare_announcement(ctx, access, poll, meeting)?;
     apply(ctx, access, poll, action, reasons)?;
     let bytes = package.to_bytes().or_corrupt("announced_packages.package")?;
@@ -46,13 +49,13 @@ pub(crate) fn prepare_announcement(
     access: &CommunityAccess,
     poll: &Poll,
     meeting: Meeting,
-) -> Result<(Action, Package)> {
+) -> Result<(Action, Agenda)> {
     let stored_roll = roll::open(ctx, poll)?;
     let package = build_package(ctx, access, poll, stored_roll.as_ref())?;
     if poll.row.candidates.is_some() && nominations::differs_from_published(ctx, poll)? {
         return Err(Refusal::CandidatesChanged.into());
     }
-    let checked = CheckedPackage::of(&package, &poll.rules).map_err(|fault| package_error(&fault))?;
+    let checked = CheckedPackage::from_agenda(&package, &poll.rules).map_err(|fault| package_error(&fault))?;
     let Meeting { opens, closes } = meeting;
     let objections = steps::count_unanswered(ctx, poll, &[ObjectionTopic::Roll, ObjectionTopic::Candidates])?;
     let frozen_roll = stored_roll.map(|stored_roll| stored_roll.digest);
@@ -65,7 +68,7 @@ fn build_package(
     access: &CommunityAccess,
     poll: &Poll,
     stored_roll: Option<&StoredRoll>,
-) -> Result<Package> {
+) -> Result<Agenda> {
     if poll.items.is_empty() {
         return Err(Refusal::NothingAsked.into());
     }
@@ -78,12 +81,13 @@ fn build_package(
 }
 
 /// Converts a package fault to an error. Texts and seats were validated when entered, so the fault must be in data added later.
-fn package_error(fault: &PackageFault) -> Error {
-    let PackageFault::At { problem, .. } = fault else { return Fault::Impossible("a package of ours that is no JSON").into() };
+fn package_error(fault: &AgendaFault) -> Error {
+    let AgendaFault::At { problem, .. } = fault else { return Fault::Impossible("a package of ours that is no JSON").into() };
     match problem {
         // The election has no candidates.
-        PackageProblem::Count { count: 0, .. } => Refusal::Course(CourseRefusal::NotNominated).into(),
-        PackageProblem::NotSmall { .. } => Refusal::NotSmall.into(),
+        AgendaProblem::Package(PackageProblem::Count { count: 0, .. }) => Refusal::Course(CourseRefusal::NotNominated).into(),
+        AgendaProblem::Package(PackageProblem::NotSmall { .. }) => Refusal::NotSmall.into(),
+        AgendaProblem::Offers => Refusal::TooFewOffers.into(),
         _ => Refusal::PackageUnsound.into(),
     }
 }

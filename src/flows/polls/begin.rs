@@ -5,7 +5,9 @@ use crate::assembly::course::{Course, CourseRefusal, Phase};
 use crate::assembly::pasted::{clean_line, clean_text};
 use crate::election::credential::base58_character;
 use crate::election::outcome::Subject;
-use crate::election::package::{CommitteeItem, Item, MatterItem, PackageFault, Scope};
+use crate::election::package::{
+    AgendaFault, AgendaItem, AgendaMatter, Annex, ChoiceItem, CommitteeItem, CommitteeVote, Offer, PackageProblem, Part, Scope,
+};
 use crate::election::rules::find_place;
 use crate::flows::audit::{self, Action as Entry};
 use crate::flows::polls::{CommunityAccess, Context, Error, Fault, Poll, Refusal, save};
@@ -25,6 +27,9 @@ pub(crate) struct PollContent {
     pub(crate) text: String,
     /// The questions, in order.
     pub(crate) items: Vec<NewItem>,
+    /// The buildings and stairs that decide alone; empty for the whole estate.
+    pub(crate) extent: Vec<Part>,
+    pub(crate) annexes: Vec<Annex>,
 }
 
 /// One question.
@@ -41,15 +46,49 @@ pub(crate) enum NewItem {
         seats: u16,
         alternates: u16,
     },
-    /// Any other matter.
-    Matter {
-        /// The matter's category. The law lists nine categories.
-        subject: Subject,
-        /// The question as printed on the ballot.
-        title: String,
-        /// The full text; may be empty.
-        text: String,
-    },
+    /// A matter that is answered with yes or no.
+    Matter(AgendaMatter),
+    /// One of several offers.
+    Choice(ChoiceItem),
+}
+
+impl NewItem {
+    /// Converts the question to an item, and removes from its texts what pasting brings along.
+    fn into_item(self, vote: CommitteeVote) -> AgendaItem {
+        match self {
+            Self::Committee { title, text, scope, seats, alternates } => {
+                let (title, text) = (clean_line(&title), clean_text(&text));
+                AgendaItem::Committee(CommitteeItem { title, text, scope, seats, alternates, vote, candidates: Vec::new() })
+            }
+            Self::Matter(matter) => AgendaItem::Matter(AgendaMatter {
+                title: clean_line(&matter.title),
+                text: clean_text(&matter.text),
+                annexes: clean_annexes(matter.annexes),
+                ..matter
+            }),
+            Self::Choice(choice) => AgendaItem::Choice(ChoiceItem {
+                title: clean_line(&choice.title),
+                text: clean_text(&choice.text),
+                annexes: clean_annexes(choice.annexes),
+                columns: choice.columns.iter().map(|column| clean_line(column)).collect(),
+                offers: choice.offers.into_iter().map(clean_offer).collect(),
+                ..choice
+            }),
+        }
+    }
+}
+
+fn clean_offer(offer: Offer) -> Offer {
+    Offer {
+        name: clean_line(&offer.name),
+        cells: offer.cells.iter().map(|cell| clean_text(cell)).collect(),
+        annexes: clean_annexes(offer.annexes),
+        ..offer
+    }
+}
+
+fn clean_annexes(annexes: Vec<Annex>) -> Vec<Annex> {
+    annexes.into_iter().map(|annex| Annex { title: clean_line(&annex.title), ..annex }).collect()
 }
 
 /// The text of a built-in rule set.
@@ -58,7 +97,7 @@ pub(super) fn built_in_rules(id: &str) -> Result<&'static str> {
 }
 
 /// Builds the row for a new poll that has these rules and no questions yet.
-pub(crate) fn new_poll_row(ctx: &mut Context<'_>, community_id: String, rules: String) -> Result<Row> {
+fn new_poll_row(ctx: &mut Context<'_>, community_id: String, rules: String) -> Result<Row> {
     let course = Course::draft(ctx.now);
     Ok(Row {
         // The id consists of 22 random Base58 characters.
@@ -81,6 +120,22 @@ pub(crate) fn new_poll_row(ctx: &mut Context<'_>, community_id: String, rules: S
     })
 }
 
+/// Builds the row for a new poll with the texts, questions and rules of `source`. Holidays that were announced since are added.
+pub(crate) fn copy_poll_row(ctx: &mut Context<'_>, source: &Poll) -> Result<Row> {
+    let rules = super::add_missing_holidays(ctx, &source.row.rules)?;
+    Ok(Row {
+        title: source.row.title.clone(),
+        text: source.row.text.clone(),
+        items: source.row.items.clone(),
+        ..new_poll_row(ctx, source.row.community_id.clone(), rules)?
+    })
+}
+
+/// Appends `suffix` to a title, which is shortened if both would not fit.
+pub(crate) fn add_title_suffix(title: &str, suffix: &str) -> String {
+    title.chars().take(MAX_TITLE_LEN.saturating_sub(suffix.chars().count())).chain(suffix.chars()).collect()
+}
+
 /// Creates a poll under its estate's rules. `last` is the poll whose rules apply if the estate has saved none.
 pub(crate) fn create(ctx: &mut Context<'_>, access: &CommunityAccess, content: PollContent, last: Option<&Poll>) -> Result<Poll> {
     let community = communities::get(ctx, access)?;
@@ -90,6 +145,7 @@ pub(crate) fn create(ctx: &mut Context<'_>, access: &CommunityAccess, content: P
     set_content(ctx, access, &mut poll, content)?;
     poll::add(ctx.conn, &poll.row)?;
     super::origin::set_convener(ctx, &mut poll, convener)?;
+    super::agenda::save_agenda(ctx, &poll)?;
     audit::record_in_community(
         ctx,
         access,
@@ -109,6 +165,7 @@ pub(crate) fn update(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut
     set_content(ctx, access, poll, content)?;
     super::gaps::check_public_texts(poll)?;
     save(ctx, poll)?;
+    super::agenda::save_agenda(ctx, poll)?;
     audit::record_in_community(ctx, access, Entry::PollChanged, &poll.row.id, &[("version", poll.row.version.into())])
 }
 
@@ -116,25 +173,21 @@ pub(crate) fn update(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut
 /// that a problem is found before the day of the announcement.
 fn set_content(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll, content: PollContent) -> Result<()> {
     let vote = poll.rules.rules().candidate_vote.value.into();
-    let to_item = |to_item| match to_item {
-        NewItem::Committee { title, text, scope, seats, alternates } => {
-            let (title, text) = (clean_line(&title), clean_text(&text));
-            Item::Committee(CommitteeItem { title, text, scope, seats, alternates, vote, candidates: Vec::new() })
-        }
-        NewItem::Matter { subject, title, text } => {
-            Item::Matter(MatterItem { subject, title: clean_line(&title), text: clean_text(&text) })
-        }
-    };
-    let items: Vec<Item> = content.items.into_iter().map(to_item).collect();
+    let items: Vec<AgendaItem> = content.items.into_iter().map(|item| item.into_item(vote)).collect();
+    if poll.follows.is_some() && (!differ_only_in_wording(&items, &poll.items) || content.extent != poll.extent) {
+        return Err(Refusal::RunOffFixed.into());
+    }
     if poll.revote_of.is_some() && !differ_only_in_wording(&items, &poll.items) {
         return Err(Refusal::RevoteFixed.into());
     }
     poll.items = items;
-    let elections = poll.items.iter().enumerate().filter(|(_, item)| matches!(item, Item::Committee(_)));
+    let elections = poll.items.iter().enumerate().filter(|(_, item)| matches!(item, AgendaItem::Committee(_)));
     if let Some((second, _)) = elections.into_iter().nth(1) {
         let messages = ["一次表决只能有一个选举事项", "a poll elects one committee"];
         return Err(Error::field(format!("/items/{second}"), "second_election", messages));
     }
+    check_no_recall(&poll.items)?;
+    (poll.extent, poll.annexes) = (content.extent, clean_annexes(content.annexes));
     poll.row.items = column::to_json("polls.items", &poll.items)?;
     let community = communities::get(ctx, access)?;
     let is_rehearsal = community.rehearsal_of.is_some();
@@ -146,18 +199,31 @@ fn set_content(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll,
     poll.set_candidates(candidates)
 }
 
+/// Refuses a matter about the committee. A package can state a recall (罢免), but the service has no procedure for one.
+fn check_no_recall(items: &[AgendaItem]) -> Result<()> {
+    let is_recall = |item: &AgendaItem| matches!(item, AgendaItem::Matter(matter) if matter.subject == Subject::Committee);
+    let problem = PackageProblem::CommitteeAsMatter;
+    let to_error = |index| Error::field(format!("/items/{index}/subject"), problem.code(), problem.words());
+    items.iter().position(is_recall).map(to_error).map_or(Ok(()), Err)
+}
+
 /// Whether the questions are the same, apart from their wording.
-fn differ_only_in_wording(new_items: &[Item], old_items: &[Item]) -> bool {
-    let structure_of = |item: &Item| match item {
-        Item::Committee(item) => Some((item.scope, item.seats, item.alternates)),
-        Item::Matter(_) => None,
+fn differ_only_in_wording(new_items: &[AgendaItem], old_items: &[AgendaItem]) -> bool {
+    let is_same = |pair: (&AgendaItem, &AgendaItem)| match pair {
+        (AgendaItem::Committee(new), AgendaItem::Committee(old)) => {
+            (new.scope, new.seats, new.alternates) == (old.scope, old.seats, old.alternates)
+        }
+        (AgendaItem::Choice(new), AgendaItem::Choice(old)) => {
+            (new.subject, &new.columns, &new.offers) == (old.subject, &old.columns, &old.offers)
+        }
+        _ => false,
     };
-    new_items.iter().map(structure_of).eq(old_items.iter().map(structure_of))
+    new_items.len() == old_items.len() && new_items.iter().zip(old_items).all(is_same)
 }
 
 /// Converts a package fault to a field error with a JSON pointer into the request.
-pub(super) fn to_field_error(fault: PackageFault) -> Error {
-    let PackageFault::At { path, problem } = fault else {
+pub(super) fn to_field_error(fault: AgendaFault) -> Error {
+    let AgendaFault::At { path, problem } = fault else {
         return Fault::Impossible("a package of ours that is no JSON").into();
     };
     let pointer =

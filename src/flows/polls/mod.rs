@@ -9,6 +9,7 @@
 //!
 //! Opening, casting and counting depend on this module. Code that needs their results, such as the timeline, lives elsewhere.
 
+mod agenda;
 mod announce;
 mod begin;
 mod cleanup;
@@ -17,6 +18,7 @@ mod corrections;
 mod estate_rules;
 mod gaps;
 mod holidays;
+mod offers;
 mod open;
 mod origin;
 mod plan;
@@ -29,8 +31,9 @@ mod staff;
 mod steps;
 mod strikes;
 
+pub(crate) use agenda::copy_agenda;
 pub(crate) use announce::{Meeting, announce, load_announced_package, prepare_announcement};
-pub(crate) use begin::{NewItem, PollContent, create, new_poll_row, update};
+pub(crate) use begin::{NewItem, PollContent, add_title_suffix, copy_poll_row, create, update};
 pub(crate) use contact::{Contact, MAX_LINE_LEN, copy_contact, set_contact, validate_box_places};
 pub(crate) use corrections::{current_version_id, has_public_corrections, load_public_corrections};
 pub(crate) use estate_rules::{StartingRules, counts_parking, load_starting_rules, save_estate_rules};
@@ -62,7 +65,7 @@ use crate::assembly::course::{
 use crate::assembly::role::Role as Office;
 use crate::crypto::hash::Digest;
 use crate::election::log::leaf::Entry as LogEntry;
-use crate::election::package::{Candidate, CommitteeItem, Item, Package, Warning, warnings};
+use crate::election::package::{Agenda, AgendaItem, Annex, Candidate, CommitteeItem, Part, Warning, agenda_warnings};
 use crate::election::rules::RuleSet;
 use crate::flows::audit::{self, Action as Entry};
 use crate::flows::notices::CurrentNotice;
@@ -73,7 +76,7 @@ use crate::store::poll_origin::{self, Origin};
 use crate::store::poll_step::{self, Step, StepAction};
 use crate::store::{Millis, published, revote as revotes, timer};
 
-/// A poll with its parsed columns.
+/// A poll with its parsed columns. What is stored in other tables is not loaded when polls are listed.
 #[derive(Debug)]
 pub(crate) struct Poll {
     pub(crate) row: Row,
@@ -83,7 +86,15 @@ pub(crate) struct Poll {
     /// For a re-vote: the id of the poll that ended in a tie.
     pub(crate) revote_of: Option<String>,
     /// The questions. The committee election includes the published candidates and the voting method from the rule set.
-    pub(crate) items: Vec<Item>,
+    pub(crate) items: Vec<AgendaItem>,
+    /// The buildings and stairs that decide alone. Empty if the whole estate decides.
+    pub(crate) extent: Vec<Part>,
+    /// The annexes of the whole poll. Items and offers have their own.
+    pub(crate) annexes: Vec<Annex>,
+    /// For a run-off: the id of the first round.
+    pub(crate) follows: Option<String>,
+    /// The run-off that follows this poll.
+    pub(crate) run_off: Option<agenda::RunOff>,
     /// The contact details that are shown to owners, if they have been set.
     pub(crate) contact: Option<Contact>,
     /// Candidates removed from the ballot after the announcement.
@@ -105,14 +116,18 @@ impl Poll {
             rules = rules_cache::parse_rules(&text)?;
             row.rules = text;
         }
-        let items: Vec<Item> = column::from_json("polls.items", &row.items)?;
+        let items: Vec<AgendaItem> = column::from_json("polls.items", &row.items)?;
         let candidates: Option<Vec<Candidate>> =
             row.candidates.as_deref().map(|text| column::from_json("polls.candidates", text)).transpose()?;
         let mut poll = Self {
+            extent: Vec::new(),
+            annexes: Vec::new(),
+            follows: None,
             row,
             course,
             rules,
             revote_of: None,
+            run_off: None,
             items,
             contact: None,
             notice: None,
@@ -130,6 +145,7 @@ impl Poll {
         let struck = strikes::list_removed_candidates(ctx, &row.id)?;
         let mut poll = Self { revote_of, contact, removed_candidates: struck, ..Self::from_row(row)? };
         poll.origin = poll_origin::get(ctx.conn, &poll.row.id)?;
+        agenda::load_agenda(ctx, &mut poll)?;
         reasons::reload_notice(ctx, &mut poll)?;
         Ok(poll)
     }
@@ -186,9 +202,14 @@ impl Poll {
     /// The committee election among the questions. A poll has at most one.
     pub(crate) fn election(&self) -> Option<&CommitteeItem> {
         self.items.iter().find_map(|item| match item {
-            Item::Committee(item) => Some(item),
-            Item::Matter(_) => None,
+            AgendaItem::Committee(item) => Some(item),
+            AgendaItem::Matter(_) | AgendaItem::Choice(_) => None,
         })
+    }
+
+    /// Whether a question asks for one of several offers.
+    pub(crate) fn has_choice(&self) -> bool {
+        self.items.iter().any(|item| matches!(item, AgendaItem::Choice(_)))
     }
 
     /// Warnings to review before printing. Warnings about candidates appear only after the candidates are published.
@@ -196,13 +217,13 @@ impl Poll {
         if self.row.candidates.is_none() {
             return Vec::new();
         }
-        warnings(&self.items)
+        agenda_warnings(&self.items)
     }
 
     /// Sets the voting method of the committee election from the rule set.
     fn set_voting_method(&mut self) {
         for item in &mut self.items {
-            if let Item::Committee(item) = item {
+            if let AgendaItem::Committee(item) = item {
                 item.vote = self.rules.rules().candidate_vote.value.into();
             }
         }
@@ -213,7 +234,7 @@ impl Poll {
         self.row.candidates = candidates.as_ref().map(|list| column::to_json("polls.candidates", list)).transpose()?;
         let candidates = candidates.unwrap_or_default();
         for item in &mut self.items {
-            if let Item::Committee(item) = item {
+            if let AgendaItem::Committee(item) = item {
                 item.candidates.clone_from(&candidates);
             }
         }
@@ -221,8 +242,8 @@ impl Poll {
     }
 
     /// Builds the package as it would be announced now. If no roll is published yet, it uses the digest of an empty text instead.
-    fn draft_package(&self, community: &Community) -> Package {
-        Package {
+    fn draft_package(&self, community: &Community) -> Agenda {
+        let mut package = Agenda {
             version: 1,
             community: community.name.clone(),
             title: self.row.title.clone(),
@@ -230,7 +251,13 @@ impl Poll {
             items: self.items.clone(),
             rules: self.rules.digest(),
             roll: self.course.roll().map_or_else(|| Digest::of(b""), |roll| roll.digest),
-        }
+            extent: self.extent.clone(),
+            annexes: self.annexes.clone(),
+            follows: self.follows.clone(),
+        };
+        // Released verifiers read only version 1, so it is used whenever it can say everything.
+        package.version = package.least_version();
+        package
     }
 }
 
@@ -282,7 +309,7 @@ pub(crate) fn find_public_titles(ctx: &mut Context<'_>, id: &str) -> Result<Opti
 }
 
 /// Builds the package from the poll's current data. After the announcement that data is frozen, so this is the announced package.
-pub(crate) fn package(ctx: &mut Context<'_>, poll: &Poll) -> Result<Package> {
+pub(crate) fn package(ctx: &mut Context<'_>, poll: &Poll) -> Result<Agenda> {
     let community = community::by_id(ctx.conn, &poll.row.community_id)?;
     Ok(poll.draft_package(&community.ok_or(Fault::Impossible("a poll of no community"))?))
 }

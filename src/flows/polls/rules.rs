@@ -1,7 +1,7 @@
 //! The rules of one poll: the rule set of its region, with variants chosen before the roll is published.
 
 use crate::assembly::course::{CourseRefusal, Phase};
-use crate::election::package::PackageFault;
+use crate::election::package::AgendaFault;
 use crate::election::rules::{AdjustFault, Adjustment, Latitude, RuleSet, RulesFault, adjusted, cited};
 use crate::flows::audit::{self, Action as Entry};
 use crate::flows::polls::holidays::rules_for_region;
@@ -27,8 +27,8 @@ pub(crate) fn choose_variants(
     let community = communities::get(ctx, access)?;
     // The existing questions must also be valid under the new rules.
     poll.draft_package(&community).check_draft(&poll.rules).map_err(|fault| match fault {
-        PackageFault::At { problem, .. } => Error::field("/changes", problem.code(), problem.words()),
-        PackageFault::Json(_) => Fault::Impossible("a package of ours that is no JSON").into(),
+        AgendaFault::At { problem, .. } => Error::field("/changes", problem.code(), problem.words()),
+        AgendaFault::Json(_) => Fault::Impossible("a package of ours that is no JSON").into(),
     })?;
     save(ctx, poll)?;
     let keys: Vec<&str> = changes.iter().map(|change| change.key.as_str()).collect();

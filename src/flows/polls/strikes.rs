@@ -6,7 +6,7 @@ use crate::assembly::course::CourseRefusal;
 use crate::election::strike::{MAX_REASON, Strike, StrikeCause};
 use crate::flows::audit::{self, Action as Entry};
 use crate::flows::log::Writer;
-use crate::flows::polls::{CommunityAccess, Context, Error, Fault, Item, LogEntry, Package, Phase, Poll, Refusal};
+use crate::flows::polls::{Agenda, AgendaItem, CommunityAccess, Context, Error, Fault, LogEntry, Phase, Poll, Refusal};
 use crate::flows::{FieldFault, Result, ResultExt as _, fields};
 use crate::store::candidate_strike::{self, CandidateRemoval as Row};
 use crate::store::{Millis, account};
@@ -69,8 +69,8 @@ pub(crate) fn remove_candidate(ctx: &mut Context<'_>, poll: &Poll, new: NewRemov
         _ => return Err(Refusal::CountedAlready.into()),
     }
     let election = poll.items.iter().enumerate().find_map(|(index, item)| match item {
-        Item::Committee(election) => Some((index, election.labels())),
-        Item::Matter(_) => None,
+        AgendaItem::Committee(election) => Some((index, election.labels())),
+        AgendaItem::Matter(_) | AgendaItem::Choice(_) => None,
     });
     let (item, labels) = election.ok_or(Refusal::NothingToElect)?;
     let name = labels.get(new.candidate).ok_or(Error::NotFound)?;
@@ -103,9 +103,9 @@ pub(crate) fn remove_candidate(ctx: &mut Context<'_>, poll: &Poll, new: NewRemov
 }
 
 /// Marks the removed candidates in a package, for printing paper ballots.
-pub(crate) fn mark_removed_candidates(package: &mut Package, struck: &[RemovedCandidate]) {
+pub(crate) fn mark_removed_candidates(package: &mut Agenda, struck: &[RemovedCandidate]) {
     for RemovedCandidate { strike, .. } in struck {
-        if let Some(Item::Committee(election)) = package.items.get_mut(strike.item)
+        if let Some(AgendaItem::Committee(election)) = package.items.get_mut(strike.item)
             && let Some(candidate) = election.candidates.get_mut(strike.candidate)
         {
             candidate.name.push_str("（不能当选）");

@@ -1,10 +1,14 @@
-//! Ties (得票相同): reads the unresolved ties between candidates from a certificate. A draw or a re-vote resolves them.
+//! Ties (得票相同): reads the unresolved ties between candidates from a certificate. A draw or a re-vote resolves them. A
+//! run-off resolves an undecided choice among offers.
 
 mod lot;
 mod revote;
+mod run_off;
+mod second_round;
 
 pub(crate) use lot::{TieDrawState, TieResult, announce_lot, get_tie_draw, set_tie_draw_seed};
 pub(crate) use revote::create_revote;
+pub(crate) use run_off::{awaits_run_off, create_run_off};
 use serde::Deserialize;
 use serde_json::Value;
 

@@ -229,8 +229,9 @@ impl<'s> Open<'s> {
 
     /// A ballot; another `seed`, another ballot.
     pub(crate) fn ballot(&self, voter: &Voter, choice: usize, seed: u8) -> String {
-        let selection = || Selection::Answers((0..3).map(|answer| answer == choice).collect());
-        let selections: Vec<Selection> = self.election.parameters().questions.iter().map(|_| selection()).collect();
+        let select = |count: usize| Selection::Answers((0..count).map(|answer| answer == choice).collect());
+        let questions = &self.election.parameters().questions;
+        let selections: Vec<Selection> = questions.iter().map(|question| select(question.answers.len())).collect();
         let point = voter.credential.decode().unwrap();
         let sealed = Sealer::new(&self.election).seal(&point, &selections, Seed::new([seed; 32])).unwrap();
         let ballot = sealed.sign(&voter.secret, &mut rng()).unwrap();

@@ -214,6 +214,13 @@ pub(super) const TABLE: &[Known] = &[
         body: none,
         done: 409,
     },
+    Known {
+        method: "POST",
+        path: "/api/v1/communities/{community}/polls/{poll}/run-off",
+        who: Roles(CHAIR),
+        body: none,
+        done: 409,
+    },
     // Under these rules the owners would vote again: the stories about ties draw.
     Known {
         method: "POST",

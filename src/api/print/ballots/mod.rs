@@ -14,7 +14,7 @@ use self::sheets::{Block, Height, QuestionLayout, paginate};
 use self::sizes::{FRAME_HEIGHT, FontSizes, LARGE_FONTS, SMALL_FONTS};
 use crate::api::print::{Document, heading, render_qr};
 use crate::election::package::ask::FAVOUR_AGAINST_ABSTAIN;
-use crate::election::package::{CommitteeItem, CommitteeVote, Item, Package};
+use crate::election::package::{Agenda, AgendaItem, ChoiceItem, CommitteeItem, CommitteeVote};
 use crate::election::weight::SquareMetres;
 use crate::flows::paper::IssuedPaper;
 
@@ -47,19 +47,19 @@ const INSTRUCTIONS: &str = "在您选的那一格里打“√”。票上不要�
     票上印有您的面积，计票人可能认出；用纸质选票的人少时，从合计也可能推算出您的选择。";
 
 /// The ballots as HTML; `None` if a serial is too long for a QR code.
-pub(in crate::api) fn html(head: &Header<'_>, package: &Package, papers: &[IssuedPaper]) -> Option<String> {
+pub(in crate::api) fn html(head: &Header<'_>, package: &Agenda, papers: &[IssuedPaper]) -> Option<String> {
     Some(Document::new("纸质选票", &[&style()], render_ballots(head, package, papers.iter().map(Some))?).to_html())
 }
 
 /// A sample ballot that belongs to no voter.
-pub(in crate::api) fn render_sample_ballot(head: &Header<'_>, package: &Package) -> Option<Document> {
+pub(in crate::api) fn render_sample_ballot(head: &Header<'_>, package: &Agenda) -> Option<Document> {
     Some(Document::new("选票样张", &[&style()], html! { div.page { (render_ballots(head, package, [None])?) } }))
 }
 
 /// Renders one ballot for each entry of `papers`. A `None` entry gives a sample ballot.
 fn render_ballots<'p>(
     head: &Header<'_>,
-    package: &Package,
+    package: &Agenda,
     papers: impl IntoIterator<Item = Option<&'p IssuedPaper>>,
 ) -> Option<Markup> {
     let BallotLayout { title, sheets, class } = lay_out_ballot(head, package);
@@ -134,12 +134,12 @@ struct BallotLayout {
 }
 
 /// Lays the ballot out in the large font, or in the small font if that takes fewer sheets.
-fn lay_out_ballot(head: &Header<'_>, package: &Package) -> BallotLayout {
+fn lay_out_ballot(head: &Header<'_>, package: &Agenda) -> BallotLayout {
     let [large, small] = [LARGE_FONTS, SMALL_FONTS].map(|sizes| lay_out_with_sizes(head, package, &sizes));
     if small.sheets.len() < large.sheets.len() { small } else { large }
 }
 
-fn lay_out_with_sizes(head: &Header<'_>, package: &Package, sizes: &FontSizes) -> BallotLayout {
+fn lay_out_with_sizes(head: &Header<'_>, package: &Agenda, sizes: &FontSizes) -> BallotLayout {
     let title = format!("{}　表决票", heading(head.community, head.title));
     let header_height = sizes.plain.height("", 0);
     // Always reserve space for the note that is added to ballots with several sheets.
@@ -159,14 +159,12 @@ fn lay_out_with_sizes(head: &Header<'_>, package: &Package, sizes: &FontSizes) -
 }
 
 /// Lays out a question. Also returns an annex if its text is too long to fit above the checkboxes.
-fn lay_out_question(number: u32, item: &Item, sizes: &FontSizes) -> (QuestionLayout, Option<QuestionLayout>) {
-    let (title, text) = match item {
-        Item::Committee(committee) => (&committee.title, &committee.text),
-        Item::Matter(matter) => (&matter.title, &matter.text),
-    };
+fn lay_out_question(number: u32, item: &AgendaItem, sizes: &FontSizes) -> (QuestionLayout, Option<QuestionLayout>) {
+    let (title, text) = (item.title(), item.text());
     let (instruction, table_start, rows) = match item {
-        Item::Matter(_) => matter_table(sizes),
-        Item::Committee(committee) => match committee.vote {
+        AgendaItem::Matter(_) => matter_table(sizes),
+        AgendaItem::Choice(choice) => offer_table(choice, sizes),
+        AgendaItem::Committee(committee) => match committee.vote {
             CommitteeVote::Each => per_candidate_table(committee, sizes),
             CommitteeVote::UpToSeats => multiple_choice_table(committee, sizes),
         },
@@ -227,8 +225,8 @@ fn instruction_block(text: &str, sizes: &FontSizes) -> Block {
 
 /// The start of a table, with its header row. The table is only as wide as the names require. This keeps each checkbox close to
 /// its name, so that voters do not mark the wrong row.
-fn table_head(answers: &[&str], sizes: &FontSizes) -> Block {
-    let headings = html! { tr { th.no { "序号" } th { "候选人" } @for name in answers { th class="box" { (name) } } } };
+fn table_head(heading: &str, answers: &[&str], sizes: &FontSizes) -> Block {
+    let headings = html! { tr { th.no { "序号" } th { (heading) } @for name in answers { th class="box" { (name) } } } };
     let html = format!("<table class=\"names\">{}", headings.0);
     Block { html, height: sizes.row_height(sizes.plain.height("", 0)).saturating_add(TABLE_EXTRA_HEIGHT) }
 }
@@ -240,6 +238,16 @@ fn matter_table(sizes: &FontSizes) -> AnswerTable {
     (Block { html: String::new(), height: 0 }, Block { html: "<table>".into(), height: TABLE_EXTRA_HEIGHT }, vec![row])
 }
 
+/// A table for choosing one of the offers, 都不同意 or 弃权.
+fn offer_table(choice: &ChoiceItem, sizes: &FontSizes) -> AnswerTable {
+    let answers = choice.answers();
+    let rows = (1..).zip(&answers).map(|(number, answer): (u32, _)| {
+        let html = html! { tr { td { (number) } td { (answer) } td class="box" { "□" } } };
+        name_row(html, answer, CHECKBOX_WIDTH_UM.saturating_add(NUMBER_WIDTH_UM), sizes)
+    });
+    (instruction_block("只选一格。多选了，这一项无效。", sizes), table_head("方案", &["选"], sizes), rows.collect())
+}
+
 /// A table for voting on each candidate separately: 同意, 反对, 弃权.
 fn per_candidate_table(committee: &CommitteeItem, sizes: &FontSizes) -> AnswerTable {
     let other_width = CHECKBOX_WIDTH_UM.saturating_mul(FAVOUR_AGAINST_ABSTAIN.len()).saturating_add(NUMBER_WIDTH_UM);
@@ -248,7 +256,7 @@ fn per_candidate_table(committee: &CommitteeItem, sizes: &FontSizes) -> AnswerTa
         let html = html! { tr { td { (number) } td { (label) } @for _ in FAVOUR_AGAINST_ABSTAIN { td class="box" { "□" } } } };
         name_row(html, label, other_width, sizes)
     });
-    (instruction_block("每人只选一格。", sizes), table_head(&FAVOUR_AGAINST_ABSTAIN, sizes), rows.collect())
+    (instruction_block("每人只选一格。", sizes), table_head("候选人", &FAVOUR_AGAINST_ABSTAIN, sizes), rows.collect())
 }
 
 /// A table for choosing among the candidates, with the blank vote at the end.
@@ -261,7 +269,7 @@ fn multiple_choice_table(committee: &CommitteeItem, sizes: &FontSizes) -> Answer
     let labels = committee.labels();
     let mut rows: Vec<Block> = (1..).zip(&labels).map(|(number, label): (u32, _)| line(&number.to_string(), label)).collect();
     rows.push(line("", "一个也不选（空白票）"));
-    (instruction_block(&format!("最多选 {max} 人。多选了，这一项无效。"), sizes), table_head(&["选"], sizes), rows)
+    (instruction_block(&format!("最多选 {max} 人。多选了，这一项无效。"), sizes), table_head("候选人", &["选"], sizes), rows)
 }
 
 #[cfg(test)]
@@ -270,7 +278,7 @@ mod tests {
     use crate::api::print::snapshot;
     use crate::crypto::hash::Digest;
     use crate::election::outcome::Subject;
-    use crate::election::package::{Candidate, MatterItem, Scope};
+    use crate::election::package::{Candidate, Item, MatterItem, Package, Scope};
 
     fn candidate(name: &str, building: &str) -> Candidate {
         Candidate {
@@ -285,7 +293,7 @@ mod tests {
         }
     }
 
-    fn package(vote: CommitteeVote) -> Package {
+    fn package(vote: CommitteeVote) -> Agenda {
         let names = [
             ("丁一", "1栋"),
             ("王小明", "2栋"),
@@ -298,7 +306,7 @@ mod tests {
         let matter = |title: &str, text: &str| {
             Item::Matter(MatterItem { subject: Subject::PropertyCompany, title: title.into(), text: text.into() })
         };
-        Package {
+        Agenda::from(Package {
             version: 1,
             community: "湖光示范小区".into(),
             title: "第一次业主大会".into(),
@@ -318,14 +326,14 @@ mod tests {
             ],
             rules: Digest::of(b"rules"),
             roll: Digest::of(b"roll"),
-        }
+        })
     }
 
     fn render(vote: CommitteeVote) -> String {
         render_package(&package(vote))
     }
 
-    fn render_package(package: &Package) -> String {
+    fn render_package(package: &Agenda) -> String {
         let head = Header { community: "湖光示范小区", title: "第一次业主大会", until: "3月27日24:00" };
         let paper = |serial: &str, number| IssuedPaper {
             number,
@@ -374,11 +382,9 @@ mod tests {
         let mut package = package(CommitteeVote::UpToSeats);
         for number in 0..12 {
             let text = format!("第一段。\n{}", "关于事项的说明文字。".repeat(20));
-            package.items.push(Item::Matter(MatterItem {
-                subject: Subject::PropertyCompany,
-                title: format!("其他事项{number}"),
-                text,
-            }));
+            package.items.push(
+                Item::Matter(MatterItem { subject: Subject::PropertyCompany, title: format!("其他事项{number}"), text }).into(),
+            );
         }
         let page = render_package(&package);
         let sheets = ballots(&page);
@@ -402,11 +408,11 @@ mod tests {
     #[test]
     fn a_whole_contract_is_not_printed_for_everybody() {
         let mut long = package(CommitteeVote::Each);
-        let Some(Item::Matter(matter)) = long.items.get_mut(1) else { panic!() };
+        let Some(AgendaItem::Matter(matter)) = long.items.get_mut(1) else { panic!() };
         matter.text = "条".repeat(MAX_TEXT_LEN + 1);
         let page = render_package(&long);
         assert!(page.contains("全文共 1501 字，见张贴的会议公告") && !page.contains("条条"));
-        let Some(Item::Matter(matter)) = long.items.get_mut(1) else { panic!() };
+        let Some(AgendaItem::Matter(matter)) = long.items.get_mut(1) else { panic!() };
         matter.text = format!("一\n\n{}", "条".repeat(MAX_TEXT_LEN - 10));
         let page = render_package(&long);
         assert!(page.contains("条条") && page.contains("<p class=\"text\">&nbsp;</p>"));
@@ -417,7 +423,11 @@ mod tests {
     #[test]
     fn a_ballot_takes_as_few_sheets_as_it_can() {
         let matter = |title: &str, text: &str| {
-            Item::Matter(MatterItem { subject: Subject::PropertyCompany, title: title.into(), text: text.into() })
+            AgendaItem::from(Item::Matter(MatterItem {
+                subject: Subject::PropertyCompany,
+                title: title.into(),
+                text: text.into(),
+            }))
         };
         let mut usual = package(CommitteeVote::Each);
         usual.items.push(matter("是否把中央绿地改为停车位", "占用绿地约600平方米，新增停车位24个。"));
@@ -425,7 +435,7 @@ mod tests {
         assert_eq!(ballots(&page).len(), 2, "a sheet for each voter");
         snapshot::assert_snapshot("ballots.html", &page);
         let mut long = package(CommitteeVote::UpToSeats);
-        if let Some(Item::Committee(committee)) = long.items.first_mut() {
+        if let Some(AgendaItem::Committee(committee)) = long.items.first_mut() {
             committee.candidates = (0..54).map(|number| candidate("欧阳小明", &format!("{number}栋"))).collect();
         }
         for length in [0, 30, 300, 1_200] {

@@ -6,6 +6,7 @@ use actix_web::HttpResponse;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::api::views::agenda::ExtentPart;
 use crate::api::{Answer, Call, PathParams, PendingAnswer, PublicPollPath, Result, Router, add_routes, reply, to_rfc3339};
 use crate::assembly::course::Phase;
 use crate::election::outcome::{CommitteeVerdict, Majority, MatterVerdict, Subject};
@@ -61,6 +62,9 @@ struct Certificate {
     files: BTreeMap<String, String>,
     /// The checkpoint that the trustees signed. It covers the log up to the entry for the count sheet of the paper ballots.
     checkpoint: LogHead,
+    /// The buildings and stairs that decided alone. Missing if the whole estate decided.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    extent: Vec<ExtentPart>,
     /// The totals of all voters who are entitled to vote.
     roll: RollTotals,
     /// The turnout, split by voting channel.
@@ -110,6 +114,7 @@ struct Participation {
 enum ItemResult {
     Committee(CommitteeResult),
     Matter(MatterResult),
+    Choice(ChoiceResult),
 }
 
 /// The ballot counts for a question: electronic, paper, and both together.
@@ -136,7 +141,7 @@ struct BallotCounts {
 #[derive(Deserialize, Serialize, ToSchema)]
 #[schema(as = OptionCounted)]
 struct OptionVotes {
-    /// The name of the answer: `favour`, `against` or `abstain`, or a candidate's name as printed on the ballot.
+    /// The name of the answer: `favour`, `against` or `abstain`, or a candidate or an answer of a choice as printed on the ballot.
     name: String,
     electronic: Votes,
     paper: Votes,
@@ -201,6 +206,58 @@ struct MatterOutcome {
     participation: MajorityComparison,
     approval: Approval,
     verdict: MatterVerdict,
+}
+
+/// The decision on a choice among offers.
+#[derive(Deserialize, Serialize, ToSchema)]
+#[schema(as = ChoiceDecided)]
+struct ChoiceResult {
+    title: String,
+    /// The legal subject, as stated in `package.json`.
+    subject: Subject,
+    /// The majority that an offer needs: `ordinary` (more than half) or `special` (at least three quarters).
+    majority: Majority,
+    turnout: ItemTurnout,
+    /// Votes for each offer in the announced order, then for 都不同意 and 弃权.
+    options: Vec<OptionVotes>,
+    readings: ChoiceOutcomes,
+    /// The offer that was chosen. Missing if none has the majority.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    winner: Option<NamedOffer>,
+    /// The offers that go into a run-off, in the announced order. Empty unless a first round ended with `no_decision`.
+    run_off: Vec<NamedOffer>,
+    /// Sentences that describe the turnout, the outcome, and each offer.
+    sentences: Vec<ResultSentence>,
+}
+
+/// The outcome under the poll's rule for blank and invalid ballots, and under the alternative rule.
+#[derive(Deserialize, Serialize, ToSchema)]
+struct ChoiceOutcomes {
+    by_rule: ChoiceOutcome,
+    otherwise: ChoiceOutcome,
+}
+
+/// A choice's outcome under one rule for blank and invalid ballots. Offers are 0-based positions in the announced order.
+#[derive(Deserialize, Serialize, ToSchema)]
+struct ChoiceOutcome {
+    took_part: Votes,
+    /// How the turnout compares with the required two thirds.
+    participation: MajorityComparison,
+    /// Whether each offer has the majority.
+    approvals: Vec<Approval>,
+    /// `carried` if an offer has the majority, `rejected` if the owners turned down all offers.
+    verdict: MatterVerdict,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    winner: Option<u64>,
+    run_off: Vec<u64>,
+}
+
+/// An offer.
+#[derive(Deserialize, Serialize, ToSchema)]
+struct NamedOffer {
+    /// The offer's position in the announced order, starting at 0.
+    position: u64,
+    name: String,
 }
 
 /// The result of a committee election.

@@ -18,6 +18,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::api::body::{Body, LARGE_BODY_LIMIT};
+use crate::api::views::agenda::{Annex, ExtentPart, NewOffer, convert_all};
 use crate::api::views::polls::{ElectionScope, Poll, poll_reply};
 use crate::api::{
     Call, Code, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams, Result, Router, add_routes,
@@ -26,6 +27,7 @@ use crate::api::{
 use crate::assembly::convener::Convener;
 use crate::assembly::course::Phase;
 use crate::election::outcome::Subject;
+use crate::election::package::{AgendaMatter, ChoiceItem};
 use crate::flows::access::{Caller, CommunityAccess};
 use crate::flows::{Context, Right, access, polls};
 
@@ -49,6 +51,12 @@ struct PollBody {
     /// The questions, in the order of the ballot.
     #[schema(max_items = 50)]
     items: Vec<NewItem>,
+    /// The buildings and stairs that decide alone. Leave it out if the whole estate decides.
+    #[serde(default)]
+    extent: Vec<ExtentPart>,
+    /// The annexes of the whole poll.
+    #[serde(default)]
+    annexes: Vec<Annex>,
 }
 
 /// A question.
@@ -86,18 +94,56 @@ enum NewItem {
         #[serde(default)]
         #[schema(max_length = 200_000)]
         text: String,
+        /// What the matter costs the owners together, in fen.
+        #[schema(minimum = 1, nullable = false)]
+        amount: Option<u64>,
+        #[serde(default)]
+        annexes: Vec<Annex>,
+    },
+    /// A choice of one of several offers. The possible answers are the offers, 都不同意 and 弃权.
+    Choice {
+        /// The subject according to 民法典 278, as for a matter.
+        #[schema(value_type = String, example = "property_company")]
+        subject: Subject,
+        /// The question as printed on the ballot.
+        #[schema(min_length = 1, max_length = 200)]
+        title: String,
+        /// The full text of the question. It can be empty.
+        #[serde(default)]
+        #[schema(max_length = 200_000)]
+        text: String,
+        /// The headings under which the offers are compared, such as price, services and term.
+        #[serde(default)]
+        #[schema(max_items = 8)]
+        columns: Vec<String>,
+        /// The offers; an announcement needs at least two. Their order on the ballot is drawn by lot at the announcement.
+        #[schema(max_items = 9)]
+        offers: Vec<NewOffer>,
+        #[serde(default)]
+        annexes: Vec<Annex>,
     },
 }
 
-impl From<PollBody> for polls::PollContent {
-    fn from(body: PollBody) -> Self {
-        let item = |item| match item {
+impl From<NewItem> for polls::NewItem {
+    fn from(item: NewItem) -> Self {
+        match item {
             NewItem::Committee { title, text, scope, seats, alternates } => {
-                polls::NewItem::Committee { title, text, scope: scope.into(), seats, alternates }
+                Self::Committee { title, text, scope: scope.into(), seats, alternates }
             }
-            NewItem::Matter { subject, title, text } => polls::NewItem::Matter { subject, title, text },
-        };
-        Self { convener: body.convener, title: body.title, text: body.text, items: body.items.into_iter().map(item).collect() }
+            NewItem::Matter { subject, title, text, amount, annexes } => {
+                Self::Matter(AgendaMatter { subject, title, text, amount, annexes: convert_all(annexes) })
+            }
+            NewItem::Choice { subject, title, text, columns, offers, annexes } => {
+                let (offers, annexes) = (convert_all(offers), convert_all(annexes));
+                Self::Choice(ChoiceItem { subject, title, text, annexes, columns, offers })
+            }
+        }
+    }
+}
+
+impl From<PollBody> for polls::PollContent {
+    fn from(PollBody { convener, title, text, items, extent, annexes }: PollBody) -> Self {
+        Self { convener, title, text, items: convert_all(items), extent: convert_all(extent), annexes: convert_all(annexes) }
     }
 }
 

@@ -1941,6 +1941,28 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/communities/{community}/polls/{poll}/run-off": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Create a run-off between the leading offers.
+         * @description This is possible once a result is published in which a choice ended with `no_decision`. The run-off starts as a draft with the
+         *     offers that the certificate lists in `run_off`; they cannot be changed. It follows the usual steps and has no run-off of its
+         *     own. Only the chair may do this.
+         */
+        post: operations["polls_create_run_off"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/communities/{community}/polls/{poll}/secrecy": {
         parameters: {
             query?: never;
@@ -5000,12 +5022,16 @@ export interface components {
         };
         /** @description A poll's texts and questions. */
         AboutPoll: {
+            /** @description The annexes of the whole poll. */
+            annexes?: components["schemas"]["Annex"][];
             /**
              * @description Who convenes the meeting and signs its notices. If omitted, a poll keeps its convener, a new one gets `preparatory_group`,
              *     and `…/next` uses the one that it proposes.
              * @enum {string}
              */
             convener?: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
+            /** @description The buildings and stairs that decide alone. Leave it out if the whole estate decides. */
+            extent?: components["schemas"]["ExtentPart"][];
             /** @description The questions, in the order of the ballot. */
             items: components["schemas"]["NewItem"][];
             /** @description The poll's description. It can be empty. */
@@ -5060,6 +5086,18 @@ export interface components {
              */
             override_reason?: string;
             override_reasons?: components["schemas"]["OverrideReasons"];
+        };
+        /** @description A document that belongs to a poll, a question or an offer (附件). */
+        Annex: {
+            /**
+             * Format: int64
+             * @description The size of the stored file.
+             */
+            bytes: number;
+            /** @description SHA-256 of the stored file. */
+            sha256: string;
+            /** @example 物业服务合同（草案） */
+            title: string;
         };
         /** @description A stored file that polls can name as an annex. */
         AnnexFile: {
@@ -5433,6 +5471,8 @@ export interface components {
         Certificate: {
             /** @description The checkpoint that the trustees signed. It covers the log up to the entry for the count sheet of the paper ballots. */
             checkpoint: components["schemas"]["LogHead"];
+            /** @description The buildings and stairs that decided alone. Missing if the whole estate decided. */
+            extent?: components["schemas"]["ExtentPart"][];
             /** @description SHA-256 of every file in the record, by name. */
             files: {
                 [key: string]: string;
@@ -5459,6 +5499,51 @@ export interface components {
             expires_at: string;
             /** @description 32 bytes in hexadecimal. */
             nonce: string;
+        };
+        /** @description The decision on a choice among offers. */
+        ChoiceDecided: {
+            /**
+             * @description The majority that an offer needs: `ordinary` (more than half) or `special` (at least three quarters).
+             * @enum {string}
+             */
+            majority: "ordinary" | "special";
+            /** @description Votes for each offer in the announced order, then for 都不同意 and 弃权. */
+            options: components["schemas"]["OptionCounted"][];
+            readings: components["schemas"]["ChoiceOutcomes"];
+            /** @description The offers that go into a run-off, in the announced order. Empty unless a first round ended with `no_decision`. */
+            run_off: components["schemas"]["NamedOffer"][];
+            /** @description Sentences that describe the turnout, the outcome, and each offer. */
+            sentences: components["schemas"]["SentenceSaid"][];
+            /**
+             * @description The legal subject, as stated in `package.json`.
+             * @enum {string}
+             */
+            subject: "rules_of_procedure" | "management_rules" | "committee" | "property_company" | "use_of_fund" | "raising_of_fund" | "rebuilding" | "common_parts" | "other_major";
+            title: string;
+            turnout: components["schemas"]["ItemTurnout"];
+            /** @description The offer that was chosen. Missing if none has the majority. */
+            winner?: components["schemas"]["NamedOffer"];
+        };
+        /** @description A choice's outcome under one rule for blank and invalid ballots. Offers are 0-based positions in the announced order. */
+        ChoiceOutcome: {
+            /** @description Whether each offer has the majority. */
+            approvals: components["schemas"]["ApprovalReached"][];
+            /** @description How the turnout compares with the required two thirds. */
+            participation: components["schemas"]["Standings"];
+            run_off: number[];
+            took_part: components["schemas"]["Votes"];
+            /**
+             * @description `carried` if an offer has the majority, `rejected` if the owners turned down all offers.
+             * @enum {string}
+             */
+            verdict: "too_few_took_part" | "carried" | "rejected" | "no_decision";
+            /** Format: int64 */
+            winner?: number;
+        };
+        /** @description The outcome under the poll's rule for blank and invalid ballots, and under the alternative rule. */
+        ChoiceOutcomes: {
+            by_rule: components["schemas"]["ChoiceOutcome"];
+            otherwise: components["schemas"]["ChoiceOutcome"];
         };
         /** @description A claim without personal data. */
         Claim: {
@@ -5995,6 +6080,19 @@ export interface components {
             /** Format: int64 */
             voters: number;
         };
+        /** @description A building, or one stair of it. */
+        ExtentPart: {
+            /**
+             * @description The building as the roll spells it.
+             * @example 3
+             */
+            building: string;
+            /**
+             * @description The stair (单元) as the roll spells it. Missing for the whole building.
+             * @example 2
+             */
+            stair?: string;
+        };
         /** @description An invalid field. */
         FieldProblem: {
             /** @description A stable, machine-readable error code. */
@@ -6254,6 +6352,9 @@ export interface components {
         }) | (components["schemas"]["MatterDecided"] & {
             /** @enum {string} */
             type: "matter";
+        }) | (components["schemas"]["ChoiceDecided"] & {
+            /** @enum {string} */
+            type: "choice";
         });
         /** @description The ballot counts for a question: electronic, paper, and both together. */
         ItemTurnout: {
@@ -6602,6 +6703,15 @@ export interface components {
             /** @description The text in Chinese. */
             text: string;
         };
+        /** @description An offer. */
+        NamedOffer: {
+            name: string;
+            /**
+             * Format: int64
+             * @description The offer's position in the announced order, starting at 0.
+             */
+            position: number;
+        };
         /** @description An answer to an objection. All its fields are published. */
         NewAnswer: {
             /** @description The text of the answer, including its reasoning. */
@@ -6832,6 +6942,12 @@ export interface components {
             type: "committee";
         } | {
             /**
+             * Format: int64
+             * @description What the matter costs the owners together, in fen.
+             */
+            amount?: number;
+            annexes?: components["schemas"]["Annex"][];
+            /**
              * @description The subject according to 民法典 278. It determines the majority. One of `rules_of_procedure`, `management_rules`,
              *     `property_company`, `use_of_fund`, `raising_of_fund`, `rebuilding`, `common_parts` or `other_major`.
              * @example property_company
@@ -6843,6 +6959,23 @@ export interface components {
             title: string;
             /** @enum {string} */
             type: "matter";
+        } | {
+            annexes?: components["schemas"]["Annex"][];
+            /** @description The headings under which the offers are compared, such as price, services and term. */
+            columns?: string[];
+            /** @description The offers; an announcement needs at least two. Their order on the ballot is drawn by lot at the announcement. */
+            offers: components["schemas"]["NewOffer"][];
+            /**
+             * @description The subject according to 民法典 278, as for a matter.
+             * @example property_company
+             */
+            subject: string;
+            /** @description The full text of the question. It can be empty. */
+            text?: string;
+            /** @description The question as printed on the ballot. */
+            title: string;
+            /** @enum {string} */
+            type: "choice";
         };
         /** @description A receipt for a ballot that is missing from the log. */
         NewLostReceipt: {
@@ -6936,6 +7069,22 @@ export interface components {
             room: string;
             /** @description The objection's text, stored encrypted. Only a summary is published, together with the answer. */
             text: string;
+        };
+        /** @description An offer, as entered. */
+        NewOffer: {
+            /**
+             * Format: int64
+             * @description What the offer costs the owners together, in fen.
+             */
+            amount?: number;
+            annexes?: components["schemas"]["Annex"][];
+            /** @description One text for each of the question's columns. */
+            cells?: string[];
+            /**
+             * @description The name as printed on the ballot.
+             * @example 绿园物业
+             */
+            name: string;
         };
         /** @description The chair's settings for opening the voting. */
         NewOpening: {
@@ -7333,6 +7482,19 @@ export interface components {
             stair: string;
             turnout: components["schemas"]["Turnout"];
         };
+        /** @description One of the offers among which the owners choose. */
+        Offer: {
+            /**
+             * Format: int64
+             * @description What the offer costs the owners together, in fen.
+             */
+            amount?: number;
+            annexes?: components["schemas"]["Annex"][];
+            /** @description One text for each of the question's columns. */
+            cells: string[];
+            /** @description The name as printed on the ballot. */
+            name: string;
+        };
         /** @description A page that can be saved as a local file and used offline. */
         OfflinePage: {
             /** @description The file's name, which is also its path in the service. */
@@ -7386,7 +7548,7 @@ export interface components {
         OptionCounted: {
             both: components["schemas"]["Votes"];
             electronic: components["schemas"]["Votes"];
-            /** @description The name of the answer: `favour`, `against` or `abstain`, or a candidate's name as printed on the ballot. */
+            /** @description The name of the answer: `favour`, `against` or `abstain`, or a candidate or an answer of a choice as printed on the ballot. */
             name: string;
             paper: components["schemas"]["Votes"];
         };
@@ -7887,6 +8049,12 @@ export interface components {
             vote: "up_to_seats" | "each";
         } | {
             /**
+             * Format: int64
+             * @description What the matter costs the owners together, in fen.
+             */
+            amount?: number;
+            annexes?: components["schemas"]["Annex"][];
+            /**
              * @description The majority required among participants, both by people and by area. `ordinary`: more than half; `special`: at least
              *     three quarters.
              * @enum {string}
@@ -7902,6 +8070,27 @@ export interface components {
             title: string;
             /** @enum {string} */
             type: "matter";
+        } | {
+            annexes?: components["schemas"]["Annex"][];
+            /** @description The headings under which the offers are compared. */
+            columns: string[];
+            /**
+             * @description The majority that an offer needs among participants, both by people and by area.
+             * @enum {string}
+             */
+            majority: "ordinary" | "special";
+            /** @description The offers in the order entered. From the announcement on, they are in the order drawn with `offer_seed`. */
+            offers: components["schemas"]["Offer"][];
+            /**
+             * @description The subject: one of the nine listed in 民法典 article 278.
+             * @enum {string}
+             */
+            subject: "rules_of_procedure" | "management_rules" | "committee" | "property_company" | "use_of_fund" | "raising_of_fund" | "rebuilding" | "common_parts" | "other_major";
+            text: string;
+            /** @description The question as printed on the ballot. */
+            title: string;
+            /** @enum {string} */
+            type: "choice";
         };
         /** @description The result of a poll. */
         PollResult: {
@@ -7970,6 +8159,8 @@ export interface components {
         };
         /** @description The public data of a poll. */
         PollStands: {
+            /** @description The annexes of the whole poll. */
+            annexes?: components["schemas"]["Annex"][];
             /** @description The id of the poll whose arrangements this one took over. */
             began_from?: string;
             /** @description The reason why the poll was cancelled. */
@@ -7986,6 +8177,10 @@ export interface components {
             convener: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
             /** Format: date-time */
             created_at: string;
+            /** @description The buildings and stairs that decide alone. Missing if the whole estate decides. */
+            extent?: components["schemas"]["ExtentPart"][];
+            /** @description If this is a run-off, the id of the first round. */
+            follows?: string;
             /** @description The poll's id: 22 Base58 characters. It is also used in links. */
             id: string;
             /** @description The questions in ballot order. They cannot change after the announcement. */
@@ -7993,6 +8188,11 @@ export interface components {
             /** @description Missed deadlines. */
             late: components["schemas"]["LateShown"][];
             meeting?: components["schemas"]["MeetingAnnounced"];
+            /**
+             * @description The seed of the lot that ordered the offers: the poll's id and the millisecond of the announcement. Offers are sorted by
+             *     the SHA-256 of `yepiao/draw/v1|SEED|NAME`. Missing before the announcement, or if there are no offers.
+             */
+            offer_seed?: string;
             /** @description Legal periods that the chair overrode. */
             overrides: components["schemas"]["OverrideShown"][];
             /** @description Legal periods that have begun. */
@@ -8006,6 +8206,8 @@ export interface components {
              */
             round: number;
             rules: components["schemas"]["RuleSetNamed"];
+            /** @description The id of this poll's run-off, unless that is cancelled. Visitors see it once the run-off is public. */
+            run_off?: string;
             /** @enum {string} */
             state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
             state_name: components["schemas"]["Words"];
@@ -9086,7 +9288,7 @@ export interface components {
              * @description The kind of task. More kinds may be added later.
              * @enum {string}
              */
-            kind: "chair_missing" | "member_missing" | "roll_missing" | "imports" | "claims" | "poll_missing" | "next_step" | "objections" | "nominations" | "opening_blocked" | "notices_to_write" | "notice_drafts" | "notices_to_post" | "deliveries" | "voter_requests" | "door_wishes" | "envelopes" | "paper_count" | "paper_seal" | "failed_messages" | "restored" | "log_waits" | "erasures" | "erasure_held";
+            kind: "chair_missing" | "member_missing" | "roll_missing" | "imports" | "claims" | "poll_missing" | "next_step" | "objections" | "nominations" | "opening_blocked" | "notices_to_write" | "notice_drafts" | "notices_to_post" | "deliveries" | "voter_requests" | "door_wishes" | "envelopes" | "paper_count" | "paper_seal" | "failed_messages" | "restored" | "log_waits" | "erasures" | "erasure_held" | "run_off";
             /**
              * Format: date-time
              * @description When the oldest pending item was created.
@@ -14667,6 +14869,46 @@ export interface operations {
         responses: {
             /** @description Chosen */
             200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Poll"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    polls_create_run_off: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A draft */
+            201: {
                 headers: {
                     ETag?: string;
                     [name: string]: unknown;

@@ -3,7 +3,6 @@
 use crate::api::list::Cell;
 use crate::api::print::report::BlankSize;
 use crate::api::routes::filing::sheets::{Report, SheetContext};
-use crate::election::package::Item;
 use crate::election::rules::ProxyBan;
 
 /// The number of rows that fit on one page of the tellers' form.
@@ -21,11 +20,7 @@ pub(super) fn build_proxy_form(source: &SheetContext<'_>) -> Report {
     sheet.add_heading("一、代理事项");
     sheet.add_text("我委托代理人领取、填写、交回本次会议的纸质表决票，对下面打勾的事项表决。没有打勾的事项，计为空白。");
     for (number, item) in (1_u32..).zip(&source.poll.items) {
-        let title = match item {
-            Item::Committee(item) => &item.title,
-            Item::Matter(item) => &item.title,
-        };
-        sheet.add_text(format!("□ {number}. {title}"));
+        sheet.add_text(format!("□ {number}. {}", item.title()));
     }
     sheet.add_heading("二、权限");
     sheet.add_text("□ 由代理人决定怎么选\n□ 按我另行告诉代理人的意见选（不要把意见写在这张纸上）\n代理人不得转委托。");

@@ -8,7 +8,7 @@ use crate::api::print::report::BlankSize;
 use crate::api::routes::filing::sheets::{Report, SheetContext};
 use crate::assembly::nomination::shown_building;
 use crate::election::outcome::Subject;
-use crate::election::package::Item;
+use crate::election::package::AgendaItem;
 use crate::election::weight::{SquareMetres, Weight};
 use crate::flows::filing::figures::{self, ItemKind, ItemOutcome, ItemTotals, OptionVotes, Verdict, VoterTableRow};
 use crate::flows::ties::TieResult;
@@ -39,6 +39,9 @@ fn percentage_cell(part: u64, whole: u64) -> Cell {
 fn format_verdict(item: &ItemTotals) -> String {
     let outcome = &item.readings.by_rule;
     let verdict = verdict_label(item);
+    if let Some(offer) = outcome.winner.and_then(|winner| item.options.get(winner)) {
+        return format!("{verdict}。选定：{}", offer.name);
+    }
     let names: Vec<&str> =
         outcome.elected.iter().filter_map(|i| item.options.get(*i)).map(|option| option.name.as_str()).collect();
     if names.is_empty() { verdict.to_owned() } else { format!("{verdict}。当选：{}", names.join("、")) }
@@ -54,7 +57,7 @@ fn list_answers(item: &ItemTotals) -> Vec<(Cell, &OptionVotes)> {
 
 /// Returns the answers in print order. Candidates are sorted by rank and labelled with the seat that they won.
 fn rank_answers(item: &ItemTotals) -> Vec<(Cell, &OptionVotes)> {
-    if item.kind == ItemKind::Matter {
+    if item.kind != ItemKind::Committee {
         return list_answers(item);
     }
     let ItemOutcome { elected, alternates, .. } = &item.readings.by_rule;
@@ -174,7 +177,7 @@ pub(super) fn build_adopted_rules(
     let figures = figures::read(ctx, source.poll)?;
     let mut report = None;
     for (item, result) in source.poll.items.iter().zip(&figures.items) {
-        if let Item::Matter(matter) = item
+        if let AgendaItem::Matter(matter) = item
             && matter.subject == subject
             && result.readings.by_rule.verdict == Verdict::Carried
             && !matter.text.is_empty()

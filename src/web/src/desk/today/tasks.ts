@@ -54,6 +54,7 @@ const ICONS: Readonly<Record<string, IconNode>> = {
   envelopes: Mail,
   paper_count: Vote,
   paper_seal: Stamp,
+  run_off: Vote,
 };
 /** After so many days a task that waits is marked. */
 const LONG_WAIT = 2;

@@ -26,6 +26,7 @@ export const TASKS: Readonly<Record<Exclude<TaskKind, 'next_step'>, (count: numb
   envelopes: () => said('票箱里的信封等您登记', 'The envelopes in the boxes wait to be recorded'),
   paper_count: () => said('纸质选票等您计票', 'Paper ballots wait for your count'),
   paper_seal: () => said('计票表等您封存', 'The count sheet waits to be sealed'),
+  run_off: () => said('没有方案得到足够的同意：可以进行第二轮表决', 'No offer has the majority: there can be a run-off'),
 };
 
 /** Where each is done: the path of its screen. */
@@ -53,6 +54,7 @@ export const PLACES: Readonly<Record<string, string>> = {
   envelopes: 'envelopes',
   paper_count: 'count',
   paper_seal: 'count',
+  run_off: 'result',
 };
 
 /** The line below each, and its button. */
@@ -92,6 +94,7 @@ export const TASK_HINTS: Readonly<Record<string, { readonly hint: Said; readonly
   envelopes: { hint: said('登记完，再登记开箱、计票', 'Then record the opening, and count'), button: said('去登记', 'Record') },
   paper_count: { hint: said('两位计票人各数一遍', 'Two tellers count apart'), button: said('去清点', 'Count') },
   paper_seal: { hint: said('两人的数字已经一致', 'Both counts agree'), button: said('去封存', 'Seal') },
+  run_off: { hint: said('在得票领先的方案中再选一次', 'Owners choose again among the leading offers'), button: said('去查看', 'Look') },
 };
 
 /** What a restore may have undone, and what to do about each. */
