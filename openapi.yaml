@@ -12642,6 +12642,78 @@ paths:
                 $ref: '#/components/schemas/Problem'
       security:
       - {}
+  /api/v1/public/polls/{poll}/annexes/{sha256}:
+    get:
+      tags:
+      - public
+      summary: Open an annex of an announced poll.
+      description: Not found before the announcement. Once the poll's record is erased, the answer is `410`.
+      operationId: public_download_public_annex
+      parameters:
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: sha256
+        in: path
+        description: SHA-256 of the file, as in the poll.
+        required: true
+        schema:
+          type: string
+      - name: Range
+        in: header
+        description: A single range of bytes
+        required: false
+        schema:
+          type:
+          - string
+          - 'null'
+      responses:
+        '200':
+          description: The file
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            image/jpeg:
+              schema:
+                type: string
+                format: binary
+            application/pdf:
+              schema:
+                type: string
+                format: binary
+        '206':
+          description: The requested range
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            image/jpeg:
+              schema:
+                type: string
+                format: binary
+            application/pdf:
+              schema:
+                type: string
+                format: binary
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
   /api/v1/public/polls/{poll}/area.bel:
     get:
       tags:

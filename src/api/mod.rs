@@ -24,6 +24,7 @@
 //! | [`site`] | the footer of the pages, and the notice on personal data |
 //! | [`tour`] | actions that visitors request from the demo's simulated people |
 
+mod annex_cache;
 mod backups;
 mod ballot_queue;
 mod body;
@@ -34,6 +35,7 @@ mod clock;
 mod counting;
 mod disk;
 mod document;
+mod download;
 mod enums;
 mod failure;
 mod gateway;

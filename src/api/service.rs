@@ -9,6 +9,7 @@ use chacha20::ChaCha20Rng;
 use tokio::sync::Semaphore;
 use zeroize::Zeroizing;
 
+use crate::api::annex_cache::AnnexCache;
 use crate::api::backups::BackupFolder;
 use crate::api::checks::ReportCache;
 use crate::api::clock::{Clock, Time, to_rfc3339};
@@ -188,6 +189,7 @@ pub struct Service {
     image_permits: Semaphore,
     memory_permits: Semaphore,
     records: RecordCache,
+    annexes: AnnexCache,
     backup_folder: Option<BackupFolder>,
     https_ca_file: Option<PathBuf>,
     reports: ReportCache,
@@ -336,6 +338,7 @@ impl Service {
             image_permits: Semaphore::new(1),
             memory_permits: Semaphore::new(2),
             records: RecordCache::default(),
+            annexes: AnnexCache::default(),
             backup_folder: None,
             https_ca_file: None,
             reports: ReportCache::default(),
@@ -613,6 +616,11 @@ impl Service {
     /// The memory budget for unpacking and parsing. One permit is 256 MiB, the limit for one spreadsheet or picture.
     pub(super) const fn memory_permits(&self) -> &Semaphore {
         &self.memory_permits
+    }
+
+    /// The cache of public annexes.
+    pub(super) const fn annexes(&self) -> &AnnexCache {
+        &self.annexes
     }
 
     /// The cache of election record files.

@@ -1,14 +1,58 @@
 //! Annexes 附件: PDF files and pictures that a poll names by their digest.
 //!
-//! The files belong to the community, so a run-off or a later poll can name the same ones.
+//! The files belong to the community, so a run-off or a later poll can name the same ones. Nobody can delete one: it is kept
+//! until the last poll that names it is erased.
+
+use std::collections::HashSet;
 
 use zeroize::Zeroizing;
 
+use crate::election::package::{AgendaItem, Annex};
 use crate::flows::audit::{self, Action};
 use crate::flows::files::{self, Kind, Owner, SanitisedFile};
-use crate::flows::{CommunityAccess, Context, Error, Refusal, Result};
-use crate::store::community;
+use crate::flows::polls::{self, Poll};
+use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, retention};
 use crate::store::file::{self, File};
+use crate::store::{Millis, community, poll};
+
+/// How long a file is kept that no poll names, so that there is time to save the draft: a week.
+const UNNAMED_LIFETIME_MS: Millis = 7 * retention::DAY_MS;
+
+/// An annex with its place in a poll.
+pub(crate) struct PlacedAnnex<'p> {
+    pub(crate) annex: &'p Annex,
+    /// The number of its item, from 1. `None` if it belongs to the whole poll.
+    pub(crate) item: Option<usize>,
+    /// The name of its offer, if it belongs to one.
+    pub(crate) offer: Option<&'p str>,
+    /// Its JSON pointer in the poll.
+    pointer: String,
+}
+
+/// All annexes of a poll: its own, then those of each item, followed by those of the item's offers.
+pub(crate) fn list(poll: &Poll) -> Vec<PlacedAnnex<'_>> {
+    let mut lists = vec![(&poll.annexes, None, None, String::new())];
+    for (index, item) in poll.items.iter().enumerate() {
+        let (number, pointer) = (Some(index.saturating_add(1)), format!("/items/{index}"));
+        match item {
+            AgendaItem::Committee(_) => {}
+            AgendaItem::Matter(matter) => lists.push((&matter.annexes, number, None, pointer)),
+            AgendaItem::Choice(choice) => {
+                lists.push((&choice.annexes, number, None, pointer.clone()));
+                for (position, offer) in choice.offers.iter().enumerate() {
+                    lists.push((&offer.annexes, number, Some(offer.name.as_str()), format!("{pointer}/offers/{position}")));
+                }
+            }
+        }
+    }
+    let mut placed = Vec::new();
+    for (annexes, item, offer, parent) in lists {
+        for (index, annex) in annexes.iter().enumerate() {
+            placed.push(PlacedAnnex { annex, item, offer, pointer: format!("{parent}/annexes/{index}") });
+        }
+    }
+    placed
+}
 
 const fn owner(community: &str) -> Owner<'_> {
     Owner(Kind::Annex, community)
@@ -39,4 +83,60 @@ pub(crate) fn upload(ctx: &mut Context<'_>, access: &CommunityAccess, upload: &S
 pub(crate) fn open(ctx: &mut Context<'_>, community: &str, digest: &str) -> Result<(File, Zeroizing<Vec<u8>>)> {
     let file = find_file(ctx, community, digest)?.ok_or(Error::NotFound)?;
     files::open(ctx, owner(community), &file.id)
+}
+
+/// Checks that the community has uploaded each file that a draft names, and that the size is the file's.
+pub(crate) fn check_uploaded(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
+    let annexes = list(poll);
+    if annexes.is_empty() {
+        return Ok(());
+    }
+    // Erasure takes the same lock, so a file that is found here is still there when the draft is saved.
+    community::lock(ctx.conn, &poll.row.community_id)?;
+    let stored = files::list(ctx, owner(&poll.row.community_id))?;
+    for PlacedAnnex { annex, pointer, .. } in annexes {
+        let digest = annex.sha256.to_string();
+        let Some(file) = stored.iter().find(|file| file.digest == digest) else {
+            let messages =
+                ["本小区没有这份文件，请移除它，重新上传", "this estate has no such file; remove it and upload it again"];
+            return Err(Error::field(format!("{pointer}/sha256"), "annex_unknown", messages));
+        };
+        if u64::try_from(file.bytes)? != annex.bytes {
+            let messages = [format!("这份文件有 {} 字节", file.bytes), format!("this file has {} bytes", file.bytes)];
+            return Err(Error::field(format!("{pointer}/bytes"), "annex_size", messages));
+        }
+    }
+    Ok(())
+}
+
+/// Returns the title and the file of an annex that everybody may open: its poll is announced and not yet erased.
+pub(crate) fn find_public(ctx: &mut Context<'_>, poll: &str, digest: &str) -> Result<(String, File)> {
+    let (poll, community) = polls::load_public(ctx, poll)?;
+    let named = list(&poll).into_iter().find(|placed| placed.annex.sha256.to_string() == digest);
+    let placed = named.filter(|_| poll.course.announced().is_some()).ok_or(Error::NotFound)?;
+    retention::check_not_erased(ctx, &poll.row.id)?;
+    Ok((placed.annex.title.clone(), find_file(ctx, &community.id, digest)?.ok_or(Error::NotFound)?))
+}
+
+/// The ids of the files that are due for deletion: they are not new, and only polls in `erased` name them.
+pub(crate) fn list_unused(ctx: &mut Context<'_>, community: &str, erased: &HashSet<String>) -> Result<Vec<String>> {
+    let mut unused = files::list(ctx, owner(community))?;
+    unused.retain(|file| file.created_at.saturating_add(UNNAMED_LIFETIME_MS) <= ctx.now);
+    if unused.is_empty() {
+        return Ok(Vec::new());
+    }
+    for row in poll::page(ctx.conn, community, false, (Millis::MIN, ""), i64::MAX)? {
+        if !erased.contains(&row.id) {
+            let named: HashSet<String> =
+                list(&Poll::read(ctx, row)?).iter().map(|placed| placed.annex.sha256.to_string()).collect();
+            unused.retain(|file| !named.contains(&file.digest));
+        }
+    }
+    Ok(unused.into_iter().map(|file| file.id).collect())
+}
+
+/// Deletes a file from [`list_unused`]. The caller must have locked the community before listing it.
+pub(crate) fn erase(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<()> {
+    files::delete(ctx, owner(community), id)?;
+    audit::record(ctx, community, None, Action::DataErased, id, &[("kind", "annex".into())])
 }

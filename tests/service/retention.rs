@@ -18,14 +18,14 @@ use crate::stories;
 const FILES: [&str; 5] = ["record", "people.bel", "area.bel", "opening/people.json", "opening/area.json"];
 
 /// Lets days pass, and signs the person in again.
-fn wait_days<'s>(server: &'s Server, person: &mut Person<'s>, days: u32) {
+pub(crate) fn wait_days<'s>(server: &'s Server, person: &mut Person<'s>, days: u32) {
     (0..days / 40).for_each(|_| server.wait(40 * DAY));
     server.wait(days % 40 * DAY + 1);
     *person = server.signs_in(&person.login, PASSWORD);
 }
 
 #[track_caller]
-fn wait_for(what: &str, holds: impl Fn() -> bool) {
+pub(crate) fn wait_for(what: &str, holds: impl Fn() -> bool) {
     let begun = Instant::now();
     while !holds() {
         assert!(begun.elapsed() < Duration::from_secs(60), "{what}");

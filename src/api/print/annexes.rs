@@ -33,7 +33,7 @@ pub(in crate::api) struct Header<'h> {
 }
 
 impl Header<'_> {
-    fn render(&self, title: &str) -> Markup {
+    pub(super) fn render(&self, title: &str) -> Markup {
         html! { header.masthead { div { p { (self.heading) } h1 { (title) } } (self.qr.render()) } }
     }
 }

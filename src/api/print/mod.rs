@@ -5,6 +5,7 @@
 //! |---|---|
 //! | [`notice`] | a notice 公告 |
 //! | [`annexes`] | the annexes of a notice: the roll by building, full texts, candidates |
+//! | [`annex_list`] | 附件目录: the files that were announced with a poll |
 //! | [`poster`] | the result on one page |
 //! | [`notice_data`] | loads the data for a notice, its annexes and the poster |
 //! | [`slips`] | 投票通知单 |
@@ -15,6 +16,7 @@
 //!
 //! All documents except slips have the same margins. Each style is scoped by its own CSS class, so they can share a file.
 
+pub(super) mod annex_list;
 pub(super) mod annexes;
 pub(super) mod ballots;
 pub(super) mod count_sheet;

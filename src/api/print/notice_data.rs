@@ -7,7 +7,7 @@ use maud::{Markup, html};
 use crate::api::print::annexes::{self, Header, PhotoUrls};
 use crate::api::print::notice::{NoticePage, part_text};
 use crate::api::print::poster::Poster;
-use crate::api::print::{Document, QrLink, ballots, heading};
+use crate::api::print::{Document, QrLink, annex_list, ballots, heading};
 use crate::api::service::Service;
 use crate::assembly::notice::draft::spoken;
 use crate::assembly::notice::{Kind, Part};
@@ -102,6 +102,7 @@ fn render_annexes(
             Annex::Roll(voters, digest) => annexes::render_roll(&head, &voters, digest),
             Annex::Drafts(texts) => annexes::render_texts(&head, "草案全文", &texts),
             Annex::Items(texts) => annexes::render_texts(&head, "表决事项全文", &texts),
+            Annex::Files => annex_list::render(&head, poll, service.web_origin()),
             Annex::Candidates(digest) => {
                 let Some(election) = poll.election() else { continue };
                 annexes::render_candidates(&head, election, &load_photos(ctx, poll, reader)?, digest)
@@ -109,7 +110,12 @@ fn render_annexes(
             Annex::SampleBallot => {
                 let voting_end = polls::format_voting_end(poll).unwrap_or_default();
                 let sample_ballot = ballots::render_sample_ballot(
-                    &ballots::Header { community: &package.community, title: &title, until: &voting_end },
+                    &ballots::Header {
+                        community: &package.community,
+                        title: &title,
+                        until: &voting_end,
+                        copies: &annex_list::describe_copies(poll),
+                    },
                     &package,
                 );
                 sample_ballot.ok_or(Fault::Impossible("a serial too long for a code"))?.body

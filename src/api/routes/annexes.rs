@@ -4,13 +4,18 @@ use actix_web::web::{Bytes, Payload};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::api::download::{Download, inline_disposition};
 use crate::api::uploads::Uploader;
 use crate::api::{Answer, Call, CommunityPath, PathParams, Router, add_routes, reply};
 use crate::flows::{Right, access, annexes, files};
 use crate::store::file::StoredMediaType;
 
+/// Lets the browser's own viewer show the file, and nothing else load or run. `sandbox` would turn the viewer of PDFs off.
+const VIEWER_POLICY: &str = "default-src 'none'; img-src 'self'; object-src 'self'; style-src 'unsafe-inline'; \
+    frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
+
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, upload_annex, download_annex);
+    add_routes!(router, upload_annex, download_annex, download_public_annex);
 }
 
 /// Path parameters of a community's annex.
@@ -19,6 +24,15 @@ struct AnnexPath {
     /// The community's id.
     community: String,
     /// SHA-256 of the file.
+    sha256: String,
+}
+
+/// Path parameters of an announced annex.
+#[derive(Deserialize, utoipa::IntoParams)]
+struct PublicAnnexPath {
+    /// The poll's id.
+    poll: String,
+    /// SHA-256 of the file, as in the poll.
     sha256: String,
 }
 
@@ -65,4 +79,27 @@ async fn download_annex(call: Call, path: PathParams<AnnexPath>) -> Answer {
     });
     let (file, bytes) = pending.await?;
     Ok(reply::file(file.media.as_str(), &format!("annex.{}", file.media.extension()), &bytes))
+}
+
+/// Open an annex of an announced poll.
+///
+/// Not found before the announcement. Once the poll's record is erased, the answer is `410`.
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/annexes/{sha256}",
+    tag = "public", security(()),
+    params(PublicAnnexPath, ("Range" = Option<String>, Header, description = "A single range of bytes")),
+    responses((status = 200, description = "The file", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
+        headers(("ETag" = String))),
+        (status = 206, description = "The requested range", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
+        headers(("ETag" = String)))))]
+async fn download_public_annex(call: Call, path: PathParams<PublicAnnexPath>) -> Answer {
+    let (title, annex) = call.query_anonymous_value(move |ctx| Ok(annexes::find_public(ctx, &path.poll, &path.sha256)?)).await?;
+    let download = Download {
+        media: annex.media.as_str(),
+        disposition: inline_disposition(&title, "annex", annex.media.extension()),
+        policy: VIEWER_POLICY,
+        cache: "public, max-age=3600",
+    };
+    let service = call.shared_service();
+    let content = call.wait_for(move || service.annexes().get_or_unseal(&service, &annex)).await?;
+    download.send(&call, &content.map_err(|failure| call.problem(failure))?)
 }

@@ -290,8 +290,13 @@ fn annexes(kind: Kind, package: &Agenda) -> String {
     match kind {
         Kind::Roll => "业主名册（公示版，按楼栋分页）".into(),
         Kind::Candidates => format!("候选人的{}", profiles(package)),
-        Kind::Meeting if election(package).is_some() => "表决事项全文、候选人简历、选票样张".into(),
-        Kind::Meeting => "表决事项全文、选票样张".into(),
+        Kind::Meeting => {
+            let files = match package.all_annexes().count() {
+                0 => String::new(),
+                count => format!("附件目录（{count} 份）、"),
+            };
+            format!("表决事项全文、{files}{}选票样张", if election(package).is_some() { "候选人简历、" } else { "" })
+        }
         Kind::Result => "表决结果公告（图表）".into(),
         Kind::DraftRules => "草案全文".into(),
         _ => GAP.into(),

@@ -29,6 +29,8 @@ pub(crate) enum Annex {
     Drafts(Vec<(String, String)>),
     /// The texts of all items, with their titles.
     Items(Vec<(String, String)>),
+    /// The list of the poll's attached files.
+    Files,
     /// The poll's candidates, with the digest of their list.
     Candidates(Digest),
     /// A sample paper ballot, with no voter filled in.
@@ -74,7 +76,7 @@ pub(crate) fn list_annexes(ctx: &mut Context<'_>, poll: &Poll, notice: &Notice, 
         Kind::Meeting if poll.course.announced().is_some_and(|meeting| is_referenced(&meeting.package)) => {
             let sample = (!hides_candidates).then_some(Annex::SampleBallot);
             let texts = Annex::Items(list_item_texts(&polls::package(ctx, poll)?.text, &poll.items));
-            [Some(texts), candidates.map(Annex::Candidates), sample].into_iter().flatten().collect()
+            [Some(texts), Some(Annex::Files), candidates.map(Annex::Candidates), sample].into_iter().flatten().collect()
         }
         Kind::Result if poll.course.result().is_some_and(|result| is_referenced(&result.digest)) => {
             vec![Annex::Result(Box::new(read_result(ctx, poll)?))]

@@ -11,7 +11,7 @@ use crate::election::package::{
 use crate::election::rules::find_place;
 use crate::flows::audit::{self, Action as Entry};
 use crate::flows::polls::{CommunityAccess, Context, Error, Fault, Poll, Refusal, save};
-use crate::flows::{Result, column, communities, rehearsals};
+use crate::flows::{Result, annexes, column, communities, rehearsals};
 use crate::store::poll::{self, Poll as Row};
 
 /// Maximum length of a title in a package, in characters.
@@ -195,6 +195,7 @@ fn set_content(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll,
     let title = if is_rehearsal { rehearsals::add_title_prefix(&title, MAX_TITLE_LEN) } else { title };
     (poll.row.title, poll.row.text) = (title, clean_text(&content.text));
     poll.draft_package(&community).check_draft(&poll.rules).map_err(to_field_error)?;
+    annexes::check_uploaded(ctx, poll)?;
     let candidates = poll.row.candidates.as_deref().map(|text| column::from_json("polls.candidates", text)).transpose()?;
     poll.set_candidates(candidates)
 }

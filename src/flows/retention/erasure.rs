@@ -11,8 +11,8 @@ use zeroize::Zeroizing;
 use crate::flows::audit::{self, Action};
 use crate::flows::retention::{ERASURE_NOTICE_DAYS, IMPORT_RETENTION_DAYS, ROLL_RETENTION_YEARS, add_days, add_years, deadlines};
 use crate::flows::{
-    CommunityAccess, Context, Error, Refusal, Result, StorageLocation, claims, codes, fields, idempotency, objections, polls,
-    rolls,
+    CommunityAccess, Context, Error, Refusal, Result, StorageLocation, annexes, claims, codes, fields, idempotency, objections,
+    polls, rolls,
 };
 pub(crate) use crate::store::erasure::Kind;
 use crate::store::erasure::{self, Erasure, LegalHold};
@@ -29,6 +29,8 @@ struct ErasurePlan {
     to_erase: Vec<(Kind, String)>,
     /// The claims whose expiry is postponed, because it would fall during a hold or too soon after it.
     claims_to_postpone: Vec<String>,
+    /// The files of annexes that no poll will name once `to_erase` is done.
+    unused_annexes: Vec<String>,
 }
 
 /// When a poll, roll version or import expires.
@@ -94,6 +96,7 @@ fn plan_erasure(ctx: &mut Context<'_>, community: &str) -> Result<ErasurePlan> {
             plan.to_erase.push((expiry.kind, id));
         }
     }
+    plan.unused_annexes = annexes::list_unused(ctx, community, &erased_ids)?;
     for (subject, expiry) in expiry_by_id {
         let (community_id, kind) = (community.to_owned(), expiry.kind);
         plan.to_announce.push(Erasure { subject, community_id, kind, due_at: earliest_due, done_at: None });
@@ -110,9 +113,14 @@ pub(crate) fn list_communities(ctx: &mut Context<'_>) -> Result<Vec<String>> {
 
 /// Whether [`process_erasures`] has anything to do. Does not change any data.
 pub(crate) fn is_due(ctx: &mut Context<'_>, community: &str) -> Result<bool> {
-    let ErasurePlan { to_withdraw: withdraw, to_announce: announce, to_erase: erase, claims_to_postpone: postpone } =
-        plan_erasure(ctx, community)?;
-    Ok(!(withdraw.is_empty() && announce.is_empty() && erase.is_empty() && postpone.is_empty()))
+    let ErasurePlan {
+        to_withdraw: withdraw,
+        to_announce: announce,
+        to_erase: erase,
+        claims_to_postpone: postpone,
+        unused_annexes,
+    } = plan_erasure(ctx, community)?;
+    Ok(!(withdraw.is_empty() && announce.is_empty() && erase.is_empty() && postpone.is_empty() && unused_annexes.is_empty()))
 }
 
 /// Announces upcoming erasures in a community and carries out those that are due.
@@ -136,6 +144,9 @@ pub(crate) fn process_erasures(ctx: &mut Context<'_>, community: &str) -> Result
             Kind::Claim => claims::erase(ctx, id)?,
         }
         erasure::finish(ctx.conn, id, ctx.now)?;
+    }
+    for id in &plan.unused_annexes {
+        annexes::erase(ctx, community, id)?;
     }
     if plan.to_erase.iter().any(|(kind, _)| *kind == Kind::Roll) {
         // While a version is being written, its units and phone numbers belong to no complete version and would look unused.

@@ -151,6 +151,12 @@ pub(crate) const DATA_KINDS: &[DataKind] = &[
         until: RetentionLimit::Retention,
     },
     DataKind {
+        description: ["会议公告的附件：合同、预算、照片", "annexes of an announced poll: contracts, budgets, photos"],
+        purpose: ["业主知道表决的是什么", "owners know what they vote on"],
+        audience: AUDIENCE_PUBLIC,
+        until: RetentionLimit::Retention,
+    },
+    DataKind {
         description: [
             "结果和结果证书，候选人、受托人、计票人的姓名，异议的答复，公开记录的摘要",
             "result and certificate; names of candidates, trustees and tellers; answers to objections; the log's hashes",

@@ -145,7 +145,7 @@ impl<'s> Open<'s> {
         Self::of(server, Announced::by(server, operator, waited, &roll(voters), &items, &[calendar]))
     }
 
-    pub(super) fn of(server: &'s Server, poll: Announced<'s>) -> Self {
+    pub(crate) fn of(server: &'s Server, poll: Announced<'s>) -> Self {
         Self::planned(server, poll, &json!({}))
     }
 

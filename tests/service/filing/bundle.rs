@@ -9,6 +9,9 @@ use yepiao::crypto::hash::Digest;
 use yepiao::election::weight::SquareMetres;
 
 use super::refused_at;
+use crate::annexes::{attach, pdf};
+use crate::casting::world::{Open, roll};
+use crate::opening::Announced;
 use crate::paper::{Desk, tally, weight};
 use crate::pictures::PAPER;
 use crate::server::Server;
@@ -128,4 +131,38 @@ fn the_bundle_has_the_figures_of_the_certificate_and_says_what_is_missing(server
     chair.get(&desk.at(&format!("documents/{asked}"))).problem(404, "not_found");
 }
 
-stories!(the_bundle_has_the_figures_of_the_certificate_and_says_what_is_missing);
+fn annexes_are_in_the_bundle_and_outside_the_record(server: &Server) {
+    let operator = server.operator();
+    let community = operator.founds("湖光小区");
+    let chair = operator.brings(&community, "chair");
+    let version = chair.takes(&community, roll(4).as_bytes())["id"].as_str().unwrap().to_owned();
+    let contract = pdf("the contract");
+    let annexes = [("../合同", &contract), ("屋顶", &crate::pictures::photo(60, 80))]
+        .map(|(title, file)| attach(&chair, &format!("/api/v1/communities/{community}"), title, file));
+    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否续聘", "annexes": annexes }]);
+    let mut desk = Desk::of(Open::of(server, Announced::of(server, chair, community, &version, 0, &items, &[])));
+    desk.does(0, "", &json!({ "count": 1 })).ok(201);
+    let serial = desk.gives(0);
+    assert!(desk.does(0, "forms", &json!({})).text.contains("附件的纸质件请向工作人员索取"));
+    desk.takes(&serial, "sound").ok(200);
+    let weight = weight(1, desk.area(&[0]));
+    desk.closes();
+    desk.does(0, "boxes", &desk.box_opening()).ok(204);
+    desk.counts(&tally([0, 1, 0, 0], &weight, &weight));
+
+    let files = unzip(desk.open.poll.chair.get(&desk.at("filing/bundle")).bytes);
+    for (name, annex) in ["附件/01.pdf", "附件/02.jpg"].into_iter().zip(&annexes) {
+        assert_eq!(Digest::of(&files[name]).to_string(), annex["sha256"]);
+    }
+    let text = |name: &str| std::str::from_utf8(&files[name]).unwrap();
+    assert!(text("附件/附件目录.html").contains("1. ../合同"));
+    assert!(text("全部打印.html").contains("../合同：附件/01.pdf") && text("全部打印.html").contains("<img src=\"附件/02.jpg\""));
+    let record = unzip(files["record.zip"].clone());
+    assert!(String::from_utf8_lossy(&record["package.json"]).contains(annexes[0]["sha256"].as_str().unwrap()));
+    assert!(record.values().all(|file| !crate::pictures::contains(file, &contract)));
+}
+
+stories!(
+    annexes_are_in_the_bundle_and_outside_the_record,
+    the_bundle_has_the_figures_of_the_certificate_and_says_what_is_missing
+);

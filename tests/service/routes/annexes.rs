@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::Who::Roles;
+use super::Who::{Anybody, Roles};
 use super::{Known, ROLES, none};
 use crate::pictures::PAPER;
 
@@ -15,4 +15,5 @@ pub(super) const TABLE: &[Known] = &[
         done: 201,
     },
     Known { method: "GET", path: "/api/v1/communities/{community}/annexes/{sha256}", who: Roles(&ROLES), body: none, done: 200 },
+    Known { method: "GET", path: "/api/v1/public/polls/{poll}/annexes/{sha256}", who: Anybody, body: none, done: 404 },
 ];

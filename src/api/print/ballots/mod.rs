@@ -24,6 +24,8 @@ pub(in crate::api) struct Header<'h> {
     pub(in crate::api) title: &'h str,
     /// When the voting ends, in local time.
     pub(in crate::api) until: &'h str,
+    /// The sentence that says where printed copies of the annexes are; empty if there are none.
+    pub(in crate::api) copies: &'h str,
 }
 
 /// The CSS of ballots in both font sizes.
@@ -74,7 +76,7 @@ fn render_ballots<'p>(
                         span { "专有部分面积：" @if let Some(paper) = paper { (SquareMetres(paper.area.unsigned_abs())) } @else { "（各户不同）" } " 平方米" }
                         small { (poll_title) "　第 " (number) " 页，共 " (sheet_count) " 页" }
                     }
-                    @if number == 1 { h1 { (title) } p.how { (instructions(sheet_count)) } }
+                    @if number == 1 { h1 { (title) } p.how { (instructions(head, sheet_count)) } }
                     (PreEscaped(sheet))
                 }
             }
@@ -116,11 +118,12 @@ fn short_title(head: &Header<'_>) -> String {
     shortened
 }
 
-fn instructions(sheet_count: usize) -> String {
+fn instructions(head: &Header<'_>, sheet_count: usize) -> String {
+    let copies = head.copies;
     if sheet_count > 1 {
-        format!("{INSTRUCTIONS}这张票共 {sheet_count} 页，请一起装进信封。")
+        format!("{INSTRUCTIONS}{copies}这张票共 {sheet_count} 页，请一起装进信封。")
     } else {
-        INSTRUCTIONS.to_owned()
+        format!("{INSTRUCTIONS}{copies}")
     }
 }
 
@@ -148,7 +151,7 @@ fn lay_out_with_sizes(head: &Header<'_>, package: &Agenda, sizes: &FontSizes) ->
         header_height,
         sizes.title.height(&title, 0),
         SPACING,
-        sizes.plain.height(&instructions(10), 7_000),
+        sizes.plain.height(&instructions(head, 10), 7_000),
         FRAME_HEIGHT,
     ];
     let first_header_height = heights.into_iter().fold(0, Height::saturating_add);
@@ -334,7 +337,8 @@ mod tests {
     }
 
     fn render_package(package: &Agenda) -> String {
-        let head = Header { community: "湖光示范小区", title: "第一次业主大会", until: "3月27日24:00" };
+        let head =
+            Header { community: "湖光示范小区", title: "第一次业主大会", until: "3月27日24:00", copies: "" };
         let paper = |serial: &str, number| IssuedPaper {
             number,
             room: "3栋2单元501".into(),

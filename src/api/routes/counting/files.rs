@@ -1,11 +1,11 @@
 //! Downloads of a closed poll: the record and its two archives. Trustees also download the current record here, to check it
-//! before they sign. The files are large, so interrupted downloads can be resumed ([`RequestedRange`]).
+//! before they sign. The files are large, so interrupted downloads can be resumed ([`Download`]).
 
-use actix_web::http::{Method, header};
-use actix_web::{HttpResponse, web};
+use actix_web::http::Method;
+use actix_web::web;
 
-use crate::api::counting::{FileBody, FileKind, readers};
-use crate::api::range::RequestedRange;
+use crate::api::counting::{FileKind, readers};
+use crate::api::download::Download;
 use crate::api::{Answer, Call, Code, PathParams, PublicPollPath, Router, add_routes};
 
 const RECORD_PATH: &str = "/api/v1/public/polls/{poll}/record";
@@ -73,40 +73,13 @@ async fn serve_file(call: Call, poll: String, kind: FileKind) -> Answer {
     let service = call.shared_service();
     let result = web::block(move || service.records().get_or_build(&service, &poll)).await;
     let files = result.unwrap_or(Err(Code::Busy.into())).map_err(|failure| call.problem(failure))?;
-    let length = files.file(kind).length;
-    let mut etag = files.file(kind).digest.to_string();
-    etag.truncate(32);
-    let etag = format!("\"{etag}\"");
     // The final version of the record never changes, so it can be cached longer.
     let cache = if files.stage.is_final() { "public, max-age=3600" } else { "public, max-age=60" };
-    let cache = if is_public { cache } else { "no-store" };
-    let client_etags = call.header(header::IF_NONE_MATCH.as_str()).unwrap_or("");
-    let not_modified = client_etags.split(',').any(|tag| tag.trim() == etag);
-    // If the file has changed, a range would not match what the client already has, so the whole file is sent.
-    let if_range_matches = call.header(header::IF_RANGE.as_str()).is_none_or(|tag| tag == etag);
-    let range_header = call.header(header::RANGE.as_str()).filter(|_| if_range_matches && call.is_get());
-    let range = range_header.map_or(RequestedRange::Whole, |value| RequestedRange::parse(value, length));
-    let mut response = match &range {
-        _ if not_modified => HttpResponse::NotModified(),
-        RequestedRange::Whole => HttpResponse::Ok(),
-        RequestedRange::Bytes(_) => HttpResponse::PartialContent(),
-        RequestedRange::Unsatisfiable => return Err(call.problem(Code::BeyondTheEnd { length }.into())),
+    let download = Download {
+        media,
+        disposition: format!("attachment; filename=\"{name}\""),
+        policy: "sandbox; default-src 'none'; frame-ancestors 'none'",
+        cache: if is_public { cache } else { "no-store" },
     };
-    response.insert_header((header::ETAG, etag)).insert_header((header::CACHE_CONTROL, cache));
-    response.insert_header((header::ACCEPT_RANGES, "bytes"));
-    if not_modified {
-        return Ok(response.finish());
-    }
-    response.content_type(media);
-    response.insert_header((header::CONTENT_DISPOSITION, format!("attachment; filename=\"{name}\"")));
-    response.insert_header((header::CONTENT_SECURITY_POLICY, "sandbox; default-src 'none'; frame-ancestors 'none'"));
-    let range = match range {
-        RequestedRange::Bytes(range) => {
-            let last = range.end.saturating_sub(1);
-            response.insert_header((header::CONTENT_RANGE, format!("bytes {}-{last}/{length}", range.start)));
-            range
-        }
-        RequestedRange::Whole | RequestedRange::Unsatisfiable => 0..length,
-    };
-    Ok(response.body(FileBody::new(files.file(kind).clone(), range)))
+    download.send(&call, files.file(kind))
 }

@@ -12,7 +12,7 @@ use crate::api::counting::{CachedFile, FileBody, FileKind};
 use crate::api::print::notice_data::render_notice;
 use crate::api::print::pictures::{self, PictureSize};
 use crate::api::print::report::Report;
-use crate::api::print::{self, Document, ballots, heading};
+use crate::api::print::{self, Document, annex_list, ballots, heading};
 use crate::api::routes::filing::sheets::{self, SheetContext};
 use crate::api::service::Service;
 use crate::api::{Answer, Call, PathParams, PollPath, Result, Router, add_routes, reply, transaction};
@@ -24,7 +24,9 @@ use crate::flows::files::{self, Kind, Owner};
 use crate::flows::notices::Audience;
 use crate::flows::opening::deliveries::Filter;
 use crate::flows::polls::{self, Poll};
-use crate::flows::{Context, Error, Fault, Right, access, counting, documents, filing, mandates, notices, paper, write_error};
+use crate::flows::{
+    Context, Error, Fault, Right, access, annexes, counting, documents, filing, mandates, notices, paper, write_error,
+};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, download_bundle);
@@ -98,6 +100,7 @@ fn build_bundle(ctx: &mut Context<'_>, service: &Service, source: &SheetContext<
         bundle.append_uploads("纸质选票计票单", PictureSize::Scan, vec![path])?;
     }
     bundle.add("计票/表决票样张.html", render_sample_ballot(ctx, source)?.to_html().as_bytes())?;
+    bundle.add_annexes(ctx, service, source)?;
     for (number, notice) in (1_u32..).zip(notices::public_page(ctx, &poll.row.id, "", i64::MAX)?) {
         let name = format!("公告/{number:02}-{}", notice.text.kind.names()[0]);
         bundle.add_document(&format!("{name}.html"), &render_notice(ctx, service, poll, &notice, Some(Audience::Office))?)?;
@@ -121,7 +124,8 @@ fn build_bundle(ctx: &mut Context<'_>, service: &Service, source: &SheetContext<
 /// Renders a sample paper ballot that belongs to no voter.
 fn render_sample_ballot(ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<Document, Error> {
     let until = polls::format_voting_end(source.poll).unwrap_or_default();
-    let head = ballots::Header { community: &source.community, title: &source.title, until: &until };
+    let copies = annex_list::describe_copies(source.poll);
+    let head = ballots::Header { community: &source.community, title: &source.title, until: &until, copies: &copies };
     let page = ballots::render_sample_ballot(&head, &polls::package(ctx, source.poll)?);
     Ok(page.ok_or(Fault::Impossible("a serial too long for a code"))?)
 }
@@ -208,6 +212,23 @@ impl BundleWriter {
             if folder == documents::BALLOT_BOX_FOLDER { PictureSize::Photo } else { PictureSize::Scan },
             paths,
         )
+    }
+
+    /// Adds the poll's annexes, and the list that gives the titles for their numbers.
+    fn add_annexes(&mut self, ctx: &mut Context<'_>, service: &Service, source: &SheetContext<'_>) -> Result<(), Error> {
+        let all = annexes::list(source.poll);
+        if all.is_empty() {
+            return Ok(());
+        }
+        let list = annex_list::to_document(&heading(&source.community, &source.title), source.poll, service.web_origin());
+        self.add("附件/附件目录.html", list.to_html().as_bytes())?;
+        for (number, placed) in (1_u32..).zip(all) {
+            let (file, bytes) = annexes::open(ctx, &source.poll.row.community_id, &placed.annex.sha256.to_string())?;
+            let path = format!("附件/{number:02}.{}", file.media.extension());
+            self.add(&path, &bytes)?;
+            self.append_uploads(&format!("附件 {number}　{}", placed.annex.title), PictureSize::Scan, vec![path])?;
+        }
+        Ok(())
     }
 
     /// Adds the register of deliveries (送达登记表) and the visit photos, which are named by voter number.

@@ -1,5 +1,6 @@
 //! Printing paper ballots.
 
+use crate::api::print::annex_list;
 use crate::api::print::ballots::{Header, html};
 use crate::api::views::voters::VoterQuery;
 use crate::api::{Body, Call, Code, PathParams, PendingAnswer, PollPath, Router, add_routes, reply};
@@ -25,7 +26,8 @@ fn print_forms(call: Call, path: PathParams<PollPath>, body: Body<VoterQuery>) -
         let community = communities::get(ctx, &access)?;
         let until = polls::format_voting_end(&poll).unwrap_or_default();
         let title = service.title_for_print(&poll.row.title);
-        let header = Header { community: &community.name, title: &title, until: &until };
+        let copies = annex_list::describe_copies(&poll);
+        let header = Header { community: &community.name, title: &title, until: &until, copies: &copies };
         // This cannot fail, because all serials are short enough for a QR code.
         Ok(reply::page(&html(&header, &package, &forms).ok_or(Code::Internal)?))
     })

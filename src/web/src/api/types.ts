@@ -3798,6 +3798,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/public/polls/{poll}/annexes/{sha256}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Open an annex of an announced poll.
+         * @description Not found before the announcement. Once the poll's record is erased, the answer is `410`.
+         */
+        get: operations["public_download_public_annex"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/public/polls/{poll}/area.bel": {
         parameters: {
             query?: never;
@@ -19417,6 +19437,58 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["PublicPoll"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    public_download_public_annex: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A single range of bytes */
+                Range?: string | null;
+            };
+            path: {
+                /** @description The poll's id. */
+                poll: string;
+                /** @description SHA-256 of the file, as in the poll. */
+                sha256: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The file */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/jpeg": string;
+                    "application/pdf": string;
+                };
+            };
+            /** @description The requested range */
+            206: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/jpeg": string;
+                    "application/pdf": string;
                 };
             };
             /** @description A problem */

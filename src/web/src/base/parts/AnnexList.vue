@@ -4,7 +4,7 @@
  * again, which finds the choices in the tab's storage.
  */
 import { ChevronRight, FileText } from 'lucide';
-import { ref } from 'vue';
+import { computed, ref } from 'vue';
 import { said } from '../../audit/said.ts';
 import { annexPath, type Annex } from '../annex.ts';
 import { size } from '../figures.ts';
@@ -16,21 +16,26 @@ const {
   poll,
   annexes = [],
   pending = false,
+  erased = false,
 } = defineProps<{
   /** The poll's id. */
   poll: string;
   annexes?: readonly Annex[] | undefined;
   /** The meeting is not announced yet, so nobody but the staff can open them. */
   pending?: boolean;
+  /** They went with the poll's record. */
+  erased?: boolean;
 }>();
 const T = {
   annex: said('附件', 'Annex'),
   pending: said('会议公告发布后可以打开', 'opens once the meeting is announced'),
+  erased: said('保存期限已满，已经删除', 'erased after the period of retention'),
   inWeChat: said(
     '微信里打不开的，请长按下面的网址，复制到手机浏览器里打开。',
     'If WeChat does not open it, press and hold this address and copy it into the phone’s browser.',
   ),
 };
+const isClosed = computed(() => pending || erased);
 const isWeChat = navigator.userAgent.includes('MicroMessenger');
 const { origin } = location;
 /** The digest of the annex that was tapped last. WeChat on Android shows no PDF and stays on this page. */
@@ -40,15 +45,15 @@ const tapped = ref('');
 <template>
   <ul v-if="annexes.length > 0" class="annexes">
     <li v-for="annex in annexes" :key="annex.sha256">
-      <component :is="pending ? 'div' : 'a'" class="annex" v-bind="pending ? {} : { href: annexPath(poll, annex), target: '_blank', rel: 'noopener' }" @click="tapped = annex.sha256">
+      <component :is="isClosed ? 'div' : 'a'" class="annex" v-bind="isClosed ? {} : { href: annexPath(poll, annex), target: '_blank', rel: 'noopener' }" @click="tapped = annex.sha256">
         <span class="tile"><AppIcon :icon="FileText" /></span>
         <span class="grow">
           <strong lang="zh-CN">{{ annex.title }}</strong><br />
-          <span class="soft">{{ say(T.annex) }} · {{ pending ? say(T.pending) : size(annex.bytes) }}</span>
+          <span class="soft">{{ say(T.annex) }} · {{ isClosed ? say(erased ? T.erased : T.pending) : size(annex.bytes) }}</span>
         </span>
-        <AppIcon v-if="!pending" :icon="ChevronRight" />
+        <AppIcon v-if="!isClosed" :icon="ChevronRight" />
       </component>
-      <p v-if="isWeChat && !pending && tapped === annex.sha256" class="small soft" role="status">
+      <p v-if="isWeChat && !isClosed && tapped === annex.sha256" class="small soft" role="status">
         {{ say(T.inWeChat) }} <span class="annex-address">{{ origin + annexPath(poll, annex) }}</span>
       </p>
     </li>

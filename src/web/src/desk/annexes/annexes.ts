@@ -1,5 +1,5 @@
 /** The files of annexes. They belong to the estate, so that any of its polls can name them. */
-import { said } from '../../audit/said.ts';
+import { said, type Said } from '../../audit/said.ts';
 import type { Annex } from '../../base/annex.ts';
 import { Refused } from '../../base/api.ts';
 import { size } from '../../base/figures.ts';
@@ -26,8 +26,8 @@ const tooLarge = (bytes: number): Refused =>
   );
 
 /** A file's name without its endings (`合同.docx.pdf`) and without the number that a second download gets. */
-export function titleOf(name: string): string {
-  const bare = name.replace(/(?:\.(?:pdf|jpe?g|png|webp|gif|bmp|heic|docx?|wps|xlsx?|pptx?))+$/i, '').replace(/\s*\(\d\)$/, '');
+function titleOf(name: string): string {
+  const bare = name.replace(/(?:\.(?:pdf|jpe?g|png|webp|gif|bmp|heic|docx?|wps|xlsx?|pptx?)| \(\d\))+$/i, '');
   return [...(bare.trim() || name)].slice(0, MAX_TITLE).join('');
 }
 
@@ -47,3 +47,15 @@ export async function saveAnnex(community: string, { title, sha256 }: Annex): Pr
   const file = await download(`/api/v1/communities/${community}/annexes/${sha256}`);
   saveBytes(file, `${title}.${file.type === 'application/pdf' ? 'pdf' : 'jpg'}`);
 }
+
+/** What the staff have to do so that the sentence on paper ballots is true. */
+export const printedCopiesSaid = (place: string | undefined): Said =>
+  place === undefined
+    ? said(
+        '请把每份附件打印一份：纸质选票和公告都告诉业主，可以向工作人员索取。',
+        'Print each annex: paper ballots and the notice tell owners to ask the staff for it.',
+      )
+    : said(
+        `请把每份附件打印一份，放在${place}：纸质选票和公告都告诉业主到那里查阅。`,
+        `Print each annex and put it at ${place}: paper ballots and the notice send owners there.`,
+      );

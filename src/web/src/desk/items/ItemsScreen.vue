@@ -1,12 +1,14 @@
 <script setup lang="ts">
 /** 表决事项与规则: what the ballot asks, who helps owners, and the rules in a few sentences. */
 import { computed, ref } from 'vue';
+import { listAnnexes } from '../../base/annex.ts';
 import { ask, type Schema } from '../../base/asked.ts';
 import { choiceRuleSaid } from '../../base/choice.ts';
 import { CONVENERS } from '../../base/conveners.ts';
 import { say } from '../../base/lang.ts';
 import { money } from '../../base/money.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { printedCopiesSaid } from '../annexes/annexes.ts';
 import AnnexLinks from '../annexes/AnnexLinks.vue';
 import { api, read, readVersion } from '../client.ts';
 import { linkTo } from '../link.ts';
@@ -95,6 +97,7 @@ async function done(): Promise<void> {
           </li>
         </ol>
         <AnnexLinks :community="community" :annexes="own.value.annexes" />
+        <p v-if="helpChanges && listAnnexes(own.value).length > 0" class="panel">{{ say(printedCopiesSaid(own.value.contact?.place)) }}</p>
         <RouterLink v-if="prepares && changeable" class="button" :to="linkTo('items/edit', community, poll)">{{ say(own.value.follows ? O.editName : T.edit) }}</RouterLink>
         <RouterLink class="button" :to="linkTo('items/ballot', community, poll)">{{ say(T.ballot) }}</RouterLink>
       </section>

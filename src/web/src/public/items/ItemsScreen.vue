@@ -2,6 +2,7 @@
 /** What is asked, what decides it, and by which rules, each with its source. */
 import { FileText, Info, Scale } from 'lucide';
 import { computed } from 'vue';
+import { listAnnexes } from '../../base/annex.ts';
 import { json } from '../../base/api.ts';
 import { choiceRuleSaid } from '../../base/choice.ts';
 import { CONVENERS } from '../../base/conveners.ts';
@@ -19,6 +20,7 @@ import OfferTable from '../../base/parts/OfferTable.vue';
 import { linkTo } from '../place.ts';
 import { path, type Poll } from '../poll.ts';
 import { elects, reached } from '../states.ts';
+import AnnexCheck from './AnnexCheck.vue';
 import './items.css';
 import SharesPart from './SharesPart.vue';
 import { valueSaid } from './value.ts';
@@ -32,6 +34,8 @@ const isAssumed = ({ basis, source }: Schema<'Rule'>): boolean => basis === 'A' 
 const applies = ({ key }: Schema<'Rule'>): boolean => elects(poll) || !ELECTION_KEYS.includes(key);
 /** Shares are public from the announcement until the result is final. */
 const showsShares = computed(() => reached(poll, 'announced') && !reached(poll, 'final') && poll.items.some(hasShares));
+const annexes = computed(() => listAnnexes(poll));
+const access = computed(() => ({ poll: poll.id, pending: !poll.meeting, erased: poll.record_access === 'erased' }));
 </script>
 
 <template>
@@ -49,7 +53,7 @@ const showsShares = computed(() => reached(poll, 'announced') && !reached(poll, 
       <p><span class="tag">{{ say(SUBJECTS[item.subject] ?? { zh: item.subject, en: item.subject }) }}</span></p>
       <template v-if="item.type === 'choice'">
         <OfferTable :columns="item.columns" :offers="item.offers">
-          <template #annexes="{ offer }"><AnnexList :poll="poll.id" :annexes="offer.annexes" :pending="!poll.meeting" /></template>
+          <template #annexes="{ offer }"><AnnexList v-bind="access" :annexes="offer.annexes" /></template>
         </OfferTable>
         <p>{{ say(W.oneOf) }}</p>
         <p class="small soft">{{ say(choiceRuleSaid(item.majority, poll.follows !== undefined)) }}</p>
@@ -58,7 +62,7 @@ const showsShares = computed(() => reached(poll, 'announced') && !reached(poll, 
         <CostCard v-if="item.amount" :subject="item.subject" :amount="item.amount" />
         <p class="small soft">{{ say(item.majority === 'special' ? W.special : W.ordinary) }}</p>
       </template>
-      <AnnexList :poll="poll.id" :annexes="item.annexes" :pending="!poll.meeting" />
+      <AnnexList v-bind="access" :annexes="item.annexes" />
     </template>
     <FoldPart v-if="item.text" :title="say(W.fullText)" :icon="FileText"><p class="text" lang="zh-CN">{{ item.text }}</p></FoldPart>
   </section>
@@ -66,8 +70,9 @@ const showsShares = computed(() => reached(poll, 'announced') && !reached(poll, 
   <SharesPart v-if="showsShares" />
   <section v-if="poll.annexes" class="card" aria-labelledby="annexes">
     <h2 id="annexes">{{ say(W.annexes) }}</h2>
-    <AnnexList :poll="poll.id" :annexes="poll.annexes" :pending="!poll.meeting" />
+    <AnnexList v-bind="access" :annexes="poll.annexes" />
   </section>
+  <AnnexCheck v-if="poll.meeting && annexes.length > 0" :annexes="annexes" />
 
   <section class="card" aria-labelledby="rules">
     <h2 id="rules">{{ say(W.rules) }}</h2>

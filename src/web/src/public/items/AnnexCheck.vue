@@ -1,0 +1,62 @@
+<script setup lang="ts">
+/** The digests of a poll's annexes, and whether a file that somebody holds is one of them. The file stays on the device. */
+import { Hash } from 'lucide';
+import { ref, useId } from 'vue';
+import { said, type Said } from '../../audit/said.ts';
+import type { Annex } from '../../base/annex.ts';
+import { say } from '../../base/lang.ts';
+import FoldPart from '../../base/parts/FoldPart.vue';
+import { hex } from '../../crypto/bytes.ts';
+import { digest } from '../../crypto/hash.ts';
+
+const { annexes } = defineProps<{ annexes: readonly Annex[] }>();
+const W = {
+  title: said('核对附件', 'Check an annex'),
+  how: said(
+    '下面的文件校验码，前 32 位应当和会议公告的附件目录上印的相同。手里有一份文件，想知道是不是公告的那一份，可以在这里核对，文件不会上传。',
+    'The first 32 digits of each digest should be those in the list of annexes that hangs with the notice. To see whether a file of yours is the announced one, check it here; it is not uploaded.',
+  ),
+  pick: said('选一份文件来核对', 'Choose a file to check'),
+  differs: said(
+    '这份文件和公告的附件都不相同。用微信转发过的照片、重新保存过的文件也会不同；请以本页的附件为准。',
+    'This file is none of the announced annexes. A photo forwarded in WeChat, or a file that was saved again, differs too; the annexes on this page are what counts.',
+  ),
+  unreadable: said('这份文件读不出来，请再选一次。', 'This file cannot be read; choose it again.'),
+};
+const same = (title: string): Said => said(`这份文件就是公告的附件《${title}》，没有改过。`, `This file is the announced annex “${title}”, unchanged.`);
+const id = useId();
+const verdict = ref<{ readonly holds: boolean; readonly words: Said }>();
+
+async function findAnnex(file: File): Promise<Annex | undefined> {
+  // A video that was picked by mistake is not read.
+  if (!annexes.some(({ bytes }) => bytes === file.size)) return undefined;
+  const sha256 = hex(digest(new Uint8Array(await file.arrayBuffer())));
+  return annexes.find((annex) => annex.sha256 === sha256);
+}
+
+async function check(input: HTMLInputElement): Promise<void> {
+  const [file] = input.files ?? [];
+  input.value = '';
+  if (!file) return;
+  verdict.value = await findAnnex(file).then(
+    (annex) => (annex ? { holds: true, words: same(annex.title) } : { holds: false, words: W.differs }),
+    () => ({ holds: false, words: W.unreadable }),
+  );
+}
+</script>
+
+<template>
+  <FoldPart :title="say(W.title)" :icon="Hash">
+    <p class="small soft">{{ say(W.how) }}</p>
+    <p v-for="(annex, index) in annexes" :key="index">
+      <span lang="zh-CN">{{ annex.title }}</span> <code class="digest">{{ annex.sha256 }}</code>
+    </p>
+    <p class="picks">
+      <input :id="id" class="unseen" type="file" @change="check($event.target as HTMLInputElement)" />
+      <label :for="id" class="button">{{ say(W.pick) }}</label>
+    </p>
+    <div role="status">
+      <p v-if="verdict" class="panel" :class="verdict.holds ? 'good' : 'warn'">{{ say(verdict.words) }}</p>
+    </div>
+  </FoldPart>
+</template>
