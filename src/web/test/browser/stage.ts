@@ -91,11 +91,16 @@ export class Stage {
     await this.chair.change('POST', `${this.path}/${step}`, body);
   }
 
-  async publishRoll(roll = ROLL + this.moreFlats): Promise<void> {
+  /** Returns the id of the roll's new version. */
+  async importRoll(roll = ROLL + this.moreFlats): Promise<string> {
     const imports = `/api/v1/communities/${this.community}/roll/imports`;
     const { id } = await this.chair.ok('POST', imports, { raw: new TextEncoder().encode(roll) });
     const { version } = await this.chair.ok('POST', `${imports}/${id}/take`, { body: {}, headers: { 'If-Match': '"1"' } });
-    await this.step('publish-roll', { roll_version: version.id });
+    return version.id;
+  }
+
+  async publishRoll(roll?: string): Promise<void> {
+    await this.step('publish-roll', { roll_version: await this.importRoll(roll) });
   }
 
   /** From the draft to an announced poll with six candidates and somebody who helps. */

@@ -32,10 +32,11 @@ async function openPoll(content: (annex: (title: string) => Json) => Record<stri
   program = await Program.start();
   stage = await Stage.new(program);
   stage.moreFlats = `5,1,101,90.00,钱守业,${idNumber(9)},13900000009\n`;
+  const version = await stage.importRoll();
   const upload = `/api/v1/communities/${stage.community}/annexes`;
   const { sha256, bytes } = await stage.chair.ok<{ sha256: string; bytes: number }>('POST', upload, { raw: Buffer.from(PHOTO, 'base64') });
   await stage.chair.change('PUT', stage.path, { text: '', ...content((title) => ({ title, sha256, bytes })) }, stage.path);
-  await stage.publishRoll();
+  await stage.step('publish-roll', { roll_version: version });
   await stage.waitFor('roll');
   await stage.announce();
   await stage.says(HELPER);
