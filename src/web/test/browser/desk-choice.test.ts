@@ -51,6 +51,9 @@ const paste = (field: Locator, text: string): Promise<void> =>
     element.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
   }, text);
 
+/** As `yepiao vote` takes a choice: a mark for each offer, then for 都不同意 and 弃权. */
+const tick = (names: readonly string[], chosen: string): number[][] => [[...names.map((name) => Number(name === chosen)), 0, 0]];
+
 async function openVoting(stage: Stage): Promise<Voting> {
   const voting = new Voting(stage);
   onTestFinished(() => voting.close());
@@ -58,10 +61,10 @@ async function openVoting(stage: Stage): Promise<Voting> {
   return voting;
 }
 
-/** All who have not voted do so on paper. Returns the tellers, and the areas of the papers. */
+/** Everybody gets a paper, and the last `count` owners return it. Returns the tellers, and the areas of the papers. */
 async function collectPapers(stage: Stage, voting: Voting, count: number) {
   const tellers = await appointTellers(stage);
-  const papers = await handOutPapers(stage, tellers[0], count);
+  const papers = (await handOutPapers(stage, tellers[0], OWNERS.length)).slice(-count);
   for (const { serial } of papers) await tellers[1].ok('POST', `${stage.path}/papers/return`, { body: { serial, envelope: 'sound' } });
   await voting.end();
   for (const teller of tellers) await teller.signIn();
@@ -180,9 +183,10 @@ it('the leader has only half of the people, so the chair begins a run-off', asyn
   await main(phone.page).click();
   await phone.page.locator('button.answer', { hasText: GREEN }).click();
   await main(phone.page).click();
+  await phone.page.locator('main code').waitFor();
   await castIt(phone);
   await phone.context.close();
-  for (const [at, name] of [GREEN, GREEN, FINE].entries()) await voting.vote(at + 2, [[names.indexOf(name) + 1]]);
+  for (const [at, name] of [GREEN, GREEN, FINE].entries()) await voting.vote(at + 2, tick(names, name));
 
   const { tellers, areas } = await collectPapers(first, voting, 4);
   const [green, calm, fine] = [names.indexOf(GREEN) + 1, names.indexOf(CALM) + 1, names.indexOf(FINE) + 1];
@@ -246,13 +250,14 @@ it('the run-off keeps its two offers, and one of them is chosen', async () => {
   await editor.getByText('已经保存').waitFor();
   expect((await readPoll(second)).offers).toEqual(offers);
 
-  await second.step('publish-roll', { roll_version: (await readPoll(first)).poll.roll?.version ?? '' });
+  const { next } = await second.chair.ok<Schema<'PollRoad'>>('GET', `${second.path}/road`);
+  await second.step('publish-roll', { roll_version: next?.roll_version ?? '' });
   await second.waitFor('roll');
   await second.announce();
   const { names } = await readPoll(second);
   const [green, calm] = [names.indexOf(GREEN) + 1, names.indexOf(CALM) + 1];
   const voting = await openVoting(second);
-  await voting.vote(1, [[green]]);
+  await voting.vote(1, tick(names, GREEN));
   const { tellers, areas } = await collectPapers(second, voting, 7);
   for (const teller of tellers) await handIn(second, teller, areas, [green, green, green, green, calm, calm, 3]);
   await sealAndCount(second, voting, tellers);
