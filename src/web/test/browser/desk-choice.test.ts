@@ -67,7 +67,7 @@ async function collectPapers(stage: Stage, voting: Voting, count: number) {
   const papers = (await handOutPapers(stage, tellers[0], OWNERS.length)).slice(-count);
   for (const { serial } of papers) await tellers[1].ok('POST', `${stage.path}/papers/return`, { body: { serial, envelope: 'sound' } });
   await voting.end();
-  for (const teller of tellers) await teller.signIn();
+  for (const person of [stage.chair, ...tellers]) await person.signIn();
   const openedAt = new Date(await program.now()).toISOString();
   await tellers[0].ok('POST', `${stage.path}/papers/boxes`, {
     body: { opened_at: openedAt, place: '门厅', boxes: '1', witnesses: ['甲', '乙'], seals_intact: true, remark: '' },

@@ -5,6 +5,7 @@ import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
 import AnnexField from '../annexes/AnnexField.vue';
 import ConvenerField from '../next-vote/ConvenerField.vue';
+import './items.css';
 import { O } from './offer-words.ts';
 import { newChoice, newQuestion, type PollText, type Question } from './questions.ts';
 import QuestionCard from './QuestionCard.vue';
