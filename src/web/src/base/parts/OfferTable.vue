@@ -69,7 +69,7 @@ const T = { annexes: said('附件', 'Annexes'), none: said('没有', 'none') };
         </div>
       </dl>
     </template>
-    <template v-if="$slots.annexes && titles.some(Boolean)">
+    <template v-if="$slots['annexes'] && titles.some(Boolean)">
       <p class="point">{{ say(T.annexes) }}</p>
       <dl class="documents" :class="{ abreast: isAbreast(titles) }">
         <div v-for="(offer, index) in offers" :key="index">

@@ -28,6 +28,7 @@ const find = (): Promise<unknown> =>
 
 const T = {
   title: said('查我家预计分摊多少', 'Look up a flat’s estimated share'),
+  item: (number: number) => said(`第 ${String(number)} 项：`, `Item ${String(number)}: `),
   find: said('查分摊', 'Look up'),
   none: said(
     '分摊的房屋里没有这个房号。请检查写法；不在表决范围里的房屋不分摊。',
@@ -47,8 +48,8 @@ const T = {
       <template v-if="found">
         <div v-for="(flat, index) in found.items" :key="index" class="panel cost">
           <p><b>{{ say(room(flat)) }}</b> <span class="soft">{{ say(area(flat.area_centi_m2)) }}</span></p>
-          <p v-for="(cost, at) in found.costs" :key="at">
-            <span lang="zh-CN">{{ cost.item + 1 }}. {{ cost.name }}</span> <b class="own-share">{{ say(money(flat.amounts[at] ?? 0)) }}</b>
+          <p v-for="(cost, at) in found.costs" :key="at" class="ruled">
+            <span>{{ say(T.item(cost.item + 1)) }}<span lang="zh-CN">{{ cost.name }}</span></span> <b class="own-share">{{ say(money(flat.amounts[at] ?? 0)) }}</b>
           </p>
         </div>
         <p v-if="found.items.length === 0" class="panel warn">{{ say(T.none) }}</p>
