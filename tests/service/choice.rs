@@ -259,8 +259,9 @@ fn three_companies_need_a_run_off(server: &Server) {
     announce(server, &mut round_two);
     assert_eq!((public_link(), &read_package(&round_two)["follows"]), (draft["id"].clone(), &json!(round_one.poll)));
 
+    let timeline = round_two.chair.get(&format!("{}/road", round_two.path)).text;
+    assert!(timeline.contains("trustees_missing"), "a run-off needs keys of its own: {timeline}");
     let mut open = Open::planned(server, round_two, &json!({}));
-    assert_ne!(open.election.parameters().public_key, desk.open.election.parameters().public_key);
     assert!(open.voters.iter().all(|voter| desk.open.voters.iter().all(|before| before.credential != voter.credential)));
     let item = vote_and_publish(&mut open, &[second, second, second, second, second, second, first, first, first]);
     assert_eq!(item["readings"]["by_rule"]["verdict"], "carried", "{item}");
@@ -275,7 +276,8 @@ fn there_is_no_third_round(server: &Server) {
     let mut round_two = open_draft(server, &open.poll, &create_run_off(&open.poll).ok(201));
     announce(server, &mut round_two);
     let mut open = Open::planned(server, round_two, &json!({}));
-    let item = vote_and_publish(&mut open, &[first, second, third]);
+    let answers = open.election.parameters().questions[0].answers.clone();
+    let item = vote_and_publish(&mut open, &[&answers[0], &answers[1], "弃权"]);
     assert_eq!(item["readings"]["by_rule"]["verdict"], "no_decision", "{item}");
     create_run_off(&open.poll).problem(409, "no_run_off");
     assert!(!is_run_off_offered(&open.poll));
