@@ -9,6 +9,7 @@ use arbitrary::Arbitrary;
 use libfuzzer_sys::fuzz_target;
 use serde_json::Value;
 use yepiao::election::jcs::to_jcs;
+use yepiao::election::package::Agenda;
 use yepiao::election::parameters::MAX_BALLOT;
 use yepiao::election::poll::package::Package;
 use yepiao::election::poll::serial::Serial;
@@ -17,30 +18,32 @@ use yepiao_fuzz::{Edit, Splice, edit, splice};
 #[derive(Debug, Arbitrary)]
 enum Case {
     Bytes(Vec<u8>),
-    Spliced(Vec<Splice>),
-    Edited(Vec<Edit>),
+    Spliced(bool, Vec<Splice>),
+    Edited(bool, Vec<Edit>),
     Serial(String),
 }
 
-/// The first package of the vectors.
-fn good() -> &'static str {
-    static GOOD: OnceLock<String> = OnceLock::new();
-    GOOD.get_or_init(|| {
-        let vectors: Value = serde_json::from_str(include_str!("../../tests/vectors/package-v1.json")).unwrap();
-        vectors[0]["package"].as_str().unwrap().to_owned()
-    })
+/// The first package of the vectors of a version.
+fn good(is_version_2: bool) -> &'static str {
+    static GOOD: OnceLock<[String; 2]> = OnceLock::new();
+    let both = GOOD.get_or_init(|| {
+        let first: Value = serde_json::from_str(include_str!("../../tests/vectors/package-v1.json")).unwrap();
+        let second: Value = serde_json::from_str(include_str!("../../tests/vectors/package-v2.json")).unwrap();
+        [&first[0], &second["valid"][0]].map(|vector| vector["package"].as_str().unwrap().to_owned())
+    });
+    &both[usize::from(is_version_2)]
 }
 
 fuzz_target!(|case: Case| {
     let bytes = match &case {
         Case::Bytes(bytes) => bytes.clone(),
-        Case::Spliced(splices) => {
-            let mut bytes = good().as_bytes().to_vec();
+        Case::Spliced(is_version_2, splices) => {
+            let mut bytes = good(*is_version_2).as_bytes().to_vec();
             splices.iter().take(4).for_each(|change| splice(&mut bytes, change));
             bytes
         }
-        Case::Edited(edits) => {
-            let donor: Value = serde_json::from_str(good()).unwrap();
+        Case::Edited(is_version_2, edits) => {
+            let donor: Value = serde_json::from_str(good(*is_version_2)).unwrap();
             let mut value = donor.clone();
             edits.iter().take(4).for_each(|change| edit(&mut value, &donor, change));
             // Canonical again, so that what lies behind the reader is reached.
@@ -54,7 +57,9 @@ fuzz_target!(|case: Case| {
             return;
         }
     };
-    let Ok(package) = Package::parse(&bytes) else { return };
+    let package = Agenda::parse(&bytes).ok();
+    assert_eq!(Package::parse(&bytes).ok(), package.as_ref().and_then(Agenda::to_package));
+    let Some(package) = package else { return };
     assert_eq!(package.to_bytes().unwrap(), bytes);
     let questions = package.questions();
     let size: u64 = questions.iter().map(|q| u64::try_from(q.ciphertexts()).unwrap() + q.overall_branches()).sum();

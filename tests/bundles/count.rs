@@ -6,7 +6,7 @@ use yepiao::crypto::group::{Encoding, Point, Scalar};
 use yepiao::crypto::hash::Digest;
 use yepiao::crypto::proof::Proof;
 use yepiao::election::ballot::check::check;
-use yepiao::election::certificate::ItemResult;
+use yepiao::election::certificate::{DecisionItem, ItemResult};
 use yepiao::election::log::closing::{Closing, Statement};
 use yepiao::election::log::leaf::Entry;
 use yepiao::election::record::files;
@@ -132,7 +132,7 @@ fn trustees_who_signed_something_else_or_not_at_all() {
 #[test]
 fn a_wrong_outcome_signed_with_the_true_key() {
     let world = World::new();
-    let told = |change: fn(&mut yepiao::election::certificate::Certificate)| {
+    let told = |change: fn(&mut yepiao::election::certificate::Decision)| {
         let mut bundle = Story::honest(&world).tell();
         change(bundle.certificate.as_mut().unwrap());
         bundle.certify();
@@ -140,7 +140,7 @@ fn a_wrong_outcome_signed_with_the_true_key() {
     };
     let matter = |change: fn(&mut yepiao::election::certificate::MatterResult)| {
         let mut bundle = Story::honest(&world).tell();
-        let ItemResult::Matter(matter) = &mut bundle.certificate.as_mut().unwrap().items[0] else { panic!() };
+        let DecisionItem::Matter(matter) = &mut bundle.certificate.as_mut().unwrap().items[0] else { panic!() };
         change(matter);
         bundle.certify();
         bundle.refused()

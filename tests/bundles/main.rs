@@ -9,6 +9,7 @@
     reason = "a test may panic"
 )]
 
+mod choice;
 mod cli;
 mod container;
 mod count;

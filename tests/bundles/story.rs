@@ -13,7 +13,7 @@ use yepiao::election::archive::{SetupFiles, Timestamp, Writer};
 use yepiao::election::audit::Status;
 use yepiao::election::ballot::check::check;
 use yepiao::election::ballot_box::{BallotBox, Countable};
-use yepiao::election::certificate::{self, Certificate, Parts};
+use yepiao::election::certificate::{Decision, Sources};
 use yepiao::election::count::Count;
 use yepiao::election::credential::CredentialList;
 use yepiao::election::jcs::to_jcs;
@@ -24,7 +24,7 @@ use yepiao::election::log::leaf::{Entry, Leaf, Nonce, State};
 use yepiao::election::log::replay::{History, Replay};
 use yepiao::election::log::tree;
 use yepiao::election::paper::{Counting, Serials, Sheet, Teller};
-use yepiao::election::record::{AuditedRecord, README_EN, README_ZH, Record, RecordWriter, audit, counted_items, files};
+use yepiao::election::record::{AuditedRecord, README_EN, README_ZH, Record, RecordWriter, audit, files};
 use yepiao::election::rules::Identification;
 use yepiao::election::strike::{self, Strike};
 use yepiao::election::strong::{Decryption, Side};
@@ -203,10 +203,9 @@ impl<'w> Story<'w> {
             if self.until >= Until::Counted {
                 let (people, area) = (people.result(world), area.result(world));
                 certificate = participation.ok().and_then(|participation| {
-                    let parts = Parts {
+                    let sources = Sources {
                         opening: &world.opening,
                         election: &world.election,
-                        items: &counted_items(&world.package, world.rules.rules()),
                         rules: &world.rules,
                         roll: world.roll.totals,
                         participation,
@@ -216,7 +215,7 @@ impl<'w> Story<'w> {
                         history: &history,
                         files: BTreeMap::new(),
                     };
-                    certificate::expected_without(parts, &self.strikes).ok()
+                    Decision::of(sources, &world.package, &self.strikes).ok()
                 });
                 // Where nothing lawful follows, a forger signs what would be lawful.
                 certificate = certificate.or_else(|| Story::honest(&World::new()).tell().certificate);
@@ -308,9 +307,12 @@ impl Archive {
 }
 
 fn sheet(world: &World) -> Sheet {
-    let mut sheet = Sheet::empty(world.election.phi(), [3]);
+    let mut sheet =
+        Sheet::empty(world.election.phi(), world.election.parameters().questions.iter().map(|question| question.answers.len()));
     let weight = Weight { people: 1, area: AREAS[6] };
-    (sheet.questions[0].options[0], sheet.questions[0].valid) = (weight, weight);
+    for question in &mut sheet.questions {
+        (question.options[0], question.valid) = (weight, weight);
+    }
     sheet.serials = Serials { printed: 10, issued: 3, unused: 7, returned: 1, outstanding: 2, valid: 1, void: 0, duplicate: 0 };
     let teller = |name: &str| Teller { name: name.into(), entered: END + 1_500_000 };
     sheet.counting = Some(Counting { tellers: [teller("甲"), teller("乙")], scan: Digest::of(b"scan") });
@@ -341,7 +343,7 @@ pub(crate) fn lined(lines: &[Vec<u8>]) -> Vec<u8> {
 #[derive(Clone)]
 pub(crate) struct Bundle {
     pub(crate) files: BTreeMap<String, Vec<u8>>,
-    pub(crate) certificate: Option<Certificate>,
+    pub(crate) certificate: Option<Decision>,
 }
 
 impl Bundle {

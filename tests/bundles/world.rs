@@ -15,6 +15,7 @@ use yepiao::election::log::note::{KeyKind, NoteSigner};
 use yepiao::election::log::opening::{Cosigner, Credentials, Keys, Maker, Opening};
 use yepiao::election::log::rules::{Rules, Schedule};
 use yepiao::election::outcome::Subject;
+use yepiao::election::package::Agenda;
 use yepiao::election::parameters::{Election, Parameters};
 use yepiao::election::poll::package::{Item, MatterItem, Package};
 use yepiao::election::roll::{AreaBasis, Counting, HolderRow, Identity, IdentityKind, MaskedRoll, Roll, UnitAddress, UnitUse};
@@ -49,7 +50,7 @@ pub(crate) enum Decryptors {
 pub(crate) struct World {
     pub(crate) rules: RuleSet,
     pub(crate) rules_text: String,
-    pub(crate) package: Package,
+    pub(crate) package: Agenda,
     pub(crate) roll: MaskedRoll,
     pub(crate) opening: Opening,
     pub(crate) election: Election,
@@ -70,6 +71,8 @@ pub(crate) struct Setup {
     pub(crate) decryptors: Decryptors,
     /// Changes the package before it is opened.
     pub(crate) package: fn(&mut Package),
+    /// Then changes what only version 2 has.
+    pub(crate) agenda: fn(&mut Agenda),
     /// Changes the masked roll before it is opened.
     pub(crate) roll: fn(&mut MaskedRoll),
     /// Changes the opening before the election names it.
@@ -84,6 +87,7 @@ impl Default for Setup {
             rules: Vec::new(),
             decryptors: Decryptors::SingleAndTwoOfThree,
             package: |_| {},
+            agenda: |_| {},
             roll: |_| {},
             opening: |_| {},
             election: |_| {},
@@ -121,6 +125,9 @@ impl World {
             roll: salted,
         };
         (setup.package)(&mut package);
+        let mut package = Agenda::from(package);
+        (setup.agenda)(&mut package);
+        package.version = package.least_version();
 
         let mut secrets: Vec<Scalar> = (0..8).map(|i| Scalar::random(&mut rng(&format!("voter {i}")))).collect();
         secrets.sort_by_key(|x| Point::generator_times(x).encode().to_string());
@@ -197,11 +204,13 @@ impl World {
         self.ballot_for(voter, &[choice], seed)
     }
 
-    /// As [`Self::ballot`], with several answers chosen.
+    /// As [`Self::ballot`], with several answers chosen. Every question gets the same answers.
     pub(crate) fn ballot_for(&self, voter: usize, choices: &[usize], seed: u8) -> Vec<u8> {
         let (x, point) = &self.voters[voter];
-        let selection = Selection::Answers((0..3).map(|answer| choices.contains(&answer)).collect());
-        let sealed = Sealer::new(&self.election).seal(&point.decode().unwrap(), &[selection], Seed::new([seed; 32])).unwrap();
+        let select = |answers: usize| Selection::Answers((0..answers).map(|answer| choices.contains(&answer)).collect());
+        let selections: Vec<_> =
+            self.election.parameters().questions.iter().map(|question| select(question.answers.len())).collect();
+        let sealed = Sealer::new(&self.election).seal(&point.decode().unwrap(), &selections, Seed::new([seed; 32])).unwrap();
         to_canonical(&sealed.sign(x, &mut rng(&format!("signature {seed}"))).unwrap()).unwrap()
     }
 

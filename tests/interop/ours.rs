@@ -8,6 +8,7 @@ use yepiao::crypto::group::Scalar;
 use yepiao::election::archive::{SetupFiles, Timestamp, Writer};
 use yepiao::election::audit::{Report, Stage, Totals, audit};
 use yepiao::election::json::to_canonical;
+use yepiao::election::record::{Record, files};
 use yepiao::election::trustees::{Item, TrusteeKey};
 use zeroize::Zeroizing;
 
@@ -68,6 +69,17 @@ fn simulated_elections_pass_the_independent_tool() {
             let published: serde_json::Value = serde_json::from_slice(archive::result(&bytes).unwrap().unwrap()).unwrap();
             assert_eq!(rows(&published["result"]), rows(&expected[name]));
         }
+    }
+}
+
+#[test]
+fn the_archives_of_a_choice_pass_the_independent_tool() {
+    let record = Record::open(fs::File::open(here("vectors/record-choice.zip")).unwrap()).unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    for name in [files::PEOPLE, files::AREA] {
+        let mut bytes = Vec::new();
+        std::io::copy(&mut record.stream(name).unwrap(), &mut bytes).unwrap();
+        independent_tool_agrees(&crate::write(&folder, name, &bytes)).unwrap();
     }
 }
 

@@ -225,7 +225,7 @@ pub fn committee_sentence(language: Language, seats: usize, reading: &CommitteeR
 }
 
 /// The outcome of a choice called `title`, then the votes for each offer. `answers`: names and votes of the offers, 都不同意 and 弃权.
-pub(in crate::election) fn choice_sentences(
+pub fn choice_sentences(
     language: Language,
     title: &str,
     majority: Majority,
