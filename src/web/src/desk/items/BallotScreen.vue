@@ -10,6 +10,7 @@ import { lang, say } from '../../base/lang.ts';
 import { money } from '../../base/money.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { answerSaid } from '../../vote/asks.ts';
+import { T as ITEM } from '../../vote/parts/item-words.ts';
 import { W } from '../../vote/words.ts';
 import AnnexLinks from '../annexes/AnnexLinks.vue';
 import { api, read } from '../client.ts';
@@ -53,13 +54,14 @@ function questionsOf(item: Schema<'PollItem'>): Shown[] {
   return candidates.map((own) => ({ title, text, candidates: [own], most: 0, waits: false }));
 }
 const ANSWERS = [said('同意', 'for'), said('反对', 'against'), said('弃权', 'abstain')].map(({ zh }) => answerSaid(zh));
+const AT_MOST = said('最多选', 'at most');
 const LAST_ANSWERS = [said('都不同意', 'none of them'), said('弃权', 'abstain')].map(({ zh }) => answerSaid(zh));
 const answersOf = ({ item }: Shown) => (item?.type === 'choice' ? [...item.offers.map(({ name }) => said(name, name)), ...LAST_ANSWERS] : ANSWERS);
 /** Where two have the same name, the ballot adds the building. */
 const labelOf = ({ name, building }: Schema<'Candidate'>, all: readonly Schema<'Candidate'>[]): string =>
   all.filter((other) => other.name === name).length > 1 ? `${name}（${building}）` : name;
 const factsOf = (candidate: Schema<'Candidate'>): string =>
-  [buildingOf(candidate), `${candidate.age_band} ${say(W.age)}`, candidate.political_status, candidate.occupation].filter(Boolean).join(' · ');
+  [buildingOf(candidate), `${candidate.age_band} ${say(ITEM.age)}`, candidate.political_status, candidate.occupation].filter(Boolean).join(' · ');
 </script>
 
 <template>
@@ -72,9 +74,9 @@ const factsOf = (candidate: Schema<'Candidate'>): string =>
       <p v-if="!own.meeting && own.items.some(({ type }) => type === 'choice')" class="panel">{{ say(O.order) }}</p>
       <section v-for="(question, index) in questions" :key="index" class="card ballot-page" :aria-labelledby="`question-${index}`">
         <p class="soft">{{ say(W.question) }} {{ index + 1 }} {{ say(W.of) }} {{ questions.length }} {{ say(W.items) }}</p>
-        <h2 :id="`question-${index}`"><span lang="zh-CN">{{ question.title }}</span><template v-if="question.most > 0">{{ lang === 'zh' ? `（${W.atMost.zh} ${question.most} 人）` : ` (at most ${question.most})` }}</template></h2>
+        <h2 :id="`question-${index}`"><span lang="zh-CN">{{ question.title }}</span><template v-if="question.most > 0">{{ lang === 'zh' ? `（${AT_MOST.zh} ${question.most} 人）` : ` (at most ${question.most})` }}</template></h2>
         <details v-if="question.text">
-          <summary>{{ say(W.wholeText) }}</summary>
+          <summary>{{ say(ITEM.wholeText) }}</summary>
           <p class="full-text" lang="zh-CN" tabindex="0">{{ question.text }}</p>
         </details>
         <p v-if="question.item?.type === 'matter' && question.item.amount"><strong>{{ say(money(question.item.amount)) }}</strong></p>
@@ -88,12 +90,12 @@ const factsOf = (candidate: Schema<'Candidate'>): string =>
             <strong lang="zh-CN">{{ question.most > 0 ? `${place + 1}. ` : '' }}{{ labelOf(candidate, question.candidates) }}</strong><br />
             <small>{{ factsOf(candidate) }}</small>
             <details v-if="candidate.resume || candidate.plans">
-              <summary>{{ say(W.resume) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ candidate.name }}</span></summary>
+              <summary>{{ say(ITEM.resume) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ candidate.name }}</span></summary>
               <p class="full-text" lang="zh-CN" tabindex="0">{{ [candidate.resume, candidate.plans].filter(Boolean).join('\n') }}</p>
             </details>
           </div>
         </div>
-        <p v-if="question.most > 0" class="ballot-answer"><span class="ballot-mark several" aria-hidden="true"></span><span>{{ say(W.blank) }}<br /><small>{{ say(W.blankHint) }}</small></span></p>
+        <p v-if="question.most > 0" class="ballot-answer"><span class="ballot-mark several" aria-hidden="true"></span><span>{{ say(ITEM.blank) }}<br /><small>{{ say(ITEM.blankHint) }}</small></span></p>
         <template v-else>
           <p v-for="answer in answersOf(question)" :key="answer.zh" class="ballot-answer"><span class="ballot-mark" aria-hidden="true"></span><strong>{{ say(answer) }}</strong></p>
         </template>
