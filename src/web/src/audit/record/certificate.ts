@@ -114,7 +114,7 @@ const differs = (path: string, expected: string, found: string): Said =>
     `${path}: the record says ${expected}, the certificate ${found}`,
   );
 
-const OUTCOME = ['items', 'participation', 'roll'];
+const OUTCOME = ['extent', 'items', 'participation', 'roll'];
 
 type Object = { readonly [name: string]: Json };
 const isObject = (value: Json | undefined): value is Object =>
