@@ -95,3 +95,9 @@ pub(super) fn parse_time_field(field: &'static str, text: &str) -> Result<i64, R
 pub(super) fn to_rfc3339(millis: i64) -> String {
     jiff::Timestamp::from_millisecond(millis).map_or_else(|_| String::new(), |time| time.to_string())
 }
+
+/// A time for an operator to read: in Chinese as Beijing time, in English as RFC 3339, which scripts read too.
+pub(crate) fn describe_time(millis: i64) -> [String; 2] {
+    let local = jiff::Timestamp::from_millisecond(millis).map(|time| jiff::tz::offset(8).to_datetime(time));
+    [local.map_or_else(|_| String::new(), |time| time.strftime("北京时间 %Y年%-m月%-d日 %H:%M").to_string()), to_rfc3339(millis)]
+}

@@ -89,6 +89,7 @@ pub(crate) use tour::{Job, JobFailure, SpareSlip, Tour};
 // Imports that most handlers need.
 use crate::api::body::Body;
 use crate::api::call::{Answer, Call, NO_BODY, PendingAnswer};
+pub(crate) use crate::api::clock::describe_time;
 use crate::api::clock::to_rfc3339;
 use crate::api::failure::Failure;
 use crate::api::page::{Page, PageQuery, PathParams, QueryParams, parse_cursor_key};

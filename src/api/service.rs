@@ -384,9 +384,9 @@ impl Service {
         Ok(self.invitation_link(&invitation.secret))
     }
 
-    /// Whether an operator has an account.
-    pub(crate) fn has_operator(&self) -> Result<bool, StartFault> {
-        self.run_flow(|ctx| Ok(!store::account::operators(ctx.conn)?.is_empty()))
+    /// Creates the only valid link for the first operator. `None` if an operator has an account.
+    pub(crate) fn invite_first_operator(&self) -> Result<Option<Zeroizing<String>>, StartFault> {
+        Ok(self.run_flow(invite::create_for_first_operator)?.map(|invitation| self.invitation_link(&invitation.secret)))
     }
 
     /// Creates a one-time link that grants a role in a community. `role` is the role's name, such as `chair`.

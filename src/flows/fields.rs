@@ -119,7 +119,7 @@ pub(crate) fn login(text: &str) -> Result<String, Refusal> {
 
 /// Validates a mobile number. Accepts the same formats as the roll import.
 pub(crate) fn phone(text: &str) -> Result<String, Refusal> {
-    crate::assembly::roll_import::typed::mobile(text).ok_or(fault("phone", FieldFault::Characters))
+    crate::assembly::roll_import::typed::mobile(text).ok_or(fault("phone", FieldFault::NoMobile))
 }
 
 /// Validates names of buildings: at most 200, each of at most 40 characters. Removes duplicates and keeps the order.

@@ -112,6 +112,15 @@ fn create_role_link(
     Ok(link)
 }
 
+/// Invites an operator, unless one has an account. Earlier links are withdrawn: they may still stand in some terminal.
+pub(crate) fn create_for_first_operator(ctx: &mut Context<'_>) -> Result<Option<InvitationLink>> {
+    if !account::operators(ctx.conn)?.is_empty() {
+        return Ok(None);
+    }
+    invitation::withdraw_operator_links(ctx.conn)?;
+    create_from_cli(ctx, None, None).map(Some)
+}
+
 /// Creates an invitation from the command line: for an operator, or for the first chair of a community.
 pub(crate) fn create_from_cli(ctx: &mut Context<'_>, community: Option<&str>, role: Option<Role>) -> Result<InvitationLink> {
     match (community, role) {

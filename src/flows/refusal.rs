@@ -474,6 +474,8 @@ pub(crate) enum FieldFault {
     Large,
     /// The value contains characters that are not allowed.
     Characters,
+    /// The value is no mobile number. Its code is that of [`Self::Characters`], as it was released.
+    NoMobile,
     /// The value is not one of the known values.
     Unknown,
     /// The value is too easy to guess.
@@ -492,7 +494,7 @@ impl FieldFault {
             Self::Short => "too_short",
             Self::Long => "too_long",
             Self::Large => "too_large",
-            Self::Characters => "unusable_characters",
+            Self::Characters | Self::NoMobile => "unusable_characters",
             Self::Unknown => "unknown",
             Self::Easy => "too_easy",
             Self::Taken => "taken",
@@ -508,6 +510,7 @@ impl FieldFault {
             Self::Long => ["太长了，请写短一点", "This is too long; shorten it"],
             Self::Large => ["数目太大，请改小", "This number is too large"],
             Self::Characters => ["有不能用的字符，请改掉", "This has characters that are not allowed here"],
+            Self::NoMobile => ["请填 11 位的手机号", "Enter a mobile number of 11 digits"],
             Self::Unknown => ["这里不能填这个，请核对", "This is none of the values that are possible here"],
             Self::Easy => ["太容易被猜到，请换一个", "This is too easy to guess; choose another"],
             Self::Taken => ["已经有了，请换一个", "This exists already; choose another"],

@@ -4,6 +4,7 @@
 //! reminder does not keep voters from their codes. Holds are stored, so that all instances obey them and can say why. Once a
 //! minute a message is tried, and the hold ends when the provider takes one.
 
+use crate::assembly::message::set::template_title;
 use crate::flows::{Context, Result};
 use crate::store::message::Topic;
 pub(crate) use crate::store::sms_hold::{Hold, HoldReason};
@@ -80,7 +81,7 @@ impl HoldReason {
                 ],
             ],
             Self::NoTemplateId => [
-                ["还没有填模板编号", "审核通过后，请用 sudo yepiao setup 填上（或者改 --sms-template-ids，再重启服务）"],
+                ["有模板还没有填编号", "审核通过后，请用 sudo yepiao setup 填上（或者改 --sms-template-ids，再重启服务）"],
                 [
                     "the template has no id yet",
                     "Once it is approved, enter the id with sudo yepiao setup (or in --sms-template-ids, and restart the service)",
@@ -105,7 +106,8 @@ impl Hold {
         if template.is_empty() {
             [format!("所有短信暂停发送：{zh}"), format!("all messages are held: {en}")]
         } else {
-            [format!("模板 {template} 的短信暂停发送：{zh}"), format!("messages of the template {template} are held: {en}")]
+            let title = template_title(template);
+            [format!("模板“{title}”的短信暂停发送：{zh}"), format!("messages of the template {template} are held: {en}")]
         }
     }
 }

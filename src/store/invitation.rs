@@ -109,6 +109,13 @@ pub(crate) fn withdraw(conn: &mut Connection, community: &str, id: &str) -> Resu
     Ok(diesel::update(row).set(invitations::ended.eq(InvitationEndReason::Withdrawn)).execute(conn)? == 1)
 }
 
+/// Withdraws all unused invitations of operators.
+pub(crate) fn withdraw_operator_links(conn: &mut Connection) -> Result<()> {
+    let rows = invitations::table.filter(invitations::role.eq(Grant::Operator)).filter(invitations::ended.is_null());
+    diesel::update(rows).set(invitations::ended.eq(InvitationEndReason::Withdrawn)).execute(conn)?;
+    Ok(())
+}
+
 /// Withdraws all unused password reset links of an account.
 pub(crate) fn withdraw_reset_links(conn: &mut Connection, account: &str) -> Result<()> {
     let row = invitations::table.filter(invitations::account_id.eq(account)).filter(invitations::ended.is_null());

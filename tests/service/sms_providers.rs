@@ -476,6 +476,9 @@ fn doctor_asks_the_provider_only_when_it_is_told_to() {
         stage.mock.script(&json!({ "templates": { id: "pending" } }));
         let offline = stage.run(&["--lang", "en", "doctor"], "").out;
         assert!(offline.contains("has no id yet") && offline.contains("slip_void"), "{offline}");
+        let chinese = stage.run(&["--lang", "zh", "doctor"], "").out;
+        assert!(chinese.contains("不好  短信模板: 有模板还没有填编号（") && chinese.contains("通知单作废"), "{chinese}");
+        assert!(!chinese.contains("slip_void"), "{chinese}");
         assert!(stage.mock.actions().is_empty());
         let online = stage.run(&["--lang", "en", "doctor", "--online"], "").out;
         assert!(online.contains("3 templates are approved") && online.contains("are wrong (phone_reached)"), "{online}");
@@ -488,6 +491,22 @@ fn doctor_asks_the_provider_only_when_it_is_told_to() {
         let stage = Stage { options, ..stage };
         let online = stage.run(&["--lang", "en", "doctor", "--online"], "").out;
         assert!(online.contains(pick(&stage, "the signature is approved", "the provider was not asked")), "{online}");
+    }
+}
+
+#[test]
+fn the_registered_sets_of_templates_go_through_a_provider_too() {
+    for (set, ids) in [("1", "code=SMS_7"), ("2", "code_vote=SMS_7")] {
+        let Some(stage) = Stage::new("aliyun", None) else { return };
+        let replace = |option: &String| match option.as_str() {
+            "3" => set.to_owned(),
+            old if old.starts_with("otp_vote=") => ids.to_owned(),
+            other => other.to_owned(),
+        };
+        let stage = Stage { options: stage.options.iter().map(replace).collect(), ..stage };
+        let (said, sent) = (stage.send_test().ok(), stage.mock.messages());
+        assert_eq!(sent[0]["template"], "SMS_7");
+        assert!(said.trim().ends_with(sent[0]["values"]["code"].as_str().unwrap()), "{said}");
     }
 }
 

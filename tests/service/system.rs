@@ -10,7 +10,7 @@ use rustls::pki_types::pem::PemObject as _;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use serde_json::{Value, json};
 
-use crate::server::{Server, program};
+use crate::server::{PASSWORD, Server, program};
 use crate::skip::skip;
 use crate::stories;
 
@@ -52,6 +52,29 @@ fn the_page_shows_what_the_doctor_finds_and_says_what_to_do() {
     fs::remove_file(folder.path().join(&name)).unwrap();
     server.wait(301);
     assert_eq!(backups(""), "bad", "an answer is reused for five minutes");
+
+    let (report, time) = (operator.get(&format!("{CHECKS}?fresh=true")).ok(200), jiff::tz::offset(8).to_datetime(server.now()));
+    let clock = find(&report, "clock")["state"]["zh"].as_str().unwrap();
+    assert!(
+        clock.starts_with(&format!("北京时间 {}年{}月{}日 {:02}:", time.year(), time.month(), time.day(), time.hour())),
+        "{clock}"
+    );
+}
+
+#[test]
+fn only_the_last_link_for_the_first_operator_works() {
+    let server = Server::of_the_program(None);
+    let (secrets, now) = (server.folder().join("secrets.toml"), server.now().to_string());
+    let place =
+        ["--database", server.database(), "--secrets-file", secrets.to_str().unwrap(), "--test-clock", "--test-clock-from", &now];
+    let invite = || program(&[&["admin", "invite", "--role", "operator", "--first"], &place[..]].concat()).ok();
+    let secret_of = |link: &str| link.trim().split_once('#').unwrap().1.to_owned();
+    let (earlier, last) = (invite(), invite());
+    let body =
+        json!({ "secret": secret_of(&earlier), "login": "early", "name": "王工", "phone": "13804312345", "password": PASSWORD });
+    server.post("/api/v1/invitations/accept", &body).problem(410, "invitation_worthless");
+    server.accepts(&secret_of(&last));
+    assert_eq!(invite(), "");
 }
 
 /// `site.crt` is for `localhost` and lasts for 90 days; `ca.crt` has signed it.
@@ -159,7 +182,10 @@ fn a_test_message_goes_out_at_once_and_is_limited_and_logged(server: &Server) {
         find(&report, "audit log service")["state"]["en"].as_str().unwrap().split(' ').next().unwrap().parse::<u32>().unwrap()
     };
     let entries_before = count_entries();
-    assert!(send("12345", "bad").problem(422, "field_invalid").to_string().contains("/phone"));
+    for phone in ["12345", ""] {
+        let refusal = send(phone, &format!("bad{phone}")).problem(422, "field_invalid").to_string();
+        assert!(refusal.contains("/phone") && refusal.contains("11 "), "{refusal}");
+    }
     let sent = send("139 0431 0002", "first").ok(200);
     assert_eq!(send("139 0431 0002", "first").ok(200), sent);
     let outbox = server.get("/api/test-outbox").ok(200);

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use crate::api::checks::finding::Subject;
 use crate::api::checks::{Finding, Setup, Topic};
-use crate::api::clock::to_rfc3339;
+use crate::api::clock::describe_time;
 use crate::flows::audit;
 use crate::store::{self, Connection, Millis};
 
@@ -56,21 +56,26 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
     let Some(last) = backups.last() else {
         return subject.bad([format!("{path} 里还没有备份；"), format!("there is none in {path} yet; ")], BACK_UP_NOW);
     };
-    let (time, count) = (to_rfc3339(last.made_at), backups.len());
+    let ([local_time, time], count) = (describe_time(last.made_at), backups.len());
     if setup.now.saturating_sub(last.made_at) > MAX_BACKUP_AGE_MS {
-        let state =
-            [format!("最近一份是 {time} 的，已经超过两天；"), format!("the last good one, of {time}, is older than two days; ")];
+        let state = [
+            format!("最近一份是{local_time} 的，已经超过两天；"),
+            format!("the last good one, of {time}, is older than two days; "),
+        ];
         return subject.bad(state, BACK_UP_NOW);
     }
     let shares_disk = store::sqlite_path(setup.database_url).is_some_and(|file| is_on_same_disk(Path::new(file), folder.path()));
     let [zh, en] = if shares_disk {
-        ["。它和数据库在同一块磁盘上，请定期复制到别处", ". That is the disk of the database, so copy them elsewhere regularly"]
+        [
+            "。它和数据库在同一块磁盘上，请照使用说明定期复制到别处",
+            ". That is the disk of the database, so copy them elsewhere regularly",
+        ]
     } else {
         ["", ""]
     };
     subject.good([
-        format!("最近一份是 {time} 的，共 {count} 份，在 {path}{zh}"),
-        format!("the last good one is of {time}; {count} in {path}{en}"),
+        format!("最近一份是{local_time} 的，共 {count} 份，在 {path}{zh}。密钥文件要另外存好，没有它，备份打不开"),
+        format!("the last good one is of {time}; {count} in {path}{en}. They cannot be read without the secrets file"),
     ])
 }
 

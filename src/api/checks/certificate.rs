@@ -64,7 +64,7 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
     };
     let now = u64::try_from(setup.now.div_euclid(1000)).unwrap_or(0);
     match fetch_validity(host, port, roots, now) {
-        Ok(validity) => describe_validity(&validity, now),
+        Ok(validity) => describe_validity(&validity, now, setup.https_ca_file.is_some()),
         Err(error) => describe_failure(url, &error),
     }
 }
@@ -117,7 +117,7 @@ fn fetch_validity(host: &str, port: u16, roots: RootCertStore, now: u64) -> io::
     leaf.and_then(|leaf| store::read_validity(leaf)).ok_or_else(|| io::Error::other("the certificate cannot be read"))
 }
 
-fn describe_validity(validity: &RangeInclusive<u64>, now: u64) -> Finding {
+fn describe_validity(validity: &RangeInclusive<u64>, now: u64, has_private_roots: bool) -> Finding {
     let (lifetime, left) = (validity.end().saturating_sub(*validity.start()), validity.end().saturating_sub(now));
     let days = left.div_euclid(DAY_SECS);
     // A proxy renews when a third of the lifetime is left, and some certificates live for only a few days.
@@ -126,7 +126,12 @@ fn describe_validity(validity: &RangeInclusive<u64>, now: u64) -> Finding {
     } else if days < 21 && left < lifetime.div_euclid(4) {
         Level::Note
     } else {
-        return SUBJECT.good([format!("可信，还有 {days} 天到期"), format!("trusted, {days} days left")]);
+        let [zh, en] = if has_private_roots {
+            ["。这次也信任了另外指定的证书机构，业主的手机未必信任它", ". Phones may not know the authorities of --https-ca-file"]
+        } else {
+            ["", ""]
+        };
+        return SUBJECT.good([format!("可信，还有 {days} 天到期{zh}"), format!("trusted, {days} days left{en}")]);
     };
     let state = [
         format!("只剩 {days} 天就到期，到期后业主打不开投票页。"),

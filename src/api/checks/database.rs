@@ -2,7 +2,7 @@
 
 use crate::api::checks::finding::Subject;
 use crate::api::checks::{Finding, Level, Setup, Topic, backup};
-use crate::api::clock::to_rfc3339;
+use crate::api::clock::describe_time;
 use crate::flows::log::continuity::Replication;
 use crate::flows::polls::{self, MissingHolidays};
 use crate::flows::{audit, clock, messages, sms_holds};
@@ -71,7 +71,7 @@ fn check_form(conn: &mut Connection) -> Result<Finding, Box<Finding>> {
 }
 
 fn check_guards(conn: &mut Connection) -> Finding {
-    let subject = Subject(Topic::Database, ["日志只增不改的触发器", "guards of the log"]);
+    let subject = Subject(Topic::Database, ["记录的防改保护", "guards of the log"]);
     match store::missing_guards(conn) {
         Ok(missing) if missing.is_empty() => subject.good(["有", "there"]),
         Ok(missing) => subject.failed(&missing.join(", "), REPORT_TAMPERING),
@@ -85,10 +85,15 @@ fn check_audit_log(conn: &mut Connection) -> Vec<Finding> {
         Err(error) => return vec![Subject(Topic::AuditLog, ["操作日志", "audit log"]).failed(&error, LOOK_AT_DATABASE)],
     };
     let describe = |chain: audit::ChainStatus| {
-        let (zh, en) = (format!("操作日志 {}", chain.id), format!("audit log {}", chain.id));
+        let zh = if chain.id == audit::SERVICE_CHAIN {
+            "系统的操作日志".into()
+        } else {
+            format!("小区的操作日志 {}", chain.id)
+        };
+        let en = format!("audit log {}", chain.id);
         let (subject, count, head) = (Subject(Topic::AuditLog, [&zh, &en]), chain.valid_entry_count, &chain.head_digest);
         match chain.fault {
-            None => subject.good([format!("{count} 条, {head}"), format!("{count} entries, {head}")]),
+            None => subject.good([format!("{count} 条，完整。校验值 {head}"), format!("{count} entries, {head}")]),
             Some(cause) => {
                 subject.bad([format!("断在 {count} {cause}；"), format!("broken at {count} {cause}; ")], REPORT_TAMPERING)
             }
@@ -113,12 +118,12 @@ fn check_holds(conn: &mut Connection, now: Millis) -> Vec<Finding> {
 fn check_queue(conn: &mut Connection, now: Millis) -> Finding {
     let subject = Subject(Topic::Messages, ["待发短信", "messages waiting"]);
     match messages::backlog(conn, now) {
-        Ok((waiting, overdue)) if overdue < OVERDUE_MS => subject.good([waiting.to_string(), waiting.to_string()]),
+        Ok((waiting, overdue)) if overdue < OVERDUE_MS => subject.good([format!("{waiting} 条"), waiting.to_string()]),
         Ok((waiting, overdue)) => {
             let minutes = overdue.div_euclid(60_000);
             subject.bad(
-                [format!("{waiting}, {minutes} 分钟没有发出；"), format!("{waiting}, {minutes} minutes overdue; ")],
-                ["服务在运行吗？网关通吗？", "does the service run, and its gateway?"],
+                [format!("{waiting} 条，已经 {minutes} 分钟没有发出；"), format!("{waiting}, {minutes} minutes overdue; ")],
+                ["请检查服务是否在运行，再发一条测试短信", "does the service run, and its gateway?"],
             )
         }
         Err(error) => subject.failed(&error, LOOK_AT_DATABASE),
@@ -127,19 +132,19 @@ fn check_queue(conn: &mut Connection, now: Millis) -> Finding {
 
 /// Checks whether the machine's time can be believed.
 fn check_clock(conn: &mut Connection, setup: &Setup<'_>) -> Finding {
-    let (subject, now) = (Subject(Topic::Clock, ["时间", "clock"]), to_rfc3339(setup.now));
+    let (subject, [local_now, now]) = (Subject(Topic::Clock, ["时间", "clock"]), describe_time(setup.now));
     let detect_jump = if setup.is_running { clock::detect_runtime_jump } else { clock::detect_long_downtime };
     match if setup.has_test_clock { Ok(None) } else { detect_jump(conn, setup.now) } {
-        Ok(None) => subject.good([&now, &now]),
+        Ok(None) => subject.good([&local_now, &now]),
         Ok(Some(seen)) => {
-            let seen = to_rfc3339(seen);
+            let [local_seen, seen] = describe_time(seen);
             subject.bad(
                 [
-                    format!("{now} 离上次运行太远，表决都停着。"),
+                    format!("{local_now} 离上次运行太远，表决都停着。"),
                     format!("{now} is far from when the service last ran, and all polls wait. "),
                 ],
                 [
-                    format!("时间不对就改正；对的话运行 yepiao admin confirm-clock。上次是 {seen}"),
+                    format!("时间不对就改正；对的话运行 yepiao admin confirm-clock。上次是{local_seen}"),
                     format!("Set it if it is wrong; if it is right, run yepiao admin confirm-clock. The last time was {seen}"),
                 ],
             )
@@ -209,7 +214,7 @@ fn check_restoration(conn: &mut Connection) -> Finding {
             subject.bad(
                 ["有：", "there: "],
                 [
-                    format!("这些表决出示最后一个签名的检查点以后才继续（yepiao admin resume 检查点文件…）: {polls}"),
+                    format!("这些表决停着，请照使用说明运行 yepiao admin resume：{polls}"),
                     format!("these polls go on when their last signed checkpoint is given (yepiao admin resume FILE…): {polls}"),
                 ],
             )

@@ -1,6 +1,6 @@
 //! The checks of a service's settings, machine and database. `yepiao doctor` prints them, and the desk's page 系统 shows them.
 //!
-//! Scripts read the lines of `doctor`, so the subjects and states that were released keep their words.
+//! Scripts read the English lines of `doctor`, so their subjects and states keep the words that were released.
 
 mod backup;
 mod certificate;
@@ -79,7 +79,7 @@ fn check_secrets(setup: &Setup<'_>) -> Vec<Finding> {
     let subject = Subject(Topic::RealNames, ["实名认证", "real-name service"]);
     findings.push(match &keyed.has_real_names {
         Ok(true) => subject.good(["有", "there"]),
-        Ok(false) => subject.good(["不用（没有 --identity-url）", "none (no --identity-url)"]),
+        Ok(false) => subject.good(["不使用", "none (no --identity-url)"]),
         Err(cause) => subject.failed(cause, CORRECT_SETTING),
     });
     findings
@@ -101,14 +101,15 @@ fn check_proxies(setup: &Setup<'_>) -> Option<Finding> {
 fn check_disk(name: [&str; 2], disk: Option<DiskSpace>) -> Option<Finding> {
     let (subject, disk) = (Subject(Topic::Disk, name), disk?);
     let (free_mib, folder) = (disk.free_bytes >> 20, disk.folder.display());
+    let free = if free_mib < 2048 { format!("还剩 {free_mib} MB") } else { format!("还剩 {} GB", free_mib >> 10) };
     let level = match disk.free_space_level() {
-        FreeSpace::Enough => return Some(subject.good([format!("{free_mib} MiB 可用"), format!("{free_mib} MiB free")])),
+        FreeSpace::Enough => return Some(subject.good([free, format!("{free_mib} MiB free")])),
         FreeSpace::Low => Level::Note,
         FreeSpace::Full => Level::Bad,
     };
     Some(subject.finding(
         level,
-        [format!("{free_mib} MiB 可用; "), format!("{free_mib} MiB free; ")],
-        [format!("请腾出空间： {folder}"), format!("make room in {folder}")],
+        [format!("{free}；"), format!("{free_mib} MiB free; ")],
+        [format!("请腾出空间：{folder}"), format!("make room in {folder}")],
     ))
 }

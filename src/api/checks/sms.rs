@@ -6,6 +6,7 @@ use crate::api::{Provider, SmsFinding, SmsLevel, SmsSender, Way};
 use crate::assembly::message::signature;
 
 const SUBJECT: Subject<'static> = Subject(Topic::Messages, ["短信", "messages to phones"]);
+const TEMPLATES: Subject<'static> = Subject(Topic::Messages, ["短信模板", "message templates"]);
 
 pub(super) fn check(setup: &Setup<'_>, sender: &Result<&SmsSender, String>) -> Vec<Finding> {
     let sender = match sender {
@@ -19,7 +20,7 @@ pub(super) fn check(setup: &Setup<'_>, sender: &Result<&SmsSender, String>) -> V
                 ["还没有设置短信，业主收不到验证码；", "messages are not set up, so owners get none; "],
                 ["请运行 sudo yepiao setup，选择短信公司", "run sudo yepiao setup and choose a provider"],
             );
-            return vec![SUBJECT.good(["不发（没有 --sms-url）", "none are sent (no --sms-url)"]), note];
+            return vec![SUBJECT.good(["不发送", "none are sent (no --sms-url)"]), note];
         }
         Way::Webhook if sender.provider() == Provider::Webhook => vec![SUBJECT.good(["发到网关", "to the gateway"])],
         Way::Webhook => check_provider(setup, sender),
@@ -29,7 +30,7 @@ pub(super) fn check(setup: &Setup<'_>, sender: &Result<&SmsSender, String>) -> V
         return findings;
     }
     if sender.uses_first_templates() {
-        findings.push(Subject(Topic::Messages, ["短信模板", "message templates"]).note(
+        findings.push(TEMPLATES.note(
             ["用的是第一版的模板。", "these are the templates of the first release. "],
             [
                 "还没有报备的话，请报 yepiao admin sms-templates 的第 3 套",
@@ -52,7 +53,10 @@ fn check_provider(setup: &Setup<'_>, sender: &SmsSender) -> Vec<Finding> {
         };
         subject.explained(level, [&zh, &en])
     };
-    let mut findings: Vec<Finding> = sender.check_settings().into_iter().map(|finding| describe(SUBJECT, finding)).collect();
+    // The settings can only lack templates.
+    let describe_setting =
+        |finding: SmsFinding| describe(if finding.level == SmsLevel::Bad { TEMPLATES } else { SUBJECT }, finding);
+    let mut findings: Vec<Finding> = sender.check_settings().into_iter().map(describe_setting).collect();
     let account = Subject(Topic::Messages, ["短信账号和模板", "SMS account and templates"]);
     if setup.may_connect {
         findings.extend(sender.check_account(setup.now).into_iter().map(|finding| describe(account, finding)));

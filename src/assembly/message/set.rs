@@ -100,6 +100,27 @@ const NUMBER_RULE: [&str; 2] = [
     "register as 通知 (notice): one variable of up to 6 digits, no link",
 ];
 
+/// What a template of the third set is for, in Chinese. Those of the older sets are known by their names.
+pub(crate) fn template_title(name: &str) -> &str {
+    match name {
+        "otp_vote" => "投票验证码",
+        "otp_owner" => "报名验证码",
+        "slip_with_link" | "slip_without_link" => "通知单编号",
+        "slip_void" => "通知单作废",
+        "ballot_recorded" => "收到电子选票",
+        "ballot_void" => "电子选票作废",
+        "paper_recorded" => "收到纸质选票",
+        "voting_open" => "提醒投票",
+        "phone_reached" => "测试通知",
+        "claim_confirmed" => "登记已确认",
+        "claim_rejected" => "登记未通过",
+        "nomination_accepted" => "报名已通过",
+        "nomination_rejected" => "报名未通过",
+        "objection_answered" => "异议已答复",
+        other => other,
+    }
+}
+
 impl Decision {
     pub(crate) const ALL: [Self; 5] =
         [Self::ClaimConfirmed, Self::ClaimRejected, Self::NominationAccepted, Self::NominationRejected, Self::ObjectionAnswered];

@@ -33,13 +33,10 @@ pub(super) fn command(lang: Lang) -> Command {
                 .value_name("ID")
                 .help(lang.pick("哪个小区；operator 不需要", "of which community; none for operator")),
         )
-        .arg(
-            Arg::new("first")
-                .long("first")
-                .action(ArgAction::SetTrue)
-                .conflicts_with("community")
-                .help(lang.pick("已经有系统管理员，就什么都不做", "do nothing if an operator has an account already")),
-        );
+        .arg(Arg::new("first").long("first").action(ArgAction::SetTrue).conflicts_with("community").help(lang.pick(
+            "已经有系统管理员，就什么都不做；否则作废以前的邀请",
+            "do nothing if an operator has an account; else withdraw earlier invitations",
+        )));
     let reset = options::with_service(Command::new("reset-password"), lang)
         .about(lang.pick("打印一个一次性的链接，用来设新密码", "print a one-time link to a new password"))
         .arg(Arg::new("login").required(true).value_name("LOGIN").help(lang.pick("登录名", "the login")));
@@ -102,7 +99,10 @@ pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
         print(&format!("{}: {now}\n", lang.pick("已确认时间", "the time is right")), lang)?;
         return Ok(Exit::Good);
     }
-    if name == "invite" && matches.get_flag("first") && service.has_operator().map_err(|fault| say(&fault, lang))? {
+    if name == "invite" && matches.get_flag("first") {
+        if let Some(link) = service.invite_first_operator().map_err(|fault| say(&fault, lang))? {
+            print(&format!("{}\n", *link), lang)?;
+        }
         return Ok(Exit::Good);
     }
     let text = |name: &str| matches.try_get_one::<String>(name).ok().flatten().map_or("", String::as_str);
@@ -246,8 +246,8 @@ fn unproved(poll: &str, found: Option<&RestoreVerdict>, lang: Lang) -> String {
 
 /// When the last entry was written that the backup has.
 fn after(since: Option<i64>, lang: Lang) -> String {
-    let time = since.and_then(|since| jiff::Timestamp::from_millisecond(since).ok());
-    time.map_or_else(|| lang.pick("投票开始", "the voting began").to_owned(), |time| time.to_string())
+    let [zh, en] = since.map_or_else(|| ["投票开始", "the voting began"].map(String::from), crate::api::describe_time);
+    if lang == Lang::Zh { zh } else { en }
 }
 
 /// That entries are missing, and what can be done.

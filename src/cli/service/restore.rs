@@ -13,6 +13,7 @@ use tempfile::TempPath;
 
 use super::backup::{audited, beside, keep, say_copy};
 use super::{options, say};
+use crate::api::describe_time;
 use crate::cli::files::{fault, read};
 use crate::cli::lang::Lang;
 use crate::cli::terminal::{print, shown};
@@ -51,10 +52,10 @@ fn mark(connection: &mut Connection, source: &str, rng: &mut ChaCha20Rng, lang: 
 
 /// What a copy that knows nothing after `since` may have undone beside votes, and what to do about each.
 pub(super) fn list_undone(since: Option<i64>, lang: Lang) -> String {
-    let Some(since) = since.and_then(|since| jiff::Timestamp::from_millisecond(since).ok()) else { return String::new() };
+    let Some([local_since, since]) = since.map(describe_time) else { return String::new() };
     match lang {
         Lang::Zh => format!(
-            "{since} 以后办的事可能没有保存下来。请和每个小区的组长（工作台也会提醒）逐项核对，重办一遍：\n\
+            "{local_since} 以后办的事可能没有保存下来。请和每个小区的组长（工作台也会提醒）逐项核对，重办一遍：\n\
              \x20 · 通知单：挂失、作废的又能投票了，补发的不能用。请重新补发\n\
              \x20 · 人员：移除、解除职务的人又有了权限，改过的密码回到了原来的。请重新移除、重设\n\
              \x20 · 异议：“我没投过”、其他异议和答复不见了。请通知业主重新提出\n\
@@ -72,8 +73,9 @@ pub(super) fn list_undone(since: Option<i64>, lang: Lang) -> String {
 
 fn told(what: &str, since: Option<i64>, lang: Lang) -> Result<Exit, Unusable> {
     let next = lang.pick(
-        "已做恢复标记：进行中的表决，出示各自最后一个签名的检查点以后才继续：yepiao admin resume 检查点文件…",
-        "marked as restored: a poll that is open goes on when its last signed checkpoint is given: yepiao admin resume FILE…",
+        "已经恢复。进行中的表决先停着，下一步请运行 yepiao admin resume：它会拿备份文件夹里的检查点来核对；存在别处的，把文件名写在命令后面",
+        "marked as restored: a poll that is open goes on when its last signed checkpoint is given: yepiao admin resume FILE… (those in \
+         the backup folder need not be named)",
     );
     print(&format!("{what}\n{}{next}\n", list_undone(since, lang)), lang)?;
     Ok(Exit::Good)

@@ -8,6 +8,7 @@ use crate::api::gateway::{GatewayMessage, SmsFault, SmsSender};
 use crate::api::transaction;
 use crate::assembly::message::kind::Kind;
 use crate::assembly::message::phone::takes_sms;
+use crate::assembly::message::set::template_title;
 use crate::flows::messages::{OutgoingMessage, SendOutcome, Topic};
 use crate::flows::sms_holds::HoldReason;
 use crate::flows::{codes, fields};
@@ -31,7 +32,9 @@ pub(crate) struct SmsFinding {
 impl SmsFinding {
     /// A fault of the named templates.
     fn about_templates(names: &[&str], reason: HoldReason) -> Self {
-        Self { level: SmsLevel::Bad, words: reason.explain(&names.join(", ")) }
+        let titles: Vec<&str> = names.iter().map(|name| template_title(name)).collect();
+        let ([zh, _], [_, en]) = (reason.explain(&titles.join("、")), reason.explain(&names.join(", ")));
+        Self { level: SmsLevel::Bad, words: [zh, en] }
     }
 }
 
@@ -153,6 +156,17 @@ impl SmsSender {
             };
             vec![finding]
         })
+    }
+
+    /// Whether a built-in provider says that the keys are wrong. It needs no template id, and blocks until there is an answer.
+    pub(crate) fn has_refused_keys(&self, now: i64) -> bool {
+        let Some(gateway) = self.provider_gateway.as_deref().filter(|_| !self.is_codes_only()) else { return false };
+        // Where signatures cannot be asked about, a question about any template shows it.
+        let answer = match gateway.api.is_signature_approved(&gateway.signature, now) {
+            Ok(None) => gateway.api.is_template_approved("0", now).map(Some),
+            answer => answer,
+        };
+        answer.is_err_and(|error| error.class == ErrorClass::Hold(HoldReason::Keys))
     }
 
     /// Sends a made-up code at once, past the queue, and returns it. It uses the template of the voting code, because that one

@@ -68,20 +68,33 @@ pub(super) fn read_chain(typed: &str, domain: &Domain, lang: Lang) -> Result<Cha
     Ok(Chain { pem, is_trusted: verdict.is_ok(), certificates })
 }
 
+impl Chain {
+    /// Whether its file holds its private key too, as the copy does that an earlier setup made.
+    pub(super) fn has_key(&self) -> bool {
+        find_key_fault(&self.pem, self).is_none()
+    }
+}
+
 /// Reads the private key of a chain.
 pub(super) fn read_key(typed: &str, chain: &Chain, lang: Lang) -> Result<Zeroizing<String>, Unusable> {
     let pem = read_pem(typed, lang)?;
+    match find_key_fault(&pem, chain) {
+        None => Ok(pem),
+        Some([zh, en]) => Err(Unusable(format!("{}: {}", printable(typed, 200), lang.pick(zh, en)))),
+    }
+}
+
+fn find_key_fault(pem: &str, chain: &Chain) -> Option<[&'static str; 2]> {
     let key = PrivateKeyDer::from_pem_slice(pem.as_bytes()).ok();
     // Caddy knows more kinds of keys than rustls, so only a proven mismatch is refused.
-    let fault = match key.map(|key| CertifiedKey::from_der(chain.certificates.clone(), key, &ring::default_provider())) {
-        None => lang.pick(
+    match key.map(|key| CertifiedKey::from_der(chain.certificates.clone(), key, &ring::default_provider())) {
+        None => Some([
             "这不是私钥，或者私钥带密码。请用和证书一起下载的 .key 结尾的文件",
             "this is no private key, or it has a password. Give the file ending in .key that came with the certificate",
-        ),
+        ]),
         Some(Err(Error::InconsistentKeys(_))) => {
-            lang.pick("这个私钥和证书不是一对。请用和证书一起下载的那个", "this key does not belong to the certificate")
+            Some(["这个私钥和证书不是一对。请用和证书一起下载的那个", "this key does not belong to the certificate"])
         }
-        Some(_) => return Ok(pem),
-    };
-    Err(Unusable(format!("{}: {fault}", printable(typed, 200))))
+        Some(_) => None,
+    }
 }

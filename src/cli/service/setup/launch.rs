@@ -35,7 +35,7 @@ pub(super) fn start_all(
         ])?;
     }
     make_first_backup(dialogue, machine, plan)?;
-    dialogue.say(["\n检查结果（以后可以用 sudo yepiaoctl doctor 再看）：", "\nChecks (sudo yepiaoctl doctor repeats them):"])?;
+    dialogue.say(["\n检查结果（以后在工作台的“系统”里看）：", "\nChecks (the desk's page System repeats them):"])?;
     let checked = yepiao(if machine.has_systemd() { &["doctor", "--online"] } else { &["doctor"] });
     print(&format!("{}{}", checked.output, checked.errors), dialogue.lang)?;
     if dialogue.is_interactive && sms::find_provider(&plan.settings).is_some() {
@@ -166,6 +166,10 @@ fn offer_test_message(dialogue: &Dialogue<'_>, machine: &Machine, plan: &Plan) -
             return print(&sent.output, dialogue.lang);
         }
         dialogue.warn([sent.reason().as_str(); 2])?;
+        dialogue.say([
+            "可以再试一次。要改短信的设置，请先按回车做完这次设置，再运行 sudo yepiao setup。",
+            "You can try again. To change the SMS settings, press Enter to finish, then run sudo yepiao setup again.",
+        ])?;
     }
     Ok(())
 }

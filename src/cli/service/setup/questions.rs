@@ -125,15 +125,20 @@ fn ask_certificate(dialogue: &Dialogue<'_>, machine: &Machine, domain: &Domain) 
     let earlier = if copy.exists() { copy.to_string_lossy().into_owned() } else { String::new() };
     let label = ["证书文件（.pem 或 .crt）", "Certificate file (.pem or .crt)"];
     let chain = dialogue.ask("certificate", label, &earlier, |path| certificate::read_chain(path, domain, lang))?;
-    let label = ["私钥文件（.key）", "Key file (.key)"];
-    let key = dialogue.ask("certificate-key", label, &earlier, |path| certificate::read_key(path, &chain, lang))?;
+    let key = if chain.has_key() {
+        Zeroizing::default()
+    } else {
+        dialogue.ask("certificate-key", ["私钥文件（.key）", "Key file (.key)"], "", |path| {
+            certificate::read_key(path, &chain, lang)
+        })?
+    };
     if !chain.is_trusted {
         dialogue.warn([
             "手机多半不认这张证书：文件里缺中间证书，或者签发机构不是公认的。请用带完整证书链的文件（fullchain 或 bundle）",
             "phones will hardly trust this certificate: the file lacks its intermediates, or its issuer is private. Use the full chain",
         ])?;
     }
-    Ok(Zeroizing::new(if key == chain.pem { format!("{}\n", *key) } else { format!("{}\n{}\n", *chain.pem, *key) }))
+    Ok(Zeroizing::new(format!("{}\n{}\n", chain.pem.trim_end(), key.trim_end())))
 }
 
 fn ask_operator(dialogue: &Dialogue<'_>, plan: &mut Plan) -> Result<(), Unusable> {

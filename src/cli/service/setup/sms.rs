@@ -5,7 +5,7 @@ use std::path::Path;
 use zeroize::Zeroizing;
 
 use crate::api::{Keys, Provider, ProviderSettings, Sms, SmsFault, SmsLevel, SmsSender};
-use crate::assembly::message::set::TemplateSet;
+use crate::assembly::message::set::{TemplateSet, template_title};
 use crate::assembly::message::signature;
 use crate::cli::service::say;
 use crate::cli::service::setup::dialogue::Dialogue;
@@ -54,7 +54,7 @@ pub(super) fn ask(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut Plan) -
             ])?;
             return Ok(LATER);
         };
-        ask_details(dialogue, plan, provider, earlier)?;
+        ask_details(dialogue, machine, plan, provider, earlier)?;
         let is_good = match open_sender(dialogue, plan) {
             Ok(sender) => !machine.is_real() || check_account(dialogue, &sender)?,
             Err(Unusable(why)) if dialogue.is_interactive && dialogue.flag("sms-provider").is_none() => {
@@ -70,7 +70,13 @@ pub(super) fn ask(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut Plan) -
     }
 }
 
-fn ask_details(dialogue: &Dialogue<'_>, plan: &mut Plan, provider: Provider, earlier: Option<Provider>) -> Result<(), Unusable> {
+fn ask_details(
+    dialogue: &Dialogue<'_>,
+    machine: &Machine,
+    plan: &mut Plan,
+    provider: Provider,
+    earlier: Option<Provider>,
+) -> Result<(), Unusable> {
     let lang = dialogue.lang;
     if earlier != Some(provider) {
         // Templates are registered anew with another provider.
@@ -105,6 +111,9 @@ fn ask_details(dialogue: &Dialogue<'_>, plan: &mut Plan, provider: Provider, ear
         plan.settings.set(variable, &answer);
     }
     ask_signature(dialogue, plan, provider)?;
+    if machine.is_real() && dialogue.is_interactive && dialogue.flag("sms-keys-file").is_none() {
+        correct_keys(dialogue, plan, provider)?;
+    }
     let ids = match dialogue.flag("sms-template-ids") {
         Some(ids) => typed::token(&typed::compact(ids), lang)?,
         None if dialogue.is_interactive => ask_template_ids(dialogue, plan, provider)?,
@@ -141,6 +150,28 @@ fn ask_keys(dialogue: &Dialogue<'_>, plan: &mut Plan, provider: Provider, may_ke
     };
     plan.secrets = replace_keys(&plan.secrets, &id, &secret);
     Ok(())
+}
+
+/// Asks for the keys again while the provider refuses them, so that nobody goes through all templates with a mistyped key.
+fn correct_keys(dialogue: &Dialogue<'_>, plan: &mut Plan, provider: Provider) -> Result<(), Unusable> {
+    let question = ["重新填写密钥？y 是，n 先这样", "Enter the keys again? y or n"];
+    let now = current_time(dialogue)?;
+    // Any other fault of the settings is explained when they are complete.
+    while open_sender(dialogue, plan).is_ok_and(|sender| sender.has_refused_keys(now)) {
+        dialogue.warn([
+            "短信公司不认这对密钥。请核对有没有少复制、多复制，两项有没有填反",
+            "the provider does not accept these keys. See that each was copied whole, and that they are not swapped",
+        ])?;
+        if !dialogue.confirm(question, true)? {
+            break;
+        }
+        ask_keys(dialogue, plan, provider, false)?;
+    }
+    Ok(())
+}
+
+fn current_time(dialogue: &Dialogue<'_>) -> Result<i64, Unusable> {
+    Ok(i64::try_from(seconds_since_1970(dialogue.lang)?).unwrap_or(0).saturating_mul(1000))
 }
 
 fn read_key(dialogue: &Dialogue<'_>, label: &str) -> Result<Zeroizing<String>, Unusable> {
@@ -245,7 +276,8 @@ fn ask_template_ids(dialogue: &Dialogue<'_>, plan: &Plan, provider: Provider) ->
         let rule = template.rule.map_or("", |rule| dialogue.pick(rule));
         // The text is not wrapped, so that it can be copied.
         let text = provider.format_template(&template.words);
-        print(&format!("\n({number}/{}) {}  {rule}\n  {text}\n", templates.len(), template.name), lang)?;
+        let title = dialogue.pick([template_title(template.name), template.name]);
+        print(&format!("\n({number}/{}) {title}  {rule}\n  {text}\n", templates.len()), lang)?;
         if provider != Provider::Webhook {
             ids.extend(ask_id(template.name)?);
         }
@@ -274,8 +306,7 @@ fn open_sender(dialogue: &Dialogue<'_>, plan: &Plan) -> Result<SmsSender, Unusab
 
 /// Asks the provider about keys, signature and templates. Returns whether nothing is wrong.
 fn check_account(dialogue: &Dialogue<'_>, sender: &SmsSender) -> Result<bool, Unusable> {
-    let now = i64::try_from(seconds_since_1970(dialogue.lang)?).unwrap_or(0).saturating_mul(1000);
-    let findings = sender.check_account(now);
+    let findings = sender.check_account(current_time(dialogue)?);
     for finding in &findings {
         let words = finding.words.each_ref().map(String::as_str);
         if finding.level == SmsLevel::Good { dialogue.say(words) } else { dialogue.warn(words) }?;

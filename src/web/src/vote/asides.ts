@@ -34,7 +34,7 @@ export const ASIDES = {
     title: said('离开，不在这部手机上投票', 'Leave this phone'),
     parts: [
       said('这部手机上的通知单和选择都会删掉。您还没有投票。', 'Your slip and your choices are removed from this phone. You have not voted.'),
-      said('要投票，请再扫一次通知单，或再打开短信里的网址。', 'To vote, scan your slip again, or open the address in the message again.'),
+      said('要投票，请再扫一次通知单，或照短信再输入编号。', 'To vote, scan your slip again, or enter the number from the message again.'),
     ],
   },
   checking: {

@@ -94,6 +94,15 @@ it('takes pictures of what is over in the demo: the import, and a trustee’s be
   await keep(await open('laptop', links[0]?.link), 'laptop-trustee', '请您答应三件事');
 });
 
+it('takes a picture of the operator’s checks', async ({ onTestFinished }) => {
+  const program = await Program.start();
+  onTestFinished(() => program.stop());
+  const { page } = await sitDown(browser, program, await program.operator());
+  await page.setViewportSize(PICTURE_SIZES.laptop);
+  await page.getByRole('link', { name: '系统' }).click();
+  await keep(page, 'laptop-system', '自动备份');
+});
+
 it('takes pictures of the owner’s way', async () => {
   const page = await open('phone', demo.slip());
   const goOn = (): Promise<void> => page.locator('.foot .button.main').click();
