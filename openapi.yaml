@@ -1320,6 +1320,7 @@ paths:
                           - cancelled
                         title:
                           type: string
+                          description: The title, followed by the extent if the poll has one.
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -6833,6 +6834,167 @@ paths:
             application/problem+json:
               schema:
                 $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/shares:
+    get:
+      tags:
+      - polls
+      summary: List each unit's estimated share of a poll's costs, for staff.
+      description: The shares of a draft follow the newest version of the roll.
+      operationId: polls_list_shares
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: cursor
+        in: query
+        description: The `next` value from the previous page. Omit it for the first page.
+        required: false
+        schema:
+          type: string
+          maxLength: 4000
+      - name: limit
+        in: query
+        description: 'Maximum number of items on the page: 1 to 200, by default 50.'
+        required: false
+        schema:
+          type: integer
+          format: int64
+          maximum: 200
+          minimum: 1
+      responses:
+        '200':
+          description: A page, by building, stair and room
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Shares'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/shares/sheet:
+    get:
+      tags:
+      - polls
+      summary: Get the table of shares as a printable page.
+      operationId: polls_print_shares
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: final_sum
+        in: query
+        description: The final sum in fen, at most the amount that was carried. The result must be final.
+        required: false
+        schema:
+          type: integer
+          format: int64
+          minimum: 0
+      - name: item
+        in: query
+        description: The position of the question that the sum belongs to, from 0. By default 0.
+        required: false
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      responses:
+        '200':
+          description: HTML
+          content:
+            text/html:
+              schema:
+                type: string
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/shares/workbook:
+    get:
+      tags:
+      - polls
+      summary: Download the table of shares as `.xlsx`.
+      operationId: polls_export_shares
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: final_sum
+        in: query
+        description: The final sum in fen, at most the amount that was carried. The result must be final.
+        required: false
+        schema:
+          type: integer
+          format: int64
+          minimum: 0
+      - name: item
+        in: query
+        description: The position of the question that the sum belongs to, from 0. By default 0.
+        required: false
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      responses:
+        '200':
+          description: A spreadsheet
+          content:
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
+              schema:
+                type: string
+                format: binary
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
   /api/v1/communities/{community}/polls/{poll}/sheets/{sheet}:
     get:
       tags:
@@ -10166,6 +10328,37 @@ paths:
             application/problem+json:
               schema:
                 $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/roll/stairs:
+    get:
+      tags:
+      - units
+      summary: List the stairs of the newest version of the roll, with their voters and area.
+      operationId: units_roll_stairs
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: By building and stair; none if there is no roll
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/RollStairs'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
   /api/v1/communities/{community}/roll/units:
     get:
       tags:
@@ -12076,6 +12269,7 @@ paths:
                           - cancelled
                         title:
                           type: string
+                          description: The title, followed by the extent if the poll has one.
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -14605,6 +14799,78 @@ paths:
                 $ref: '#/components/schemas/Problem'
       security:
       - {}
+  /api/v1/public/polls/{poll}/shares:
+    get:
+      tags:
+      - public
+      summary: List each unit's estimated share of a poll's costs.
+      description: The list has no names. It exists from the announcement until the result is final, if the poll has a cost to split.
+      operationId: public_shares
+      parameters:
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: building
+        in: query
+        description: The unit's building (楼栋), written in any format.
+        required: false
+        schema:
+          type: string
+      - name: stair
+        in: query
+        description: The unit's stairwell (单元).
+        required: false
+        schema:
+          type: string
+      - name: room
+        in: query
+        description: The unit's room number (房号), or its whole address. If omitted, all voters are listed.
+        required: false
+        schema:
+          type: string
+      - name: cursor
+        in: query
+        description: The `next` value from the previous page. Omit it for the first page.
+        required: false
+        schema:
+          type: string
+          maxLength: 4000
+      - name: limit
+        in: query
+        description: 'Maximum number of items on the page: 1 to 200, by default 50.'
+        required: false
+        schema:
+          type: integer
+          format: int64
+          maximum: 200
+          minimum: 1
+      responses:
+        '200':
+          description: A page, by building, stair and room
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Shares'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
   /api/v1/public/polls/{poll}/steps:
     get:
       tags:
@@ -16301,6 +16567,11 @@ components:
         session:
           type: string
           description: Secret that identifies the session from now on.
+        shares:
+          type: array
+          items:
+            $ref: '#/components/schemas/OwnShare'
+          description: The voter's estimated share of each cost. Missing if the poll splits none.
         tracker:
           type: string
           description: |-
@@ -20638,6 +20909,44 @@ components:
           type: integer
           format: int64
           description: The current version. Put it in quotation marks when you send it in `If-Match`.
+    OwnShare:
+      type: object
+      description: A voter's estimated share of the amount of a matter or of an offer.
+      required:
+      - item
+      - amount
+      - units
+      properties:
+        amount:
+          type: integer
+          format: int64
+          description: For all of the voter's units together, in fen.
+          minimum: 0
+        item:
+          type: integer
+          description: The position of the question, from 0.
+          minimum: 0
+        offer:
+          type: integer
+          description: The position of the offer, from 0. Missing for a matter.
+          minimum: 0
+        units:
+          type: array
+          items:
+            $ref: '#/components/schemas/OwnUnitShare'
+    OwnUnitShare:
+      allOf:
+      - $ref: '#/components/schemas/Address'
+      - type: object
+        required:
+        - amount
+        properties:
+          amount:
+            type: integer
+            format: int64
+            description: In fen.
+            minimum: 0
+      description: The share of one of a voter's units.
     OwnerCorrection:
       type: object
       description: A right holder of a corrected unit.
@@ -20741,6 +21050,46 @@ components:
                 type: array
                 items:
                   $ref: '#/components/schemas/RollVoterUnit'
+          description: The items, in a fixed order.
+        next:
+          type: string
+          description: '`cursor` for the next page; missing on the last page.'
+    Page_UnitShare:
+      type: object
+      description: A page of a list.
+      required:
+      - items
+      properties:
+        items:
+          type: array
+          items:
+            allOf:
+            - $ref: '#/components/schemas/Address'
+            - type: object
+              required:
+              - use
+              - area_centi_m2
+              - amounts
+              properties:
+                amounts:
+                  type: array
+                  items:
+                    type: integer
+                    format: int64
+                    minimum: 0
+                  description: In fen, one for each of the `costs`.
+                area_centi_m2:
+                  type: integer
+                  format: int64
+                  minimum: 0
+                use:
+                  type: string
+                  enum:
+                  - residential
+                  - shop
+                  - parking
+                  - storage
+            description: A unit with its shares.
           description: The items, in a fixed order.
         next:
           type: string
@@ -22627,6 +22976,47 @@ components:
         published_at:
           type: string
           format: date-time
+    RollStair:
+      type: object
+      description: The units of one stair that give a vote.
+      required:
+      - building
+      - stair
+      - area_centi_m2
+      - voters
+      properties:
+        area_centi_m2:
+          type: integer
+          format: int64
+          minimum: 0
+        building:
+          type: string
+        stair:
+          type: string
+          description: Empty for the units of a building that belong to no stair.
+        voters:
+          type: array
+          items:
+            type: integer
+            format: int32
+            minimum: 0
+          description: The numbers of their voters. Count each number once to get the voters of several stairs.
+    RollStairs:
+      type: object
+      description: All stairs.
+      required:
+      - items
+      - few_voters
+      properties:
+        few_voters:
+          type: integer
+          format: int64
+          description: An extent with fewer voters than this gets a warning, because its totals can show choices.
+          minimum: 0
+        items:
+          type: array
+          items:
+            $ref: '#/components/schemas/RollStair'
     RollUnit:
       allOf:
       - $ref: '#/components/schemas/Address'
@@ -23169,6 +23559,53 @@ components:
           type: string
           description: The output of `yepiao trustee decrypt`, byte for byte.
       additionalProperties: false
+    SharedCost:
+      type: object
+      description: The amount of a matter or of an offer.
+      required:
+      - item
+      - name
+      - amount
+      properties:
+        amount:
+          type: integer
+          format: int64
+          description: In fen.
+          minimum: 0
+        item:
+          type: integer
+          description: The position of the question, from 0.
+          minimum: 0
+        name:
+          type: string
+          description: The matter's title or the offer's name.
+        offer:
+          type: integer
+          description: The position of the offer, from 0. Missing for a matter.
+          minimum: 0
+    Shares:
+      allOf:
+      - $ref: '#/components/schemas/Page_UnitShare'
+      - type: object
+        required:
+        - costs
+        - area_centi_m2
+        - unit_count
+        properties:
+          area_centi_m2:
+            type: integer
+            format: int64
+            description: The area of all units of the extent, including parking spaces, in 0.01 m².
+            minimum: 0
+          costs:
+            type: array
+            items:
+              $ref: '#/components/schemas/SharedCost'
+          unit_count:
+            type: integer
+            description: The number of these units.
+            minimum: 0
+      description: The costs of a poll, and a page of the units over which they are split by area. All shares are estimates.
     Sheet:
       type: object
       description: A worksheet that contains a roll.

@@ -22,6 +22,7 @@ pub(crate) struct Paper {
 pub(crate) fn list_papers(items: &[AgendaItem], rules: &Rules) -> Vec<Paper> {
     let elects = items.iter().any(|item| matches!(item, AgendaItem::Committee(_)));
     let decides = |subject| items.iter().any(|item| item.subject() == subject);
+    let uses_fund = decides(Subject::UseOfFund);
     let counts_silence = rules.non_response.value == NonResponse::FollowsMajority;
     let is_official = rules.channel.value == Channel::OfficialOnly;
     [
@@ -33,6 +34,17 @@ pub(crate) fn list_papers(items: &[AgendaItem], rules: &Rules) -> Vec<Paper> {
         (elects, MEMBERS_FOLDER, ["委员名单、基本情况及分工", "Members, their details and duties"]),
         (elects, "pledges", ["委员书面承诺", "Written pledges of the members"]),
         (decides(Subject::PropertyCompany), "contract", ["物业服务合同或其草案", "Property service contract, or its draft"]),
+        // What the fund's office asks for besides. Its forms differ by city (吉林省物业管理条例 97).
+        (
+            uses_fund,
+            "fund_plan",
+            [
+                "维修资金使用方案（项目、范围、预算、由谁分摊、怎样选施工单位、验收办法、工期）",
+                "Plan for the fund: work, extent, budget, who pays, choice of contractor, acceptance, dates",
+            ],
+        ),
+        (uses_fund, "fund_offers", ["施工单位的报价或预算书", "The contractors' offers or estimates"]),
+        (uses_fund, "fund_shares", ["各户分摊表（盖章）", "Each flat's share, stamped"]),
         (
             counts_silence,
             "silence",

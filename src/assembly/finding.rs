@@ -49,6 +49,8 @@ pub(crate) enum Finding {
     NoSpareTrustee,
     /// The list with the offices in the new committee is not uploaded.
     OfficersMissing,
+    /// The extent has only so many voters.
+    FewVoters(u64),
 }
 
 fn say_day(day: Date) -> String {
@@ -91,6 +93,7 @@ impl Finding {
             Self::SingleTrustee => "single_trustee",
             Self::NoSpareTrustee => "no_spare_trustee",
             Self::OfficersMissing => "officers_missing",
+            Self::FewVoters(_) => "few_voters",
         }
     }
 
@@ -156,6 +159,10 @@ impl Finding {
             Self::NoHttps => [
                 "现在还不能请独立的制作方：本系统的网址不是 https 开头的加密网址".to_owned(),
                 "The service has no https address, so an independent authority cannot make the credentials".to_owned(),
+            ],
+            Self::FewVoters(count) => [
+                format!("表决范围内只有 {count} 位业主，从公布的面积合计可能推算出谁投了什么"),
+                format!("The extent has only {count} voters, so the published totals of area can show who chose what"),
             ],
             Self::Undelivered(count) => {
                 [format!("{count} 户没有送达记录"), format!("Homes without a delivery on record: {count}")]
@@ -229,6 +236,10 @@ impl Finding {
             Self::NoHttps => [
                 "资格码由本系统制作的，不受影响。要请独立的制作方，先让系统管理员换好网址，再锁定名册",
                 "The service itself can make them. To use an authority, have the operator set the address before the voters are locked",
+            ],
+            Self::FewVoters(_) => [
+                "各户面积不同，人越少越容易推算，加密也防不住。请事先告诉业主，不要承诺保密",
+                "Flats differ in area, and encryption cannot prevent this. Tell the owners beforehand, and promise no secrecy",
             ],
             Self::Undelivered(_) => [
                 "送到的请在计票完成以前登记，以后不能再补；送不到的，可以在投票截止前公告送达",

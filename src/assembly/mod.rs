@@ -14,6 +14,8 @@
 //! | [`message`] | texts and quiet hours of SMS |
 //! | `convener` | who convenes a meeting, and how papers name that body |
 //! | `filing` | what an office asks for when a result is filed |
+//! | `extent` | how titles and notices name the part of the estate that decides |
+//! | `fund` | which costs are split over the units |
 //! | `plan` | the proposed calendar |
 //! | `finding` | what speaks against a step without forbidding it |
 //! | `pasted` | what is dropped from a text that somebody pastes |
@@ -23,9 +25,13 @@
 pub(crate) mod convener;
 pub mod course;
 #[cfg(feature = "service")]
+pub(crate) mod extent;
+#[cfg(feature = "service")]
 pub(crate) mod filing;
 #[cfg(feature = "service")]
 pub(crate) mod finding;
+#[cfg(feature = "service")]
+pub(crate) mod fund;
 pub mod message;
 pub mod nomination;
 pub mod notice;

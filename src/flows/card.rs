@@ -62,7 +62,7 @@ pub(crate) fn load_overview(ctx: &mut Context<'_>, access: &CommunityAccess, add
             let Some(list) = list.filter(|_| matches!(poll.phase(), Phase::Announced | Phase::Open | Phase::Closed)) else {
                 continue;
             };
-            let frozen_voter = find_voter(ctx, access, &list.roll_version_id, &address)?;
+            let frozen_voter = polls::load_voter_list(ctx, &poll, &list.roll_version_id)?.find(&address, 0, 1).pop();
             let number = frozen_voter.map(|voter| i64::from(voter.number));
             let slip = number.map(|number| deliveries::find_by_voter(ctx, access, &poll, number)).transpose()?.flatten();
             let papers = match number {

@@ -8,7 +8,9 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use crate::assembly::roll_import::typed;
 use crate::election::roll::{Change, MaskedRoll, MaskedUnit, MaskedVoter, Totals, UnitAddress, UnitUse};
+use crate::election::weight::Weight;
 use crate::flows::Result;
+use crate::flows::shares::ShareCache;
 
 /// Maximum total number of voters in the cache (about 20 MB). The most recently loaded list is kept even if it exceeds this.
 const MAX_CACHED_VOTERS: usize = 200_000;
@@ -98,6 +100,11 @@ impl MaskedList {
         self.totals
     }
 
+    /// The people and area of all voters.
+    pub(crate) const fn entitled(&self) -> Weight {
+        if self.totals.parking_counts { self.totals.with_parking } else { self.totals.without_parking }
+    }
+
     /// The corrections made since the list was published, sorted by unit.
     pub(crate) fn corrections(&self) -> &[Change] {
         &self.corrections
@@ -151,11 +158,18 @@ pub(crate) struct MaskedListCache {
     cache: Mutex<Vec<(String, Arc<MaskedList>)>>,
     /// Locked while a list is loading. This avoids duplicate loads when many visitors request a newly published list at once.
     load_lock: Mutex<()>,
+    /// The tables of shares, which are public lists too.
+    pub(super) shares: ShareCache,
 }
 
 impl Default for MaskedListCache {
     fn default() -> Self {
-        Self { max_voters: MAX_CACHED_VOTERS, cache: Mutex::default(), load_lock: Mutex::default() }
+        Self {
+            max_voters: MAX_CACHED_VOTERS,
+            cache: Mutex::default(),
+            load_lock: Mutex::default(),
+            shares: ShareCache::default(),
+        }
     }
 }
 
@@ -212,7 +226,6 @@ impl MaskedListCache {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::election::weight::Weight;
 
     fn address_of(room: &str) -> UnitAddress {
         UnitAddress { building: "3".into(), stair: "1".into(), room: room.into() }

@@ -58,6 +58,7 @@ pub(crate) mod rolls;
 pub(crate) mod secrecy;
 pub(crate) mod secrets;
 pub(crate) mod session;
+pub(crate) mod shares;
 pub(crate) mod sign_in;
 pub(crate) mod sms_holds;
 pub(crate) mod sms_reports;

@@ -20,9 +20,7 @@ use crate::election::weight::Weight;
 use crate::flows::audit::{self, Action};
 use crate::flows::polls::{self, Poll};
 use crate::flows::submission_limits::Submitter;
-use crate::flows::{
-    CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, StorageLocation, fields, messages, rolls,
-};
+use crate::flows::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, StorageLocation, fields, messages};
 use crate::store::TextEnum;
 use crate::store::objection::{self, Objection, ObjectionTopic};
 
@@ -268,7 +266,7 @@ pub(crate) fn is_after_announcement(objection: &Objection) -> bool {
 fn disputed_columns(ctx: &mut Context<'_>, poll: &Poll, disputed: Weight) -> Result<(Option<i64>, Option<i64>)> {
     let fault = Refusal::Field { field: "disputed", reason: FieldFault::Large };
     let version = poll.row.roll_version_id.as_deref().ok_or(Fault::Impossible("an announced poll without a roll"))?;
-    if !disputed.within(rolls::total_weight(ctx, &poll.row.community_id, version)?) {
+    if !disputed.within(polls::load_voter_list(ctx, poll, version)?.entitled()) {
         return Err(fault.into());
     }
     let column = |number: u64| i64::try_from(number).map_err(|_| fault);

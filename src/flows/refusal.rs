@@ -309,6 +309,14 @@ pub(crate) enum Refusal {
     RequestsClosed,
     /// No voter of the poll has a unit at this address.
     HomeUnknown,
+    /// The address lies outside the poll's extent.
+    OutsideExtent,
+    /// The roll has no voter in a part of the poll's extent.
+    ExtentEmpty,
+    /// The poll has no cost to split, or there is no roll to split it over.
+    NoShares,
+    /// A final sum can be split only for a cost that a final result has carried.
+    CostNotCarried,
     /// A reminder was sent to this stair (单元) less than three days ago.
     StairReminded,
     /// The delivery record is already marked as wrong.

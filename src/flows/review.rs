@@ -14,7 +14,7 @@ use crate::election::package::{AgendaItem, Scope};
 use crate::election::rules::CalendarFault;
 use crate::flows::doors::register;
 use crate::flows::notices::{self, PostingStatus, RequiredNotice};
-use crate::flows::polls::{Meeting, Poll, local_day, read_history};
+use crate::flows::polls::{Meeting, Poll, count_few_voters, local_day, read_history};
 use crate::flows::{Context, Result, counting, documents, nominations, opening};
 use crate::store::{self, Millis, erasure, text_enum};
 
@@ -69,6 +69,7 @@ pub(crate) fn review(ctx: &mut Context<'_>, poll: &Poll, options: ReviewOptions<
         concerns.extend(find_delivery_concern(ctx, poll)?);
         concerns.extend(find_officer_concern(ctx, poll)?);
     }
+    concerns.extend(find_extent_concern(ctx, poll)?);
     concerns.extend(find_trustee_concern(ctx, poll)?);
     concerns.extend(find_title_concern(ctx, poll)?);
     concerns.extend(find_ballot_concerns(ctx, poll)?);
@@ -94,6 +95,15 @@ fn find_delivery_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Co
         Concern { finding: Finding::Undelivered(count), step: None, due, is_overdue }
     };
     Ok((count > 0).then_some(concern))
+}
+
+/// Warns before the roll is published, and again before the announcement, if the extent is too small to keep choices secret.
+fn find_extent_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Concern>> {
+    if poll.phase() >= Phase::Announced {
+        return Ok(None);
+    }
+    let to_concern = |count| Concern { finding: Finding::FewVoters(count), step: None, due: None, is_overdue: false };
+    Ok(count_few_voters(ctx, poll)?.map(to_concern))
 }
 
 /// Warns if the count depends on a single person. Applies only while the trustees can still be changed.

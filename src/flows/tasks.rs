@@ -261,7 +261,14 @@ fn poll_tasks(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Resu
     }
     let nomination_end = polls::find_nomination_end(ctx, &poll)?.filter(|end| *end > ctx.now);
     let until = current_period_end(&poll, ctx.now).or(nomination_end);
-    Ok(PollTasks { phase: poll.phase(), id: poll.row.id, title: poll.row.title, until, opening_blockers, tasks: tasks.0 })
+    Ok(PollTasks {
+        phase: poll.phase(),
+        title: poll.title_with_extent(),
+        id: poll.row.id,
+        until,
+        opening_blockers,
+        tasks: tasks.0,
+    })
 }
 
 /// When the current state's legal period ends. `None` if it has ended, or if the rule set has no holidays for that year.

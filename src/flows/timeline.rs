@@ -173,7 +173,7 @@ fn build_blocked_step(action: StepAction, refusal: Refusal) -> UpcomingStep {
 fn build_publish_roll_step(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<UpcomingStep> {
     const ACTION: StepAction = StepAction::PublishRoll;
     let Some(version) = rolls::latest(ctx, access.community())? else { return Ok(build_blocked_step(ACTION, Refusal::NoRoll)) };
-    let roll = rolls::open(ctx, access.community(), &version.id)?;
+    let roll = rolls::open_part(ctx, access.community(), &version.id, &poll.extent)?;
     let next = match polls::check_publishable(ctx, access, poll, &roll) {
         Ok(()) => build_chair_step(ctx, poll, Action::PublishRoll { roll: roll.digest, waiting_rows: 0 }),
         Err(Error::Refused(refusal)) => build_blocked_step(ACTION, refusal),

@@ -31,6 +31,7 @@ mod desk;
 mod document;
 mod durability;
 mod election;
+mod extent;
 mod filing;
 mod frame;
 mod gateway;

@@ -117,6 +117,8 @@ pub(super) enum Cell {
     Number(i64),
     /// An area in 0.01 m².
     Area(u64),
+    /// An amount in fen, shown in yuan.
+    Money(u64),
     Time(Millis),
 }
 

@@ -41,9 +41,9 @@ fn write_cell(
             sheet.write(row, column, number)?;
             return Ok(display_width(&number.to_string()));
         }
-        Cell::Area(area) => {
+        Cell::Area(hundredths) | Cell::Money(hundredths) => {
             // Parsed from a decimal string, to avoid rounding errors.
-            let text = format!("{}.{:02}", area.div_euclid(100), area.rem_euclid(100));
+            let text = format!("{}.{:02}", hundredths.div_euclid(100), hundredths.rem_euclid(100));
             sheet.write_number_with_format(row, column, text.parse::<f64>().unwrap_or_default(), &formats.area)?;
             return Ok(display_width(&text).saturating_add(2));
         }

@@ -7,14 +7,14 @@ use maud::{Markup, html};
 use crate::api::print::{QrLink, shorten_digest};
 use crate::assembly::nomination::shown_building;
 use crate::crypto::hash::Digest;
-use crate::election::package::{Candidate, CommitteeItem};
+use crate::election::package::{Candidate, CommitteeItem, Part};
 use crate::election::roll::{MaskedUnit, MaskedVoter, UnitUse};
 use crate::election::weight::SquareMetres;
 
 pub(super) const STYLE: &str = include_str!("styles/annexes.css");
 
 /// Number of homes per table. Each page has two tables.
-const ROWS_PER_TABLE: usize = 32;
+pub(super) const ROWS_PER_TABLE: usize = 32;
 /// Buildings with fewer homes than this share a page. Otherwise each detached house would need its own page.
 const MIN_HOMES_FOR_OWN_PAGE: usize = 6;
 /// Maximum length of a name that fits on one line in the large font. Company names can exceed it, as they are not masked.
@@ -57,7 +57,7 @@ pub(super) fn render_label(label: &str) -> Markup {
 type HomeRow<'r> = (&'r MaskedUnit, &'r str);
 
 /// Renders the published roll. Each building starts on a new page.
-pub(in crate::api) fn render_roll(header: &Header<'_>, voters: &[MaskedVoter], digest: Digest) -> Markup {
+pub(in crate::api) fn render_roll(header: &Header<'_>, voters: &[MaskedVoter], digest: Digest, extent: &[Part]) -> Markup {
     let mut homes: Vec<HomeRow<'_>> =
         voters.iter().flat_map(|voter| voter.units.iter().map(|unit| (unit, voter.name.as_str()))).collect();
     homes.sort_by_cached_key(|(unit, _)| unit.address.sort_key());
@@ -65,7 +65,8 @@ pub(in crate::api) fn render_roll(header: &Header<'_>, voters: &[MaskedVoter], d
     let (large, small): (Vec<&[HomeRow<'_>]>, Vec<_>) = buildings.partition(|homes| homes.len() >= MIN_HOMES_FOR_OWN_PAGE);
     let other_homes = small.concat();
     let area = voters.iter().fold(0_u64, |sum, voter| sum.saturating_add(voter.area));
-    let totals_text = format!("全小区业主 {} 人，计入表决的面积 {} ㎡。", voters.len(), SquareMetres(area));
+    let place = if extent.is_empty() { "全小区" } else { "表决范围内" };
+    let totals_text = format!("{place}业主 {} 人，计入表决的面积 {} ㎡。", voters.len(), SquareMetres(area));
     html! {
         @for homes in &large {
             (render_building(header, &homes.first().map(|(unit, _)| building_label(&unit.address.building)).unwrap_or_default(), homes, &totals_text, digest))
@@ -97,13 +98,17 @@ fn render_building(header: &Header<'_>, building: &str, homes: &[HomeRow<'_>], t
     }
 }
 
-fn render_homes(homes: &[HomeRow<'_>]) -> Markup {
-    let unit_use_label = |purpose| match purpose {
+/// What follows an address, if the unit is not a home.
+pub(super) const fn unit_use_label(purpose: UnitUse) -> &'static str {
+    match purpose {
         UnitUse::Residential => "",
         UnitUse::Shop => " 商铺",
         UnitUse::Parking => " 车位",
         UnitUse::Storage => " 储藏室",
-    };
+    }
+}
+
+fn render_homes(homes: &[HomeRow<'_>]) -> Markup {
     html! {
         table {
             thead { tr { th { "房号" } th { "业主" } th { "面积㎡" } } }
@@ -199,7 +204,7 @@ mod tests {
             sizes.into_iter().flat_map(|(name, homes)| (0..homes).map(move |index| (name, 101 + index))).map(voter).collect();
         let scan =
             QrLink { link: "https://vote.example.cn/p/o3JHbEwRLoXJh1o3JHbEwR#/roll".into(), caption: "扫码查自己家" };
-        let roll = render_roll(&Header { heading: "湖光小区首次业主大会", qr: &scan }, &voters, Digest::of(b"roll"));
+        let roll = render_roll(&Header { heading: "湖光小区首次业主大会", qr: &scan }, &voters, Digest::of(b"roll"), &[]);
         let titles: Vec<&str> = roll.0.split("<h1>业主名册　").skip(1).map(|rest| rest.split_once('<').unwrap().0).collect();
         assert_eq!(titles, ["2栋", "2栋", "10栋", "其他楼栋"]);
         assert_eq!((roll.0.matches("89.56").count(), roll.0.contains("<甲>")), (voters.len(), false));

@@ -9,6 +9,7 @@
 //! | [`poster`] | the result on one page |
 //! | [`notice_data`] | loads the data for a notice, its annexes and the poster |
 //! | [`slips`] | 投票通知单 |
+//! | [`shares`] | each unit's share of a cost |
 //! | [`ballots`], [`count_sheet`] | paper ballots, and the sheet on which tellers sign their count |
 //! | [`doors`] | lists for door-to-door visits, and the register of deliveries |
 //! | [`pictures`] | scans and photos in the printable version of the filing bundle |
@@ -26,6 +27,7 @@ pub(super) mod notice_data;
 pub(super) mod pictures;
 pub(super) mod poster;
 pub(super) mod report;
+pub(super) mod shares;
 pub(super) mod slips;
 #[cfg(test)]
 mod snapshot;

@@ -7,12 +7,13 @@ use maud::{Markup, html};
 use crate::api::print::annexes::{self, Header, PhotoUrls};
 use crate::api::print::notice::{NoticePage, part_text};
 use crate::api::print::poster::Poster;
-use crate::api::print::{Document, QrLink, annex_list, ballots, heading};
+use crate::api::print::{Document, QrLink, annex_list, ballots, heading, shares};
 use crate::api::service::Service;
 use crate::assembly::notice::draft::spoken;
 use crate::assembly::notice::{Kind, Part};
 use crate::flows::notices::{self, Annex, Audience, Notice};
 use crate::flows::polls::{self, Poll};
+use crate::flows::shares::ShareTable;
 use crate::flows::{Context, Error, Fault, nominations, retention};
 
 /// Returns the QR code's link and caption. The link opens the part of the public page where owners can respond to the notice.
@@ -94,12 +95,13 @@ fn render_annexes(
     reader: Audience,
     qr_link: &QrLink,
 ) -> Result<Markup, Error> {
-    let (package, title) = (polls::package(ctx, poll)?, service.title_for_print(&poll.row.title));
+    let (package, title) = (polls::package(ctx, poll)?, service.title_for_print(&poll.title_with_extent()));
     let head = Header { heading: &heading(&package.community, &title), qr: qr_link };
     let mut pages = Vec::new();
     for annex in notices::list_annexes(ctx, poll, notice, reader)? {
         pages.push(match annex {
-            Annex::Roll(voters, digest) => annexes::render_roll(&head, &voters, digest),
+            Annex::Roll(voters, digest) => annexes::render_roll(&head, &voters, digest, &poll.extent),
+            Annex::Shares(table) => shares::render_shares(&head, &table),
             Annex::Drafts(texts) => annexes::render_texts(&head, "草案全文", &texts),
             Annex::Items(texts) => annexes::render_texts(&head, "表决事项全文", &texts),
             Annex::Files => annex_list::render(&head, poll, service.web_origin()),
@@ -131,6 +133,18 @@ fn render_annexes(
     Ok(html! { @for page in &pages { (page) } })
 }
 
+/// Renders a table of shares by itself.
+pub(in crate::api) fn render_share_sheet(
+    ctx: &mut Context<'_>,
+    service: &Service,
+    poll: &Poll,
+    table: &ShareTable,
+) -> Result<Document, Error> {
+    let heading = heading(&polls::package(ctx, poll)?.community, &service.title_for_print(&poll.title_with_extent()));
+    let qr = QrLink { link: public_page_url(service, poll), caption: "扫码看本次表决" };
+    Ok(shares::build_document(&Header { heading: &heading, qr: &qr }, table))
+}
+
 /// Renders the result poster of a counted poll, with today's date.
 pub(in crate::api) fn render_poster(ctx: &mut Context<'_>, service: &Service, poll: &Poll) -> Result<Document, Error> {
     let (result, community) = (notices::read_result(ctx, poll)?, polls::package(ctx, poll)?.community);
@@ -142,7 +156,7 @@ pub(in crate::api) fn render_poster(ctx: &mut Context<'_>, service: &Service, po
     };
     let poster = Poster {
         head: &Header {
-            heading: &heading(&community, &service.title_for_print(&poll.row.title)),
+            heading: &heading(&community, &service.title_for_print(&poll.title_with_extent())),
             qr: &qr_target(&public_page_url(service, poll), Kind::Result),
         },
         result: &result,

@@ -5,6 +5,7 @@ use rust_xlsxwriter::XlsxError;
 
 use crate::api::list::{Cell, build_table_xlsx};
 use crate::api::print::{Document, PAGE_NUMBER_STYLE};
+use crate::assembly::fund::Yuan;
 use crate::election::rules::Calendar;
 use crate::election::weight::SquareMetres;
 
@@ -140,6 +141,7 @@ fn render_cell(cell: &Cell, calendar: &Calendar) -> Markup {
         Cell::Label([zh, _]) => html! { td { (zh) } },
         Cell::Number(number) => html! { td.n { (number) } },
         Cell::Area(area) => html! { td.n { (SquareMetres(*area)) } },
+        Cell::Money(fen) => html! { td.n { (Yuan(*fen)) } },
         Cell::Time(at) => html! { td { (calendar.end_in_words(*at).map(|[zh, _]| zh).unwrap_or_default()) } },
     }
 }

@@ -64,6 +64,9 @@ pub(in crate::api) struct SlipData {
     pub(in crate::api) serial: String,
     /// The link in the QR code.
     pub(in crate::api) link: Zeroizing<String>,
+    /// The sentence about the voter's share of the costs, if the poll splits any.
+    #[serde(default)]
+    pub(in crate::api) share: Option<String>,
 }
 
 /// The data of all slips. The HTML is generated from it in chunks, because the HTML needs twenty times as much memory as the
@@ -134,6 +137,7 @@ impl Header {
                         h1 { (heading) }
                         p.to { "投票通知单　" (slip.room) "　" (slip.name) }
                         p { (instruction) "，" @if let Some(from) = &self.from { b { (from) } " 开始，" } "到 " b { (self.until) } " 为止。" }
+                        @if let Some(share) = &slip.share { p { b { (share) } } }
                         p { "这张投票通知单只给本户，请不要转给别人。" }
                         p { "不会用手机？可以要纸质选票。" br; (help) }
                     }
@@ -150,6 +154,7 @@ impl Header {
                                 dt { "业主" } dd { (slip.name) }
                                 @if let Some(from) = &self.from { dt { "开始" } dd { (from) } }
                                 dt { "截止" } dd { (self.until) }
+                                @if let Some(share) = &slip.share { dt { "费用" } dd { (share) } }
                             }
                         }
                         div.code { (link_qr) h2 { (caption) } p { (self.host) } p { "编号 " span.serial { (slip.serial) } } }
@@ -220,7 +225,7 @@ mod tests {
 
     fn render(head: &Header, slips: usize) -> String {
         let link = Zeroizing::new("https://vote.example.cn/v/x#y.z".to_owned());
-        let slip = SlipData { room: "3-2-501".into(), name: "王**".into(), serial: "ABCD-EFGH".into(), link };
+        let slip = SlipData { share: None, room: "3-2-501".into(), name: "王**".into(), serial: "ABCD-EFGH".into(), link };
         let slips = (0..slips).map(|_| slip.clone()).collect();
         SlipDocument::new(head.clone(), slips).unwrap().into_chunks().collect::<io::Result<String>>().unwrap()
     }
@@ -266,6 +271,7 @@ mod tests {
     #[test]
     fn the_longest_slips_are_printed_whole() {
         let slip = |room: String, name: &str| SlipData {
+            share: None,
             room,
             name: name.into(),
             serial: "ABCD-EFGH".into(),
@@ -305,6 +311,7 @@ mod tests {
     fn a_link_that_no_code_holds_makes_no_sheet() {
         let head = header();
         let slip = |length| SlipData {
+            share: None,
             room: "1".into(),
             name: "王**".into(),
             serial: "A".into(),

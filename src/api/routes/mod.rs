@@ -26,6 +26,7 @@ mod retention;
 mod rolls;
 mod service;
 mod sessions;
+mod shares;
 mod staff;
 mod system;
 mod tasks;
@@ -66,6 +67,7 @@ fn build_router() -> Router {
     messages::routes(&mut router);
     notices::routes(&mut router);
     polls::routes(&mut router);
+    shares::routes(&mut router);
     annexes::routes(&mut router);
     counting::routes(&mut router);
     opening::routes(&mut router);

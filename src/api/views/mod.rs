@@ -4,6 +4,7 @@ pub(super) mod agenda;
 pub(super) mod plan;
 pub(super) mod polls;
 pub(super) mod rolls;
+pub(super) mod shares;
 pub(super) mod voters;
 
 use serde::{Deserialize, Serialize};

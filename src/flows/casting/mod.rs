@@ -28,6 +28,8 @@ pub(crate) mod void;
 pub(crate) use challenge::{Challenge, create_challenge};
 pub(super) use notify::notify_voters;
 
+use std::sync::Arc;
+
 use crate::assembly::course::Phase;
 use crate::crypto::hash::Digest;
 use crate::election::channels::line;
@@ -38,6 +40,7 @@ use crate::election::parameters::Election;
 use crate::election::rules::RuleSet;
 use crate::flows::opening::ParsedOpening;
 use crate::flows::polls::{self, Poll};
+use crate::flows::shares::{self, ShareTable};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, ResultExt as _, log, opening};
 use crate::store::log as logs;
 
@@ -56,6 +59,8 @@ pub(crate) struct CastingPoll {
     pub(crate) checkpoint_signer: NoteSigner,
     /// The secret used to hash serials, so that they cannot be guessed from their digests in the record.
     serial_secret: [u8; 32],
+    /// The shares that the ballot shows, if the poll has a cost to split.
+    shares: Option<Arc<ShareTable>>,
 }
 
 impl CastingPoll {
@@ -114,6 +119,7 @@ fn build_casting_poll(ctx: &mut Context<'_>, poll: &Poll, community: String) -> 
         receipt_signer,
         checkpoint_signer,
         serial_secret,
+        shares: shares::find_public_table(ctx, poll)?,
     })
 }
 

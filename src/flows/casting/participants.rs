@@ -12,7 +12,8 @@ use crate::election::roll::MaskedRoll;
 use crate::election::weight::Weight;
 use crate::flows::casting::turnout::{self, voted_credentials};
 use crate::flows::masked_lists::MaskedList;
-use crate::flows::{Context, Fault, Refusal, Result, polls, rolls};
+use crate::flows::polls::{self, Poll};
+use crate::flows::{Context, Fault, Refusal, Result, rolls};
 use crate::store::{Millis, log, voter};
 
 pub(crate) struct Participants {
@@ -35,7 +36,7 @@ pub(crate) fn load_participation_list(ctx: &mut Context<'_>, id: &str) -> Result
             let log_row = log::by_poll(ctx.conn, id)?.ok_or(Fault::Impossible("a counted poll without a log"))?;
             // The list is derived from the log, so the log's size serves as cache key.
             let (lists, cache_key) = (ctx.masked_lists, format!("participants {id} {}", log_row.size));
-            let list = lists.get(&cache_key, || load_participants(ctx, &poll.row.community_id, id))?;
+            let list = lists.get(&cache_key, || load_participants(ctx, &poll))?;
             let until = polls::objection_deadline(&poll);
             let took_part = turnout::total(ctx, id)?.took_part;
             Ok(Participants { published_at: result.at, public_until: until, turnout: took_part, list })
@@ -52,10 +53,11 @@ pub(in crate::flows) fn participant_numbers(ctx: &mut Context<'_>, id: &str) -> 
     Ok(credentials.filter(|(point, _)| used_credentials.contains(point)).map(|(_, number)| number).collect())
 }
 
-fn load_participants(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<MaskedRoll> {
+fn load_participants(ctx: &mut Context<'_>, poll: &Poll) -> Result<MaskedRoll> {
+    let (community, id) = (&poll.row.community_id, &poll.row.id);
     let list = voter::find_voter_list(ctx.conn, id)?.ok_or(Fault::Impossible("a counted poll without voters"))?;
     let numbers = participant_numbers(ctx, id)?;
-    let mut roll = rolls::open(ctx, community, &list.roll_version_id)?.masked;
+    let mut roll = rolls::open_part(ctx, community, &list.roll_version_id, &poll.extent)?.masked;
     roll.voters.retain(|voter| numbers.contains(&i64::from(voter.number)));
     Ok(roll)
 }

@@ -72,6 +72,7 @@ pub(crate) fn create_by_address(ctx: &mut Context<'_>, poll: &str, address: &Uni
     let unit = rolls::normalize_address(ctx, &community.id, address)?;
     let numbers = voters_of_unit(ctx, poll, &unit)?;
     if numbers.is_empty() {
+        polls::check_in_extent(ctx, &loaded_poll, address)?;
         return Err(Refusal::HomeUnknown.into());
     }
     numbers.into_iter().try_for_each(|number| save_request(ctx, (poll, number), wants, Requester::Anonymous))

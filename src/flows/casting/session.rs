@@ -14,6 +14,7 @@ use crate::election::rules::{Identification, Revote};
 use crate::election::serial::Serial;
 use crate::flows::casting::{CastingPoll, challenge, holders, remote};
 use crate::flows::opening::slips::{self, SlipLookup};
+use crate::flows::shares::VoterShare;
 use crate::flows::{Context, Fault, Refusal, Result, ResultExt as _, column, log, token};
 use crate::store::cast_session::{self, CastSession};
 use crate::store::voter::{self, Voter};
@@ -60,6 +61,8 @@ pub(crate) struct NewVotingSession {
     pub(crate) cast_refusal: Option<Refusal>,
     /// Whether the voter has a pending request for a paper ballot and has not voted yet.
     pub(crate) paper_requested: bool,
+    /// The voter's share of every cost. All come at once, so that no request reveals which offer the voter looks at.
+    pub(crate) shares: Vec<VoterShare>,
 }
 
 /// The voter's ballot that would currently be counted.
@@ -184,6 +187,7 @@ pub(crate) fn begin(
         revote,
         cast_refusal,
         paper_requested,
+        shares: poll.shares.as_ref().map(|table| table.list_by_voter(number)).unwrap_or_default(),
     })
 }
 

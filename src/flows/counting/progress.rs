@@ -63,7 +63,7 @@ pub(super) fn load_progress(ctx: &mut Context<'_>, poll: &Poll) -> Result<Progre
     });
     Ok(Progress {
         poll: id.clone(),
-        title: poll.row.title.clone(),
+        title: poll.title_with_extent(),
         phase: poll.phase(),
         row: count::find(ctx.conn, id)?,
         threshold,

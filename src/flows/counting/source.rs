@@ -127,6 +127,6 @@ impl RecordSource {
     /// The frozen roll, with its published list and totals.
     pub(super) fn load_roll(&self, ctx: &mut Context<'_>) -> Result<rolls::StoredRoll> {
         let list = voter::find_voter_list(ctx.conn, self.id())?.ok_or(Fault::Impossible("a poll without voters"))?;
-        rolls::open(ctx, &self.poll.row.community_id, &list.roll_version_id)
+        rolls::open_part(ctx, &self.poll.row.community_id, &list.roll_version_id, &self.poll.extent)
     }
 }

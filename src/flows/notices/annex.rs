@@ -1,6 +1,8 @@
 //! Annexes: the documents that a notice refers to and that are printed with it. A document is omitted if the poll has a newer
 //! version of it, or if its publication period is over.
 
+use std::sync::Arc;
+
 use crate::assembly::notice::Kind;
 use crate::crypto::hash::Digest;
 use crate::election::outcome::Subject;
@@ -9,6 +11,7 @@ use crate::election::roll::MaskedVoter;
 use crate::flows::filing::figures::{self, CertifiedTotals};
 use crate::flows::notices::Notice;
 use crate::flows::polls::{self, Poll};
+use crate::flows::shares::{self, ShareTable};
 use crate::flows::{Context, Error, Result, retention, rolls, ties};
 
 /// Who asks for the annexes.
@@ -35,6 +38,8 @@ pub(crate) enum Annex {
     Candidates(Digest),
     /// A sample paper ballot, with no voter filled in.
     SampleBallot,
+    /// Each unit's share of the costs.
+    Shares(Arc<ShareTable>),
     Result(Box<ResultFigures>),
 }
 
@@ -76,7 +81,8 @@ pub(crate) fn list_annexes(ctx: &mut Context<'_>, poll: &Poll, notice: &Notice, 
         Kind::Meeting if poll.course.announced().is_some_and(|meeting| is_referenced(&meeting.package)) => {
             let sample = (!hides_candidates).then_some(Annex::SampleBallot);
             let texts = Annex::Items(list_item_texts(&polls::package(ctx, poll)?.text, &poll.items));
-            [Some(texts), Some(Annex::Files), candidates.map(Annex::Candidates), sample].into_iter().flatten().collect()
+            let shares = read_shares(ctx, poll, reader)?.map(Annex::Shares);
+            [Some(texts), Some(Annex::Files), shares, candidates.map(Annex::Candidates), sample].into_iter().flatten().collect()
         }
         Kind::Result if poll.course.result().is_some_and(|result| is_referenced(&result.digest)) => {
             vec![Annex::Result(Box::new(read_result(ctx, poll)?))]
@@ -90,13 +96,29 @@ fn read_roll(ctx: &mut Context<'_>, poll: &Poll, reader: Audience) -> Result<Opt
         (Audience::Public, _) => {
             polls::load_original_roll(ctx, &poll.row.id).map(|(_, _, roll)| roll.list.page(None, 0, usize::MAX))
         }
-        (Audience::Staff, Some(version)) => rolls::open(ctx, &poll.row.community_id, version).map(|roll| roll.masked.voters),
+        (Audience::Staff, Some(version)) => {
+            rolls::open_part(ctx, &poll.row.community_id, version, &poll.extent).map(|roll| roll.masked.voters)
+        }
         (Audience::Staff, None) | (Audience::Office, _) => return Ok(None),
     };
     match result {
         // The roll is no longer public or was erased, so the notice is returned without it.
         Err(Error::Refused(_) | Error::NotFound) => Ok(None),
         result => result.map(Some),
+    }
+}
+
+fn read_shares(ctx: &mut Context<'_>, poll: &Poll, reader: Audience) -> Result<Option<Arc<ShareTable>>> {
+    let result = match reader {
+        Audience::Public => shares::find_public_table(ctx, poll),
+        Audience::Staff => shares::find_table(ctx, poll),
+        // The filing bundle has the table as a sheet of its own.
+        Audience::Office => Ok(None),
+    };
+    match result {
+        // The roll was erased, so the notice is returned without the table.
+        Err(Error::Refused(_)) => Ok(None),
+        result => result,
     }
 }
 

@@ -6,6 +6,7 @@ use crate::assembly::notice::draft::{Facts, draft_with, names, window};
 use crate::assembly::notice::period::{self, PeriodFault};
 use crate::assembly::notice::{Kind, NoticeFault, Part, PartText, Window};
 use crate::assembly::pasted::{clean_line, clean_text};
+use crate::assembly::{extent, fund};
 use crate::crypto::hash::Digest;
 use crate::election::package::Agenda;
 use crate::flows::audit::{self, Action as Entry};
@@ -84,6 +85,10 @@ pub(crate) fn create(
     let text = with_poll_facts(ctx, poll, corrects, host, |facts| draft_with(kind, facts, &known))?;
     let mut text = text.ok_or(Refusal::NoticeTooEarly)?;
     copy_voting_place(ctx, poll, &mut text)?;
+    extent::add_to_notice(&mut text, &poll.extent);
+    if kind == Kind::Meeting {
+        add_costs(&mut text, poll);
+    }
     if kind == Kind::Result {
         add_objections_note(&mut text, polls::count_open_objections(ctx, poll)?);
     }
@@ -126,6 +131,19 @@ fn set_nomination_dates(text: &mut notice::Notice, window: Window) {
     }
 }
 
+/// Adds the amounts of matters to the notice of the meeting, and the table of shares to its annexes.
+fn add_costs(text: &mut notice::Notice, poll: &Poll) {
+    for part in &mut text.parts {
+        if part.part == Part::Matter {
+            let items = (1_u32..).zip(&poll.items);
+            part.text
+                .extend(items.filter_map(|(number, item)| Some(format!("\n第 {number} 项的{}", fund::describe_amount(item)?))));
+        } else if part.part == Part::Annexes && !fund::list_costs(&poll.items).is_empty() {
+            part.text.insert_str(0, "各户预计分摊表、");
+        }
+    }
+}
+
 /// Adds a sentence about unanswered objections to a result notice.
 fn add_objections_note(text: &mut notice::Notice, count: u32) {
     if count > 0
@@ -141,7 +159,11 @@ fn to_json(text: &notice::Notice) -> Result<String> {
 
 /// Returns the places of the newest notice of a poll, or else of the polls that it began from.
 pub(crate) fn find_latest_places(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Vec<String>>> {
-    let places = polls::find_in_lineage(ctx, poll, |ctx, id| Ok(rows::latest_locations(ctx.conn, id)?))?;
+    let places = polls::find_in_lineage(ctx, poll, |ctx, id| {
+        // The boards of one building do not reach the whole estate, and its poll need not be posted everywhere.
+        let has_same_extent = polls::load_as_system(ctx, id)?.extent == poll.extent;
+        Ok(rows::latest_locations(ctx.conn, id)?.filter(|_| has_same_extent))
+    })?;
     Ok(places.map(|places| column::from_json("notices.places", &places)).transpose()?)
 }
 
@@ -150,7 +172,8 @@ fn default_places(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) 
     if let Some(places) = find_latest_places(ctx, poll)? {
         return Ok(column::to_json("notices.places", &places)?);
     }
-    let buildings = rolls::units::buildings(ctx, access)?;
+    let mut buildings = rolls::units::buildings(ctx, access)?;
+    buildings.retain(|(name, _)| poll.extent.is_empty() || poll.extent.iter().any(|part| part.building == *name));
     let places: Vec<String> = buildings.into_iter().map(|(name, _)| board_name(&name)).take(MAX_PLACES).collect();
     Ok(column::to_json("notices.places", &places)?)
 }

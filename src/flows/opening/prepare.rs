@@ -171,7 +171,7 @@ pub(crate) fn prepare(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Po
     let trustees = trustee::find_ceremony(ctx.conn, id)?.ok_or(Refusal::TrusteesUnnamed)?.list.ok_or(Refusal::TrusteesMissing)?;
     let package = opening::package(ctx.conn, id)?.ok_or(Fault::Impossible("an announced poll without a package"))?;
     let package = Agenda::parse(package.as_bytes()).or_corrupt("announced_packages.package")?;
-    let roll = rolls::open(ctx, access.community(), &list.roll_version_id)?;
+    let roll = rolls::open_part(ctx, access.community(), &list.roll_version_id, &poll.extent)?;
     let [people, area] = build_credential_lists(ctx, id)?;
     let opening = Opening {
         uuid: id.to_owned(),

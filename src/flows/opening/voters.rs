@@ -135,7 +135,7 @@ pub(crate) fn prepare_list(
         }
     };
     let version = poll.row.roll_version_id.clone().ok_or(Fault::Impossible("an announced poll without a roll"))?;
-    let stored = rolls::open(ctx, access.community(), &version)?;
+    let stored = rolls::open_part(ctx, access.community(), &version, &poll.extent)?;
     if poll.course.roll().is_none_or(|roll| roll.digest != stored.digest) {
         return Err(Fault::Impossible("an announced poll with another roll").into());
     }

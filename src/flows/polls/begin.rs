@@ -187,6 +187,7 @@ fn set_content(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll,
         return Err(Error::field(format!("/items/{second}"), "second_election", messages));
     }
     check_no_recall(&poll.items)?;
+    let is_new_extent = content.extent != poll.extent;
     (poll.extent, poll.annexes) = (content.extent, clean_annexes(content.annexes));
     poll.row.items = column::to_json("polls.items", &poll.items)?;
     let community = communities::get(ctx, access)?;
@@ -196,6 +197,9 @@ fn set_content(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll,
     (poll.row.title, poll.row.text) = (title, clean_text(&content.text));
     poll.draft_package(&community).check_draft(&poll.rules).map_err(to_field_error)?;
     annexes::check_uploaded(ctx, poll)?;
+    if is_new_extent {
+        super::extent::check_new_extent(ctx, poll)?;
+    }
     let candidates = poll.row.candidates.as_deref().map(|text| column::from_json("polls.candidates", text)).transpose()?;
     poll.set_candidates(candidates)
 }

@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use crate::assembly::course::Phase;
+use crate::election::package::Part;
 use crate::election::roll::{Change, Facet};
 use crate::flows::Result;
 use crate::flows::masked_lists::MaskedList;
@@ -48,11 +49,11 @@ impl Corrections {
     }
 
     /// The corrected list, with its differences from the published one.
-    pub(super) fn list(&self, ctx: &mut Context<'_>) -> Result<Arc<MaskedList>> {
+    pub(super) fn list(&self, ctx: &mut Context<'_>, extent: &[Part]) -> Result<Arc<MaskedList>> {
         let (lists, Self { published, corrected }) = (ctx.masked_lists, self);
-        lists.get_corrected_list(&format!("{}..{}", published.id, corrected.id), || {
-            let (_, old) = rolls::version::load_roll(ctx, &published.community_id, &published.id)?;
-            let (_, new) = rolls::version::load_roll(ctx, &corrected.community_id, &corrected.id)?;
+        lists.get_corrected_list(&format!("{}..{} {extent:?}", published.id, corrected.id), || {
+            let old = rolls::load_part(ctx, &published.community_id, &published.id, extent)?;
+            let new = rolls::load_part(ctx, &corrected.community_id, &corrected.id, extent)?;
             Ok((new.masked(), new.changes_since(&old).into_iter().filter_map(public_part).collect()))
         })
     }
@@ -72,7 +73,11 @@ pub(crate) fn current_version_id(ctx: &mut Context<'_>, poll: &Poll) -> Result<O
 /// Whether the roll has public corrections. They stay public until the voting ends, because many corrections are made after the
 /// roll's publication period has ended.
 pub(crate) fn has_public_corrections(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
-    Ok(poll.phase() <= Phase::Open && Corrections::find(ctx, poll)?.is_some())
+    if poll.phase() > Phase::Open {
+        return Ok(false);
+    }
+    let Some(corrections) = Corrections::find(ctx, poll)? else { return Ok(false) };
+    Ok(poll.extent.is_empty() || !corrections.list(ctx, &poll.extent)?.corrections().is_empty())
 }
 
 /// Returns the corrected list of a public poll, or `None` if there are no corrections. Fails after the voting has ended.
@@ -81,5 +86,5 @@ pub(crate) fn load_public_corrections(ctx: &mut Context<'_>, id: &str) -> Result
     if poll.phase() > Phase::Open {
         return Err(Refusal::RollTakenDown.into());
     }
-    Corrections::find(ctx, &poll)?.map(|corrections| corrections.list(ctx)).transpose()
+    Corrections::find(ctx, &poll)?.map(|corrections| corrections.list(ctx, &poll.extent)).transpose()
 }

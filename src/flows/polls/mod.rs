@@ -16,6 +16,7 @@ mod cleanup;
 mod contact;
 mod corrections;
 mod estate_rules;
+mod extent;
 mod gaps;
 mod holidays;
 mod offers;
@@ -37,6 +38,7 @@ pub(crate) use begin::{NewItem, PollContent, add_title_suffix, copy_poll_row, cr
 pub(crate) use contact::{Contact, MAX_LINE_LEN, copy_contact, set_contact, validate_box_places};
 pub(crate) use corrections::{current_version_id, has_public_corrections, load_public_corrections};
 pub(crate) use estate_rules::{StartingRules, counts_parking, load_starting_rules, save_estate_rules};
+pub(crate) use extent::{check_in_extent, count_few_voters, find_effective_version, load_voter_list};
 pub(crate) use holidays::{MissingHolidays, add_missing_holidays, find_missing_holidays};
 pub(crate) use open::{notice_posted_since, waive_notice_period};
 pub(crate) use origin::{find_in_lineage, record_origin};
@@ -76,7 +78,7 @@ use crate::store::poll_origin::{self, Origin};
 use crate::store::poll_step::{self, Step, StepAction};
 use crate::store::{Millis, published, revote as revotes, timer};
 
-/// A poll with its parsed columns. What is stored in other tables is not loaded when polls are listed.
+/// A poll with its parsed columns. Of what other tables store, only the agenda is loaded when polls are listed.
 #[derive(Debug)]
 pub(crate) struct Poll {
     pub(crate) row: Row,
@@ -147,6 +149,13 @@ impl Poll {
         poll.origin = poll_origin::get(ctx.conn, &poll.row.id)?;
         agenda::load_agenda(ctx, &mut poll)?;
         reasons::reload_notice(ctx, &mut poll)?;
+        Ok(poll)
+    }
+
+    /// Builds a poll with only as much from other tables as a list needs to name it.
+    fn read_for_list(ctx: &mut Context<'_>, row: Row) -> Result<Self> {
+        let mut poll = Self::from_row(row)?;
+        agenda::load_agenda(ctx, &mut poll)?;
         Ok(poll)
     }
 
@@ -316,13 +325,13 @@ pub(crate) fn package(ctx: &mut Context<'_>, poll: &Poll) -> Result<Agenda> {
 
 /// Returns a page of a community's polls, oldest first. `after` is the cursor: a time and an id.
 pub(crate) fn page(ctx: &mut Context<'_>, access: &CommunityAccess, after: (Millis, &str), limit: i64) -> Result<Vec<Poll>> {
-    poll::page(ctx.conn, access.community(), false, after, limit)?.into_iter().map(Poll::from_row).collect()
+    poll::page(ctx.conn, access.community(), false, after, limit)?.into_iter().map(|row| Poll::read_for_list(ctx, row)).collect()
 }
 
 /// Returns a page of a community's public polls. Fails with [`Error::NotFound`] if the community does not exist.
 pub(crate) fn public_page(ctx: &mut Context<'_>, community: &str, after: (Millis, &str), limit: i64) -> Result<Vec<Poll>> {
     community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
-    poll::page(ctx.conn, community, true, after, limit)?.into_iter().map(Poll::from_row).collect()
+    poll::page(ctx.conn, community, true, after, limit)?.into_iter().map(|row| Poll::read_for_list(ctx, row)).collect()
 }
 
 /// Returns a page of the public polls of all communities, newest first. The cursor consists of a time and an id.

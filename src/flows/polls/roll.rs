@@ -5,11 +5,12 @@ use std::sync::Arc;
 use crate::assembly::course::{LegalPeriod, Phase};
 use crate::election::parameters::Question;
 use crate::election::record;
-use crate::election::roll::Change;
+use crate::election::roll::{Change, MaskedRoll};
 use crate::election::rules::{Revote, RuleSet};
 use crate::flows::audit::{self, Action as Entry};
 use crate::flows::masked_lists::MaskedList;
 use crate::flows::polls::corrections::Corrections;
+use crate::flows::polls::extent::check_parts_on_roll;
 use crate::flows::polls::holidays::add_missing_holidays;
 use crate::flows::polls::{Action, CommunityAccess, Context, Error, Fault, Poll, Refusal, WaiverReasons, apply, load_public};
 use crate::flows::rolls::{self, StoredRoll, overlaps};
@@ -19,7 +20,7 @@ use crate::store::published::{self, PublishedRoll};
 
 /// Publishes a version of the community's roll. Replaces a version published before.
 pub(crate) fn publish_roll(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll, version: &str) -> Result<()> {
-    let stored = match rolls::open(ctx, access.community(), version) {
+    let stored = match rolls::open_part(ctx, access.community(), version, &poll.extent) {
         Err(Error::NotFound) => return Err(Refusal::Field { field: "roll_version", reason: FieldFault::Unknown }.into()),
         stored => stored?,
     };
@@ -57,6 +58,7 @@ pub(crate) fn check_publishable(ctx: &mut Context<'_>, access: &CommunityAccess,
     if stored.version.parking_as_area != poll.rules.rules().parking_as_area.value {
         return Err(Refusal::RollCountsOtherwise.into());
     }
+    check_parts_on_roll(poll, &stored.roll)?;
     if overlaps::list(ctx, access, stored)?.iter().any(|overlap| overlap.decision.is_none()) {
         return Err(Refusal::OverlapsUndecided.into());
     }
@@ -89,9 +91,14 @@ pub(super) fn apply_corrections(
     if keep_version == Some(published.as_str()) {
         return Ok(());
     }
-    let (old, new) = (rolls::open(ctx, access.community(), &published)?, rolls::open(ctx, access.community(), &latest.id)?);
+    let old = rolls::open_part(ctx, access.community(), &published, &poll.extent)?;
+    let new = rolls::open_part(ctx, access.community(), &latest.id, &poll.extent)?;
     let newer_versions = rolls::version::page(ctx, access, i64::MAX, latest.number.saturating_sub(old.version.number))?;
     let are_all_corrections = newer_versions.iter().all(rolls::version::Version::is_amendment);
+    // A new file that differs only outside the extent does not concern this poll.
+    if !are_all_corrections && !poll.extent.is_empty() && new.roll == old.roll {
+        return Ok(());
+    }
     if !are_all_corrections || check_publishable(ctx, access, poll, &new).is_err() {
         return Err(newer_roll_error(&new, &old, &published));
     }
@@ -143,7 +150,7 @@ fn publish_masked_roll(ctx: &mut Context<'_>, poll: &Poll, stored: &StoredRoll) 
 /// Loads the published version of the roll and verifies its digests.
 pub(super) fn open(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<StoredRoll>> {
     let Some(version) = &poll.row.roll_version_id else { return Ok(None) };
-    Ok(Some(rolls::open(ctx, &poll.row.community_id, version)?))
+    Ok(Some(rolls::open_part(ctx, &poll.row.community_id, version, &poll.extent)?))
 }
 
 /// Publishes the same roll again for its whole period, after the poll was moved back to `roll_published`.
@@ -165,8 +172,13 @@ pub(crate) struct PublicRoll {
 pub(crate) fn load_public_roll(ctx: &mut Context<'_>, id: &str) -> Result<(Poll, Community, PublicRoll)> {
     let (poll, community, mut roll) = load_original_roll(ctx, id)?;
     if let Some(corrections) = Corrections::find(ctx, &poll)? {
-        roll.list = corrections.list(ctx)?;
-        roll.digest = corrections.corrected.masked_digest;
+        roll.list = corrections.list(ctx, &poll.extent)?;
+        roll.digest = if poll.extent.is_empty() {
+            corrections.corrected.masked_digest
+        } else {
+            let masked = MaskedRoll { totals: roll.list.totals(), voters: roll.list.page(None, 0, usize::MAX) };
+            masked.digest().or_corrupt("rolls.masked_digest")?.to_string()
+        };
     }
     Ok((poll, community, roll))
 }

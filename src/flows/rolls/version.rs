@@ -7,8 +7,9 @@ use zeroize::Zeroizing;
 
 use crate::assembly::roll_import::typed;
 use crate::crypto::hash::Digest;
-use crate::election::roll::{Change, Counting, MaskedRoll, Roll, SALT_BYTES, UnitAddress};
-use crate::election::weight::Weight;
+use crate::election::jcs::to_jcs;
+use crate::election::package::{Part, extent_covers};
+use crate::election::roll::{Change, Counting, HolderRow, MaskedRoll, Roll, SALT_BYTES, UnitAddress};
 use crate::flows::masked_lists::MaskedList;
 use crate::flows::rolls::content::{Owner, Unit};
 use crate::flows::rolls::create::VersionTotals;
@@ -127,13 +128,6 @@ pub(crate) fn get_unit(ctx: &mut Context<'_>, community: &str, version: &str, ad
     Ok(unit.ok_or(Fault::Impossible("a unit that its version of the roll has not"))?)
 }
 
-/// Returns the total people and area of a version's voters, without loading its units.
-pub(crate) fn total_weight(ctx: &mut Context<'_>, community: &str, version: &str) -> Result<Weight> {
-    let version = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?;
-    let totals = version.totals()?;
-    Ok(if version.parking_as_area { totals.with_parking } else { totals.without_parking })
-}
-
 /// Loads the masked roll of a version. It is cached, because staff often open many list pages or flats in a short time.
 pub(crate) fn load_masked_roll(ctx: &mut Context<'_>, community: &str, version: &str) -> Result<Arc<MaskedList>> {
     // Use the same cache key as for the published roll, so that the cache holds only one copy.
@@ -143,15 +137,37 @@ pub(crate) fn load_masked_roll(ctx: &mut Context<'_>, community: &str, version: 
     lists.get(&digest, || Ok(open(ctx, community, version)?.masked))
 }
 
+/// Like [`load_masked_roll`], for the units of an extent.
+pub(crate) fn load_masked_part(
+    ctx: &mut Context<'_>,
+    community: &str,
+    version: &str,
+    extent: &[Part],
+) -> Result<Arc<MaskedList>> {
+    if extent.is_empty() {
+        return load_masked_roll(ctx, community, version);
+    }
+    retention::check_not_erased(ctx, version)?;
+    let lists = ctx.masked_lists;
+    lists.get(&format!("{version} {extent:?}"), || Ok(load_part(ctx, community, version, extent)?.masked()))
+}
+
 const DIGEST_MISMATCH: Fault = Fault::Impossible("a version of a roll is not what it was when it was made");
 
 /// Decrypts a version and builds its masked roll. Fails unless both match the digests stored when it was created.
 pub(crate) fn open(ctx: &mut Context<'_>, community: &str, version: &str) -> Result<StoredRoll> {
-    let (version, roll) = load_roll(ctx, community, version)?;
+    open_part(ctx, community, version, &[])
+}
+
+/// Like [`open`], but derives the roll of an extent from the version. An empty extent is the whole estate.
+///
+/// Units are filtered before their owners are merged, so a voter weighs only what they own inside. The derived roll is not stored:
+/// version and extent always give the same bytes, and it can never be taken for the community's newest roll.
+pub(crate) fn open_part(ctx: &mut Context<'_>, community: &str, version: &str, extent: &[Part]) -> Result<StoredRoll> {
+    let (version, roll, digest) = load_with_digest(ctx, community, version, extent)?;
     let masked = roll.masked();
-    let (digest, masked_digest) =
-        (version.digest.parse().or_corrupt("rolls.digest")?, masked.digest().or_corrupt("rolls.masked_digest")?);
-    if masked_digest.to_string() != version.masked_digest {
+    let masked_digest = masked.digest().or_corrupt("rolls.masked_digest")?;
+    if extent.is_empty() && masked_digest.to_string() != version.masked_digest {
         return Err(DIGEST_MISMATCH.into());
     }
     let holder_keys = compute_holder_keys(ctx, community, &roll);
@@ -160,20 +176,39 @@ pub(crate) fn open(ctx: &mut Context<'_>, community: &str, version: &str) -> Res
 
 /// Decrypts a version and checks its digest. This is faster than [`open`], which also builds the masked roll.
 pub(crate) fn load_roll(ctx: &mut Context<'_>, community: &str, version: &str) -> Result<(Version, Roll)> {
+    load_with_digest(ctx, community, version, &[]).map(|(version, roll, _)| (version, roll))
+}
+
+/// Like [`load_roll`], for the units of an extent.
+pub(crate) fn load_part(ctx: &mut Context<'_>, community: &str, version: &str, extent: &[Part]) -> Result<Roll> {
+    load_with_digest(ctx, community, version, extent).map(|(_, roll, _)| roll)
+}
+
+/// Checks the whole version against its stored digest, and returns the roll of the extent with its own digest.
+fn load_with_digest(ctx: &mut Context<'_>, community: &str, version: &str, extent: &[Part]) -> Result<(Version, Roll, Digest)> {
     let version = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?;
     retention::check_not_erased(ctx, &version.id)?;
+    let build = |rows: &[HolderRow]| Roll::build(rows, version.counting()).map_err(Faults).or_corrupt("roll_units.content");
     // Drop the rows before computing the digest; otherwise a large roll needs twice the memory.
-    let roll = {
+    let (whole, part) = {
         let mut rows = Vec::new();
         Unit::for_each_in_version(ctx, community, version.number, |_, unit| rows.extend(unit.rows()))?;
-        Roll::build(&rows, version.counting()).map_err(Faults).or_corrupt("roll_units.content")?
+        let whole = build(&rows)?;
+        rows.retain(|row| extent_covers(extent, &row.address));
+        (whole, if extent.is_empty() { None } else { Some(build(&rows)?) })
     };
     let plain = ctx.vault.open(StorageLocation(SALT_COLUMN, &version.id), &version.salt)?;
     let salt = Zeroizing::new(<[u8; SALT_BYTES]>::try_from(plain.as_slice()).or_corrupt(SALT_COLUMN)?);
-    if roll.digest(&salt).or_corrupt("rolls.digest")?.to_string() != version.digest {
+    let digest = whole.digest(&salt).or_corrupt("rolls.digest")?;
+    if digest.to_string() != version.digest {
         return Err(DIGEST_MISMATCH.into());
     }
-    Ok((version, roll))
+    let Some(part) = part else { return Ok((version, whole, digest)) };
+    // A court may be shown a poll's roll with its salt. That must not allow guesses about the rest of the estate.
+    let parts = to_jcs(&extent).or_fault("an extent without JSON")?;
+    let part_salt = Zeroizing::new(Digest::of_parts(&[b"yepiao/part-salt/v1|", salt.as_slice(), &parts]).0);
+    let digest = part.digest(&part_salt).or_corrupt("rolls.digest")?;
+    Ok((version, part, digest))
 }
 
 /// Computes each right holder's lookup key from the ID number. If a holder has no ID number, the unit and name are used.

@@ -293,6 +293,35 @@ pub(super) const TABLE: &[Known] = &[
     Known { method: "GET", path: "/api/v1/public/polls/{poll}/rules.toml", who: Anybody, body: none, done: 200 },
     Known { method: "GET", path: "/api/v1/public/polls/{poll}/roll", who: Anybody, body: none, done: 200 },
     Known { method: "GET", path: "/api/v1/public/polls/{poll}/roll/corrections", who: Anybody, body: none, done: 200 },
+    Known { method: "GET", path: "/api/v1/public/polls/{poll}/shares", who: Anybody, body: none, done: 404 },
+    Known {
+        method: "GET",
+        path: "/api/v1/communities/{community}/polls/{poll}/shares",
+        who: Roles(&["chair", "member", "supervisor", "teller", "auditor"]),
+        body: none,
+        done: 409,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/communities/{community}/polls/{poll}/shares/sheet",
+        who: Roles(&["chair", "member", "supervisor", "teller", "auditor"]),
+        body: none,
+        done: 409,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/communities/{community}/polls/{poll}/shares/workbook",
+        who: Roles(&["chair", "member", "supervisor", "teller", "auditor"]),
+        body: none,
+        done: 409,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/communities/{community}/roll/stairs",
+        who: Roles(&["chair", "member", "supervisor", "teller", "auditor"]),
+        body: none,
+        done: 200,
+    },
     // Not announced yet: the stories about polls go on.
     Known { method: "GET", path: "/api/v1/public/polls/{poll}/package.json", who: Anybody, body: none, done: 404 },
     Known {

@@ -13,6 +13,7 @@ use maud::{Markup, PreEscaped, Render as _, html};
 use self::sheets::{Block, Height, QuestionLayout, paginate};
 use self::sizes::{FRAME_HEIGHT, FontSizes, LARGE_FONTS, SMALL_FONTS};
 use crate::api::print::{Document, heading, render_qr};
+use crate::assembly::fund::describe_amount;
 use crate::election::package::ask::FAVOUR_AGAINST_ABSTAIN;
 use crate::election::package::{Agenda, AgendaItem, ChoiceItem, CommitteeItem, CommitteeVote};
 use crate::election::weight::SquareMetres;
@@ -181,6 +182,8 @@ fn lay_out_question(number: u32, item: &AgendaItem, sizes: &FontSizes) -> (Quest
         let title = format!("附：第 {number} 项全文");
         annex = Some(QuestionLayout { title, title_height, text, ..QuestionLayout::default() });
     }
+    let amount = split_paragraphs(&describe_amount(item).unwrap_or_default(), sizes);
+    let text = amount.into_iter().chain(text).collect();
     (QuestionLayout { title: format!("{number}. {title}").render().0, title_height, text, instruction, table_start, rows }, annex)
 }
 

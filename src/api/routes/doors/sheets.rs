@@ -40,7 +40,7 @@ fn print_lists(call: Call, path: PathParams<PollPath>, query: QueryParams<StairQ
         let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeTurnout)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let households = doors::list(ctx, &access, &poll, query.filter())?;
-        let heading = heading(&communities::get(ctx, &access)?.name, &service.title_for_print(&poll.row.title));
+        let heading = heading(&communities::get(ctx, &access)?.name, &service.title_for_print(&poll.title_with_extent()));
         Ok(reply::page(&print::doors::render_visit_lists(&heading, &poll.rules.rules().calendar.value, &households).to_html()))
     })
 }
@@ -58,7 +58,7 @@ async fn print_register(call: Call, path: PathParams<PollPath>, query: QueryPara
         let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::LookAtOwners)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let lines = register::read(ctx, &access, &poll, query.filter())?;
-        let heading = heading(&communities::get(ctx, &access)?.name, &service.title_for_print(&poll.row.title));
+        let heading = heading(&communities::get(ctx, &access)?.name, &service.title_for_print(&poll.title_with_extent()));
         Ok(reply::page(&print::doors::render_register(&heading, &poll.rules.rules().calendar.value, ctx.now, &lines).to_html()))
     });
     Ok(reply::send(page.await?))

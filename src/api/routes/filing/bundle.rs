@@ -9,7 +9,7 @@ use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, DateTime, ZipWriter};
 
 use crate::api::counting::{CachedFile, FileBody, FileKind};
-use crate::api::print::notice_data::render_notice;
+use crate::api::print::notice_data::{render_notice, render_share_sheet};
 use crate::api::print::pictures::{self, PictureSize};
 use crate::api::print::report::Report;
 use crate::api::print::{self, Document, annex_list, ballots, heading};
@@ -25,7 +25,7 @@ use crate::flows::notices::Audience;
 use crate::flows::opening::deliveries::Filter;
 use crate::flows::polls::{self, Poll};
 use crate::flows::{
-    Context, Error, Fault, Right, access, annexes, counting, documents, filing, mandates, notices, paper, write_error,
+    Context, Error, Fault, Right, access, annexes, counting, documents, filing, mandates, notices, paper, shares, write_error,
 };
 
 pub(super) fn routes(router: &mut Router) {
@@ -73,6 +73,10 @@ fn build_bundle(ctx: &mut Context<'_>, service: &Service, source: &SheetContext<
         if let Some(workbook) = sheet.into_workbook(&poll.rules.rules().calendar.value) {
             bundle.add(&format!("{name}.xlsx"), &workbook.map_err(write_error)?)?;
         }
+    }
+    if let Some(table) = shares::find_table(ctx, poll)? {
+        bundle.add_document("分摊/各户预计分摊表.html", &render_share_sheet(ctx, service, poll, &table)?)?;
+        bundle.add("分摊/各户预计分摊表.xlsx", &print::shares::build_workbook(&table).map_err(write_error)?)?;
     }
     for (number, item) in (1_u32..).zip(filing::checklist(ctx, poll)?) {
         bundle.add_folder(ctx, poll, &item.folder, &format!("签字材料/{number:02}"), &item.name[0])?;

@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
+use crate::api::print::shares::describe_own_shares;
 use crate::api::print::slips::{Header, SlipData, SlipDocument, SlipSize};
 use crate::api::views::Message;
 use crate::api::views::voters::VoterQuery;
@@ -19,7 +20,7 @@ use crate::flows::opening::remote;
 use crate::flows::opening::slips::{self, VoidReason};
 use crate::flows::opening::voters::VoterFilter;
 use crate::flows::polls::Poll;
-use crate::flows::{Context, Error, Refusal, ResultExt as _, Right, access, communities, fields, polls};
+use crate::flows::{Context, Error, Refusal, ResultExt as _, Right, access, communities, fields, polls, shares};
 
 /// Selects the slips to print, and sets the contact details printed on them for owners who do not vote by phone. By default, the
 /// slips show the poll's own contact details and ballot boxes.
@@ -154,18 +155,20 @@ async fn print_sheet(call: Call, path: PathParams<PollPath>, body: Body<SheetReq
         }
         let printed_slips = slips::load_for_printing(ctx, &access, &poll, &VoterFilter { building, stair, number }, &numbers)?;
         let community = communities::get(ctx, &access)?;
+        let share_table = shares::find_table(ctx, &poll)?;
         let mut slips = Vec::with_capacity(printed_slips.len());
         for slip in printed_slips {
             let fragment = slip.fragment.ok_or(Refusal::MadeByAuthority)?;
             let link = Zeroizing::new(format!("{}/v/{}#{}", service.web_origin(), poll.row.id, *fragment));
-            slips.push(SlipData { room: slip.room, name: slip.name, serial: slip.serial, link });
+            let share = share_table.as_ref().and_then(|table| describe_own_shares(&table.list_by_voter(slip.number)));
+            slips.push(SlipData { room: slip.room, name: slip.name, serial: slip.serial, link, share });
         }
         let calendar = &poll.rules.rules().calendar.value;
         // The start date is printed without the year, like the end date.
         let from = poll.course.announced().and_then(|meeting| beginning(calendar, meeting.opens));
         let from = from.and_then(|from| Some(from.split_once('年')?.1.replace(' ', "")));
         let until = polls::format_voting_end(&poll).unwrap_or_default();
-        let (title, community, host) = (service.title_for_print(&poll.row.title), community.name, service.host());
+        let (title, community, host) = (service.title_for_print(&poll.title_with_extent()), community.name, service.host());
         let is_paper_only = poll.rules.rules().channel.value == Channel::OfficialOnly;
         let header = Header { title, community, host, size, is_paper_only, from, until, boxes, contact, hours };
         // This fails only if the link is too long for a QR code, which cannot happen with a valid host name.

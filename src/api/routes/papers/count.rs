@@ -316,7 +316,7 @@ fn print_sheet(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         let paper::SheetData { serials, tellers, ballot_questions, questions } = paper::totals(ctx, &poll)?;
         let community = communities::get(ctx, &access)?;
         let tellers: Vec<String> = tellers.into_iter().map(|teller| teller.name).collect();
-        let title = service.title_for_print(&poll.row.title);
+        let title = service.title_for_print(&poll.title_with_extent());
         let header = Header { community: &community.name, title: &title, tellers: &tellers };
         Ok(reply::page(&html(&header, &serials, &ballot_questions, &questions)))
     })

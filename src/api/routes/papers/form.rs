@@ -25,7 +25,7 @@ fn print_forms(call: Call, path: PathParams<PollPath>, body: Body<VoterQuery>) -
         let (package, forms) = paper::list_printable_papers(ctx, &access, &poll, &body.read()?.into())?;
         let community = communities::get(ctx, &access)?;
         let until = polls::format_voting_end(&poll).unwrap_or_default();
-        let title = service.title_for_print(&poll.row.title);
+        let title = service.title_for_print(&poll.title_with_extent());
         let copies = annex_list::describe_copies(&poll);
         let header = Header { community: &community.name, title: &title, until: &until, copies: &copies };
         // This cannot fail, because all serials are short enough for a QR code.

@@ -152,6 +152,7 @@ impl From<PollBody> for polls::PollContent {
 #[schema(as = PollInList)]
 struct PollListItem {
     id: String,
+    /// The title, followed by the extent if the poll has one.
     title: String,
     /// The poll's state.
     state: Phase,
@@ -196,7 +197,7 @@ fn parse_cursor(page: &PageQuery) -> Result<(i64, String), Code> {
 
 fn to_poll_page(items: Vec<polls::Poll>, limit: i64) -> Page<PollListItem> {
     let key = |poll: &polls::Poll| [poll.row.created_at.to_string(), poll.row.id.clone()];
-    Page::new(items, limit, key, |poll| PollListItem { id: poll.row.id, title: poll.row.title, state: poll.row.state })
+    Page::new(items, limit, key, |poll| PollListItem { title: poll.title_with_extent(), id: poll.row.id, state: poll.row.state })
 }
 
 /// List a community's polls.

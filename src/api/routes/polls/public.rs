@@ -143,7 +143,10 @@ struct PublicRoll {
 fn list_voters(call: Call, path: PathParams<PublicPollPath>, query: QueryParams<VotersQuery>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let VotersFilter { limit, after_number: after, unit } = query.parse()?;
-        let (_, _, roll) = polls::load_public_roll(ctx, &path.poll)?;
+        let (poll, _, roll) = polls::load_public_roll(ctx, &path.poll)?;
+        if let Some(unit) = &unit {
+            polls::check_in_extent(ctx, &poll, unit)?;
+        }
         let (published_at, until) = (to_rfc3339(roll.published_at), roll.until.map(to_rfc3339));
         let totals = roll.list.totals();
         let records = roll.list.page(unit.as_ref(), after, usize::try_from(limit).unwrap_or(0));
@@ -188,9 +191,7 @@ fn list_corrections(call: Call, path: PathParams<PublicPollPath>, page: QueryPar
         let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
         let offset: usize = parse_cursor_key(&after, 0)?;
         let list = polls::load_public_corrections(ctx, &path.poll)?;
-        let totals = list.as_ref().map(|list| list.totals());
-        let total =
-            totals.map(|totals| Weights::from(if totals.parking_counts { totals.with_parking } else { totals.without_parking }));
+        let total = list.as_ref().map(|list| Weights::from(list.entitled()));
         let corrections = list.iter().flat_map(|list| list.corrections()).enumerate();
         let rows = corrections.skip(offset).take(usize::try_from(limit).unwrap_or(0)).collect();
         let key = |(position, _): &(usize, &Change)| [position.saturating_add(1).to_string()];

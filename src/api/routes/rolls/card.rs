@@ -62,8 +62,8 @@ impl From<FlatPollStatus> for VoterInPoll {
     fn from(status: FlatPollStatus) -> Self {
         Self {
             state: status.poll.phase(),
+            title: status.poll.title_with_extent(),
             poll: status.poll.row.id,
-            title: status.poll.row.title,
             made_by: status.credential_source,
             slip: status.slip.map(SlipListItem::from),
             papers: status.papers.map(|papers| papers.into_iter().map(PaperListItem::from).collect()),

@@ -9,6 +9,7 @@ mod imports;
 mod names;
 mod questions;
 mod rows;
+mod stairs;
 mod template;
 mod units;
 mod versions;
@@ -29,6 +30,7 @@ pub(super) fn routes(router: &mut Router) {
     import_changes::routes(router);
     versions::routes(router);
     units::routes(router);
+    stairs::routes(router);
     card::routes(router);
     voters::routes(router);
     words::routes(router);

@@ -5,6 +5,7 @@ use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
 use crate::api::problem::{Code, refusal_code};
+use crate::api::views::shares::OwnShare;
 use crate::api::{Answer, Body, Call, Failure, PathParams, PublicPollPath, Result, Router, add_routes, reply, to_rfc3339};
 use crate::crypto::hash::Digest;
 use crate::crypto::proof::Proof;
@@ -88,6 +89,10 @@ struct VotingSession {
     /// The error code that casting a ballot would return now. Missing if a ballot would be accepted.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, example = "voted_already"))]
     hindrance: Option<&'static str>,
+    /// The voter's estimated share of each cost. Missing if the poll splits none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    shares: Vec<OwnShare>,
 }
 
 /// The voter's details, as printed on the slip.
@@ -284,6 +289,7 @@ async fn begin_session(call: Call, path: PathParams<PublicPollPath>, body: Body<
         tracker: started.last_ballot_digest.map(Digest::to_base64),
         revote: started.revote,
         hindrance: started.cast_refusal.map(refusal_code),
+        shares: started.shares.into_iter().map(OwnShare::from).collect(),
     };
     Ok(reply::send(reply::json(201, &body).map_err(|failure| call.problem(failure))?))
 }

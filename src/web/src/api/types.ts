@@ -1984,6 +1984,60 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/communities/{community}/polls/{poll}/shares": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List each unit's estimated share of a poll's costs, for staff.
+         * @description The shares of a draft follow the newest version of the roll.
+         */
+        get: operations["polls_list_shares"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/shares/sheet": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the table of shares as a printable page. */
+        get: operations["polls_print_shares"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/shares/workbook": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Download the table of shares as `.xlsx`. */
+        get: operations["polls_export_shares"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/communities/{community}/polls/{poll}/sheets/{sheet}": {
         parameters: {
             query?: never;
@@ -2949,6 +3003,23 @@ export interface paths {
          *     the id of the newest version. On success, the uploaded file is deleted. Only the chair and members may do this.
          */
         post: operations["imports_accept"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/roll/stairs": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the stairs of the newest version of the roll, with their voters and area. */
+        get: operations["units_roll_stairs"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -4562,6 +4633,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/public/polls/{poll}/shares": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List each unit's estimated share of a poll's costs.
+         * @description The list has no names. It exists from the announcement until the result is final, if the poll has a cost to split.
+         */
+        get: operations["public_shares"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/public/polls/{poll}/steps": {
         parameters: {
             query?: never;
@@ -5460,6 +5551,8 @@ export interface components {
             revote: "no" | "once" | "until_close";
             /** @description Secret that identifies the session from now on. */
             session: string;
+            /** @description The voter's estimated share of each cost. Missing if the poll splits none. */
+            shares?: components["schemas"]["OwnShare"][];
             /**
              * @description The tracker (查票码) of the last ballot cast with this slip's credential, even if that ballot does not count. Missing if
              *     there is none. Its receipt is at `receipts/{tracker}`, with `-` and `_` instead of `+` and `/`.
@@ -7645,6 +7738,27 @@ export interface components {
              */
             version: number;
         };
+        /** @description A voter's estimated share of the amount of a matter or of an offer. */
+        OwnShare: {
+            /**
+             * Format: int64
+             * @description For all of the voter's units together, in fen.
+             */
+            amount: number;
+            /** @description The position of the question, from 0. */
+            item: number;
+            /** @description The position of the offer, from 0. Missing for a matter. */
+            offer?: number;
+            units: components["schemas"]["OwnUnitShare"][];
+        };
+        /** @description The share of one of a voter's units. */
+        OwnUnitShare: components["schemas"]["Address"] & {
+            /**
+             * Format: int64
+             * @description In fen.
+             */
+            amount: number;
+        };
         /** @description A right holder of a corrected unit. */
         OwnerCorrection: {
             /**
@@ -7683,6 +7797,20 @@ export interface components {
                 number: number;
                 units: components["schemas"]["RollVoterUnit"][];
             }[];
+            /** @description `cursor` for the next page; missing on the last page. */
+            next?: string;
+        };
+        /** @description A page of a list. */
+        Page_UnitShare: {
+            /** @description The items, in a fixed order. */
+            items: (components["schemas"]["Address"] & {
+                /** @description In fen, one for each of the `costs`. */
+                amounts: number[];
+                /** Format: int64 */
+                area_centi_m2: number;
+                /** @enum {string} */
+                use: "residential" | "shop" | "parking" | "storage";
+            })[];
             /** @description `cursor` for the next page; missing on the last page. */
             next?: string;
         };
@@ -8633,6 +8761,25 @@ export interface components {
             /** Format: date-time */
             published_at: string;
         };
+        /** @description The units of one stair that give a vote. */
+        RollStair: {
+            /** Format: int64 */
+            area_centi_m2: number;
+            building: string;
+            /** @description Empty for the units of a building that belong to no stair. */
+            stair: string;
+            /** @description The numbers of their voters. Count each number once to get the voters of several stairs. */
+            voters: number[];
+        };
+        /** @description All stairs. */
+        RollStairs: {
+            /**
+             * Format: int64
+             * @description An extent with fewer voters than this gets a warning, because its totals can show choices.
+             */
+            few_voters: number;
+            items: components["schemas"]["RollStair"][];
+        };
         /** @description A unit. */
         RollUnit: components["schemas"]["Address"] & {
             /**
@@ -8913,6 +9060,31 @@ export interface components {
             secret: string;
             /** @description The output of `yepiao trustee decrypt`, byte for byte. */
             share: string;
+        };
+        /** @description The amount of a matter or of an offer. */
+        SharedCost: {
+            /**
+             * Format: int64
+             * @description In fen.
+             */
+            amount: number;
+            /** @description The position of the question, from 0. */
+            item: number;
+            /** @description The matter's title or the offer's name. */
+            name: string;
+            /** @description The position of the offer, from 0. Missing for a matter. */
+            offer?: number;
+        };
+        /** @description The costs of a poll, and a page of the units over which they are split by area. All shares are estimates. */
+        Shares: components["schemas"]["Page_UnitShare"] & {
+            /**
+             * Format: int64
+             * @description The area of all units of the extent, including parking spaces, in 0.01 m².
+             */
+            area_centi_m2: number;
+            costs: components["schemas"]["SharedCost"][];
+            /** @description The number of these units. */
+            unit_count: number;
         };
         /** @description A worksheet that contains a roll. */
         Sheet: {
@@ -10768,6 +10940,7 @@ export interface operations {
                              * @enum {string}
                              */
                             state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
+                            /** @description The title, followed by the extent if the poll has one. */
                             title: string;
                         }[];
                         /** @description `cursor` for the next page; missing on the last page. */
@@ -14986,6 +15159,129 @@ export interface operations {
             };
         };
     };
+    polls_list_shares: {
+        parameters: {
+            query?: {
+                /** @description The `next` value from the previous page. Omit it for the first page. */
+                cursor?: string;
+                /** @description Maximum number of items on the page: 1 to 200, by default 50. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page, by building, stair and room */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Shares"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    polls_print_shares: {
+        parameters: {
+            query?: {
+                /** @description The final sum in fen, at most the amount that was carried. The result must be final. */
+                final_sum?: number;
+                /** @description The position of the question that the sum belongs to, from 0. By default 0. */
+                item?: number;
+            };
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description HTML */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": string;
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    polls_export_shares: {
+        parameters: {
+            query?: {
+                /** @description The final sum in fen, at most the amount that was carried. The result must be final. */
+                final_sum?: number;
+                /** @description The position of the question that the sum belongs to, from 0. By default 0. */
+                item?: number;
+            };
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A spreadsheet */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     filing_print_sheet: {
         parameters: {
             query?: never;
@@ -17485,6 +17781,40 @@ export interface operations {
             };
         };
     };
+    units_roll_stairs: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description By building and stair; none if there is no roll */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RollStairs"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     units_list: {
         parameters: {
             query?: {
@@ -18968,6 +19298,7 @@ export interface operations {
                              * @enum {string}
                              */
                             state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
+                            /** @description The title, followed by the extent if the poll has one. */
                             title: string;
                         }[];
                         /** @description `cursor` for the next page; missing on the last page. */
@@ -21055,6 +21386,52 @@ export interface operations {
                 };
                 content: {
                     "application/toml": string;
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    public_shares: {
+        parameters: {
+            query?: {
+                /** @description The unit's building (楼栋), written in any format. */
+                building?: string;
+                /** @description The unit's stairwell (单元). */
+                stair?: string;
+                /** @description The unit's room number (房号), or its whole address. If omitted, all voters are listed. */
+                room?: string;
+                /** @description The `next` value from the previous page. Omit it for the first page. */
+                cursor?: string;
+                /** @description Maximum number of items on the page: 1 to 200, by default 50. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page, by building, stair and room */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Shares"];
                 };
             };
             /** @description A problem */

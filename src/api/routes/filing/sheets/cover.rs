@@ -4,6 +4,7 @@ use crate::api::list::Cell;
 use crate::api::routes::filing::sheets::result::{SECRECY_CAVEAT, format_weight};
 use crate::api::routes::filing::sheets::{Report, SheetContext};
 use crate::assembly::course::LegalPeriod;
+use crate::assembly::fund::list_costs;
 use crate::flows::filing::{self, ChecklistItem, OfficeEvent, OfficeExchange, figures};
 use crate::flows::{Context, Error, Fault, counting, documents};
 
@@ -36,6 +37,9 @@ pub(super) fn build_checklist(ctx: &mut Context<'_>, source: &SheetContext<'_>) 
          record.zip：选举档案。certificate.jws：结果证书。SHA256SUMS：各文件的文件校验码。\n\
          备案包里有个人信息，只交受理单位，不要张贴或转发。",
     );
+    if !list_costs(&poll.items).is_empty() {
+        sheet.add_text("“分摊”：各户预计分摊表，另有一份 Excel。");
+    }
     sheet.add_heading("三、办理经过");
     let rows = filing::list_office_exchanges(ctx, poll)?.into_iter().map(|memo| {
         let OfficeExchange { event, at, office, text } = memo.content;

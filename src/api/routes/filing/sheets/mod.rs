@@ -68,7 +68,7 @@ impl<'s> SheetContext<'s> {
         access: &'s CommunityAccess,
         poll: &'s Poll,
     ) -> Result<Self, Error> {
-        let (community, title) = (communities::get(ctx, access)?.name, service.title_for_print(&poll.row.title));
+        let (community, title) = (communities::get(ctx, access)?.name, service.title_for_print(&poll.title_with_extent()));
         Ok(Self { access, poll, community, title, url: service.public_url().to_owned() })
     }
 

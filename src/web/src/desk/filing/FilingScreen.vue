@@ -4,9 +4,12 @@ import { computed, ref } from 'vue';
 import { ask, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
+import { hasShares } from '../../base/money.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { deadline } from '../calendar.ts';
 import { api, download, read } from '../client.ts';
+import ShareButtons from '../extent/ShareButtons.vue';
+import { T as EXTENT } from '../extent/words.ts';
 import { saveBytes } from '../file.ts';
 import { linkTo } from '../link.ts';
 import FolderPart from '../parts/FolderPart.vue';
@@ -50,7 +53,7 @@ const save = (): Promise<void> => send(async () => saveBytes(await download(`/ap
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
   <AskedPart v-slot="{ value: { own, filing, missing, counted, until } }" :asked="asked">
-    <p><span lang="zh-CN">{{ own.title }}</span> <strong v-if="until && own.state !== 'filed'">{{ say(T.until) }}{{ say(deadline(until)) }}</strong></p>
+    <p><span lang="zh-CN">{{ own.title }}</span>{{ own.extent ? say(EXTENT.only(own.extent)) : '' }} <strong v-if="until && own.state !== 'filed'">{{ say(T.until) }}{{ say(deadline(until)) }}</strong></p>
     <p v-if="!counted" class="panel">{{ say(T.when) }}</p>
     <div v-else-if="filing.gaps.length + filing.warnings.length > 0" class="panel warn">
       <p v-for="gap in [...filing.gaps, ...filing.warnings]" :key="gap.en">{{ say(gap) }} <RouterLink v-if="remedyOf(gap.key) !== undefined" :to="linkTo(remedyOf(gap.key) ?? '', community, poll)">{{ say(T.remedy) }}</RouterLink></p>
@@ -65,6 +68,7 @@ const save = (): Promise<void> => send(async () => saveBytes(await download(`/ap
           <SheetButton v-for="{ sheet, name } in filing.checklist.flatMap(({ key }) => CHECKLIST_SHEETS[key] ?? [])" :key="sheet" v-bind="path" :sheet="sheet" :name="say(name)" />
         </template>
       </p>
+      <ShareButtons v-if="counted && own.items.some(hasShares)" v-bind="path" />
     </section>
     <section class="card">
       <h2>{{ say(T.upload) }}</h2>

@@ -14,6 +14,7 @@ import { T as ITEM } from '../../vote/parts/item-words.ts';
 import { W } from '../../vote/words.ts';
 import AnnexLinks from '../annexes/AnnexLinks.vue';
 import { api, read } from '../client.ts';
+import { T as EXTENT } from '../extent/words.ts';
 import { linkTo } from '../link.ts';
 import './items.css';
 import { O } from './offer-words.ts';
@@ -71,6 +72,7 @@ const factsOf = (candidate: Schema<'Candidate'>): string =>
   <AskedPart v-slot="{ value: { own, questions, final } }" :asked="asked">
     <div class="ballot">
       <p lang="zh-CN"><strong>{{ own.title }}</strong></p>
+      <p v-if="own.extent">{{ say(EXTENT.named(own.extent)) }}</p>
       <p v-if="!own.meeting && own.items.some(({ type }) => type === 'choice')" class="panel">{{ say(O.order) }}</p>
       <section v-for="(question, index) in questions" :key="index" class="card ballot-page" :aria-labelledby="`question-${index}`">
         <p class="soft">{{ say(W.question) }} {{ index + 1 }} {{ say(W.of) }} {{ questions.length }} {{ say(W.items) }}</p>

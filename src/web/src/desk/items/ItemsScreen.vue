@@ -6,11 +6,13 @@ import { ask, type Schema } from '../../base/asked.ts';
 import { choiceRuleSaid } from '../../base/choice.ts';
 import { CONVENERS } from '../../base/conveners.ts';
 import { say } from '../../base/lang.ts';
-import { money } from '../../base/money.ts';
+import { hasShares, money } from '../../base/money.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { printedCopiesSaid } from '../annexes/annexes.ts';
 import AnnexLinks from '../annexes/AnnexLinks.vue';
 import { api, read, readVersion } from '../client.ts';
+import SharesCard from '../extent/SharesCard.vue';
+import { T as EXTENT } from '../extent/words.ts';
 import { linkTo } from '../link.ts';
 import { hasGap, namesPreparatoryGroup } from '../next-vote/leftovers.ts';
 import { T as NEXT } from '../next-vote/words.ts';
@@ -73,6 +75,7 @@ async function done(): Promise<void> {
     <div class="grid items">
       <section class="card">
         <h2>{{ say(T.asked) }}</h2>
+        <p v-if="own.value.extent"><strong>{{ say(EXTENT.named(own.value.extent)) }}</strong></p>
         <p v-if="own.value.items.length === 0" class="empty">{{ say(T.none) }}</p>
         <ol class="list asked">
           <li v-for="(item, index) in own.value.items" :key="item.title">
@@ -123,6 +126,8 @@ async function done(): Promise<void> {
         <RouterLink class="button" :to="linkTo('rules', community, poll)">{{ say(roles.includes('chair') && own.value.state === 'draft' ? T.rulesAll : T.rulesSee) }}</RouterLink>
       </section>
     </div>
+
+    <SharesCard v-if="own.value.items.some(hasShares)" :poll="own.value" />
 
     <PageActions><RouterLink v-if="prepares && changeable" class="button" :class="{ main: own.value.contact }" :to="linkTo('', community, poll)">{{ say(T.next) }}</RouterLink></PageActions>
     <ContactDialog v-if="open" :community="community" :poll="poll" :own="own" @close="open = false" @done="done" />

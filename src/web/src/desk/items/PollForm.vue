@@ -4,6 +4,7 @@ import { nextTick, ref, shallowRef, useTemplateRef } from 'vue';
 import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
 import AnnexField from '../annexes/AnnexField.vue';
+import ExtentPicker from '../extent/ExtentPicker.vue';
 import ConvenerField from '../next-vote/ConvenerField.vue';
 import './items.css';
 import { O } from './offer-words.ts';
@@ -65,6 +66,7 @@ function add(subject: string, create = newQuestion): void {
     <TextField v-model="fields.title" :label="say(T.title)" :hint="say(T.titleHint)" :wrong="wrong['title']" />
     <ConvenerField v-model="fields.convener" />
     <TextField v-model="fields.text" :label="say(T.text)" :lines="2" :most="200000" :wrong="wrong['text']" optional />
+    <ExtentPicker v-if="!isRunOff" v-model="fields.extent" :subjects="fields.questions.map(({ subject }) => subject)" :wrong="wrong" />
     <AnnexField v-if="!isRunOff" v-model="fields.annexes" :label="say(T.pollAnnexes)" :wrong="(field) => wrong[field]" />
   </section>
 

@@ -24,6 +24,7 @@ export const REMEDIES: Readonly<Record<string, Remedy>> = {
   package_unsound: ITEMS,
   too_few_offers: { ...ITEMS, name: said('先把方案写上', 'First enter the offers') },
   not_small: ITEMS,
+  extent_empty: ITEMS,
   gaps_unfilled: { of: 'poll', path: 'items/edit', name: said('先填好表决事项里的空', 'First fill in the gaps of the questions') },
   objections_unanswered: { of: 'poll', path: 'objections', name: said('先答复异议', 'First answer the objections') },
   no_candidates: NOMINATIONS,

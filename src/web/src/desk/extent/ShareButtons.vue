@@ -1,0 +1,30 @@
+<script setup lang="ts">
+/** Prints the table of shares or saves it for Excel: of the amounts on the ballot, or of an item's final sum. */
+import { shallowRef } from 'vue';
+import { query } from '../../base/asked.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import { api, read } from '../client.ts';
+import { saveSheet } from '../file.ts';
+import SheetView from '../parts/SheetView.vue';
+import { T } from './words.ts';
+
+const { community, poll, sum = {} } = defineProps<{ community: string; poll: string; sum?: { item?: number; final_sum?: number } }>();
+const html = shallowRef<string>();
+const { sending, problem, wrong, send } = useForm();
+const print = (): Promise<void> =>
+  send(async () => {
+    const params = { path: { community, poll }, query: sum };
+    html.value = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/shares/sheet', { params, parseAs: 'text' }));
+  });
+const save = (): Promise<void> => send(() => saveSheet(`/api/v1/communities/${community}/polls/${poll}/shares/workbook${query(sum)}`, say(T.table)));
+</script>
+
+<template>
+  <p class="actions">
+    <button type="button" class="button" :disabled="sending" @click="print">{{ say(T.print) }}</button>
+    <button type="button" class="button" :disabled="sending" @click="save">{{ say(T.save) }}</button>
+  </p>
+  <p v-if="problem" class="complaint" role="alert">✗ {{ wrong['final_sum'] ?? problem.message }}</p>
+  <SheetView v-if="html" :html="html" :name="say(T.table)" @close="html = undefined" />
+</template>

@@ -1,0 +1,61 @@
+<script setup lang="ts">
+/** Each flat's share of what a poll would spend, and after the work of what it has cost. */
+import { computed, reactive, shallowRef } from 'vue';
+import type { Schema } from '../../base/asked.ts';
+import { area, room } from '../../base/figures.ts';
+import { say } from '../../base/lang.ts';
+import { hasShares, money } from '../../base/money.ts';
+import MoreRows from '../../base/parts/MoreRows.vue';
+import { api, read } from '../client.ts';
+import AmountField from '../items/AmountField.vue';
+import './extent.css';
+import ShareButtons from './ShareButtons.vue';
+import { T } from './words.ts';
+
+const { poll } = defineProps<{ poll: Schema<'Poll'> }>();
+const path = { community: poll.community, poll: poll.id };
+const head = shallowRef<Schema<'Shares'>>();
+async function loadPage(cursor: string | undefined): Promise<Schema<'Shares'>> {
+  head.value = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/shares', { params: { path, query: cursor ? { cursor } : {} } }));
+  return head.value;
+}
+const isFinal = computed(() => ['final', 'filed'].includes(poll.state));
+const finalSums = reactive<Record<number, number | null>>({});
+</script>
+
+<template>
+  <section class="card">
+    <h2>{{ say(T.shares) }}</h2>
+    <MoreRows v-slot="{ rows }" :page="loadPage">
+      <template v-if="head">
+        <p class="soft">{{ say(T.rule(head.unit_count, head.area_centi_m2)) }} {{ poll.meeting ? '' : say(T.agreedHint) }}</p>
+        <ShareButtons v-bind="path" />
+        <div class="share-table" tabindex="0" role="region" :aria-label="say(T.table)">
+          <table>
+            <thead>
+              <tr>
+                <th scope="col">{{ say(T.flat) }}</th>
+                <th scope="col">{{ say(T.area) }}</th>
+                <th v-for="(cost, column) in head.costs" :key="column" scope="col"><span lang="zh-CN">{{ cost.name }}</span><br />{{ say(money(cost.amount)) }}</th>
+              </tr>
+            </thead>
+            <tbody>
+              <tr v-for="(unit, row) in rows" :key="row">
+                <td>{{ say(room(unit)) }}</td>
+                <td>{{ say(area(unit.area_centi_m2)) }}</td>
+                <td v-for="(amount, column) in unit.amounts" :key="column">{{ say(money(amount)) }}</td>
+              </tr>
+            </tbody>
+          </table>
+        </div>
+      </template>
+    </MoreRows>
+    <template v-for="(item, index) in poll.items" :key="index">
+      <details v-if="isFinal && hasShares(item)">
+        <summary>{{ say(T.settle) }} <small lang="zh-CN">{{ item.title }}</small></summary>
+        <AmountField :model-value="finalSums[index] ?? null" :label="say(T.finalSum)" :hint="say(T.finalHint)" @update:model-value="finalSums[index] = $event" />
+        <ShareButtons v-if="finalSums[index]" v-bind="path" :sum="{ item: index, final_sum: finalSums[index] }" />
+      </details>
+    </template>
+  </section>
+</template>

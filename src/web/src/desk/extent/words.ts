@@ -1,0 +1,49 @@
+import { said, type Said } from '../../audit/said.ts';
+import { extentSaid, type Part } from '../../base/extent.ts';
+import { area, count, people } from '../../base/figures.ts';
+import { AGREED } from '../../base/money.ts';
+
+export const T = {
+  extent: said('表决范围', 'Who decides'),
+  whole: said('全小区', 'The whole estate'),
+  part: said('只由部分楼栋或单元表决（例如修一栋楼的屋顶）', 'Only some buildings or stairs, as for the roof of one building'),
+  hint: said(
+    '人数和面积只算范围内的房屋。公布名册以后，范围不能再改。',
+    'Only the flats inside count, by people and by area. The extent is fixed once the roll is published.',
+  ),
+  noRoll: said('还没有业主名册。请先导入名册，再选楼栋和单元。', 'There is no roll yet. Import it first, then choose buildings and stairs.'),
+  noBuildings: said('名册上没有楼栋名称，不能按楼栋或单元划范围。', 'The roll names no buildings, so none can be chosen.'),
+  none: said('请勾选楼栋或单元。', 'Tick buildings or stairs.'),
+  wholeOnly: said(
+    '业主委员会、物业公司、议事规则和管理规约，要由全小区表决。请改选“全小区”，或者把这些事项放到另一次表决。',
+    'Committee, property company and both sets of rules are for the whole estate. Choose it, or ask these in another vote.',
+  ),
+  few: (limit: number): Said =>
+    said(
+      `范围内不到 ${limit} 位业主：从公布的面积合计，可能推算出谁投了什么。请事先告诉业主，不要承诺保密。`,
+      `Fewer than ${limit} owners: the published totals of area can show who chose what. Tell the owners beforehand, and promise no secrecy.`,
+    ),
+  weight: (own: { people: number; area: number }): Said =>
+    said(`${people(own.people).zh} · ${area(own.area).zh}`, `${people(own.people).en} · ${area(own.area).en}`),
+  named: (extent: readonly Part[]): Said => said(`表决范围：${extentSaid(extent).zh}`, `Who decides: ${extentSaid(extent).en}`),
+  only: (extent: readonly Part[]): Said => said(`（限${extentSaid(extent).zh}业主）`, ` (only ${extentSaid(extent).en})`),
+
+  shares: said('各户预计分摊', 'Each flat’s estimated share'),
+  table: said('分摊表', 'table of shares'),
+  rule: (units: number, centi: number): Said =>
+    said(
+      `由 ${count(units)} 套房屋（含车位），共 ${area(centi).zh}，按面积分摊到分。这是估算，实际扣款以维修资金管理部门的账目为准。`,
+      `Split to the fen by area over ${count(units)} units with parking, ${area(centi).en} in all. It is an estimate: the fund’s office debits by its own books.`,
+    ),
+  agreedHint: said(
+    `业主另有约定的，请给这一项加一个附件，名称里写“${AGREED.zh}”，系统就不再按面积计算。`,
+    `If the owners agreed otherwise, attach their table to the question with “${AGREED.zh}” in its name; then none is computed.`,
+  ),
+  flat: said('房号', 'Flat'),
+  area: said('面积', 'Area'),
+  print: said('打印分摊表', 'Print the shares'),
+  save: said('导出分摊表（Excel）', 'Save the shares for Excel'),
+  settle: said('完工后按结算金额分摊', 'After the work: split the final sum'),
+  finalSum: said('结算金额（元）', 'Final sum in yuan'),
+  finalHint: said('不能超过表决通过的金额；超出的，要重新表决。', 'At most the amount that was carried; more needs a new vote.'),
+};

@@ -1,0 +1,169 @@
+/** The roof of one building: from the desk's form, by phone and on paper, to a record that others can verify and the final shares. */
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import type { Schema } from '../../src/base/asked.ts';
+import { expectToolToAgree, hasIndependentTool, unzip, verifyRecord } from './bundle.ts';
+import { confirmWarnings, inspect, sitDown } from './desk.ts';
+import { Program } from './program.ts';
+import { launch, shoot } from './site.ts';
+import { HELPER, idNumber, OWNERS, Stage } from './stage.ts';
+import { presses, SCAN } from './story.ts';
+import { appointTellers, handOutPapers } from './tellers.ts';
+import { castIt, main, openSlip, seeTitle } from './voter.ts';
+import { Voting } from './voting.ts';
+
+/** Building, stair, room and area, and who owns it. The first owner has a flat in either building. */
+const FLATS = [
+  ['3,1,101,58.10', 0],
+  ['3,1,102,73.25', 1],
+  ['3,2,201,90.40', 2],
+  ['5,1,101,90.40', 0],
+  ['5,1,102,80.00', 3],
+] as const;
+const ROLL = [
+  '楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号',
+  ...FLATS.map(([flat, at]) => [flat, OWNERS[at][1], idNumber(at + 1), OWNERS[at][2]].join()),
+];
+
+let browser: Browser;
+let program: Program;
+let stage: Stage;
+beforeAll(async () => {
+  [browser, program] = await Promise.all([launch(), Program.start()]);
+  stage = await Stage.new(program, [], [{ type: 'matter', subject: 'use_of_fund', title: '是否用维修资金修屋顶', text: '重做屋顶防水。' }]);
+  const imports = `/api/v1/communities/${stage.community}/roll/imports`;
+  const { id } = await stage.chair.ok<{ id: string }>('POST', imports, { raw: new TextEncoder().encode(ROLL.join('\n')) });
+  await stage.chair.ok('POST', `${imports}/${id}/take`, { body: {}, headers: { 'If-Match': '"1"' } });
+  await stage.says(HELPER);
+});
+afterAll(async () => {
+  await browser.close();
+  program.stop();
+});
+
+async function sit(screen: string): Promise<Page> {
+  const clerk = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}${screen}`);
+  onTestFinished(async () => {
+    await clerk.close();
+    expect(clerk.outside).toEqual([]);
+  });
+  return clerk.page;
+}
+
+/** Takes a step from 进度, and returns what its dialog said. */
+async function takeStep(name: string): Promise<string> {
+  const page = await sit('');
+  await page.getByRole('button', { name: new RegExp(`${name}$`) }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.locator('.paper').waitFor();
+  const text = await dialog.innerText();
+  await confirmWarnings(page);
+  await dialog.getByRole('button', { name, exact: true }).click();
+  await dialog.waitFor({ state: 'detached' });
+  return text;
+}
+
+async function readSheet(page: Page, name: string): Promise<string> {
+  await page.locator('.sheet-paper h1').first().waitFor();
+  await shoot(page, name);
+  const text = await page.locator('.sheet-paper').evaluate((sheet) => sheet.shadowRoot?.textContent ?? '');
+  await presses(page, '关闭');
+  return text;
+}
+
+it('the chair chooses the building and types the amount, and is warned that it is small', async () => {
+  const page = await sit('/items/edit');
+  await page.getByLabel('这次会议叫什么').fill('屋顶维修');
+  const [extent, amount] = [page.getByRole('group', { name: '表决范围' }), page.getByLabel(/^金额/)];
+  const isValid = (): Promise<boolean> => extent.evaluate((field) => field.closest('form')?.checkValidity() ?? true);
+  await extent.getByLabel(/^只由部分楼栋/).check();
+  await extent.getByText('请勾选楼栋或单元').waitFor();
+  expect(await isValid()).toBe(false);
+  const status = (): Promise<string> => extent.getByRole('status').innerText();
+  await extent.getByLabel('3栋1单元').check();
+  await extent.getByLabel(/^5栋/).check();
+  await expect.poll(status).toMatch(/3栋1单元、5栋 3 人 · 301\.75/);
+  await extent.getByLabel(/^5栋/).uncheck();
+  await extent.getByLabel('3栋2单元').check();
+  await expect.poll(status).toMatch(/表决范围：3栋 3 人 · 221\.75[^]*不到 30 位业主/);
+  await amount.fill('1万2');
+  await page.getByText('看不懂这个金额').waitFor();
+  expect(await isValid()).toBe(false);
+  await amount.fill('１万元');
+  await page.getByText('= 10,000.00 元').waitFor();
+  await inspect(page, 'roof-extent');
+  await presses(page, '保存');
+
+  await page.locator('.share-table').waitFor();
+  expect(await page.locator('.share-table td:last-child').allInnerTexts()).toEqual(['2,620.07 元', '3,303.27 元', '4,076.66 元']);
+  await page.getByText('屋顶维修（限3栋业主）').first().waitFor();
+  await inspect(page, 'roof-shares');
+  const [download] = await Promise.all([page.waitForEvent('download'), presses(page, '导出分摊表（Excel）')]);
+  expect(download.suggestedFilename()).toBe('分摊表.xlsx');
+  await presses(page, '打印分摊表');
+  expect(await readSheet(page, 'roof-sheet')).toMatch(/各户预计分摊表[^]*4,076\.66/);
+
+  expect(await takeStep('公布业主名册')).toMatch(/只有 3 位业主[^]*3栋全体业主/);
+  await stage.waitFor('roll');
+  expect(await takeStep('发布会议公告')).toContain('金额：10,000.00 元');
+});
+
+it('one owner votes by phone and two on paper, and both verifiers accept the record', async () => {
+  const voting = new Voting(stage);
+  onTestFinished(() => voting.close());
+  await stage.chair.signIn();
+  await voting.open();
+  const phone = await openSlip(browser, voting.slip(1));
+  await seeTitle(phone.page, /这是您家的选票/);
+  expect(await phone.page.locator('main').innerText()).toContain('58.10');
+  await main(phone.page).click();
+  await phone.page.fill('#typed', await program.code(OWNERS[0][2]));
+  await main(phone.page).click();
+  expect(await phone.page.locator('.own-share').innerText()).toBe('2,620.07 元');
+  await shoot(phone.page, 'roof-ballot');
+  await phone.page.locator('button.answer', { hasText: '同意' }).click();
+  await main(phone.page).click();
+  await castIt(phone);
+  await phone.context.close();
+
+  const tellers = await appointTellers(stage);
+  const [one, other] = tellers;
+  const papers = `${stage.path}/papers`;
+  for (const { serial } of await handOutPapers(stage, one, 2)) await other.ok('POST', `${papers}/return`, { body: { serial, envelope: 'sound' } });
+  await voting.end();
+  const weight = (people: number, area: number) => ({ people, area });
+  const none = weight(0, 0);
+  const question = { options: [weight(1, 7325), weight(1, 9040), none], valid: weight(2, 16_365), blank: none, invalid: none };
+  for (const teller of tellers) {
+    await teller.signIn();
+    await teller.ok('POST', `${papers}/tally`, { body: { pile: { valid: 2, void: 0, duplicate: 0, unused: 0 }, questions: [question] } });
+  }
+  await other.ok('POST', `${papers}/seal`, { body: await one.ok('PUT', `${papers}/scan`, { raw: SCAN.buffer }) });
+  await voting.count();
+  await stage.step('publish-result', {});
+
+  const page = await sit('/filing');
+  await page
+    .getByText(/^维修资金使用方案/)
+    .first()
+    .waitFor();
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: /^下载/ }).click()]);
+  const files = unzip(Buffer.concat((await (await download.createReadStream()).toArray()) as Buffer[]));
+  verifyRecord(files);
+  if (hasIndependentTool) expectToolToAgree(files);
+  const { certified } = await program.ok<{ certified: { extent: Schema<'ExtentPart'>[] } }>('GET', `/api/v1/public/polls/${stage.poll}/result`);
+  expect(certified).toMatchObject({ extent: [{ building: '3' }], participation: { entitled: weight(3, 22_175) } });
+});
+
+it('after the work the final sum is split, but no more than was carried', async () => {
+  await program.wait(30 * 86_400);
+  await stage.comesTo('final');
+  const page = await sit('/items');
+  await page.getByText('完工后按结算金额分摊').click();
+  await page.getByLabel(/^结算金额/).fill('1.2万');
+  await presses(page, '打印分摊表');
+  await page.getByText(/不超过表决通过的 10,000\.00 元/).waitFor();
+  await page.getByLabel(/^结算金额/).fill('8,870');
+  await presses(page, '打印分摊表');
+  expect(await readSheet(page, 'roof-final')).toMatch(/各户结算分摊表[^]*2,324\.00/);
+});
