@@ -18,6 +18,7 @@ pub(crate) struct Handover {
     /// `None` if the estate has no roll.
     pub(crate) roll: Option<CurrentRoll>,
     pub(crate) rules: StartingRules,
+    /// Empty after a vote of a part of the estate, whose boards suit no other vote.
     pub(crate) notice_places: Vec<String>,
     pub(crate) staff: Vec<StaffMember>,
     pub(crate) trustees: Option<TrusteeProposal>,
@@ -53,7 +54,7 @@ pub(crate) fn load_handover(ctx: &mut Context<'_>, access: &CommunityAccess, las
         convener: propose_convener(ctx, last)?,
         roll: compare_rolls(ctx, access, last)?,
         rules: polls::load_starting_rules(ctx, &community, Some(last))?,
-        notice_places: notices::find_latest_places(ctx, last)?.unwrap_or_default(),
+        notice_places: notices::find_latest_places(ctx, last)?.filter(|_| last.extent.is_empty()).unwrap_or_default(),
         staff: list_returning_staff(ctx, access, last)?,
         trustees: polls::find_in_lineage(ctx, last, find_trustees)?,
         is_erased: erasure::is_erased(ctx.conn, &last.row.id)?,

@@ -69,6 +69,7 @@ fn the_convener_signs_notices_and_forms(server: &Server) {
         let parts = begun(&chair, &poll, &json!({ "kind": "roll" })).1["parts"].clone();
         assert!(parts.as_array().unwrap().iter().any(|part| part["text"] == signature), "{parts}");
         assert!(parts.to_string().contains(&format!("向{name}书面提出")) && !parts.to_string().contains("筹备组"), "{parts}");
+        assert!(!parts.to_string().contains("第十二条"), "the article on the preparatory group: {parts}");
         let form = chair.get(&format!("{poll}/sheets/objection_form")).text;
         assert!(form.contains(&format!("交给{name}")) && !form.contains("筹备组"), "{form}");
     }
@@ -186,6 +187,9 @@ fn a_gap_of_a_template_is_never_public(server: &Server) {
     let poll = path_of(&chair.post(&format!("{estate}/polls"), &unfilled).ok(201));
     assert!(chair.get(&format!("{poll}/road")).text.contains("gaps_unfilled"));
     publish_roll(&chair, &poll, &version).problem(409, "gaps_unfilled");
+    let (notice, draft) = begun(&chair, &poll, &json!({ "kind": "draft_rules" }));
+    chair.put(&notice, "\"1\"", &filled(&draft, &json!(["大门口"]))).ok(200);
+    froze(&chair, &notice, "\"2\"").problem(409, "gaps_unfilled");
     change(&chair, &poll, "", &renewal("续聘表决")).ok(200);
     publish_roll(&chair, &poll, &version).ok(200);
     let refused = change(&chair, &poll, "", &unfilled).problem(422, "field_invalid");

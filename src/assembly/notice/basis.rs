@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::assembly::convener::Convener;
 use crate::assembly::notice::Kind;
 use crate::election::rules::{Basis, Ruled, Rules};
 
@@ -9,8 +10,8 @@ use crate::election::rules::{Basis, Ruled, Rules};
 const FIRST_MEETING: &str = "首次会议另见";
 
 /// The citations for a notice of the poll with this title.
-pub(super) fn cite(kind: Kind, rules: &Rules, title: &str) -> String {
-    let national = kind.legal_basis();
+pub(super) fn cite(kind: Kind, rules: &Rules, title: &str, convener: Convener) -> String {
+    let national = if convener == Convener::PreparatoryGroup { kind.legal_basis() } else { cite_for_later_meeting(kind) };
     let is_first = title.contains("首次") || title.contains("第一次");
     let articles: BTreeSet<(&str, u8)> = list_sources(kind, rules)
         .into_iter()
@@ -27,6 +28,16 @@ pub(super) fn cite(kind: Kind, rules: &Rules, title: &str) -> String {
         previous = law;
     }
     text
+}
+
+/// National law without articles 10 to 12 of 指导规则, which are about the preparatory group.
+const fn cite_for_later_meeting(kind: Kind) -> &'static str {
+    match kind {
+        Kind::Roll => "《最高人民法院关于审理建筑物区分所有权纠纷案件适用法律若干问题的解释》第八条、第九条",
+        Kind::DraftRules => "《中华人民共和国民法典》第二百七十八条",
+        Kind::CandidateMethod | Kind::CallForCandidates | Kind::Candidates => "《业主大会和业主委员会指导规则》第三十一条",
+        _ => kind.legal_basis(),
+    }
 }
 
 /// The sources of the rules that a notice carries out; `None` for one that was not read in the statute itself.
@@ -73,7 +84,7 @@ mod tests {
     #[test]
     fn a_notice_cites_what_the_law_of_its_place_says() {
         let local = |text: &str, kind: Kind, title: &str| {
-            let cited = cite(kind, RuleSet::parse(text.as_bytes()).unwrap().rules(), title);
+            let cited = cite(kind, RuleSet::parse(text.as_bytes()).unwrap().rules(), title, Convener::PreparatoryGroup);
             cited.strip_prefix(kind.legal_basis()).unwrap().to_owned()
         };
         let jilin = include_str!("../../election/rules/jilin-changchun.toml");

@@ -150,7 +150,7 @@ fn text(kind: Kind, part: Part, (facts, known): (&Facts<'_, Agenda>, &Known), wi
     match part {
         Part::Title => format!("{community}{}", kind.names()[0]),
         Part::Salutation => "全体业主：".into(),
-        Part::LegalBasis => cite(kind, facts.rules, &facts.package.title),
+        Part::LegalBasis => cite(kind, facts.rules, &facts.package.title, known.convener),
         Part::Matter => matter(kind, facts, known),
         Part::TimeWindow => time(kind, facts, window),
         Part::PlaceAndWay => place(kind, facts, known),

@@ -291,6 +291,10 @@ pub(crate) fn freeze(
     if notice.row.version != version {
         return Err(Refusal::Stale.into());
     }
+    // This notice shows the texts of items before the poll is public.
+    if notice.text.kind == Kind::DraftRules {
+        polls::check_no_gaps(poll)?;
+    }
     let (text, errors) = validate(ctx, poll, &notice)?;
     if !errors.is_empty() {
         return Err(Error::InvalidFields(errors));

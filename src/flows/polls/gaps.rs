@@ -3,15 +3,20 @@
 use serde_json::Value;
 
 use crate::flows::polls::{Error, Poll};
-use crate::flows::{InvalidField, Result, column};
+use crate::flows::{InvalidField, Refusal, Result, column};
 
 /// How a gap begins. What belongs there follows, up to the closing bracket.
 const GAP_START: &str = "【请填写：";
 /// Maximum length of a gap's name in a message, in characters.
 const MAX_NAME_LEN: usize = 20;
 
+/// Refuses a poll that has a gap, before a step that shows its texts.
+pub(crate) fn check_no_gaps(poll: &Poll) -> Result<()> {
+    if find_gaps(poll)?.is_empty() { Ok(()) } else { Err(Refusal::GapsUnfilled.into()) }
+}
+
 /// Returns an error for each text of the poll that has a gap.
-pub(super) fn find_gaps(poll: &Poll) -> Result<Vec<InvalidField>> {
+fn find_gaps(poll: &Poll) -> Result<Vec<InvalidField>> {
     let mut gaps = Vec::new();
     gaps.extend(find_gap("/title", &poll.row.title));
     gaps.extend(find_gap("/text", &poll.row.text));

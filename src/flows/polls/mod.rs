@@ -39,6 +39,7 @@ pub(crate) use contact::{Contact, MAX_LINE_LEN, copy_contact, set_contact, valid
 pub(crate) use corrections::{current_version_id, has_public_corrections, load_public_corrections};
 pub(crate) use estate_rules::{StartingRules, counts_parking, load_starting_rules, save_estate_rules};
 pub(crate) use extent::{check_in_extent, count_few_voters, find_effective_version, load_voter_list};
+pub(crate) use gaps::check_no_gaps;
 pub(crate) use holidays::{MissingHolidays, add_missing_holidays, find_missing_holidays};
 pub(crate) use open::{notice_posted_since, waive_notice_period};
 pub(crate) use origin::{find_in_lineage, record_origin};

@@ -52,9 +52,7 @@ fn add_new_holidays(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut 
 /// decided, and the poll's record must be able to hold this many voters. The poll becomes public with it, so its texts must be
 /// complete.
 pub(crate) fn check_publishable(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, stored: &StoredRoll) -> Result<()> {
-    if !super::gaps::find_gaps(poll)?.is_empty() {
-        return Err(Refusal::GapsUnfilled.into());
-    }
+    super::check_no_gaps(poll)?;
     if stored.version.parking_as_area != poll.rules.rules().parking_as_area.value {
         return Err(Refusal::RollCountsOtherwise.into());
     }

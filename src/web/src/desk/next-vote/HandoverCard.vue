@@ -7,7 +7,7 @@ import './next-vote.css';
 import RuleChanges from './RuleChanges.vue';
 import { basedOn, rollChanged, T } from './words.ts';
 
-defineProps<{ community: string; handover: Schema<'Handover'> }>();
+defineProps<{ community: string; handover: Schema<'Handover'>; /** A vote of a part of the estate has its own places for notices. */ isPartial?: boolean }>();
 const inRow = (names: readonly string[]): string => [...new Set(names)].join('„ÄÅ');
 </script>
 
@@ -35,7 +35,7 @@ const inRow = (names: readonly string[]): string => [...new Set(names)].join('„Ä
         <dt>{{ say(T.boxes) }}</dt>
         <dd lang="zh-CN">{{ inRow(handover.contact.boxes) }}</dd>
       </template>
-      <template v-if="handover.notice_places.length > 0">
+      <template v-if="handover.notice_places.length > 0 && !isPartial">
         <dt>{{ say(T.places) }}</dt>
         <dd lang="zh-CN">{{ inRow(handover.notice_places) }}</dd>
       </template>
