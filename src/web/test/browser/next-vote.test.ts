@@ -80,7 +80,8 @@ it('from a filed election to the published next vote in at most 25 clicks, witho
   await page.getByRole('link', { name: '发起下一次表决' }).click();
   const handover = page.locator('.handover');
   await handover.waitFor();
-  for (const kept of ['上一次以后没有改过', '9 天', '王书记 0431-88880000', '3栋门厅', '3栋公告栏', '街道赵书记']) expect(await handover.innerText()).toContain(kept);
+  for (const kept of ['上一次以后没有改过', '9 天', '王书记 0431-88880000', '3栋门厅', '3栋公告栏', '街道赵书记'])
+    expect(await handover.innerText()).toContain(kept);
   await inspect(page, 'next-templates');
   await button(page, /^续聘物业公司/).click();
   await page.getByText('续聘没有通过，不等于解聘').waitFor();
@@ -122,7 +123,13 @@ it('a second vote begins beside it, is held back by a gap, and saves its rules f
   await button(page, /切换表决/).click();
   await page.getByRole('link', { name: '新建表决' }).click();
   await button(page, /^调整物业费/).click();
-  for (const [label, text] of Object.entries({ 调整后的物业费: '2.00', 物业公司全称: '绿园物业', 现在的物业费: '1.80', 调整的理由: '人工上涨', 与现合同相比有什么变化: '不变' }))
+  for (const [label, text] of Object.entries({
+    调整后的物业费: '2.00',
+    物业公司全称: '绿园物业',
+    现在的物业费: '1.80',
+    调整的理由: '人工上涨',
+    与现合同相比有什么变化: '不变',
+  }))
     await type(page, label, text);
   await button(page, '下一步').click();
   fee = await create(page);

@@ -7,7 +7,7 @@ import './next-vote.css';
 import RuleChanges from './RuleChanges.vue';
 import { basedOn, rollChanged, T } from './words.ts';
 
-defineProps<{ community: string; handover: Schema<'Handover'>; /** A vote of a part of the estate has its own places for notices. */ isPartial?: boolean }>();
+defineProps<{ community: string; handover: Schema<'Handover'> /** A vote of a part of the estate has its own places for notices. */; isPartial?: boolean }>();
 const inRow = (names: readonly string[]): string => [...new Set(names)].join('、');
 </script>
 

@@ -14,16 +14,28 @@ export const T = {
   onward: said('下一步', 'Next'),
   back: said('返回', 'Back'),
   another: said('用范本再加一项', 'Add a question from a template'),
-  unfilled: said('还有标着“请填写”的地方。请点“修改事项”填好，才能公布。', 'The text still has gaps in brackets. Fill them in under “Change the questions” before you publish.'),
+  unfilled: said(
+    '还有标着“请填写”的地方。请点“修改事项”填好，才能公布。',
+    'The text still has gaps in brackets. Fill them in under “Change the questions” before you publish.',
+  ),
 
   convener: said('由谁召集', 'Who convenes the meeting'),
-  convenerHint: said('公告和备案材料由它署名。第一次业主大会是筹备组，以后一般是业主委员会。', 'It signs the notices and the papers for filing: the preparatory group at first, later usually the owners’ committee.'),
+  convenerHint: said(
+    '公告和备案材料由它署名。第一次业主大会是筹备组，以后一般是业主委员会。',
+    'It signs the notices and the papers for filing: the preparatory group at first, later usually the owners’ committee.',
+  ),
 
   handover: said('沿用上一次的安排', 'Taken over from the last vote'),
   handoverNote: said('新建以后都可以改。', 'All of it can be changed afterwards.'),
-  erased: said('上一次表决的个人信息已经到期删除，联系人、张贴位置和人员要重新填。', 'The personal data of the last vote were erased when their time was up. Contact, places and staff have to be entered again.'),
+  erased: said(
+    '上一次表决的个人信息已经到期删除，联系人、张贴位置和人员要重新填。',
+    'The personal data of the last vote were erased when their time was up. Contact, places and staff have to be entered again.',
+  ),
   roll: said('业主名册', 'Roll of owners'),
-  rollSame: said('用现在的名册，不用再导入。上一次以后没有改过；有房屋过户的，请先在名册里更正。', 'The present roll, without an import. It has not changed since; correct it first if flats were sold.'),
+  rollSame: said(
+    '用现在的名册，不用再导入。上一次以后没有改过；有房屋过户的，请先在名册里更正。',
+    'The present roll, without an import. It has not changed since; correct it first if flats were sold.',
+  ),
   rollPresent: said('用现在的名册，不用再导入。有房屋过户的，请先在名册里更正。', 'The present roll, without an import. Correct it first if flats were sold.'),
   seeChanges: said('看改了什么', 'See what changed'),
   rules: said('规则', 'Rules'),
@@ -37,8 +49,14 @@ export const T = {
   staff: said('监票计票和三长', 'Tellers and canvassers'),
   trustees: said('计票受托人', 'Trustees'),
   trusteesNote: said('只沿用姓名，到时候请您确认；钥匙每次表决都要重新做。', 'Only the names, for you to confirm later. Every vote has new keys.'),
-  trusteesProposed: said('下面是上一次的受托人，请核对。和这次表决的事有利害关系的，请换人。', 'These were the trustees last time. Replace anybody who has an interest in this vote.'),
-  staleContact: said('联系人里还写着“筹备组”，这次却不是筹备组召集。请改一下。', 'The contact still names the preparatory group, which does not convene this vote. Please change it.'),
+  trusteesProposed: said(
+    '下面是上一次的受托人，请核对。和这次表决的事有利害关系的，请换人。',
+    'These were the trustees last time. Replace anybody who has an interest in this vote.',
+  ),
+  staleContact: said(
+    '联系人里还写着“筹备组”，这次却不是筹备组召集。请改一下。',
+    'The contact still names the preparatory group, which does not convene this vote. Please change it.',
+  ),
 
   estateRules: said('以后的表决也用这些规则', 'Use these rules for later votes too'),
   estateRulesNote: said(

@@ -14,7 +14,12 @@ import DialogFrame from '../parts/DialogFrame.vue';
 import { W } from '../words.ts';
 import { STEPS, T } from './words.ts';
 
-const { community, poll, began, beganFrom = '' } = defineProps<{
+const {
+  community,
+  poll,
+  began,
+  beganFrom = '',
+} = defineProps<{
   community: string;
   poll: string;
   /** Whether trustees have handed in something, which this would discard. */
