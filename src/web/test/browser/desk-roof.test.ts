@@ -8,7 +8,7 @@ import { Program } from './program.ts';
 import { launch, shoot } from './site.ts';
 import { HELPER, idNumber, OWNERS, Stage } from './stage.ts';
 import { presses, SCAN } from './story.ts';
-import { appointTellers, handOutPapers } from './tellers.ts';
+import { appointTellers } from './tellers.ts';
 import { castIt, main, openSlip, seeTitle } from './voter.ts';
 import { Voting } from './voting.ts';
 
@@ -129,7 +129,9 @@ it('one owner votes by phone and two on paper, and both verifiers accept the rec
   const tellers = await appointTellers(stage);
   const [one, other] = tellers;
   const papers = `${stage.path}/papers`;
-  for (const { serial } of await handOutPapers(stage, one, 2)) await other.ok('POST', `${papers}/return`, { body: { serial, envelope: 'sound' } });
+  await one.ok('POST', papers, { body: { count: 2 } });
+  const issued = await one.ok<Schema<'PapersIssued'>>('POST', `${papers}/issue`, { body: { voters: [{ number: 2 }, { number: 3 }], handed: true } });
+  for (const { serial } of issued.papers) await other.ok('POST', `${papers}/return`, { body: { serial, envelope: 'sound' } });
   await voting.end();
   const weight = (people: number, area: number) => ({ people, area });
   const none = weight(0, 0);
