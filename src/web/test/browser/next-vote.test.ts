@@ -6,9 +6,9 @@ import { confirmWarnings, inspect, sitDown } from './desk.ts';
 import { enterStair, takePhone } from './doors.ts';
 import { Program } from './program.ts';
 import { launch, shoot } from './site.ts';
-import { HELPER, lastFour, OWNERS, Stage } from './stage.ts';
+import { HELPER, OWNERS, Stage } from './stage.ts';
 import { appointTellers, handOutPapers } from './tellers.ts';
-import { castIt, chooseAll, openSlip, recogniseByDigits } from './voter.ts';
+import { castIt, chooseAll, main, openSlip } from './voter.ts';
 import { PHOTO, Voting } from './voting.ts';
 
 let browser: Browser;
@@ -101,6 +101,7 @@ it('from a filed election to the published next vote in at most 25 clicks, witho
   await page.getByRole('dialog').getByText('湖光示范小区业主委员会', { exact: true }).waitFor();
   expect(await page.getByRole('dialog').innerText()).not.toContain('筹备组');
   await page.getByRole('dialog').locator('.button.main').click();
+  await page.getByText('名册公示', { exact: true }).and(page.locator('.poll-switch .tag')).waitFor();
   await renewal.comesTo('roll_published');
   expect(clicks).toBeGreaterThan(10);
   expect(clicks).toBeLessThanOrEqual(25);
@@ -135,7 +136,7 @@ it('a second vote begins beside it, is held back by a gap, and saves its rules f
   fee = await create(page);
   await page.getByText('还有标着“请填写”的地方').waitFor();
   await page.getByRole('link', { name: '没有问题，去看下一步' }).click();
-  await page.getByRole('link', { name: '先填好表决事项里的空' }).click();
+  await page.locator('.next-step', { hasText: '先填好表决事项里的空' }).locator('a.main').click();
   const text = page.getByLabel(/^全文/);
   await text.fill((await text.inputValue()).replace('【请填写：哪天起执行】', '2028年7月1日'));
   await button(page, '保存').click();
@@ -149,6 +150,7 @@ it('a second vote begins beside it, is held back by a gap, and saves its rules f
   await button(page, /公布业主名册/).click();
   await confirmWarnings(page);
   await page.getByRole('dialog').locator('.button.main').click();
+  await page.getByText('名册公示', { exact: true }).and(page.locator('.poll-switch .tag')).waitFor();
   await fee.comesTo('roll_published');
   expect(complaints).toEqual([]);
   await close();
@@ -173,14 +175,18 @@ it('with both open, chair, canvasser and owner each see which is which', async (
 
   const doors = await takePhone(browser, program, election.chair);
   await doors.page.getByText(/调整物业费/).waitFor();
-  await enterStair(doors.page, '3栋 2单元');
+  await enterStair(doors.page, '3栋2单元');
   await doors.page.locator('.panel', { hasText: '续聘物业公司' }).waitFor();
   await shoot(doors.page, 'doors-two-polls');
   await doors.close();
 
   const owner = await openSlip(browser, first.slip(1));
   await owner.page.getByText(/续聘物业公司/).waitFor();
-  await recogniseByDigits(owner, lastFour(1));
+  const [[, , phone]] = OWNERS;
+  const sent = await program.codes(phone);
+  await main(owner.page).click();
+  await owner.page.locator('#typed').fill(await program.code(phone, sent));
+  await main(owner.page).click();
   await chooseAll(owner);
   await castIt(owner);
   const others = owner.page.locator('section', { hasText: '本小区还有别的表决' });
