@@ -145,7 +145,7 @@ fn candidates_of_one_name_are_called_as_on_the_ballot() {
     world.package.items.insert(0, Item::Committee(election));
     let meeting = draft(Kind::Meeting, &world.facts()).unwrap();
     assert!(part(&meeting, Part::Matter).contains(&format!("候选人：{labels}。")) && labels != "张伟、张伟");
-    assert_eq!(draft::candidates(&world.package), "1. 张伟（3栋），60-69 岁\n2. 张伟（5栋），60-69 岁");
+    assert_eq!(draft::candidates(&(&world.package).into()), "1. 张伟（3栋），60-69 岁\n2. 张伟（5栋），60-69 岁");
     assert!(part(&meeting, Part::CountingRules).contains("按名次当选。第2项，须经参与表决面积过半数且人数过半数同意。"));
     assert!(part(&meeting, Part::CountingRules).contains("候选人的名次先比得票人数，再比面积；并列而影响当选的，"));
 }

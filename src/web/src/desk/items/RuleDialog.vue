@@ -67,7 +67,7 @@ const T = {
   text: said('有：本地规定或者议事规则', 'Yes: a local rule, or the rules of procedure'),
   agreed: said('没有：召集人商量定的', 'No: the convener decided it'),
   source: said('依据（会公开）', 'What it rests on (published)'),
-  sourceHint: said('例：议事规则第九条；或者：4 月 2 日的会议决定', "For example the rules of procedure, article 9; or: the decision of 2 April"),
+  sourceHint: said('例：议事规则第九条；或者：4 月 2 日的会议决定', 'For example the rules of procedure, article 9; or: the decision of 2 April'),
 };
 const bases = computed(() => [
   { value: 'S' as const, name: say(T.text) },

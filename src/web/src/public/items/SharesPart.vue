@@ -10,6 +10,7 @@ import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import { money } from '../../base/money.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import PrivacyNote from '../../base/parts/PrivacyNote.vue';
 import '../../base/styles/cost.css';
 import UnitFields from '../parts/UnitFields.vue';
 import { unitComplaints } from '../parts/unit.ts';
@@ -57,5 +58,6 @@ const T = {
       </template>
     </div>
     <p class="small soft">{{ say(ESTIMATE) }}</p>
+    <PrivacyNote />
   </form>
 </template>
