@@ -21,8 +21,3 @@ declare module '*.txt?raw' {
   const text: string;
   export default text;
 }
-
-declare module '*.txt?raw' {
-  const text: string;
-  export default text;
-}
