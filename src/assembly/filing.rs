@@ -23,6 +23,7 @@ pub(crate) fn list_papers(items: &[AgendaItem], rules: &Rules) -> Vec<Paper> {
     let elects = items.iter().any(|item| matches!(item, AgendaItem::Committee(_)));
     let decides = |subject| items.iter().any(|item| item.subject() == subject);
     let uses_fund = decides(Subject::UseOfFund);
+    let hires = items.iter().any(|item| matches!(item, AgendaItem::Choice(choice) if choice.subject == Subject::PropertyCompany));
     let counts_silence = rules.non_response.value == NonResponse::FollowsMajority;
     let is_official = rules.channel.value == Channel::OfficialOnly;
     [
@@ -33,6 +34,8 @@ pub(crate) fn list_papers(items: &[AgendaItem], rules: &Rules) -> Vec<Paper> {
         (elects || decides(Subject::ManagementRules), "covenant", ["管理规约", "Management rules"]),
         (elects, MEMBERS_FOLDER, ["委员名单、基本情况及分工", "Members, their details and duties"]),
         (elects, "pledges", ["委员书面承诺", "Written pledges of the members"]),
+        (hires, "selection", ["选聘方案及业主大会通过它的决定", "Plan of selection, and the decision that adopted it"]),
+        (hires, "bids", ["各家的投标文件或报价、营业执照复印件", "Each company's bid, and a copy of its business licence"]),
         (decides(Subject::PropertyCompany), "contract", ["物业服务合同或其草案", "Property service contract, or its draft"]),
         // What the fund's office asks for besides. Its forms differ by city (吉林省物业管理条例 97).
         (

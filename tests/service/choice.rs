@@ -129,6 +129,10 @@ fn the_announcement_orders_the_offers_by_a_lot_that_anybody_can_repeat(server: &
     }
     let notice = poll.chair.post(&format!("{}/notices", poll.path), &json!({ "kind": "meeting" })).text;
     assert!(drawn.iter().all(|name| notice.contains(name)) && !notice.contains("候选人"), "{notice}");
+    assert!(
+        ["得票最多不等于选定", "可以就前两名的方案进行第二轮表决", "方案对比表"].iter().all(|text| notice.contains(text)),
+        "{notice}"
+    );
 }
 
 fn record_mandate(desk: &Desk<'_>, voter: usize, mut mandate: Value) {
@@ -201,7 +205,8 @@ fn assert_filed_sheets_name_the_offers(chair: &Person<'_>, path: &str, offers: &
         let text = chair.get(&format!("{path}/sheets/{sheet}")).text;
         assert!(offers.iter().all(|offer| text.contains(offer)), "{sheet}: {text}");
     }
-    assert!(chair.get(&format!("{path}/filing")).text.contains("\"contract\""));
+    let filing = chair.get(&format!("{path}/filing")).text;
+    assert!(["selection", "bids", "contract"].iter().all(|paper| filing.contains(&format!("\"{paper}\""))), "{filing}");
     assert_eq!(chair.get(&format!("{path}/filing/bundle")).status, 200);
 }
 
@@ -258,6 +263,17 @@ fn three_companies_need_a_run_off(server: &Server) {
     update(&draft["items"][0]["offers"]).ok(200);
     announce(server, &mut round_two);
     assert_eq!((public_link(), &read_package(&round_two)["follows"]), (draft["id"].clone(), &json!(round_one.poll)));
+    let notice = round_two.chair.post(&format!("{}/notices", round_two.path), &json!({ "kind": "meeting" })).ok(201);
+    let printed = round_two.chair.get(&format!("{}/notices/{}/sheet", round_two.path, notice["id"].as_str().unwrap())).text;
+    for text in [
+        "本次是“业主大会”的第二轮表决",
+        "不再进行第三轮",
+        "<h1>方案对比表</h1>",
+        "<td>绿园物业的报价</td>",
+        "物业费：万家物业的报价",
+    ] {
+        assert!(printed.contains(text), "{text}: {printed}");
+    }
 
     let timeline = round_two.chair.get(&format!("{}/road", round_two.path)).text;
     assert!(timeline.contains("trustees_missing"), "a run-off needs keys of its own: {timeline}");
@@ -266,6 +282,7 @@ fn three_companies_need_a_run_off(server: &Server) {
     let item = vote_and_publish(&mut open, &[second, second, second, second, second, second, first, first, first]);
     assert_eq!(item["readings"]["by_rule"]["verdict"], "carried", "{item}");
     assert_filed_sheets_name_the_offers(&open.poll.chair, &open.poll.path, &[first, second]);
+    assert!(open.poll.chair.get(&format!("{}/sheets/summary", open.poll.path)).text.contains("已选定：万家物业"));
     create_run_off(&open.poll).problem(409, "no_run_off");
 }
 

@@ -6,6 +6,7 @@
 //! | [`notice`] | a notice 公告 |
 //! | [`annexes`] | the annexes of a notice: the roll by building, full texts, candidates |
 //! | [`annex_list`] | 附件目录: the files that were announced with a poll |
+//! | [`offers`] | the offers of a choice, side by side |
 //! | [`poster`] | the result on one page |
 //! | [`notice_data`] | loads the data for a notice, its annexes and the poster |
 //! | [`slips`] | 投票通知单 |
@@ -24,6 +25,7 @@ pub(super) mod count_sheet;
 pub(super) mod doors;
 pub(super) mod notice;
 pub(super) mod notice_data;
+mod offers;
 pub(super) mod pictures;
 pub(super) mod poster;
 pub(super) mod report;

@@ -6,6 +6,7 @@ use maud::{Markup, html};
 
 use crate::api::print::annexes::{self, Header, PhotoUrls};
 use crate::api::print::notice::{NoticePage, part_text};
+use crate::api::print::offers::render_comparisons;
 use crate::api::print::poster::Poster;
 use crate::api::print::{Document, QrLink, annex_list, ballots, heading, shares};
 use crate::api::service::Service;
@@ -103,7 +104,9 @@ fn render_annexes(
             Annex::Roll(voters, digest) => annexes::render_roll(&head, &voters, digest, &poll.extent),
             Annex::Shares(table) => shares::render_shares(&head, &table),
             Annex::Drafts(texts) => annexes::render_texts(&head, "草案全文", &texts),
-            Annex::Items(texts) => annexes::render_texts(&head, "表决事项全文", &texts),
+            Annex::Items(texts) => {
+                html! { (render_comparisons(&head, &poll.items)) (annexes::render_texts(&head, "表决事项全文", &texts)) }
+            }
             Annex::Files => annex_list::render(&head, poll, service.web_origin()),
             Annex::Candidates(digest) => {
                 let Some(election) = poll.election() else { continue };

@@ -7,14 +7,20 @@ use maud::{Markup, html};
 
 use crate::api::print::annexes::{self, Header, PhotoUrls, render_label, render_photo};
 use crate::api::print::{Document, format_ordinal, render_signature_block, shorten_digest};
+use crate::election::outcome::Majority;
 use crate::election::package::CommitteeItem;
 use crate::election::weight::{SquareMetres, Weight};
 use crate::flows::filing::figures::{ItemKind, ItemTotals, OptionVotes, Verdict};
 use crate::flows::notices::ResultFigures;
 
+/// Two thirds in hundredths of a percent.
+const TWO_THIRDS: u32 = 6_667;
+
 /// The outcome of an item in a few words.
 pub(in crate::api) const fn verdict_label(item: &ItemTotals) -> &'static str {
     match item.readings.by_rule.verdict {
+        Verdict::Carried if matches!(item.kind, ItemKind::Choice) => "已选定",
+        Verdict::Rejected if matches!(item.kind, ItemKind::Choice) => "各方案均未通过",
         Verdict::Carried => "通过",
         Verdict::Rejected => "未通过",
         Verdict::NoDecision => "未形成有效决定",
@@ -23,6 +29,18 @@ pub(in crate::api) const fn verdict_label(item: &ItemTotals) -> &'static str {
         Verdict::Tied => "有候选人得票相同，席位另行决定",
         Verdict::SeatsEmpty => "业主委员会产生，有缺额",
         Verdict::Complete => "业主委员会产生",
+    }
+}
+
+/// What follows the name of a choice's answer.
+pub(in crate::api) fn offer_label(item: &ItemTotals, position: usize) -> &'static str {
+    let outcome = &item.readings.by_rule;
+    if outcome.winner == Some(position) {
+        "（选定）"
+    } else if outcome.run_off.contains(&position) {
+        "（可进入第二轮）"
+    } else {
+        ""
     }
 }
 
@@ -81,8 +99,8 @@ impl Poster<'_> {
                 div.turnout {
                     div { h2 { (verdict) } p { "参与表决的人数和面积都须达到三分之二（竖线处）。" } }
                     div {
-                        (render_progress_bar(&format!("人数 {} / {} 人", took_part.people, entitled.people), took_part.people, entitled.people))
-                        (render_progress_bar(&format!("面积 {} / {} ㎡", SquareMetres(took_part.area), SquareMetres(entitled.area)), took_part.area, entitled.area))
+                        (render_progress_bar(&format!("人数 {} / {} 人", took_part.people, entitled.people), took_part.people, entitled.people, TWO_THIRDS))
+                        (render_progress_bar(&format!("面积 {} / {} ㎡", SquareMetres(took_part.area), SquareMetres(entitled.area)), took_part.area, entitled.area, TWO_THIRDS))
                     }
                 }
                 @for (number, item) in (1_usize..).zip(&figures.items) {
@@ -144,25 +162,33 @@ fn render_weight(weight: Weight) -> Markup {
     html! { (weight.people) " 人" br; (SquareMetres(weight.area)) " ㎡" }
 }
 
-/// A progress bar with a mark at two thirds. It is an SVG, because printers omit CSS backgrounds.
-fn render_progress_bar(label: &str, part: u64, total: u64) -> Markup {
+/// A progress bar with a mark, in hundredths of a percent. It is an SVG, because printers omit CSS backgrounds.
+fn render_progress_bar(label: &str, part: u64, total: u64, mark: u32) -> Markup {
     html! {
         p.ends { (label) b { (format_percentage(part, total).unwrap_or_default()) } }
         svg.meter viewBox="0 0 10000 100" preserveAspectRatio="none" aria-hidden="true" {
             rect y="20" width="10000" height="60" fill="#ddd" {}
             rect y="20" width=(to_basis_points(part, total).unwrap_or(0)) height="60" fill="#4d918b" {}
-            rect x="6642" width="50" height="100" {}
+            rect x=(mark.saturating_sub(25)) width="50" height="100" {}
         }
     }
 }
 
 fn render_choice_result(item: &ItemTotals) -> Markup {
+    let (needed, mark) =
+        if item.majority == Some(Majority::Special) { ("达到四分之三", 7_500) } else { ("过半数", 5_000) };
+    let took_part = item.readings.by_rule.took_part;
     html! {
-        div.figures {
-            @for (index, answer) in item.options.iter().enumerate() {
-                p { b { (answer.name) } @if item.readings.by_rule.winner == Some(index) { "（选定）" } br; (render_weight(answer.votes.both)) }
+        p { "一个方案的得票，在参与表决的人数和面积中都" (needed) "（竖线处）才算选定。" }
+        @for (position, answer) in item.options.iter().enumerate() {
+            @let Weight { people, area } = answer.votes.both;
+            div.answer {
+                p { (answer.name) b { (offer_label(item, position)) } }
+                div { (render_progress_bar(&format!("{people} 人"), people, took_part.people, mark)) }
+                div { (render_progress_bar(&format!("{} ㎡", SquareMetres(area)), area, took_part.area, mark)) }
             }
         }
+        @if !item.readings.by_rule.run_off.is_empty() { p { "是否进行第二轮表决、何时投票，另行公告。" } }
     }
 }
 
@@ -187,6 +213,7 @@ mod tests {
     use serde_json::json;
 
     use super::*;
+    use crate::api::print::offers::tests::build_choice;
     use crate::api::print::{QrLink, snapshot};
     use crate::crypto::hash::Digest;
     use crate::election::package::{CommitteeVote, Scope};
@@ -231,6 +258,27 @@ mod tests {
         let body = html! { (annexes::render_candidates(head, &election, photos, photo)) (poster.render()) };
         assert_eq!(["66.67%", "本小区", "101室", "履职设想", "<绿园>"].map(|text| body.0.matches(text).count()), [2, 0, 2, 7, 0]);
         snapshot::assert_snapshot("posters.html", &Document::new("公告", &[annexes::STYLE], body).to_html());
+    }
+
+    #[test]
+    fn the_result_of_nine_offers_takes_a_page() {
+        let weight = |people: u64| json!({ "people": people, "area": people * 8_000 });
+        let votes = build_choice(9).answers().into_iter().zip([40, 200, 20, 150, 30, 20, 15, 15, 10, 25, 15]);
+        let options: Vec<_> = votes.map(|(name, people)| json!({ "name": name, "both": weight(people) })).collect();
+        let figures = json!({
+            "participation": { "entitled": weight(780), "took_part": weight(540), "electronic": weight(540), "paper": weight(0), "assisted": weight(0) },
+            "items": [{ "type": "choice", "title": "选聘物业公司", "majority": "ordinary", "options": options, "sentences": [],
+                "turnout": { "both": { "blank": weight(0), "invalid": weight(0) } },
+                "readings": { "by_rule": { "took_part": weight(540), "verdict": "no_decision", "run_off": [1, 3] } } }],
+        });
+        let figures = serde_json::from_value(figures).unwrap();
+        let result = &ResultFigures { figures, elected_by_lot: Vec::new(), alternates_by_lot: Vec::new() };
+        let qr = &QrLink { link: "https://vote.example.cn/p/o3JHbEwRLoXJh1o3JHbEwR#/result".into(), caption: "扫码看结果" };
+        let (head, photos) = (&Header { heading: "湖光小区2027年业主大会", qr }, &PhotoUrls::new());
+        let (remark, issuer, date) = ("提异议的期限和方式见《表决结果公示》。", "湖光小区业主委员会", "2027年5月25日");
+        let page = Poster { head, result, election: None, photos, remark, issuer, date }.to_document().to_html();
+        assert_eq!(["（可进入第二轮）", "（选定）", "37.03%", "<绿园>"].map(|text| page.matches(text).count()), [2, 0, 2, 0]);
+        snapshot::assert_snapshot("poster_offers.html", &page);
     }
 
     #[test]

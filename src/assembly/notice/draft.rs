@@ -7,6 +7,7 @@
 
 use jiff::civil::Date;
 
+use super::choice::{describe_run_off, has_choice, introduce_run_off};
 use super::known::{listed, or_gap};
 use super::period::last_day;
 use super::words::{counting_words_by_number, describe_counting, ranking_words};
@@ -154,13 +155,17 @@ fn text(kind: Kind, part: Part, (facts, known): (&Facts<'_, Agenda>, &Known), wi
         Part::Matter => matter(kind, facts, known),
         Part::TimeWindow => time(kind, facts, window),
         Part::PlaceAndWay => place(kind, facts, known),
-        Part::CountingRules if kind == Kind::Meeting && election(facts.package).is_some() => {
-            format!("{}{}", counting_words_by_number(facts.package), ranking_words(facts.rules))
+        Part::CountingRules if kind == Kind::Meeting => {
+            let ranking = election(facts.package).map(|_| ranking_words(facts.rules)).unwrap_or_default();
+            format!("{}{ranking}{}", counting_words_by_number(facts.package), describe_run_off(facts.package, facts.rules))
         }
-        Part::CountingRules if matches!(kind, Kind::Meeting | Kind::Result) => counting_words_by_number(facts.package),
+        Part::CountingRules if kind == Kind::Result => counting_words_by_number(facts.package),
         Part::CountingRules => describe_counting(Language::Chinese, facts.package),
         Part::EffectOfSilence => silence_words(Language::Chinese, facts.rules.non_response.value).into(),
         Part::Objections => objections(kind, facts, known, window),
+        Part::Annexes if kind == Kind::Meeting && has_choice(facts.package) => {
+            format!("方案对比表、{}", annexes(kind, facts.package))
+        }
         Part::Annexes => annexes(kind, facts.package),
         Part::Signature => known.convener.signature(community),
         Part::Date => facts.rules.calendar.value.date_at(facts.now).map_or_else(|_| GAP.into(), spoken),
@@ -186,7 +191,8 @@ fn matter(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
         ),
         Kind::Candidates => format!("业主委员会候选人名单如下，次序就是选票上的次序。{}见附件。\n{}", profiles(package), candidates(package)),
         Kind::Meeting => {
-            format!("召开业主大会，采用书面征求意见的形式，表决下列事项。没有公告的事项不表决。\n{}", items(package))
+            let run_off = introduce_run_off(package, &known.first_round);
+            format!("{run_off}召开业主大会，采用书面征求意见的形式，表决下列事项。没有公告的事项不表决。\n{}", items(package))
         }
         Kind::VotingOpens => format!("业主大会“{}”现在开始投票。", package.title),
         Kind::Reminder => format!("业主大会“{}”正在投票。还没有投票的业主，请在截止前投票。", package.title),

@@ -20,6 +20,8 @@ pub(crate) struct Known {
     pub(crate) boxes: Vec<String>,
     /// The members of the preparatory group: the chairs, and the others.
     pub(crate) group: [Vec<String>; 2],
+    /// The title of the first round, if the poll is a run-off.
+    pub(crate) first_round: String,
     /// The tellers of the poll.
     pub(crate) tellers: Vec<String>,
     /// What was decided about each item: its title, and the sentences of the result.

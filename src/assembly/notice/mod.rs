@@ -6,6 +6,7 @@
 //! Kinds and parts are those in use; the periods come from the rule set.
 
 mod basis;
+mod choice;
 pub mod draft;
 mod fault;
 mod kind;

@@ -1,5 +1,6 @@
 //! The sentences in which a notice must not be wrong: how votes are counted and what silence means.
 
+use super::choice::choice_words;
 use crate::election::outcome::{Language, Majority};
 use crate::election::package::{Agenda, AgendaItem, Package};
 use crate::election::rules::{NonResponse, Ranking, Rules, TieRule};
@@ -28,6 +29,7 @@ pub(super) fn describe_counting(language: Language, package: &Agenda) -> String 
             (Language::English, AgendaItem::Committee(item), _) => {
                 format!("\n{title}: with more than half of both of those who took part, elected by rank; {} seats.", item.seats)
             }
+            (Language::Chinese, AgendaItem::Choice(_), _) => format!("\n{title}：{}。", choice_words(majority)),
             (Language::Chinese, _, Majority::Ordinary) => format!("\n{title}：须经参与表决面积过半数且人数过半数同意。"),
             (Language::Chinese, _, Majority::Special) => {
                 format!("\n{title}：须经参与表决面积四分之三以上且人数四分之三以上同意。")
@@ -45,7 +47,8 @@ pub(super) fn describe_counting(language: Language, package: &Agenda) -> String 
 pub(super) fn counting_words_by_number(package: &Agenda) -> String {
     let rule = |item: &AgendaItem| match item {
         AgendaItem::Committee(_) => "候选人得到参与表决面积过半数且人数过半数同意的，按名次当选",
-        AgendaItem::Matter(_) | AgendaItem::Choice(_) => match item.subject().majority() {
+        AgendaItem::Choice(choice) => choice_words(choice.subject.majority()),
+        AgendaItem::Matter(_) => match item.subject().majority() {
             Majority::Ordinary => "须经参与表决面积过半数且人数过半数同意",
             Majority::Special => "须经参与表决面积四分之三以上且人数四分之三以上同意",
         },
@@ -61,13 +64,18 @@ pub(super) fn counting_words_by_number(package: &Agenda) -> String {
     std::iter::once(QUORUM.to_owned()).chain(sentences).collect()
 }
 
-/// How candidates are ranked, and what decides a tie.
-pub(super) fn ranking_words(rules: &Rules) -> String {
-    let order = match rules.ranking.value {
+/// How candidates and offers are ranked.
+pub(super) const fn order_words(rules: &Rules) -> &'static str {
+    match rules.ranking.value {
         Ranking::PeopleThenArea => "先比得票人数，再比面积",
         Ranking::AreaThenPeople => "先比得票面积，再比人数",
         Ranking::SumOfRatios => "按得票人数占比与面积占比之和排列",
-    };
+    }
+}
+
+/// How candidates are ranked, and what decides a tie.
+pub(super) fn ranking_words(rules: &Rules) -> String {
+    let order = order_words(rules);
     let tie = match rules.tie.value {
         TieRule::Revote => "再次投票",
         TieRule::Lot => "抽签",

@@ -3,6 +3,7 @@
 use serde::Deserialize;
 
 use crate::election::channels::turnout::Participation;
+use crate::election::outcome::Majority;
 use crate::election::weight::Weight;
 use crate::flows::casting::turnout::voted_credentials;
 use crate::flows::polls::Poll;
@@ -50,6 +51,8 @@ pub(crate) struct ItemTotals {
     #[serde(rename = "type")]
     pub(crate) kind: ItemKind,
     pub(crate) title: String,
+    /// `None` for an election.
+    pub(crate) majority: Option<Majority>,
     pub(crate) turnout: CombinedTotal<BlankAndInvalid>,
     pub(crate) options: Vec<OptionVotes>,
     pub(crate) readings: OutcomeVariants,
@@ -93,6 +96,9 @@ pub(crate) struct ItemOutcome {
     pub(crate) alternates: Vec<usize>,
     /// The offer that was chosen, if the item is a choice.
     pub(crate) winner: Option<usize>,
+    /// The offers that may go into a run-off.
+    #[serde(default)]
+    pub(crate) run_off: Vec<usize>,
 }
 
 #[derive(Deserialize)]

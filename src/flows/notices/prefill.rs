@@ -8,7 +8,7 @@ use crate::flows::notices::{CommunityAccess, Context, Poll, page};
 use crate::flows::roles::Role;
 use crate::flows::{Result, communities, counting, polls};
 use crate::store::poll_step::StepAction;
-use crate::store::{membership, poll_staff, poll_step};
+use crate::store::{membership, poll, poll_staff, poll_step};
 
 /// Maximum number of rows to read, both for the people listed in a notice and for a poll's steps.
 const MAX_ROWS: i64 = 500;
@@ -29,6 +29,11 @@ pub(super) fn collect_prefill(ctx: &mut Context<'_>, access: &CommunityAccess, p
                 let members = staff.iter().filter(|member| member.membership.role == role);
                 members.map(|member| member.name.clone()).collect()
             });
+        }
+        Kind::Meeting => {
+            if let Some(first_round) = &poll.follows {
+                prefill.first_round = poll::by_id(ctx.conn, first_round)?.map(|row| row.title).unwrap_or_default();
+            }
         }
         Kind::Counting => {
             let appointed_staff = poll_staff::page(ctx.conn, id, ("", ""), MAX_ROWS)?.into_iter();

@@ -12,6 +12,7 @@ use maud::{Markup, PreEscaped, Render as _, html};
 
 use self::sheets::{Block, Height, QuestionLayout, paginate};
 use self::sizes::{FRAME_HEIGHT, FontSizes, LARGE_FONTS, SMALL_FONTS};
+use crate::api::print::offers::summarize_offer;
 use crate::api::print::{Document, heading, render_qr};
 use crate::assembly::fund::describe_amount;
 use crate::election::package::ask::FAVOUR_AGAINST_ABSTAIN;
@@ -246,12 +247,22 @@ fn matter_table(sizes: &FontSizes) -> AnswerTable {
 
 /// A table for choosing one of the offers, 都不同意 or 弃权.
 fn offer_table(choice: &ChoiceItem, sizes: &FontSizes) -> AnswerTable {
+    let other_width = CHECKBOX_WIDTH_UM.saturating_add(NUMBER_WIDTH_UM).saturating_add(4_000);
     let answers = choice.answers();
-    let rows = (1..).zip(&answers).map(|(number, answer): (u32, _)| {
-        let html = html! { tr { td { (number) } td { (answer) } td class="box" { "□" } } };
-        name_row(html, answer, CHECKBOX_WIDTH_UM.saturating_add(NUMBER_WIDTH_UM), sizes)
+    let rows = answers.iter().enumerate().map(|(position, answer)| {
+        let summary = choice.offers.get(position).map(|offer| summarize_offer(choice, offer)).filter(|text| !text.is_empty());
+        let html = html! {
+            tr {
+                td { (position.saturating_add(1)) }
+                td { b { (answer) } @if let Some(summary) = &summary { p.text { (summary) } } }
+                td class="box" { "□" }
+            }
+        };
+        let summary_height = summary.map_or(0, |summary| sizes.text.height(&summary, other_width));
+        Block { html: html.0, height: sizes.row_height(sizes.plain.height(answer, other_width).saturating_add(summary_height)) }
     });
-    (instruction_block("只选一格。多选了，这一项无效。", sizes), table_head("方案", &["选"], sizes), rows.collect())
+    let instruction = instruction_block("只选一格，多选无效。各方案的全部内容见会议公告所附的《方案对比表》。", sizes);
+    (instruction, table_head("方案", &["选"], sizes), rows.collect())
 }
 
 /// A table for voting on each candidate separately: 同意, 反对, 弃权.
@@ -281,6 +292,7 @@ fn multiple_choice_table(committee: &CommitteeItem, sizes: &FontSizes) -> Answer
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::api::print::offers::tests::build_choice;
     use crate::api::print::snapshot;
     use crate::crypto::hash::Digest;
     use crate::election::outcome::Subject;
@@ -410,6 +422,17 @@ mod tests {
         assert_eq!(page.matches(&format!("这张票共 {total} 页，请一起装进信封。")).count(), 2);
         assert_eq!(page.matches("<svg").count(), 2, "one label each");
         assert_eq!(page.matches("□").count(), 2 * (7 + 1 + 14 * 3));
+    }
+
+    #[test]
+    fn two_offers_and_nine_fit_one_sheet() {
+        for (count, name) in [(2, "ballots_two_offers.html"), (9, "ballots_nine_offers.html")] {
+            let agenda = Agenda { items: vec![AgendaItem::Choice(build_choice(count))], ..package(CommitteeVote::Each) };
+            let page = render_package(&agenda);
+            snapshot::assert_snapshot(name, &page);
+            assert_eq!((ballots(&page).len(), page.matches('□').count()), (2, 2 * (count + 2)), "a sheet for each voter");
+            assert!(page.contains("物业费：1.10 元/㎡·月；期限：三年") && !page.contains("<绿园>"));
+        }
     }
 
     #[test]

@@ -68,7 +68,7 @@ it('prints four slips on a page, and fewer where their texts are longer', async 
 });
 
 it('prints each sheet of a ballot on a page of its own', async () => {
-  for (const name of ['ballots.html', 'ballots_long.html']) {
+  for (const name of ['ballots.html', 'ballots_long.html', 'ballots_two_offers.html', 'ballots_nine_offers.html']) {
     const { pages, blocks } = await print(name, '.paper');
     expect(pages).toBe(blocks.length);
     for (const { height } of blocks) expect(height).toBeLessThan(277);
@@ -83,6 +83,8 @@ it('prints a slip of a whole page and each poster on one, and the roll by buildi
     ['slips_whole.html', '.whole', 2],
     ['roll.html', '.page', 4],
     ['posters.html', '.page', 2],
+    ['poster_offers.html', '.page', 1],
+    ['offers.html', '.page', 3],
   ] as const) {
     const { pages, blocks } = await print(name, kind);
     expect([pages, blocks.length], name).toEqual([count, count]);

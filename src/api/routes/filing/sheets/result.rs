@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use crate::api::list::{BilingualStr, Cell, label_cell};
-use crate::api::print::poster::{format_percentage, verdict_label};
+use crate::api::print::poster::{format_percentage, offer_label, verdict_label};
 use crate::api::print::report::BlankSize;
 use crate::api::routes::filing::sheets::{Report, SheetContext};
 use crate::assembly::nomination::shown_building;
@@ -40,7 +40,12 @@ fn format_verdict(item: &ItemTotals) -> String {
     let outcome = &item.readings.by_rule;
     let verdict = verdict_label(item);
     if let Some(offer) = outcome.winner.and_then(|winner| item.options.get(winner)) {
-        return format!("{verdict}。选定：{}", offer.name);
+        return format!("{verdict}：{}", offer.name);
+    }
+    if !outcome.run_off.is_empty() {
+        let names: Vec<&str> =
+            outcome.run_off.iter().filter_map(|i| item.options.get(*i)).map(|offer| offer.name.as_str()).collect();
+        return format!("{verdict}。可进入第二轮：{}", names.join("、"));
     }
     let names: Vec<&str> =
         outcome.elected.iter().filter_map(|i| item.options.get(*i)).map(|option| option.name.as_str()).collect();
@@ -57,7 +62,11 @@ fn list_answers(item: &ItemTotals) -> Vec<(Cell, &OptionVotes)> {
 
 /// Returns the answers in print order. Candidates are sorted by rank and labelled with the seat that they won.
 fn rank_answers(item: &ItemTotals) -> Vec<(Cell, &OptionVotes)> {
-    if item.kind != ItemKind::Committee {
+    if item.kind == ItemKind::Choice {
+        let answers = item.options.iter().enumerate();
+        return answers.map(|(i, answer)| (Cell::Text(format!("{}{}", answer.name, offer_label(item, i))), answer)).collect();
+    }
+    if item.kind == ItemKind::Matter {
         return list_answers(item);
     }
     let ItemOutcome { elected, alternates, .. } = &item.readings.by_rule;
