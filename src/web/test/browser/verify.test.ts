@@ -127,6 +127,19 @@ describe('a good record', () => {
     await context.close();
   });
 
+  it('shows who decided, the offer that was chosen and those of a run-off', async () => {
+    const { page, context, complaints } = await visit('/verify', { width: 390, height: 844 });
+    await audit(page, 'record.zip', new Uint8Array(readFileSync(vectorFile('record-choice.zip'))));
+    expect(await page.locator('.verdict.passed').innerText()).toContain('表决范围：1栋1单元、2号楼');
+    const rows = page.locator('.candidates li');
+    expect(await rows.filter({ hasText: '选定' }).locator('> b').allInnerTexts()).toEqual(['甲公司']);
+    expect(await rows.filter({ hasText: '可进入第二轮' }).locator('> b').allInnerTexts()).toEqual(['平改坡', '光伏屋面']);
+    expect([...(await axeViolations(page)), ...(await tooSmall(page))]).toEqual([]);
+    await shoot(page, 'choice');
+    expect(complaints).toEqual([]);
+    await context.close();
+  });
+
   it('is as good in the dark and in English', async () => {
     const { page, context } = await visit('/verify', { colorScheme: 'dark', locale: 'en-GB', width: 1280, height: 800 });
     await audit(page, 'record.zip', record);
