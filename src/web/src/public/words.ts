@@ -62,6 +62,10 @@ export const MEANING: Readonly<Record<Stop, Said>> = {
   filed: said('结果已经报街道和主管部门备案。', 'The result is filed with the subdistrict and the authority.'),
 };
 
+/** In place of `MEANING.announced`, where only a part of the estate votes. */
+export const slipsWithin = ({ zh, en }: Said): Said =>
+  said(`投票通知单只送到${zh}各户，请留好。也可以要纸质选票。其他业主不用投票。`, `Slips go to ${en} only; please keep yours. A paper ballot can be had as well. Other owners do not vote.`);
+
 export const PART_NAMES: Readonly<Record<Part, Said>> = {
   items: said('表决什么', 'What is decided'),
   result: said('表决结果', 'The result'),

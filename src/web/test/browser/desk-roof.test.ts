@@ -76,6 +76,13 @@ it('the chair chooses the building and types the amount, and is warned that it i
   await page.getByLabel('这次会议叫什么').fill('屋顶维修');
   const [extent, amount] = [page.getByRole('group', { name: '表决范围' }), page.getByLabel(/^金额/)];
   const isValid = (): Promise<boolean> => extent.evaluate((field) => field.closest('form')?.checkValidity() ?? true);
+  await extent.getByText('费用也由所有业主分摊').waitFor();
+  const question = page.getByLabel('选票上怎么问');
+  await question.fill('是否用维修资金修13栋和５号楼的屋顶');
+  await presses(page, '改为只由5栋表决');
+  await extent.getByText('表决范围：5栋').waitFor();
+  await question.fill('是否用维修资金修屋顶');
+  await extent.getByLabel('全小区').check();
   await extent.getByLabel(/^只由部分楼栋/).check();
   await extent.getByText('请勾选楼栋或单元').waitFor();
   expect(await isValid()).toBe(false);
@@ -97,6 +104,7 @@ it('the chair chooses the building and types the amount, and is warned that it i
   await page.locator('.share-table').waitFor();
   expect(await page.locator('.share-table td:last-child').allInnerTexts()).toEqual(['2,620.07 元', '3,303.27 元', '4,076.66 元']);
   await page.getByText('屋顶维修（限3栋业主）').first().waitFor();
+  await page.getByText('3栋的业主中，人数、面积都有三分之二以上参加').waitFor();
   await inspect(page, 'roof-shares');
   const [download] = await Promise.all([page.waitForEvent('download'), presses(page, '导出分摊表（Excel）')]);
   expect(download.suggestedFilename()).toBe('分摊表.xlsx');
@@ -104,6 +112,11 @@ it('the chair chooses the building and types the amount, and is warned that it i
   expect(await readSheet(page, 'roof-sheet')).toMatch(/各户预计分摊表[^]*4,076\.66/);
 
   expect(await takeStep('公布业主名册')).toMatch(/只有 3 位业主[^]*3栋全体业主/);
+  // The preview comes while the reason is typed, so the first press is not spent on it.
+  const early = await sit('');
+  await early.getByRole('button', { name: /提前发布会议公告$/ }).click();
+  await early.getByLabel(/为什么不等满/).fill('屋顶漏雨');
+  await early.getByRole('dialog').locator('.paper').waitFor();
   await stage.waitFor('roll');
   expect(await takeStep('发布会议公告')).toContain('金额：10,000.00 元');
 });

@@ -134,10 +134,12 @@ it('a second vote begins beside it, is held back by a gap, and saves its rules f
     await type(page, label, text);
   await button(page, '下一步').click();
   fee = await create(page);
-  await page.getByText('还有标着“请填写”的地方').waitFor();
+  await page.getByText(/还有标着“请填写”的地方.*还没有填：哪天起执行。/).waitFor();
   await page.getByRole('link', { name: '没有问题，去看下一步' }).click();
   await page.locator('.next-step', { hasText: '先填好表决事项里的空' }).locator('a.main').click();
   const text = page.getByLabel(/^全文/);
+  await page.getByText('还没有填：哪天起执行。').waitFor();
+  expect(await text.evaluate((field) => field.scrollHeight - field.clientHeight)).toBeLessThanOrEqual(1);
   await text.fill((await text.inputValue()).replace('【请填写：哪天起执行】', '2028年7月1日'));
   await button(page, '保存').click();
   await page.getByRole('link', { name: '看全部规则，或者改一条' }).click();
@@ -152,6 +154,18 @@ it('a second vote begins beside it, is held back by a gap, and saves its rules f
   await page.getByRole('dialog').locator('.button.main').click();
   await page.getByText('名册公示', { exact: true }).and(page.locator('.poll-switch .tag')).waitFor();
   await fee.comesTo('roll_published');
+
+  await fee.says({ ...HELPER, name: '筹备组值班' });
+  await page.goto(`${program.url}/desk#/c/${fee.community}/p/${fee.poll}/notices`);
+  await button(page, '起草').waitFor();
+  expect(await page.getByText('规约与议事规则草案').count()).toBe(0);
+  await button(page, '起草').click();
+  await button(page, '写好了，定稿').click();
+  await page.getByRole('dialog').getByText('这次却不是筹备组召集').waitFor();
+  await page.getByRole('dialog').getByRole('button', { name: '关闭' }).click();
+  await page.getByRole('link', { name: '小区事务' }).click();
+  await page.getByRole('link', { name: '新建表决' }).click();
+  await page.locator('.handover').waitFor();
   expect(complaints).toEqual([]);
   await close();
 });

@@ -264,7 +264,12 @@ describe('the roof of one building', () => {
         await page.getByRole('button', { name: '查分摊' }).click();
       };
       await lookUp('5', '1');
-      await page.locator('form .panel.warn, form .panel.bad').waitFor();
+      await page.getByText('不用分摊这笔钱').waitFor();
+      expect(await page.locator('form .panel.bad').count()).toBe(0);
+      await page.getByLabel('楼栋').fill('3');
+      await page.getByText('不用分摊这笔钱').waitFor({ state: 'detached' });
+      await lookUp('3', '');
+      await page.getByText('有楼栋、单元的，请都填上').waitFor();
       await lookUp('3', '2');
       await page.getByText('1,197.95 元').waitFor();
       await shoot(page, 'roof-share');

@@ -26,7 +26,8 @@ watch(
 </script>
 
 <template>
-  <div v-if="problem" class="panel bad" role="alert" tabindex="-1">
+  <p v-if="problem?.code === 'outside_extent'" class="panel warn" role="alert" tabindex="-1">{{ problem.message }}</p>
+  <div v-else-if="problem" class="panel bad" role="alert" tabindex="-1">
     <p><span aria-hidden="true">✗ </span>{{ problem.message }}</p>
     <p v-for="detail in unmarked" :key="detail"><b>{{ detail }}</b></p>
     <p>{{ say(NOT_SENT) }} {{ say(problem.fields.length > 0 ? FIELDS : nextStep(problem)) }}</p>

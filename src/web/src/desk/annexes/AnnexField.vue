@@ -11,9 +11,15 @@ import { usePlace } from '../work.ts';
 import './annexes.css';
 import { MAX_TITLE, saveAnnex, uploadAnnex } from './annexes.ts';
 
-const { label = '', wrong } = defineProps<{
+const {
+  label = '',
+  hint = '',
+  wrong,
+} = defineProps<{
   /** Whose annexes they are; 附件 if it is left out. */
   label?: string;
+  /** What belongs here. */
+  hint?: string;
   /** What the service found wrong, by the pointer below the owner of the list: `annexes`, `annexes/0/title`. */
   wrong: (field: string) => string | undefined;
 }>();
@@ -80,6 +86,7 @@ const faultOf = (index: number): string | undefined => ['/title', '/sha256', '/b
 <template>
   <div class="annex-field" role="group" :aria-labelledby="id">
     <p :id="id" class="annex-label">{{ label || say(T.annexes) }}</p>
+    <p v-if="hint" class="soft small">{{ hint }}</p>
     <div v-for="(annex, index) in annexes" :key="annex.sha256" class="annex-row">
       <TextField :model-value="annex.title" :label="`${say(T.title)} ${index + 1}`" :most="MAX_TITLE" :wrong="faultOf(index)" @update:model-value="rename(annex, $event)" />
       <p>

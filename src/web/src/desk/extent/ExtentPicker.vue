@@ -4,16 +4,16 @@ import { computed, ref, useId, useTemplateRef, watch, watchPostEffect } from 'vu
 import { ask } from '../../base/asked.ts';
 import { buildingSaid, stairSaid, type Part } from '../../base/extent.ts';
 import { say } from '../../base/lang.ts';
+import { isShared } from '../../base/money.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { api, read } from '../client.ts';
 import { usePlace } from '../work.ts';
 import './extent.css';
-import { choose, groupByBuilding, isChosen, needsWholeEstate, weigh, type Stair } from './extent.ts';
+import { choose, findNamedBuildings, groupByBuilding, isChosen, needsWholeEstate, weigh, type Stair } from './extent.ts';
 import { T } from './words.ts';
 
-const { subjects, wrong } = defineProps<{
-  /** Of the poll's questions. */
-  subjects: readonly string[];
+const { questions, wrong } = defineProps<{
+  questions: readonly { readonly subject: string; readonly title: string }[];
   /** What the service found wrong, by the field's pointer without its first slash. */
   wrong: Readonly<Record<string, string>>;
 }>();
@@ -35,6 +35,9 @@ const countChosen = (own: readonly Stair[]): number => own.filter((stair) => isC
 function toggle(own: readonly Stair[]): void {
   extent.value = choose(stairs.value, extent.value, own, countChosen(own) < own.length);
 }
+const isForAll = computed(() => questions.some(({ subject }) => needsWholeEstate(subject)));
+const costly = computed(() => questions.filter(({ subject }) => isShared(subject)));
+const named = computed(() => findNamedBuildings(stairs.value, costly.value.map(({ title }) => title).join()));
 const complaints = computed(() => Object.entries(wrong).filter(([field]) => field.startsWith('extent')));
 
 // With nothing ticked the whole estate would vote, which is not what the screen says.
@@ -68,9 +71,17 @@ watchPostEffect(() => partButton.value?.setCustomValidity(isPart.value && extent
         <p v-if="extent.length > 0"><strong>{{ say(T.named(extent)) }}</strong> {{ say(T.weight(chosen)) }}</p>
         <p v-else-if="buildings.length > 0">{{ say(T.none) }}</p>
         <p v-if="chosen.people > 0 && chosen.people < value.few_voters" class="panel warn">{{ say(T.few(value.few_voters)) }}</p>
-        <p v-if="subjects.some(needsWholeEstate)" class="panel bad">{{ say(T.wholeOnly) }}</p>
+        <p v-if="isForAll" class="panel bad">{{ say(T.wholeOnly) }}</p>
       </div>
     </AskedPart>
+    <div v-else-if="costly.length > 0" class="panel" :class="named.length > 0 ? 'bad' : 'warn'">
+      <p v-if="named.length > 0"><strong>{{ say(T.onlyNamed(named)) }}</strong></p>
+      <p>{{ say(T.allPay) }}</p>
+      <template v-if="named.length > 0">
+        <p v-if="isForAll">{{ say(T.apart) }}</p>
+        <button v-else type="button" class="button" @click="extent = named">{{ say(T.narrow(named)) }}</button>
+      </template>
+    </div>
     <p v-for="[field, complaint] in complaints" :key="field" class="complaint">✗ {{ complaint }}</p>
   </fieldset>
 </template>

@@ -30,3 +30,15 @@ export function choose(stairs: readonly Stair[], extent: readonly Part[], change
 
 /** These bind every owner, so no part decides them alone. */
 export const needsWholeEstate = (subject: string): boolean => ['committee', 'property_company', 'rules_of_procedure', 'management_rules'].includes(subject);
+
+/** A number before one of the usual words for a building. */
+const NUMBERED = /([0-9a-z]+)\s*(?:[\u680b\u5e62\u5ea7#]|\u53f7\u697c)/gi;
+
+/** The buildings of the roll that a text names, however it writes them: 3栋, 3号楼, 3#. */
+export function findNamedBuildings(stairs: readonly Stair[], text: string): Part[] {
+  const numbers = Array.from(text.normalize('NFKC').matchAll(NUMBERED), ([, number]) => number);
+  return groupByBuilding(stairs).flatMap(([building]) => {
+    const number = /^[0-9a-z]+/i.exec(building)?.[0];
+    return (number === undefined ? text.includes(building) : numbers.includes(number)) ? [{ building }] : [];
+  });
+}

@@ -18,6 +18,17 @@ export const T = {
     '业主委员会、物业公司、议事规则和管理规约，要由全小区表决。请改选“全小区”，或者把这些事项放到另一次表决。',
     'Committee, property company and both sets of rules are for the whole estate. Choose it, or ask these in another vote.',
   ),
+  allPay: said(
+    '范围是全小区：所有业主都要投票，费用也由所有业主分摊。只修一栋楼或一个单元的，请把表决范围改成那一栋或那个单元。',
+    'The whole estate decides: all owners vote, and all owners pay. For work on one building or stair, let only its owners decide.',
+  ),
+  onlyNamed: (named: readonly Part[]): Said =>
+    said(`事项里写的是${extentSaid(named).zh}，表决范围却是全小区。`, `The question names ${extentSaid(named).en}, but is put to the whole estate.`),
+  apart: said(
+    '这次还有要由全小区表决的事项，请把维修的事放到另一次表决。',
+    'Other questions here are for the whole estate: ask about the work in another vote.',
+  ),
+  narrow: (named: readonly Part[]): Said => said(`改为只由${extentSaid(named).zh}表决`, `Let only ${extentSaid(named).en} decide`),
   few: (limit: number): Said =>
     said(
       `范围内不到 ${limit} 位业主：从公布的面积合计，可能推算出谁投了什么。请事先告诉业主，不要承诺保密。`,

@@ -4,10 +4,13 @@ import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { linkTo } from '../link.ts';
+import PageActions from '../parts/PageActions.vue';
 import { listPolls } from '../polls.ts';
+import { isInGroup, usePlace } from '../work.ts';
 import { T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
+const place = usePlace();
 const asked = ask(async () => (await listPolls(community)).filter(({ state }) => state === 'filed').reverse());
 </script>
 
@@ -26,4 +29,5 @@ const asked = ask(async () => (await listPolls(community)).filter(({ state }) =>
       </ul>
     </section>
   </AskedPart>
+  <PageActions><RouterLink v-if="isInGroup(place.community.value)" class="button" :to="linkTo('polls/new', community)">{{ say(T.newPoll) }}</RouterLink></PageActions>
 </template>

@@ -74,6 +74,7 @@ export const T = {
     'Have the elected meet and choose their head and deputy, and write the offices on the list of the elected.',
   ),
   filed: said('以往的表决', 'Past votes'),
+  newPoll: said('新建表决', 'New vote'),
   noneFiled: said('还没有以往的表决。一次表决备案以后，它的结果和材料会留在这里。', 'No vote is filed yet.'),
   result: said('结果', 'Result'),
 };

@@ -6,7 +6,7 @@ import { ask, type Schema } from '../../base/asked.ts';
 import { choiceRuleSaid } from '../../base/choice.ts';
 import { CONVENERS } from '../../base/conveners.ts';
 import { say } from '../../base/lang.ts';
-import { hasShares, money } from '../../base/money.ts';
+import { hasShares, isShared, money } from '../../base/money.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { printedCopiesSaid } from '../annexes/annexes.ts';
 import AnnexLinks from '../annexes/AnnexLinks.vue';
@@ -14,8 +14,8 @@ import { api, read, readVersion } from '../client.ts';
 import SharesCard from '../extent/SharesCard.vue';
 import { T as EXTENT } from '../extent/words.ts';
 import { linkTo } from '../link.ts';
-import { hasGap, namesPreparatoryGroup } from '../next-vote/leftovers.ts';
-import { T as NEXT } from '../next-vote/words.ts';
+import { findPollGaps, hasGap, namesPreparatoryGroup } from '../next-vote/leftovers.ts';
+import { gapsSaid, T as NEXT } from '../next-vote/words.ts';
 import PageActions from '../parts/PageActions.vue';
 import { tell } from '../told.ts';
 import { isInGroup, rolesIn, usePlace } from '../work.ts';
@@ -66,7 +66,7 @@ async function done(): Promise<void> {
   <h1 class="unseen">{{ say(T.heading) }}</h1>
   <AskedPart v-slot="{ value: { own, rules, warnings } }" :asked="asked">
     <p class="soft">{{ say(changeable ? (own.value.follows ? O.fixed : T.changeable) : own.value.state === 'cancelled' ? T.cancelled : T.fixed) }}</p>
-    <p v-if="hasGap(own.value)" class="panel warn">{{ say(NEXT.unfilled) }}</p>
+    <p v-if="hasGap(own.value)" class="panel warn">{{ say(NEXT.unfilled) }} <strong>{{ say(gapsSaid(findPollGaps(own.value))) }}</strong></p>
     <div v-for="warning in warnings" :key="warning.code" class="panel warn">
       <p><strong>{{ say(warning.words) }}</strong></p>
       <p v-if="warning.code === 'unreachable' && changeable">{{ say(T.unreachable) }}</p>
@@ -76,6 +76,7 @@ async function done(): Promise<void> {
       <section class="card">
         <h2>{{ say(T.asked) }}</h2>
         <p v-if="own.value.extent"><strong>{{ say(EXTENT.named(own.value.extent)) }}</strong></p>
+        <p v-else-if="own.value.state === 'draft' && own.value.items.some((item) => item.type !== 'committee' && isShared(item.subject))" class="panel warn">{{ say(EXTENT.allPay) }}</p>
         <p v-if="own.value.items.length === 0" class="empty">{{ say(T.none) }}</p>
         <ol class="list asked">
           <li v-for="(item, index) in own.value.items" :key="item.title">
@@ -121,7 +122,7 @@ async function done(): Promise<void> {
       <section class="card">
         <h2>{{ say(T.rules) }}</h2>
         <ul class="lines">
-          <li v-for="(sentence, index) in summaryOf(rules, own.value.items.find((item) => item.type === 'committee')?.seats)" :key="index">{{ say(sentence) }}</li>
+          <li v-for="(sentence, index) in summaryOf(rules, own.value.extent, own.value.items.find((item) => item.type === 'committee')?.seats)" :key="index">{{ say(sentence) }}</li>
         </ul>
         <RouterLink class="button" :to="linkTo('rules', community, poll)">{{ say(roles.includes('chair') && own.value.state === 'draft' ? T.rulesAll : T.rulesSee) }}</RouterLink>
       </section>

@@ -97,7 +97,7 @@ const create = (text: PollText): Promise<void> =>
       <PollForm v-model="own.fields" :wrong="wrong" />
       <p><button type="button" class="button" :aria-expanded="addsTemplate" @click="addsTemplate = !addsTemplate">+ {{ say(NEXT.another) }}</button></p>
       <TemplateList v-if="addsTemplate" @pick="own.fields.template = $event" />
-      <HandoverCard v-if="handover" :community="community" :handover="handover" :is-partial="own.fields.extent.length > 0" />
+      <HandoverCard v-if="handover" :community="community" :handover="handover" :convener="own.fields.convener" :is-partial="own.fields.extent.length > 0" />
       <div class="actions kept">
         <button type="submit" class="button main" :disabled="sending">{{ say(T.create) }}</button>
         <button type="button" class="button" @click="own.clear()">{{ say(W.cancel) }}</button>

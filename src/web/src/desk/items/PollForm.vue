@@ -66,8 +66,8 @@ function add(subject: string, create = newQuestion): void {
     <TextField v-model="fields.title" :label="say(T.title)" :hint="say(T.titleHint)" :wrong="wrong['title']" />
     <ConvenerField v-model="fields.convener" />
     <TextField v-model="fields.text" :label="say(T.text)" :lines="2" :most="200000" :wrong="wrong['text']" optional />
-    <ExtentPicker v-if="!isRunOff" v-model="fields.extent" :subjects="fields.questions.map(({ subject }) => subject)" :wrong="wrong" />
-    <AnnexField v-if="!isRunOff" v-model="fields.annexes" :label="say(T.pollAnnexes)" :wrong="(field) => wrong[field]" />
+    <ExtentPicker v-if="!isRunOff" v-model="fields.extent" :questions="fields.questions" :wrong="wrong" />
+    <AnnexField v-if="!isRunOff" v-model="fields.annexes" :label="say(T.pollAnnexes)" :hint="say(T.pollAnnexesHint)" :wrong="(field) => wrong[field]" />
   </section>
 
   <p v-if="isRunOff" class="panel">{{ say(O.fixed) }}</p>

@@ -7,6 +7,8 @@ import { isShared } from '../../base/money.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import TextField from '../../base/parts/TextField.vue';
 import AnnexField from '../annexes/AnnexField.vue';
+import { findGaps } from '../next-vote/leftovers.ts';
+import { gapsSaid } from '../next-vote/words.ts';
 import AmountField from './AmountField.vue';
 import managementRules from './models/management_rules.txt?raw';
 import rulesOfProcedure from './models/rules_of_procedure.txt?raw';
@@ -41,6 +43,15 @@ const kinds = computed(
 );
 const MODELS: Readonly<Record<string, string>> = { management_rules: managementRules, rules_of_procedure: rulesOfProcedure };
 const model = computed(() => MODELS[question.value.subject]);
+
+const gaps = computed(() => findGaps(`${question.value.title}\n${question.value.text}`));
+/** About so many characters fit into a line of the field. */
+const LINE_LENGTH = 30;
+const lines = computed(() => {
+  if (subject.value?.document) return question.value.text ? 20 : 8;
+  const needed = question.value.text.split('\n').reduce((sum, line) => sum + Math.max(1, Math.ceil(line.length / LINE_LENGTH)), 0);
+  return Math.min(20, Math.max(3, needed));
+});
 
 const upTo = (most: number): number[] => Array.from({ length: most + 1 }, (_, index) => index);
 /** With the number that is there already, whatever the rules say. */
@@ -83,12 +94,13 @@ const alternateChoices = computed(() => withOwn(upTo(alternates(question.value.s
     </div>
     <OffersForm v-else-if="isChoice" v-model="question.comparison" :subject="question.subject" :wrong="wrong" />
     <AmountField v-else-if="!subject?.document || question.amount !== null" v-model="question.amount" :label="say(O.amount)" :hint="isShared(question.subject) ? say(O.amountShared) : ''" :wrong="wrong('amount')" />
-    <TextField v-model="question.text" :class="{ document: subject?.document }" :label="say(subject?.document ? T.fullDocument : T.full)" :hint="say(T.fullHint)" :lines="subject?.document ? (question.text ? 20 : 8) : 3" :most="200000" :wrong="wrong('text')" optional />
+    <TextField v-model="question.text" :class="{ document: subject?.document }" :label="say(subject?.document ? T.fullDocument : T.full)" :hint="say(T.fullHint)" :lines="lines" :most="200000" :wrong="wrong('text')" optional />
+    <p v-if="gaps.length > 0" class="panel warn">{{ say(gapsSaid(gaps)) }}</p>
     <p v-if="model">
       <button v-if="!question.text.trim()" type="button" class="small-button" @click="question.text = model">{{ say(T.useModel) }}</button>
       <small class="soft">{{ ' ' }}{{ say(T.modelNote) }}</small>
     </p>
-    <AnnexField v-if="!elects" v-model="question.annexes" :wrong="wrong" />
+    <AnnexField v-if="!elects" v-model="question.annexes" :hint="say(T.itemAnnexesHint)" :wrong="wrong" />
     <slot />
   </fieldset>
 </template>

@@ -30,7 +30,14 @@ const asked = ask(async () => {
     readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params: { path } })),
   ]);
-  return { version: own.version, state: own.value.state, name, rules, seats: own.value.items.find((item) => item.type === 'committee')?.seats };
+  return {
+    version: own.version,
+    state: own.value.state,
+    extent: own.value.extent,
+    name,
+    rules,
+    seats: own.value.items.find((item) => item.type === 'committee')?.seats,
+  };
 });
 const chooses = computed(() => asked.value?.state === 'draft' && rolesIn(place.community.value).includes('chair'));
 const mayChange = ({ key, basis, value }: Rule): boolean =>
@@ -91,12 +98,12 @@ const ASSUMED = computed(() => {
 
 <template>
   <h1>{{ say(T.heading) }}</h1>
-  <AskedPart v-slot="{ value: { state, name, rules, seats } }" :asked="asked">
+  <AskedPart v-slot="{ value: { state, extent, name, rules, seats } }" :asked="asked">
     <p>{{ say(T.place) }}<strong lang="zh-CN">{{ name }}</strong></p>
     <section class="card">
       <h2>{{ say(T.enough) }}</h2>
       <ul class="lines">
-        <li v-for="(sentence, index) in summaryOf(rules, seats)" :key="index">{{ say(sentence) }}</li>
+        <li v-for="(sentence, index) in summaryOf(rules, extent, seats)" :key="index">{{ say(sentence) }}</li>
         <li>{{ say(ASSUMED) }}</li>
       </ul>
       <RouterLink class="button main" :to="linkTo('items', community, poll)">{{ say(T.back) }}</RouterLink>

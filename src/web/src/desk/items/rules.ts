@@ -1,6 +1,7 @@
 /** The rules of a poll: their values in words, what a choice means, and what they allow a committee. */
 import type { Schema } from '../../base/asked.ts';
 import { said, type Said } from '../../audit/said.ts';
+import { extentSaid, type Part } from '../../base/extent.ts';
 import { valueSaid } from '../../public/items/value.ts';
 import { VALUES } from '../../public/items/words.ts';
 
@@ -36,17 +37,18 @@ export const assumed = (rules: Rules): number => rules.filter((own) => own.basis
 const mostNamed = (seats: number): Said => said(`选委员：一张票最多选 ${seats} 人，可以少选。`, `Committee: a ballot names at most ${seats}.`);
 
 /** The rules in a few sentences: enough for most people. `seats` is left out where nobody is elected. */
-export function summaryOf(rules: Rules, seats?: number): readonly Said[] {
+export function summaryOf(rules: Rules, extent: readonly Part[] | undefined, seats?: number): readonly Said[] {
   const of = (key: string): Said => wordsOf(key, valueOf(rules, key));
   const [roll, candidates, notice, window] = [of('roll_publish_days'), of('candidate_publish_days'), of('notice_days'), of('vote_window_days')];
   const [channel, revote, parking] = [of('channel'), of('revote'), of('parking_as_area')];
   const each = valueOf(rules, 'candidate_vote') === 'each';
   const onEach = said('选委员：对每位候选人投同意、反对或弃权。', 'Committee: for, against or abstain on each candidate.');
   const listed = seats === undefined ? { zh: '', en: '' } : said(`候选人公示 ${candidates.zh}，`, `, the candidates for ${candidates.en}`);
+  const owners = extent?.length ? said(`${extentSaid(extent).zh}的业主`, `the owners of ${extentSaid(extent).en}`) : said('全体业主', 'all owners');
   return [
     said(
-      '全体业主中，人数、面积都有三分之二以上参加，表决才有效。',
-      'The vote is valid if at least two thirds of all owners take part, by people and by area.',
+      `${owners.zh}中，人数、面积都有三分之二以上参加，表决才有效。`,
+      `The vote is valid if at least two thirds of ${owners.en} take part, by people and by area.`,
     ),
     said(
       `名册公示 ${roll.zh}，${listed.zh}会议提前 ${notice.zh}公告。`,
@@ -55,6 +57,6 @@ export function summaryOf(rules: Rules, seats?: number): readonly Said[] {
     said(`投票 ${window.zh}。${channel.zh}。`, `The voting takes ${window.en} days. Ways of voting: ${channel.en}.`),
     said(`投出后能不能改：${revote.zh}。`, `Voting again: ${revote.en}.`),
     ...(seats === undefined ? [] : [each ? onEach : mostNamed(seats)]),
-    said(`车位面积${parking.zh}。`, `The area of parking ${parking.en}.`),
+    said(`算票数时，车位面积${parking.zh}。`, `For the votes, the area of parking ${parking.en}.`),
   ];
 }

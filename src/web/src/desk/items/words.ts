@@ -49,6 +49,14 @@ export const T = {
   title: said('这次会议叫什么', 'What this vote is called'),
   titleHint: said('印在选票和公告上。', 'Printed on the ballot and on notices.'),
   text: said('说明（可以不写）', 'Explanation (may be empty)'),
+  pollAnnexesHint: said(
+    '只和某一项有关的文件（方案、预算、合同），请加在下面那一项里。',
+    'What belongs to one question, such as a plan, a budget or a contract, goes with that question below.',
+  ),
+  itemAnnexesHint: said(
+    '这一项的方案、预算、合同等。业主在选票上这一项里就能打开。',
+    'Plan, budget or contract of this question. Owners open them beside it on the ballot.',
+  ),
   pollAnnexes: said('整个会议的附件', 'Annexes of the whole meeting'),
   questions: said('选票上的事项，按这个顺序', 'The questions, in the order of the ballot'),
   question: said('选票上怎么问', 'As the ballot asks it'),

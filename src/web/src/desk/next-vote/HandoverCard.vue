@@ -3,11 +3,19 @@
 import type { Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import { linkTo } from '../link.ts';
+import { namesPreparatoryGroup } from './leftovers.ts';
 import './next-vote.css';
 import RuleChanges from './RuleChanges.vue';
 import { basedOn, rollChanged, T } from './words.ts';
 
-defineProps<{ community: string; handover: Schema<'Handover'> /** A vote of a part of the estate has its own places for notices. */; isPartial?: boolean }>();
+defineProps<{
+  community: string;
+  handover: Schema<'Handover'>;
+  /** Of the new vote, once it is chosen. */
+  convener?: string;
+  /** A vote of a part of the estate has its own places for notices. */
+  isPartial?: boolean;
+}>();
 const inRow = (names: readonly string[]): string => [...new Set(names)].join('„ÄÅ');
 </script>
 
@@ -48,5 +56,6 @@ const inRow = (names: readonly string[]): string => [...new Set(names)].join('„Ä
         <dd><span lang="zh-CN">{{ inRow(handover.trustees.names) }}</span><br /><small>{{ say(T.trusteesNote) }}</small></dd>
       </template>
     </dl>
+    <p v-if="convener && namesPreparatoryGroup({ convener, contact: handover.contact })" class="panel warn">{{ say(T.staleHandover) }}</p>
   </section>
 </template>

@@ -57,6 +57,10 @@ export const T = {
     '联系人里还写着“筹备组”，这次却不是筹备组召集。请改一下。',
     'The contact still names the preparatory group, which does not convene this vote. Please change it.',
   ),
+  staleHandover: said(
+    '联系人里还写着“筹备组”。新建以后，请在“业主找谁帮忙”里改过来，不然会印到公告上。',
+    'The contact still names the preparatory group. Change it once the vote is created, or the notices will print it.',
+  ),
 
   estateRules: said('以后的表决也用这些规则', 'Use these rules for later votes too'),
   estateRulesNote: said(
@@ -75,3 +79,5 @@ export const rollChanged = (count: number): Said =>
 /** The title of a vote. It names the year and the matter, because slips and ballots are told apart by it. */
 export const nameVote = (estate: string, year: string, matter: Said): Said =>
   said(`${estate}${year}年业主大会：${matter.zh}`, `Assembly of ${estate}, ${year}: ${matter.en}`);
+
+export const gapsSaid = (names: readonly string[]): Said => said(`还没有填：${names.join('、')}。`, `Still to fill in: ${names.join(', ')}.`);

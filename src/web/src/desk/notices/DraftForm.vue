@@ -31,6 +31,7 @@ const { community, poll, own, leads } = defineProps<{
   community: string;
   poll: string;
   own: Versioned<Notice>;
+  convener: string;
   /** Whether the reader may make it final. */
   leads: boolean;
 }>();
@@ -229,7 +230,7 @@ const discard = (): Promise<void> =>
     </div>
   </div>
 
-  <FreezeDialog v-if="freezing" :path="path" :own="saved" @close="freezing = false" @done="frozen" />
+  <FreezeDialog v-if="freezing" :path="path" :own="saved" :convener="convener" @close="freezing = false" @done="frozen" />
   <DialogFrame v-if="discarding" :heading="say(T.discard)" @close="discarding = false">
     <p>{{ say(T.discardAsk) }}</p>
     <FormProblem :problem="problem" />

@@ -6,11 +6,12 @@ import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { api, read, type Versioned } from '../client.ts';
+import { namesPreparatoryGroup } from '../next-vote/leftovers.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import NoticeText from '../parts/NoticeText.vue';
 import { T } from './words.ts';
 
-const { path, own } = defineProps<{ path: { community: string; poll: string; notice: string }; own: Versioned<Schema<'Notice'>> }>();
+const { path, own } = defineProps<{ path: { community: string; poll: string; notice: string }; own: Versioned<Schema<'Notice'>>; convener: string }>();
 const emit = defineEmits<{ close: []; done: [] }>();
 const { sending, problem, send } = useForm();
 
@@ -27,6 +28,7 @@ const freeze = (): Promise<void> =>
     <p class="panel warn"><strong>{{ say(T.freezeForever) }}</strong></p>
     <p v-for="warning in own.value.warnings" :key="warning" class="panel warn">{{ warning }}</p>
     <p v-if="own.value.kind === 'group_formed'" class="panel">{{ say(T.checkGroup) }}</p>
+    <p v-else-if="namesPreparatoryGroup({ convener, contact: own.value.parts })" class="panel warn">{{ say(T.staleContact) }}</p>
     <p>{{ say(T.freezeRead) }}</p>
     <NoticeText :kind="own.value.kind" :parts="own.value.parts" />
     <div class="actions">

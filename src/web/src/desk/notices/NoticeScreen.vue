@@ -43,7 +43,7 @@ async function showSteps(): Promise<void> {
   <AskedPart v-slot="{ value: { own, about, until } }" :asked="asked">
     <h1>{{ say(nameKind(own.value.kind, own.value.parts[0]?.text)) }}</h1>
     <HangPart v-if="own.value.digest" :community="community" :poll="about" :notice="own.value" :until="until" :writes="writes" :posts="roles.some((role) => role !== 'teller' && role !== 'auditor' && role !== 'operator')" @changed="asked.again()" />
-    <DraftForm v-else-if="writes" :community="community" :poll="poll" :own="own" :leads="roles.includes('chair')" @frozen="showSteps" />
+    <DraftForm v-else-if="writes" :community="community" :poll="poll" :own="own" :convener="about.convener" :leads="roles.includes('chair')" @frozen="showSteps" />
     <NoticeText v-else :kind="own.value.kind" :parts="own.value.parts" />
   </AskedPart>
 </template>

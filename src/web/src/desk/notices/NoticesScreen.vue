@@ -56,10 +56,12 @@ const lines = computed((): readonly Line[] => {
   if (!asked.value) return [];
   const { own, notices } = asked.value;
   const elects = own.items.some((item) => item.type === 'committee');
+  const adoptsRules = own.items.some((item) => item.type !== 'committee' && ['management_rules', 'rules_of_procedure'].includes(item.subject));
   const known = KINDS.filter((kind) => elects || !kind.election).flatMap((kind): Line[] => {
     const line = { kind, name: nameKind(kind.kind), time: timeOf(kind, own.state) };
     const written = notices.filter((notice) => notice.kind === kind.kind);
-    const isForAnother = kind.kind === 'group_formed' && own.convener !== 'preparatory_group';
+    // A first assembly may ask for comments on its rules before they are among the questions.
+    const isForAnother = own.convener !== 'preparatory_group' && (kind.kind === 'group_formed' || (kind.kind === 'draft_rules' && !adoptsRules));
     if (written.length === 0) return own.state === 'cancelled' || isForAnother ? [] : [line];
     return written.map((notice) => ({ ...line, notice, name: nameKind(notice.kind, notice.parts[0]?.text) }));
   });

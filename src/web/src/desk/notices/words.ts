@@ -51,6 +51,10 @@ export const T = {
   incomplete: said('还不能定稿：请改标出来的地方。', 'It cannot become final yet: see what is marked.'),
 
   freeze: said('定稿', 'Make it final'),
+  staleContact: said(
+    '公告里写着“筹备组”，这次却不是筹备组召集。如果是上一次留下的联系人，请先改公告再定稿；表决事项里的“业主找谁帮忙”也要改。',
+    'The notice names the preparatory group, which does not convene this vote. If that is the last vote’s contact, change it here, and beside the questions under “Who helps owners”.',
+  ),
   freezeForever: said(
     '定稿以后，一个字也不能再改，也不能收回。写错了，只能再贴一份更正公告。',
     'After this no word can ever be changed or taken back. A mistake can only be corrected by another notice.',

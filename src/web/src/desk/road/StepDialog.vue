@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Before a step that cannot be taken back: what becomes public, what can no longer be changed, and the reason in one's own words. */
 import { TriangleAlert } from 'lucide';
-import { computed, reactive, ref, watch } from 'vue';
+import { computed, onBeforeUnmount, reactive, ref, watch } from 'vue';
 import { said } from '../../audit/said.ts';
 import { ask, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
@@ -62,6 +62,23 @@ const complete = computed(() => explained.value && (next.action !== 'announce' |
 /** What is wrong is said when the step itself is taken, at its field. */
 const preview = ask(async () => (complete.value ? previewStep(input.value).catch(() => undefined) : undefined));
 
+// The preview follows the typing. If it waited until the field is left, a press on the button would only fetch it.
+const TYPING_PAUSE_MS = 500;
+const isStale = ref(false);
+let timer: ReturnType<typeof setTimeout> | undefined;
+function refresh(): void {
+  clearTimeout(timer);
+  if (isStale.value) void preview.again();
+  isStale.value = false;
+}
+function refreshSoon(): void {
+  clearTimeout(timer);
+  isStale.value = hasNotice(next.action);
+  timer = setTimeout(refresh, TYPING_PAUSE_MS);
+}
+watch(() => JSON.stringify([given.value, input.value.reason, opens.value, closes.value]), refreshSoon, { flush: 'sync' });
+onBeforeUnmount(() => clearTimeout(timer));
+
 const notice = computed(() => preview.value?.notice);
 
 const warnings = computed(() => preview.value?.warnings ?? road.warnings);
@@ -78,7 +95,7 @@ const take = (): Promise<void> =>
 
 <template>
   <DialogFrame v-if="words" :heading="say(words.name)" :hint="say(words.publishes)" :icon="STEP_ICONS[next.action]" :wide="hasNotice(next.action)" @close="$emit('close')">
-    <form @submit.prevent="take" @change="preview.again()">
+    <form @submit.prevent="take" @change="refresh">
       <div :class="{ 'step-columns': hasNotice(next.action) }">
         <div>
           <FormProblem :problem="problem" />
@@ -90,7 +107,6 @@ const take = (): Promise<void> =>
               <TimeField v-model="closes" :label="say(T.closes)" :wrong="wrong['closes']" ends />
             </div>
             <VotingDays :plan="preview.value?.plan ?? []" />
-            <p v-if="hasOffers" class="soft">{{ say(T.offersDrawn) }}</p>
           </template>
           <TextField
             v-for="name in named"
@@ -115,13 +131,14 @@ const take = (): Promise<void> =>
         </div>
         <section v-if="hasNotice(next.action)" class="step-preview">
           <h3>{{ say(W.noticePreview) }}</h3>
+          <p v-if="hasOffers && next.action === 'announce'" class="panel warn">{{ say(T.offersDrawn) }}</p>
           <NoticeText v-if="notice" :kind="preview.value?.kind ?? ''" :parts="notice" />
           <p v-else-if="!preview.waiting" class="empty">{{ say(T.noticeWhen) }}</p>
         </section>
       </div>
       <div class="actions">
         <!-- Nobody takes the step before they can read the notice, and no button moves away under the pointer. -->
-        <button type="submit" class="button main" :disabled="sending || preview.waiting || !isWarned || !isSettled">{{ say(words.name) }}</button>
+        <button type="submit" class="button main" :disabled="sending || isStale || preview.waiting || !isWarned || !isSettled">{{ say(words.name) }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
         <WarningsTick :against="against" @settled="isSettled = $event" />
       </div>

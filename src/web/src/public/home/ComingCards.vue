@@ -1,10 +1,11 @@
 <script setup lang="ts">
 /** Before the voting: who stands, and what will be decided. */
-import { watch } from 'vue';
+import { computed, watch } from 'vue';
 import { said } from '../../audit/said.ts';
 import { json } from '../../base/api.ts';
 import { ask, type Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
+import { money } from '../../base/money.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { linkTo } from '../place.ts';
 import { path, type Poll } from '../poll.ts';
@@ -19,6 +20,8 @@ watch(
 
 const standing = (count: number): string => say(said(`${count} 位候选人`, `Candidates: ${count}`));
 const RESUMES = said('看简历', 'Résumés');
+const ANNEXES = said('看附件', 'See the annexes');
+const annexes = computed(() => [poll, ...poll.items].flatMap((own) => ('annexes' in own ? (own.annexes ?? []) : [])));
 const ITEMS = said('这次要表决', 'To be decided');
 </script>
 
@@ -31,8 +34,9 @@ const ITEMS = said('这次要表决', 'To be decided');
     <ol class="agenda">
       <li v-for="(item, index) in poll.items" :key="index">
         <span class="ordinal">{{ index + 1 }}</span>{{ ' ' }}
-        <span class="grow" lang="zh-CN">{{ item.title }}<span v-if="item.type === 'choice'" class="soft small"><br />{{ item.offers.map(({ name }) => name).join('、') }}</span></span>
+        <span class="grow" lang="zh-CN">{{ item.title }}<span v-if="item.type === 'choice'" class="soft small"><br />{{ item.offers.map(({ name }) => name).join('、') }}</span><b v-else-if="item.type === 'matter' && item.amount"><br />{{ say(money(item.amount)) }}</b></span>
       </li>
     </ol>
+    <a v-if="annexes.length > 0" class="button" :href="linkTo('items')">{{ say(ANNEXES) }}</a>
   </section>
 </template>

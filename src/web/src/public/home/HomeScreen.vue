@@ -3,6 +3,7 @@
 import { Ellipsis, Info, Milestone } from 'lucide';
 import { computed, defineAsyncComponent, watch } from 'vue';
 import { ask } from '../../base/asked.ts';
+import { extentSaid } from '../../base/extent.ts';
 import HelperPart from '../../base/HelperPart.vue';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
@@ -15,7 +16,7 @@ import { now, type Poll } from '../poll.ts';
 import { reached, rollHangs, type Stop } from '../states.ts';
 import TurnoutNow from '../turnout/TurnoutNow.vue';
 import { isWide } from '../wide.ts';
-import { ACTIONS, MEANING, PART_NAMES, W } from '../words.ts';
+import { ACTIONS, MEANING, PART_NAMES, slipsWithin, W } from '../words.ts';
 import ComingCards from './ComingCards.vue';
 import CoverPart from './CoverPart.vue';
 import { offersOf } from './offers.ts';
@@ -38,7 +39,7 @@ const result = ask(async () => {
 watch(() => poll, () => void result.again());
 
 const offers = computed(() => offersOf(poll, now.value));
-const meaning = computed(() => MEANING[poll.state as Stop]);
+const meaning = computed(() => (poll.extent && poll.state === 'announced' ? slipsWithin(extentSaid(poll.extent)) : MEANING[poll.state as Stop]));
 const isCancelled = computed(() => poll.state === 'cancelled');
 const rollStillHangs = computed(() => poll.state !== 'roll_published' && rollHangs(poll, now.value) && !reached(poll, 'announced'));
 </script>

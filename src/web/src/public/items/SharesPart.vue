@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** Looks up what a flat would bear of each amount. */
-import { ref, shallowRef } from 'vue';
+import { nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { said } from '../../audit/said.ts';
 import { json } from '../../base/api.ts';
-import { query, type Answer } from '../../base/asked.ts';
+import { asRefused, query, type Answer } from '../../base/asked.ts';
 import { ESTIMATE } from '../../base/comparison.ts';
 import { area, room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
@@ -18,13 +18,31 @@ import { path } from '../poll.ts';
 
 const unit = ref({ building: '', stair: '', room: '' });
 const found = shallowRef<Answer<'/api/v1/public/polls/{poll}/shares'>>();
+const isOutside = ref(false);
 const { problem, wrong, send } = useForm();
+const answer = useTemplateRef<HTMLElement>('answer');
+
+/** An answer must not stand under another flat's number. */
+function forget(): void {
+  found.value = undefined;
+  isOutside.value = false;
+}
+watch(unit, forget, { deep: true });
 
 const find = (): Promise<unknown> =>
   send(async () => {
-    found.value = undefined;
+    forget();
     const { building, stair, room: number } = unit.value;
-    found.value = await json(path(`shares${query({ building: building.trim(), stair: stair.trim(), room: number.trim() })}`));
+    try {
+      found.value = await json(path(`shares${query({ building: building.trim(), stair: stair.trim(), room: number.trim() })}`));
+    } catch (reason) {
+      const refused = asRefused(reason);
+      if (refused.code !== 'outside_extent') throw refused;
+      isOutside.value = true;
+    }
+    // On a phone the answer begins below the screen.
+    await nextTick();
+    answer.value?.scrollIntoView({ block: 'center' });
   });
 
 const T = {
@@ -35,6 +53,8 @@ const T = {
     '分摊的房屋里没有这个房号。请检查写法；不在表决范围里的房屋不分摊。',
     'No such flat shares the cost. Check how you wrote it; flats outside the extent bear nothing.',
   ),
+  outside: said('这个房号不在这次的表决范围里：不用分摊这笔钱，也不用投票。', 'This flat lies outside the extent: it pays nothing of this, and has no vote.'),
+  incomplete: said('没有查到。有楼栋、单元的，请都填上，再查一次。', 'Not found. Fill in both building and stair if the flat has them, and look again.'),
   more: said('还有同样房号的，请填上楼栋和单元。', 'More flats have this number: fill in building and stair.'),
 };
 </script>
@@ -45,7 +65,8 @@ const T = {
     <UnitFields v-model:building="unit.building" v-model:stair="unit.stair" v-model:room="unit.room" :wrong="unitComplaints(wrong)" />
     <FormProblem :problem="problem" />
     <button class="button">{{ say(T.find) }}</button>
-    <div role="status">
+    <div ref="answer" role="status">
+      <p v-if="isOutside" class="panel">{{ say(T.outside) }}</p>
       <template v-if="found">
         <div v-for="(flat, index) in found.items" :key="index" class="panel cost">
           <p><b>{{ say(room(flat)) }}</b> <span class="soft">{{ say(area(flat.area_centi_m2)) }}</span></p>
@@ -53,7 +74,7 @@ const T = {
             <span>{{ say(T.item(cost.item + 1)) }}<span lang="zh-CN">{{ cost.name }}</span></span> <b class="own-share">{{ say(money(flat.amounts[at] ?? 0)) }}</b>
           </p>
         </div>
-        <p v-if="found.items.length === 0" class="panel warn">{{ say(T.none) }}</p>
+        <p v-if="found.items.length === 0" class="panel warn">{{ say(unit.building.trim() && unit.stair.trim() ? T.none : T.incomplete) }}</p>
         <p v-else-if="found.next" class="panel warn">{{ say(T.more) }}</p>
       </template>
     </div>

@@ -86,7 +86,8 @@ onBeforeUnmount(() => clearInterval(timer));
       <button type="submit" class="button main">{{ say(W.find) }}</button>
     </form>
     <div ref="answer" aria-live="polite">
-      <ProblemNote v-if="problem" :problem="problem" @again="find" />
+      <p v-if="problem?.code === 'outside_extent'" class="panel warn">{{ problem.message }}</p>
+      <ProblemNote v-else-if="problem" :problem="problem" @again="find" />
       <slot v-else-if="found?.length === 0" name="none" />
       <template v-else-if="found">
         <h2>{{ say(words.found) }}</h2>
