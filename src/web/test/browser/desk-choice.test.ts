@@ -151,7 +151,7 @@ it('the chair pastes three offers, and nothing that was typed is lost', async ()
   ]);
 
   await page.getByRole('link', { name: '修改事项' }).click();
-  await page.getByRole('button', { name: '删掉', exact: true }).first().click();
+  await page.getByRole('button', { name: '删掉这一项', exact: true }).first().click();
   await presses(page, '保存');
   await page.getByText('系统抽签排定方案的顺序').waitFor();
   await page.getByRole('link', { name: '看业主看到的选票' }).waitFor();

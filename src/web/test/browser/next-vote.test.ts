@@ -135,7 +135,9 @@ it('a second vote begins beside it, is held back by a gap, and saves its rules f
   await button(page, '下一步').click();
   fee = await create(page);
   await page.getByText(/还有标着“请填写”的地方.*还没有填：哪天起执行。/).waitFor();
-  await page.getByRole('link', { name: '没有问题，去看下一步' }).click();
+  await page.getByRole('link', { name: '去把事项填完整' }).waitFor();
+  expect(await page.getByRole('link', { name: '没有问题，去看下一步' }).count()).toBe(0);
+  await page.goto(`${program.url}/desk#/c/${fee.community}/p/${fee.poll}`);
   await page.locator('.next-step', { hasText: '先填好表决事项里的空' }).locator('a.main').click();
   const text = page.getByLabel(/^全文/);
   await page.getByText('还没有填：哪天起执行。').waitFor();

@@ -23,7 +23,7 @@ import { COLON } from '../words.ts';
 import ContactDialog from './ContactDialog.vue';
 import './items.css';
 import { O } from './offer-words.ts';
-import { MIN_OFFERS } from './offers.ts';
+import { lacksOffers, MIN_OFFERS } from './offers.ts';
 import OffersPart from './OffersPart.vue';
 import { summaryOf } from './rules.ts';
 import { COMMITTEE, majorityOf, SUBJECTS } from './subjects.ts';
@@ -130,7 +130,10 @@ async function done(): Promise<void> {
 
     <SharesCard v-if="own.value.items.some(hasShares)" :poll="own.value" />
 
-    <PageActions><RouterLink v-if="prepares && changeable" class="button" :class="{ main: own.value.contact }" :to="linkTo('', community, poll)">{{ say(T.next) }}</RouterLink></PageActions>
+    <PageActions v-if="prepares && changeable">
+      <RouterLink v-if="hasGap(own.value) || lacksOffers(own.value)" class="button main" :to="linkTo('items/edit', community, poll)">{{ say(T.finish) }}</RouterLink>
+      <RouterLink v-else class="button" :class="{ main: own.value.contact }" :to="linkTo('', community, poll)">{{ say(T.next) }}</RouterLink>
+    </PageActions>
     <ContactDialog v-if="open" :community="community" :poll="poll" :own="own" @close="open = false" @done="done" />
   </AskedPart>
 </template>

@@ -3,11 +3,10 @@
 import { computed, nextTick, ref, shallowRef, useTemplateRef } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
-import { isShared } from '../../base/money.ts';
 import TextField from '../../base/parts/TextField.vue';
 import AnnexField from '../annexes/AnnexField.vue';
 import AmountField from './AmountField.vue';
-import { columnNumber, filledWith, O, offerNumber } from './offer-words.ts';
+import { amountHint, columnNumber, filledWith, O, offerNumber } from './offer-words.ts';
 import { MAX_CELL, MAX_COLUMNS, MAX_NAME, MAX_OFFERS, MIN_OFFERS, newOffer, offersBody, padOffers, trimOffers, type Comparison } from './offers.ts';
 import OffersPart from './OffersPart.vue';
 import { fillOffers, findTableFault, readTable, transpose, type Table } from './pasted-table.ts';
@@ -105,7 +104,7 @@ function addOffer(): void {
           <legend>{{ say(offerNumber(index + 1)) }}</legend>
           <TextField v-model="offer.name" :label="say(O.name)" :most="MAX_NAME" :wrong="wrong(`offers/${index}/name`) ?? wrong(`offers/${index}`)" :optional="index >= filled" @paste="paste($event, false)" />
           <TextField v-for="(column, at) in comparison.columns" :key="at" v-model="offer.cells[at]!" :label="column || say(columnNumber(at + 1))" :lines="2" :most="MAX_CELL" :wrong="wrong(`offers/${index}/cells/${at}`)" optional />
-          <AmountField v-model="offer.amount" :label="say(O.amount)" :hint="isShared(subject) ? say(O.amountShared) : ''" :wrong="wrong(`offers/${index}/amount`)" />
+          <AmountField v-model="offer.amount" :label="say(O.amount)" :hint="say(amountHint(subject))" :wrong="wrong(`offers/${index}/amount`)" />
           <AnnexField v-model="offer.annexes" :label="say(O.annexes)" :wrong="(field) => wrong(`offers/${index}/${field}`)" />
           <button v-if="comparison.offers.length > MIN_OFFERS || index < filled" type="button" class="small-button" @click="removeOffer(index)">{{ say(T.remove) }} {{ say(offerNumber(index + 1)) }}</button>
         </fieldset>

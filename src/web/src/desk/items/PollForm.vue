@@ -80,7 +80,7 @@ function add(subject: string, create = newQuestion): void {
         <p v-if="wrong[`items/${index}`]" class="complaint">✗ {{ wrong[`items/${index}`] }}</p>
         <button v-if="index > 0" type="button" class="small-button" @click="move(index, index - 1)">↑ {{ say(T.up) }}</button>
         <button v-if="index + 1 < fields.questions.length" type="button" class="small-button" @click="move(index, index + 1)">↓ {{ say(T.down) }}</button>
-        <button type="button" class="small-button" @click="remove(index)">{{ say(T.remove) }}</button>
+        <button type="button" class="small-button" @click="remove(index)">{{ say(T.removeQuestion) }}</button>
       </QuestionCard>
     </template>
     <p v-if="removed && removed.at >= fields.questions.length" class="panel" role="status">{{ say(T.removed) }}{{ removed.question.title }} <button type="button" class="small-button" @click="putBack">{{ say(T.undo) }}</button></p>

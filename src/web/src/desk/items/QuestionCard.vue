@@ -3,7 +3,6 @@
 import { computed, useId } from 'vue';
 import { choiceRuleSaid } from '../../base/choice.ts';
 import { say } from '../../base/lang.ts';
-import { isShared } from '../../base/money.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import TextField from '../../base/parts/TextField.vue';
 import AnnexField from '../annexes/AnnexField.vue';
@@ -12,7 +11,7 @@ import { gapsSaid } from '../next-vote/words.ts';
 import AmountField from './AmountField.vue';
 import managementRules from './models/management_rules.txt?raw';
 import rulesOfProcedure from './models/rules_of_procedure.txt?raw';
-import { O } from './offer-words.ts';
+import { amountHint, O } from './offer-words.ts';
 import OffersForm from './OffersForm.vue';
 import type { Question } from './questions.ts';
 import { COMMITTEE, majorityOf, SUBJECTS } from './subjects.ts';
@@ -93,14 +92,14 @@ const alternateChoices = computed(() => withOwn(upTo(alternates(question.value.s
       </div>
     </div>
     <OffersForm v-else-if="isChoice" v-model="question.comparison" :subject="question.subject" :wrong="wrong" />
-    <AmountField v-else-if="!subject?.document || question.amount !== null" v-model="question.amount" :label="say(O.amount)" :hint="isShared(question.subject) ? say(O.amountShared) : ''" :wrong="wrong('amount')" />
+    <AmountField v-else-if="!subject?.document || question.amount !== null" v-model="question.amount" :label="say(O.amount)" :hint="say(amountHint(question.subject))" :wrong="wrong('amount')" />
     <TextField v-model="question.text" :class="{ document: subject?.document }" :label="say(subject?.document ? T.fullDocument : T.full)" :hint="say(T.fullHint)" :lines="lines" :most="200000" :wrong="wrong('text')" optional />
     <p v-if="gaps.length > 0" class="panel warn">{{ say(gapsSaid(gaps)) }}</p>
     <p v-if="model">
       <button v-if="!question.text.trim()" type="button" class="small-button" @click="question.text = model">{{ say(T.useModel) }}</button>
       <small class="soft">{{ ' ' }}{{ say(T.modelNote) }}</small>
     </p>
-    <AnnexField v-if="!elects" v-model="question.annexes" :hint="say(T.itemAnnexesHint)" :wrong="wrong" />
+    <AnnexField v-if="!elects" v-model="question.annexes" :hint="say(isChoice ? O.commonAnnexes : T.itemAnnexesHint)" :wrong="wrong" />
     <slot />
   </fieldset>
 </template>

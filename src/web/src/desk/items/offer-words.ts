@@ -1,4 +1,5 @@
 import { said, type Said } from '../../audit/said.ts';
+import { isShared } from '../../base/money.ts';
 import { MAX_COLUMNS, MAX_OFFERS, MIN_OFFERS } from './offers.ts';
 
 export const O = {
@@ -35,10 +36,15 @@ export const O = {
   name: said('名称', 'Name'),
   amount: said('金额（元，可以不写）', 'Amount in yuan (may be empty)'),
   amountShared: said('写了总金额，选票上会显示每户预计分摊多少。', "With the total amount, the ballot shows each home's estimated share."),
+  amountCompany: said('指合同总价。每平方米的物业费不要写在这里。', 'The price of the whole contract. A fee per square metre does not go here.'),
   annexes: said('这个方案的附件', "This offer's annexes"),
+  commonAnnexes: said('各个方案共用的文件。某一家的报价、合同，请加在那个方案里。', 'Files for all the offers. A quote or contract goes with its own offer.'),
   preview: said('业主看到的对比', 'The comparison as owners see it'),
 } satisfies Record<string, Said>;
 
 export const columnNumber = (number: number): Said => said(`比较项目 ${number}`, `Point ${number}`);
 export const offerNumber = (number: number): Said => said(`方案 ${number}`, `Offer ${number}`);
 export const filledWith = (names: readonly string[]): Said => said(`已填入 ${names.length} 个方案：${names.join('、')}。`, `Filled in: ${names.join(', ')}.`);
+
+/** What the field for an amount says, by the subject of its question. */
+export const amountHint = (subject: string): Said => (isShared(subject) ? O.amountShared : subject === 'property_company' ? O.amountCompany : said('', ''));

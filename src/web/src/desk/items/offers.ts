@@ -53,3 +53,6 @@ export const offersBody = (offers: readonly Offer[]): Schema<'Offer'>[] =>
     ...(amount !== null && { amount }),
     annexes: trimAnnexes(annexes),
   }));
+
+/** Whether a choice has too few offers to be announced. */
+export const lacksOffers = ({ items }: Schema<'Poll'>): boolean => items.some((item) => item.type === 'choice' && item.offers.length < MIN_OFFERS);

@@ -42,6 +42,7 @@ export const T = {
   rules: said('按什么规则', 'By which rules'),
   rulesAll: said('看全部规则，或者改一条', 'See all rules, or change one'),
   rulesSee: said('看全部规则', 'See all rules'),
+  finish: said('去把事项填完整', 'Complete the questions'),
   next: said('没有问题，去看下一步', 'All is well: on to the next step'),
 
   editHeading: said('修改表决事项', 'Change the questions'),
@@ -76,6 +77,7 @@ export const T = {
   alternates: said('候补委员最多几位', 'How many alternates at most'),
   up: said('上移', 'Up'),
   down: said('下移', 'Down'),
+  removeQuestion: said('删掉这一项', 'Remove this question'),
   remove: said('删掉', 'Remove'),
   removed: said('删掉了：', 'Removed: '),
   undo: said('撤销', 'Undo'),

@@ -13,6 +13,8 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import { serviceNow } from '../../base/service.ts';
 import StruckNote from '../../public/parts/StruckNote.vue';
 import { api, read } from '../client.ts';
+import { O } from '../items/offer-words.ts';
+import { lacksOffers } from '../items/offers.ts';
 import { linkTo } from '../link.ts';
 import RoundLink from '../result/RoundLink.vue';
 import { listTasks } from '../today/tasks.ts';
@@ -55,6 +57,11 @@ const earlier = computed(() => {
   return here >= announced ? [] : EARLIER.filter((own) => stops.includes(own) && stops.indexOf(own) < here);
 });
 const cancellable = computed(() => ['draft', 'roll_published', 'nominating', 'candidates_published', 'announced', 'open', 'closed'].includes(state.value));
+/** Said early: missing offers block no step before the announcement. */
+const needsOffers = computed(() => {
+  const { poll: own, road } = asked.value ?? {};
+  return own !== undefined && road?.next?.blockers.every(({ code }) => code !== 'too_few_offers') === true && lacksOffers(own);
+});
 
 function remedy(code: string): string | undefined {
   const own = REMEDIES[code];
@@ -102,13 +109,18 @@ async function done(): Promise<void> {
             <button v-if="leads && state === 'cancelled'" type="button" class="button main" :disabled="sending" @click="beginAgain">{{ say(T.beginAgain) }}</button>
           </template>
         </NextCard>
-        <section v-if="progress.road.next?.blockers.length" class="card">
+        <section v-if="progress.road.next?.blockers.length || needsOffers" class="card">
           <header><h2>{{ say(T.missing) }}</h2></header>
           <ul class="list">
-            <li v-for="(blocker, index) in progress.road.next.blockers" :key="index">
+            <li v-for="(blocker, index) in progress.road.next?.blockers" :key="index">
               <span class="tile" :class="{ warn: !blocker.until }"><AppIcon :icon="blocker.until ? Clock : CircleAlert" /></span>
-              <div class="grow">{{ say(withShortDays(blocker.words)) }}<p v-if="blocker.can_be_set_aside && !blocker.until">{{ say(T.asideFirst) }}</p></div>
+              <div class="grow">{{ say(blocker.code === 'too_early' && progress.road.next?.action === 'open' ? T.notOpenYet : withShortDays(blocker.words)) }}<p v-if="blocker.can_be_set_aside && !blocker.until">{{ say(T.asideFirst) }}</p></div>
               <RouterLink v-if="remedy(blocker.code)" :to="remedy(blocker.code)!" class="small-button">{{ say(T.handle) }}</RouterLink>
+            </li>
+            <li v-if="needsOffers">
+              <span class="tile warn"><AppIcon :icon="CircleAlert" /></span>
+              <div class="grow">{{ say(O.tooFew) }}</div>
+              <RouterLink v-if="mayOpen('items/edit', roles)" :to="linkTo('items/edit', community, poll)" class="small-button">{{ say(T.handle) }}</RouterLink>
             </li>
           </ul>
         </section>

@@ -81,6 +81,7 @@ export const PERIODS: Readonly<Record<string, Said>> = {
 export const T = {
   next: said('下一步', 'Next step'),
   now: said('现在', 'Now'),
+  notOpenYet: said('还没有到投票开始的时间。', 'It is not yet time for the voting to begin.'),
   missing: said('还差这些', 'Still missing'),
   handle: said('去处理', 'Go there'),
   beside: said('还有这些要做', 'There is also this to do'),
@@ -178,7 +179,7 @@ export const NEXT = {
   handle: said('去办理', 'See to it'),
   toNotices: said('去写公告、张贴', 'To the notices'),
   postNotice: said('先把公告贴出去', 'First hang the notice'),
-  periodWaits: said('每个位置都贴好、拍了照，业主才看得到，天数也从那时算起。', 'Owners see it, and its days count, once it hangs in each place with a photo.'),
+  periodWaits: said('每个位置都贴好、拍了照，公告的天数才开始算。', 'Its days count once it hangs in each place with a photo.'),
   endMoves: said(
     '最好在起草的当天贴好、拍照。贴晚了，公示期跟着顺延，过了公告上写的日期也要接着收异议。',
     'Best hang and photograph it on the day of the draft. Otherwise the period ends later than the notice says, and objections are taken until then.',

@@ -10,7 +10,7 @@ import { dayAt, nameDay, weekdayOf } from '../road/dates.ts';
 import NextFrame from '../road/NextFrame.vue';
 import { session } from '../session.ts';
 import SystemAlert from '../system/SystemAlert.vue';
-import { usePlace, work } from '../work.ts';
+import { isInGroup, usePlace, work } from '../work.ts';
 import EstateToday from './EstateToday.vue';
 import PollToday from './PollToday.vue';
 import TaskLines from './TaskLines.vue';
@@ -37,7 +37,10 @@ const elsewhere = computed(() =>
 
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
-  <PageActions><span class="soft">{{ say(date) }}</span></PageActions>
+  <PageActions>
+    <span class="soft">{{ say(date) }}</span>
+    <RouterLink v-if="estate && isInGroup(estate) && ['published', 'final'].includes(poll?.state ?? '')" class="small-button" :to="linkTo('polls/new', estate.community)">{{ say(T.nextVote) }}</RouterLink>
+  </PageActions>
   <SystemAlert v-if="session.me?.operator" />
   <PollToday v-if="estate && poll" :key="`${poll.poll} ${poll.state}`" :estate="estate" :poll="poll" />
   <EstateToday v-else-if="estate" :estate="estate" />
