@@ -230,6 +230,9 @@ impl Demo {
         let poll = self.json(&format!("api/v1/public/polls/{}", self.poll()));
         let photos = items(&poll["items"][0]["candidates"]).iter().filter_map(|candidate| candidate["photo"].as_str());
         assert_eq!(photos.collect::<BTreeSet<_>>().len(), 9, "{poll}");
+        let listed = self.json("api/v1/public/polls");
+        let second = self.json(&format!("api/v1/public/polls/{}", listed["items"][0]["id"].as_str().unwrap()));
+        assert_eq!((&second["state"], items(&second["items"][0]["offers"]).len()), (&json!("announced"), 3), "{second}");
         let turnout = &self.public("turnout")["turnout"];
         assert_eq!((&turnout["entitled"]["people"], &turnout["took_part"]["people"]), (&json!(721), &json!(527)));
         let area = |of: &str| turnout[of]["area"].as_u64().unwrap();
@@ -451,7 +454,7 @@ fn the_tour_reaches_the_result_whatever_the_visitor_did_and_begins_again() {
 
     demo.reaches("restart", "voting");
     let polls = demo.json("api/v1/public/polls");
-    assert!(items(&polls["items"]).len() == 1 && demo.tour("poll") != first, "{polls}");
+    assert!(items(&polls["items"]).len() == 2 && items(&polls["items"]).iter().all(|poll| poll["id"] != first), "{polls}");
     assert_eq!(demo.took_part(), 527);
     let slip = demo.post("api/demo/slips", &Value::Null).1;
     assert!(slip["link"].as_str().unwrap().starts_with(&format!("/v/{}#", demo.tour("poll"))), "{slip}");

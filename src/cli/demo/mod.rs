@@ -3,6 +3,7 @@
 //! demo cannot show. Only the clock jumps from period to period, and all keys and credentials are made in this one process, which
 //! every answer says.
 
+mod companies;
 mod count;
 mod days;
 mod deliveries;

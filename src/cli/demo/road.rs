@@ -7,7 +7,7 @@ use super::days::{DAY, Days, RULES};
 use super::people::{OFFICES, Person, escaped, list, text};
 use super::roll::FILE;
 use super::stage::{Stage, day, rfc3339};
-use super::{objections, outbox};
+use super::{companies, objections, outbox};
 use crate::cli::Unusable;
 use crate::election::rules::RuleSet;
 
@@ -72,7 +72,7 @@ fn package() -> Value {
             { "type": "committee", "title": "选举业主委员会委员", "scope": "whole", "seats": 5, "alternates": 2,
               "text": "业主委员会由五名委员组成，任期五年；设候补委员至多两名。" },
             matter("rules_of_procedure", "是否通过《湖光示范小区业主大会议事规则》", RULES_OF_PROCEDURE),
-            matter("property_company", "是否选聘绿园物业服务有限公司", "合同期三年，物业费每月每平方米1.80元，公共收益归全体业主。"),
+            matter("management_rules", "是否通过《湖光示范小区管理规约》", "楼道不堆杂物，电动车不上楼，遛狗要牵绳，装修只在工作日的白天。"),
             matter("common_parts", "是否把中央绿地改为停车位", "占用绿地约600平方米，新增停车位24个。"),
         ],
     })
@@ -195,6 +195,8 @@ pub(super) fn announced(stage: &mut Stage<'_>, days: &Days) -> Result<(), Unusab
         &format!("owners nominate themselves by a code; two members review: {stand} accepted, {rejected} rejected"),
     )?;
 
+    let second_poll = companies::begin(stage, &version)?;
+
     stage.until(days.candidates)?;
     candidates(stage)?;
     notice(stage, "candidates", &[])?;
@@ -207,5 +209,6 @@ pub(super) fn announced(stage: &mut Stage<'_>, days: &Days) -> Result<(), Unusab
     stage.tell(
         &format!("会议公告张贴在每栋楼：{opens} 至 {closes} 投票"),
         &format!("the notice of the meeting hangs at every building: voting from {opens} to {closes}"),
-    )
+    )?;
+    companies::announce(stage, &second_poll, days)
 }

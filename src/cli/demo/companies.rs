@@ -1,0 +1,65 @@
+//! The estate's second vote: one of three property companies. It is announced, and whoever likes can hold it from there.
+
+use serde_json::{Value, json};
+
+use super::days::{DAY, Days};
+use super::people::text;
+use super::road::notice;
+use super::stage::{Stage, day, rfc3339};
+use crate::cli::Unusable;
+
+/// Days from the end of the first voting to the beginning of this one.
+const PAUSE: i64 = 10;
+/// Owners vote for so many.
+const VOTING: i64 = 14;
+
+/// What is asked.
+fn agenda() -> Value {
+    let offer = |name: &str, cells: [&str; 4]| json!({ "name": name, "cells": cells });
+    json!({
+        "title": "湖光示范小区选聘物业服务企业",
+        "items": [{
+            "type": "choice", "subject": "property_company", "title": "选聘哪一家物业服务企业",
+            "text": "现在的物业服务合同即将到期。三家企业参加了公开招标。",
+            "columns": ["物业费", "服务内容", "公共收益", "合同期限"],
+            "offers": [
+                offer("绿园物业", ["每月每平方米1.80元", "门岗24小时，楼道每天清扫一次", "七成归业主", "三年"]),
+                offer("安和物业", ["每月每平方米1.50元", "门岗6点到22点，楼道每周清扫三次", "五成归业主", "三年"]),
+                offer("嘉宁物业", ["每月每平方米2.20元", "门岗24小时，夜间巡逻，报修半小时上门", "全部归业主", "两年"]),
+            ],
+        }],
+    })
+}
+
+/// Lets the people work on another poll for a while.
+fn in_poll(stage: &mut Stage<'_>, poll: &str, work: impl FnOnce(&Stage<'_>) -> Result<(), Unusable>) -> Result<(), Unusable> {
+    let first = std::mem::replace(&mut stage.poll, poll.to_owned());
+    let done = work(stage);
+    stage.poll = first;
+    done
+}
+
+/// Begins the vote from the first one and publishes this version of the roll for it. Returns its id.
+pub(super) fn begin(stage: &mut Stage<'_>, roll_version: &str) -> Result<String, Unusable> {
+    let poll = text(&stage.chair()?.post(&stage.path("next"), &agenda())?, "id");
+    in_poll(stage, &poll, |stage| {
+        stage.step("publish-roll", &json!({ "roll_version": roll_version }))?;
+        notice(stage, "roll", &[])
+    })?;
+    Ok(poll)
+}
+
+/// Announces the vote for after the first one.
+pub(super) fn announce(stage: &mut Stage<'_>, poll: &str, days: &Days) -> Result<(), Unusable> {
+    let opens = days.closing.saturating_add(PAUSE * DAY);
+    let closes = opens.saturating_add(VOTING * DAY);
+    in_poll(stage, poll, |stage| {
+        stage.step("announce", &json!({ "opens": rfc3339(opens), "closes": rfc3339(closes) }))?;
+        notice(stage, "meeting", &[])
+    })?;
+    let opens = day(opens);
+    stage.tell(
+        &format!("第二次表决也已公告：{opens} 起，从三家物业公司里选一家"),
+        &format!("a second vote is announced too: one of three property companies, from {opens} on"),
+    )
+}
