@@ -548,8 +548,12 @@ fn a_thousand_guesses_of_a_secret_are_stopped_after_a_few() {
     let election = Election::nominating(&server);
     let nominee = election.nominates("101", &form());
     let guess = |guess: u32| Nominee { secret: format!("guess{guess}"), ..nominee.clone() };
+    let begun = std::time::Instant::now();
     let statuses: Vec<u16> = (0..1000).map(|number| guess(number).asks(&server, "GET", "").send().status).collect();
-    assert!(statuses.iter().filter(|status| **status == 404).count() < 70, "the others were not looked at");
+    // One more attempt is allowed each second, however long a busy machine takes.
+    let allowed = 62 + usize::try_from(begun.elapsed().as_secs()).unwrap();
+    let looked_at = statuses.iter().filter(|status| **status == 404).count();
+    assert!(looked_at <= allowed && looked_at < 500, "the others were not looked at: {looked_at}");
     assert!(statuses.iter().all(|status| [404, 429].contains(status)));
 }
 
