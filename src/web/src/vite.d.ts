@@ -16,8 +16,3 @@ declare module '*.svg?inline' {
   const address: string;
   export default address;
 }
-/** A file as its text. */
-declare module '*.txt?raw' {
-  const text: string;
-  export default text;
-}
