@@ -36,7 +36,7 @@ it('the operator is led to what is bad, mends it, sends a test message, and chan
   const time = new Date(await program.now()).toISOString().replace(/[-:]|\.\d+/g, '');
   writeFileSync(join(backups, `yepiao-auto-${time}.db`), 'a backup');
   await page.getByRole('button', { name: '重新检查' }).click();
-  await backup.getByText(/最近一份是 \d+月\d+日/).waitFor();
+  await backup.getByText(/最近一份是北京时间 \d+年\d+月\d+日/).waitFor();
 
   await page.getByRole('button', { name: /账号：/ }).click();
   await page.getByRole('link', { name: '我的账号' }).click();
