@@ -14,11 +14,12 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// What the pages are built from, in `src/web`.
-const SOURCES: [&str; 20] = [
+const SOURCES: [&str; 22] = [
     "assembly",
     "credentials.html",
     "desk.html",
     "doors.html",
+    "estate.html",
     "package-lock.json",
     "package.json",
     "public.html",
@@ -31,6 +32,7 @@ const SOURCES: [&str; 20] = [
     "vite.config.ts",
     "vite.desk.config.ts",
     "vite.doors.config.ts",
+    "vite.estate.config.ts",
     "vite.help.config.ts",
     "vite.vote.config.ts",
     "vite.trustee.config.ts",
@@ -39,11 +41,12 @@ const SOURCES: [&str; 20] = [
 /// The manual, which becomes pages too. It is read where it lies.
 const MANUAL: &str = "docs/manual";
 /// What `npm run build` makes of them.
-const BUILT: [&str; 13] = [
+const BUILT: [&str; 14] = [
     "assets",
     "desk.html",
     "doors-worker.js",
     "doors.html",
+    "estate.html",
     "help.html",
     "public.html",
     "start.html",

@@ -262,8 +262,8 @@ paths:
       - polls
       summary: Upload the file of an annex.
       description: |-
-        Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. A PDF is stored unchanged, a picture as a JPEG without metadata. Any poll of
-        the community can then name the file by `sha256` and `bytes`. A file that no poll names is deleted after 7 days.
+        Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. A PDF is stored unchanged, a picture as a JPEG without metadata. Any poll,
+        list or board entry of the community can then name the file by `sha256` and `bytes`. A file that nothing names is deleted after 7 days.
       operationId: polls_upload_annex
       parameters:
       - name: community
@@ -489,6 +489,355 @@ paths:
               schema:
                 type: string
                 format: binary
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/board:
+    get:
+      tags:
+      - notices
+      summary: List what hangs on the board, with the frozen notices of the estate's polls.
+      operationId: notices_list_board
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: kind
+        in: query
+        description: Only entries of this kind. The notices of polls count as `notice`.
+        required: false
+        schema:
+          type: string
+      - name: cursor
+        in: query
+        description: The `next` value from the previous page. Omit it for the first page.
+        required: false
+        schema:
+          type: string
+          maxLength: 4000
+      - name: limit
+        in: query
+        description: 'Maximum number of items on the page: 1 to 200, by default 50.'
+        required: false
+        schema:
+          type: integer
+          format: int64
+          maximum: 200
+          minimum: 1
+      responses:
+        '200':
+          description: A page, newest first
+          content:
+            application/json:
+              schema:
+                type: object
+                description: A page of a list.
+                required:
+                - items
+                properties:
+                  items:
+                    type: array
+                    items:
+                      type: object
+                      description: An entry of the board, or a frozen notice of one of the estate's polls.
+                      required:
+                      - kind
+                      - state
+                      - title
+                      - digest
+                      - posted_at
+                      - corrected
+                      properties:
+                        corrected:
+                          type: boolean
+                          description: Whether a later one replaces it.
+                        digest:
+                          type: string
+                        id:
+                          type: string
+                          description: The entry's id. Missing for a poll's notice.
+                        kind:
+                          type: string
+                          enum:
+                          - notice
+                          - rules
+                          - decision
+                          - contract
+                          - fund
+                          - committee
+                          - expenses
+                          - accounts
+                        poll:
+                          type: string
+                          description: The poll of a notice, once it has a public page.
+                        posted_at:
+                          type: string
+                          format: date-time
+                        state:
+                          type: string
+                          enum:
+                          - posted
+                          - files_taken_down
+                          - taken_down
+                        title:
+                          type: string
+                          description: Empty if the entry was taken down.
+                    description: The items, in a fixed order.
+                  next:
+                    type: string
+                    description: '`cursor` for the next page; missing on the last page.'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+    post:
+      tags:
+      - notices
+      summary: Post an entry on the board.
+      description: It is public at once and never changed. To change it, post another that `corrects` it.
+      operationId: notices_post_entry
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewBoardEntry'
+        required: true
+      responses:
+        '201':
+          description: Posted
+          headers:
+            Location:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/BoardEntry'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/board/defaults:
+    get:
+      tags:
+      - notices
+      summary: Get the last accounts, and the works that can be settled.
+      operationId: notices_show_board_defaults
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: What a new entry can begin from
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/BoardDefaults'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/board/poster:
+    get:
+      tags:
+      - notices
+      summary: Get the poster for the stairs, with the QR code of the estate's page.
+      operationId: notices_print_stair_poster
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: HTML, one A4 page
+          content:
+            text/html:
+              schema:
+                type: string
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/board/{entry}:
+    get:
+      tags:
+      - notices
+      summary: Get an entry of the board.
+      operationId: notices_show_entry
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: entry
+        in: path
+        description: The entry's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The entry
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/BoardEntry'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/board/{entry}/print:
+    get:
+      tags:
+      - notices
+      summary: Get an entry as A4 pages to print.
+      operationId: notices_print_entry
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: entry
+        in: path
+        description: The entry's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: HTML
+          content:
+            text/html:
+              schema:
+                type: string
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/board/{entry}/take-down:
+    post:
+      tags:
+      - notices
+      summary: Take down an entry, or its files, because of personal data.
+      description: |-
+        This cannot be undone. The board goes on showing the entry's number, kind and day, and that it was taken down. A file that
+        nothing else names is deleted within 7 days.
+      operationId: notices_take_entry_down
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: entry
+        in: path
+        description: The entry's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/BoardTakeDown'
+        required: true
+      responses:
+        '200':
+          description: What is left of the entry
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/BoardEntry'
         default:
           description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
           headers:
@@ -875,6 +1224,191 @@ paths:
             application/problem+json:
               schema:
                 $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/company-staff:
+    get:
+      tags:
+      - staff
+      summary: List the property company's accounts.
+      description: Canvassers may not use this endpoint.
+      operationId: staff_list_company_staff
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: cursor
+        in: query
+        description: The `next` value from the previous page. Omit it for the first page.
+        required: false
+        schema:
+          type: string
+          maxLength: 4000
+      - name: limit
+        in: query
+        description: 'Maximum number of items on the page: 1 to 200, by default 50.'
+        required: false
+        schema:
+          type: integer
+          format: int64
+          maximum: 200
+          minimum: 1
+      responses:
+        '200':
+          description: A page, ordered by account
+          content:
+            application/json:
+              schema:
+                type: object
+                description: A page of a list.
+                required:
+                - items
+                properties:
+                  items:
+                    type: array
+                    items:
+                      type: object
+                      description: An account that answers for the property company.
+                      required:
+                      - account
+                      - login
+                      - name
+                      properties:
+                        account:
+                          type: string
+                          description: The account's id.
+                        login:
+                          type: string
+                        name:
+                          type: string
+                    description: The items, in a fixed order.
+                  next:
+                    type: string
+                    description: '`cursor` for the next page; missing on the last page.'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/company-staff/{account}:
+    delete:
+      tags:
+      - staff
+      summary: Remove an account from the property company.
+      description: This takes effect immediately. Only the chair and operators may do this.
+      operationId: staff_remove_company_staff
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: account
+        in: path
+        description: The account's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '204':
+          description: Removed
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/duties/{duty}/{subject}/tick:
+    put:
+      tags:
+      - meetings
+      summary: Tick a duty as done.
+      description: Only for an open duty with `takes_tick`. The committee and the supervisor each tick their own list.
+      operationId: meetings_tick_duty
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: duty
+        in: path
+        description: The duty's `duty`, as `/api/v1/work` lists it.
+        required: true
+        schema:
+          type: string
+      - name: subject
+        in: path
+        description: The duty's `subject`.
+        required: true
+        schema:
+          type: string
+      responses:
+        '204':
+          description: Ticked
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+    delete:
+      tags:
+      - meetings
+      summary: Take the tick of a duty back.
+      operationId: meetings_untick_duty
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: duty
+        in: path
+        description: The duty's `duty`, as `/api/v1/work` lists it.
+        required: true
+        schema:
+          type: string
+      - name: subject
+        in: path
+        description: The duty's `subject`.
+        required: true
+        schema:
+          type: string
+      responses:
+        '204':
+          description: Open again
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
   /api/v1/communities/{community}/invitations:
     get:
       tags:
@@ -953,6 +1487,7 @@ paths:
                           - teller
                           - canvasser
                           - auditor
+                          - property_company
                           - operator
                         state:
                           type: string
@@ -1044,6 +1579,2164 @@ paths:
       responses:
         '204':
           description: Withdrawn
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/issues:
+    get:
+      tags:
+      - issues
+      summary: List issues and objections to named lists.
+      description: For the chair, members and supervisors. The property company gets those that are assigned to it.
+      operationId: issues_list_issues
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: query
+        description: A named list's id, for only the objections to it.
+        required: false
+        schema:
+          type: string
+      - name: closed
+        in: query
+        description: '`true` lists only closed issues, `false` only the others.'
+        required: false
+        schema:
+          type: boolean
+      - name: cursor
+        in: query
+        description: The `next` value from the previous page. Omit it for the first page.
+        required: false
+        schema:
+          type: string
+          maxLength: 4000
+      - name: limit
+        in: query
+        description: 'Maximum number of items on the page: 1 to 200, by default 50.'
+        required: false
+        schema:
+          type: integer
+          format: int64
+          maximum: 200
+          minimum: 1
+      responses:
+        '200':
+          description: A page, newest first
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/HandledIssues'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/issues/{issue}:
+    get:
+      tags:
+      - issues
+      summary: Get an issue, without what is sealed.
+      operationId: issues_show_issue
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: issue
+        in: path
+        description: The issue's number.
+        required: true
+        schema:
+          type: integer
+          format: int64
+          minimum: 1
+      responses:
+        '200':
+          description: The issue
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/HandledIssue'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/issues/{issue}/assignment:
+    put:
+      tags:
+      - issues
+      summary: Take up an issue, or change its summary, party or day.
+      description: Only the chair, members and supervisors may do this.
+      operationId: issues_assign_issue
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: issue
+        in: path
+        description: The issue's number.
+        required: true
+        schema:
+          type: integer
+          format: int64
+          minimum: 1
+      - name: If-Match
+        in: header
+        description: The issue's version, in quotation marks
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/IssueAssignment'
+        required: true
+      responses:
+        '200':
+          description: Assigned
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/HandledIssue'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/issues/{issue}/links:
+    post:
+      tags:
+      - issues
+      summary: Link an issue to a meeting, named list or poll that it led to.
+      description: Only the chair, members and supervisors may do this.
+      operationId: issues_link_issue
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: issue
+        in: path
+        description: The issue's number.
+        required: true
+        schema:
+          type: integer
+          format: int64
+          minimum: 1
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewIssueLink'
+        required: true
+      responses:
+        '200':
+          description: Linked
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/HandledIssue'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/issues/{issue}/look:
+    post:
+      tags:
+      - issues
+      summary: Get an issue's text and raiser.
+      description: The access is recorded in the audit log. The property company may do this until the issue is closed.
+      operationId: issues_look_at_issue
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: issue
+        in: path
+        description: The issue's number.
+        required: true
+        schema:
+          type: integer
+          format: int64
+          minimum: 1
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      responses:
+        '200':
+          description: What is sealed
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/IssueDetails'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/issues/{issue}/photos/{picture}:
+    get:
+      tags:
+      - issues
+      summary: Download an issue's photo.
+      description: The access is recorded in the audit log.
+      operationId: issues_download_issue_photo
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: issue
+        in: path
+        description: The issue's number.
+        required: true
+        schema:
+          type: integer
+          format: int64
+          minimum: 1
+      - name: picture
+        in: path
+        description: The photo's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The photo
+          headers:
+            Content-Disposition:
+              schema:
+                type: string
+          content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/issues/{issue}/replies:
+    post:
+      tags:
+      - issues
+      summary: Publish an issue's progress or answer.
+      description: A reply by the staff that does not close a closed issue opens it again.
+      operationId: issues_reply_to_issue
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: issue
+        in: path
+        description: The issue's number.
+        required: true
+        schema:
+          type: integer
+          format: int64
+          minimum: 1
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewIssueReply'
+        required: true
+      responses:
+        '200':
+          description: Published
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/HandledIssue'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/issues/{issue}/replies/{reply}:
+    delete:
+      tags:
+      - issues
+      summary: Take down a reply's text.
+      description: That there was a reply stays public. Only the chair, members and supervisors may do this.
+      operationId: issues_take_down_issue_reply
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: issue
+        in: path
+        description: The issue's number.
+        required: true
+        schema:
+          type: integer
+          format: int64
+          minimum: 1
+      - name: reply
+        in: path
+        description: The reply's place among the issue's replies, from 1.
+        required: true
+        schema:
+          type: integer
+          format: int64
+          minimum: 1
+      responses:
+        '204':
+          description: Taken down
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/lists:
+    get:
+      tags:
+      - lists
+      summary: List the named lists of a community.
+      operationId: lists_list_lists
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The lists
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/NamedLists'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+    post:
+      tags:
+      - lists
+      summary: Create the draft of a named list.
+      description: It needs no poll. A community can have 30 lists that are drafts or running.
+      operationId: lists_create_list
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewNamedList'
+        required: true
+      responses:
+        '201':
+          description: The draft
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/NamedList'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/lists/{list}:
+    get:
+      tags:
+      - lists
+      summary: Get a named list.
+      operationId: lists_show_list
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The list
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/NamedList'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+    put:
+      tags:
+      - lists
+      summary: Change the draft of a named list.
+      operationId: lists_update_list
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      - name: If-Match
+        in: header
+        description: The version read last, in quotation marks
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewNamedList'
+        required: true
+      responses:
+        '200':
+          description: Changed
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/NamedList'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+    delete:
+      tags:
+      - lists
+      summary: Delete the draft of a named list.
+      operationId: lists_delete_list
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '204':
+          description: Deleted
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/lists/{list}/cancel:
+    post:
+      tags:
+      - lists
+      summary: Cancel a published list.
+      description: It stays public with the reason, and gets no totals.
+      operationId: lists_cancel_list
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ListCancellation'
+        required: true
+      responses:
+        '200':
+          description: Cancelled
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/NamedList'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/lists/{list}/close:
+    post:
+      tags:
+      - lists
+      summary: Close a named list and publish its totals.
+      description: |-
+        The lines are checked against the newest roll, and totals and table are frozen. Before `closes_at`, only a survey of opinions
+        can be closed, or a list that everybody has answered.
+      operationId: lists_close_list
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      responses:
+        '200':
+          description: Closed
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/NamedList'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/lists/{list}/comments:
+    get:
+      tags:
+      - lists
+      summary: Read all comments on a draft.
+      description: It is recorded in the audit log.
+      operationId: lists_list_comments
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The comments
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ListComments'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/lists/{list}/comments/{comment}/answer:
+    post:
+      tags:
+      - lists
+      summary: Answer a comment, and publish both.
+      description: This is possible after the list is closed too. A second answer replaces the first.
+      operationId: lists_answer_comment
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      - name: comment
+        in: path
+        description: The comment's number.
+        required: true
+        schema:
+          type: integer
+          format: int64
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewListCommentAnswer'
+        required: true
+      responses:
+        '200':
+          description: Answered
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ListComment'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/lists/{list}/households:
+    get:
+      tags:
+      - lists
+      summary: List the voters of a named list.
+      description: All come at once, so that a phone can keep them for doors without a signal. Canvassers get only their own buildings.
+      operationId: lists_list_households
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The voters
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ListHouseholds'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/lists/{list}/lines:
+    get:
+      tags:
+      - lists
+      summary: Read the lines of a list, with names and signatures.
+      description: It is recorded in the audit log.
+      operationId: lists_list_lines
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The lines
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ListLines'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+    post:
+      tags:
+      - lists
+      summary: Enter a line for an owner.
+      description: |-
+        Sending the same `id` again has no effect. What was signed before `closes_at` is taken until the list is closed, and never
+        replaces a line that was signed later. Canvassers may do this only in their own buildings.
+      operationId: lists_enter_line
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewListLine'
+        required: true
+      responses:
+        '200':
+          description: The line is stored
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/EnteredListLine'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/lists/{list}/progress:
+    get:
+      tags:
+      - lists
+      summary: Get the totals of a list as they stand.
+      description: They have no verdict. Only those who may read the names see them before the list is closed.
+      operationId: lists_show_progress
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The totals
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ListTotals'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/lists/{list}/publish:
+    post:
+      tags:
+      - lists
+      summary: Publish a named list.
+      description: Its content can no longer be changed. It opens at once; a signed vote opens by itself when the rules' notice period is over.
+      operationId: lists_publish_list
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      responses:
+        '200':
+          description: Published
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/NamedList'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/lists/{list}/scans:
+    get:
+      tags:
+      - lists
+      summary: List the scans of a list.
+      operationId: lists_list_scans
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The scans
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ListScans'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+    post:
+      tags:
+      - lists
+      summary: Upload the scan of a signed sheet or of a mandate.
+      description: Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. Lines then name it by its id. A list can have 500.
+      operationId: lists_upload_scan
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        description: The PDF or picture
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+        required: true
+      responses:
+        '201':
+          description: Stored
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ListScan'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/lists/{list}/scans/{scan}:
+    get:
+      tags:
+      - lists
+      summary: Download a scan.
+      description: It is recorded in the audit log.
+      operationId: lists_download_scan
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      - name: scan
+        in: path
+        description: The scan's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The file
+          content:
+            image/jpeg:
+              schema:
+                type: string
+                format: binary
+            application/pdf:
+              schema:
+                type: string
+                format: binary
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/lists/{list}/shares:
+    get:
+      tags:
+      - lists
+      summary: Get the flats of a signed vote with their weights.
+      description: It is recorded in the audit log.
+      operationId: lists_show_list_shares
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The flats
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ListSharePlan'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+    post:
+      tags:
+      - lists
+      summary: Split the cost of a signed vote by weights.
+      description: This replaces earlier shares. Each is rounded down to the fen, and the fen left over go to the largest remainders.
+      operationId: lists_save_list_shares
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewListShares'
+        required: true
+      responses:
+        '200':
+          description: What is published
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PublicListShares'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/lists/{list}/sheets/{sheet}:
+    get:
+      tags:
+      - lists
+      summary: Get a sheet of a published list as a printable page.
+      description: |-
+        The `notice` of a closed list has its totals. The `form` exists until the list is closed, the `table` from then on. The table
+        has names, so the audit log records each access.
+      operationId: lists_print_list_sheet
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      - name: sheet
+        in: path
+        description: The sheet's name.
+        required: true
+        schema:
+          type: string
+          description: The notice with its QR code, the form for one home, or the table to hand in.
+          enum:
+          - notice
+          - form
+          - table
+      responses:
+        '200':
+          description: HTML
+          content:
+            text/html:
+              schema:
+                type: string
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/lists/{list}/table:
+    get:
+      tags:
+      - lists
+      summary: Read the table of a closed list.
+      description: It is recorded in the audit log.
+      operationId: lists_show_table
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The table
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ListTable'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/lists/{list}/table.csv:
+    get:
+      tags:
+      - lists
+      summary: Download the table of a closed list.
+      description: The SHA-256 of this file is the list's published `digest`. The download is recorded in the audit log.
+      operationId: lists_download_table
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The file
+          content:
+            text/csv:
+              schema:
+                type: string
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/lists/{list}/table.xlsx:
+    get:
+      tags:
+      - lists
+      summary: Download the table of a closed list as `.xlsx`.
+      description: It is recorded in the audit log.
+      operationId: lists_export_list_table
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: A spreadsheet
+          content:
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
+              schema:
+                type: string
+                format: binary
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/meetings:
+    get:
+      tags:
+      - meetings
+      summary: List the committee's meetings.
+      operationId: meetings_list_meetings
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: cursor
+        in: query
+        description: The `next` value from the previous page. Omit it for the first page.
+        required: false
+        schema:
+          type: string
+          maxLength: 4000
+      - name: limit
+        in: query
+        description: 'Maximum number of items on the page: 1 to 200, by default 50.'
+        required: false
+        schema:
+          type: integer
+          format: int64
+          maximum: 200
+          minimum: 1
+      responses:
+        '200':
+          description: A page, the latest day first
+          content:
+            application/json:
+              schema:
+                type: object
+                description: A page of a list.
+                required:
+                - items
+                properties:
+                  items:
+                    type: array
+                    items:
+                      type: object
+                      description: A meeting of the owners' committee, as lists have it.
+                      required:
+                      - id
+                      - title
+                      - state
+                      - day
+                      - time
+                      - place
+                      - agenda
+                      properties:
+                        agenda:
+                          type: array
+                          items:
+                            type: string
+                        day:
+                          type: string
+                          format: date
+                        id:
+                          type: string
+                        place:
+                          type: string
+                        state:
+                          type: string
+                          description: '`called`: the agenda is posted; `held`: the minutes are entered; `posted`: the resolutions are posted.'
+                          enum:
+                          - draft
+                          - called
+                          - held
+                          - posted
+                          - cancelled
+                        time:
+                          type: string
+                          description: In the estate's time zone.
+                          example: 19:00
+                        title:
+                          type: string
+                    description: The items, in a fixed order.
+                  next:
+                    type: string
+                    description: '`cursor` for the next page; missing on the last page.'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+    post:
+      tags:
+      - meetings
+      summary: Draft a meeting of the committee.
+      description: The estate needs a committee whose term has not ended. A day in the past is for a meeting that was held already.
+      operationId: meetings_create_meeting
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/MeetingPlan'
+        required: true
+      responses:
+        '201':
+          description: Drafted
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/CommitteeMeeting'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/meetings/attendance:
+    get:
+      tags:
+      - meetings
+      summary: Count how often each member has stayed away in the last twelve months.
+      operationId: meetings_show_meeting_attendance
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: By member
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/MeetingAttendance'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/meetings/{meeting}:
+    get:
+      tags:
+      - meetings
+      summary: Get a meeting of the committee.
+      operationId: meetings_show_meeting
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: meeting
+        in: path
+        description: The meeting's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The meeting
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/CommitteeMeeting'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+    put:
+      tags:
+      - meetings
+      summary: Change the draft of a meeting.
+      operationId: meetings_update_meeting
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: meeting
+        in: path
+        description: The meeting's id.
+        required: true
+        schema:
+          type: string
+      - name: If-Match
+        in: header
+        description: The ETag read last
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/MeetingPlan'
+        required: true
+      responses:
+        '200':
+          description: Changed
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/CommitteeMeeting'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+    delete:
+      tags:
+      - meetings
+      summary: Delete a meeting of which nothing was posted or signed.
+      operationId: meetings_discard_meeting
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: meeting
+        in: path
+        description: The meeting's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '204':
+          description: Deleted
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/meetings/{meeting}/agenda:
+    post:
+      tags:
+      - meetings
+      summary: Post the agenda of a meeting on the estate's board.
+      description: Its day, place and agenda cannot be changed afterwards.
+      operationId: meetings_post_meeting_agenda
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: meeting
+        in: path
+        description: The meeting's id.
+        required: true
+        schema:
+          type: string
+      - name: If-Match
+        in: header
+        description: The ETag read last
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      responses:
+        '200':
+          description: Posted
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/CommitteeMeeting'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/meetings/{meeting}/cancel:
+    post:
+      tags:
+      - meetings
+      summary: Call a meeting off whose agenda is posted.
+      operationId: meetings_cancel_meeting
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: meeting
+        in: path
+        description: The meeting's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/MeetingCancellation'
+        required: true
+      responses:
+        '200':
+          description: Cancelled
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/CommitteeMeeting'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/meetings/{meeting}/minutes:
+    get:
+      tags:
+      - meetings
+      summary: Print the minutes of a meeting, for those present to sign.
+      operationId: meetings_print_meeting_minutes
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: meeting
+        in: path
+        description: The meeting's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: A4 pages
+          content:
+            text/html:
+              schema:
+                type: string
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+    put:
+      tags:
+      - meetings
+      summary: Enter or correct the minutes of a meeting.
+      description: Possible from the day of the meeting until a scan is added. Resolutions are counted against all members of that day.
+      operationId: meetings_record_meeting
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: meeting
+        in: path
+        description: The meeting's id.
+        required: true
+        schema:
+          type: string
+      - name: If-Match
+        in: header
+        description: The ETag read last
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/MeetingMinutes'
+        required: true
+      responses:
+        '200':
+          description: Entered
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/CommitteeMeeting'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/meetings/{meeting}/notice:
+    post:
+      tags:
+      - meetings
+      summary: Post the resolutions of a meeting on the estate's board.
+      description: If one has passed, this needs a scan of the signed minutes. Nothing can be changed afterwards.
+      operationId: meetings_post_meeting_resolutions
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: meeting
+        in: path
+        description: The meeting's id.
+        required: true
+        schema:
+          type: string
+      - name: If-Match
+        in: header
+        description: The ETag read last
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      responses:
+        '200':
+          description: Posted
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/CommitteeMeeting'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/meetings/{meeting}/scans:
+    post:
+      tags:
+      - meetings
+      summary: Add a scan of the signed minutes.
+      description: Accepts JPEG, PNG, WebP or PDF of at most 10 MiB, and 40 files for a meeting. Scans are not published.
+      operationId: meetings_add_meeting_scan
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: meeting
+        in: path
+        description: The meeting's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        description: The scan or photo
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+        required: true
+      responses:
+        '201':
+          description: Kept
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/CommitteeMeeting'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/meetings/{meeting}/scans/{file}:
+    get:
+      tags:
+      - meetings
+      summary: Download a scan of the signed minutes.
+      description: The access is recorded in the audit log.
+      operationId: meetings_download_meeting_scan
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: meeting
+        in: path
+        description: The meeting's id.
+        required: true
+        schema:
+          type: string
+      - name: file
+        in: path
+        description: The scan's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The file
+          content:
+            image/jpeg:
+              schema:
+                type: string
+                format: binary
+            application/pdf:
+              schema:
+                type: string
+                format: binary
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+    delete:
+      tags:
+      - meetings
+      summary: Delete a scan of the signed minutes.
+      description: Not possible once the resolutions are posted.
+      operationId: meetings_remove_meeting_scan
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: meeting
+        in: path
+        description: The meeting's id.
+        required: true
+        schema:
+          type: string
+      - name: file
+        in: path
+        description: The scan's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '204':
+          description: Deleted
         default:
           description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
           headers:
@@ -1190,6 +3883,7 @@ paths:
                           - nomination_accepted
                           - nomination_rejected
                           - objection_answered
+                          - line_entered
                     description: The items, in the requested order.
                   next:
                     type: string
@@ -1239,6 +3933,113 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Message'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/petitions:
+    get:
+      tags:
+      - petitions
+      summary: List petitions.
+      description: Supervisors get all. The chair and the members get only those that were handed in.
+      operationId: petitions_list_petitions
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The petitions
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/StaffPetitions'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/petitions/{petition}:
+    get:
+      tags:
+      - petitions
+      summary: Get a petition with its names, as a supervisor.
+      description: The initiator is shown who read them. The audit log has no entry, because the chair reads it.
+      operationId: petitions_read_petition
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: petition
+        in: path
+        description: The petition's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The petition
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PetitionDetails'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/petitions/{petition}/table:
+    get:
+      tags:
+      - petitions
+      summary: Get the signatures of a petition as a printable page, as a supervisor.
+      operationId: petitions_print_petition
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: petition
+        in: path
+        description: The petition's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: HTML
+          content:
+            text/html:
+              schema:
+                type: string
         default:
           description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
           headers:
@@ -11631,6 +14432,592 @@ paths:
             application/problem+json:
               schema:
                 $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/terms:
+    get:
+      tags:
+      - terms
+      summary: List the terms of the estate's committees.
+      operationId: terms_list_terms
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: cursor
+        in: query
+        description: The `next` value from the previous page. Omit it for the first page.
+        required: false
+        schema:
+          type: string
+          maxLength: 4000
+      - name: limit
+        in: query
+        description: 'Maximum number of items on the page: 1 to 200, by default 50.'
+        required: false
+        schema:
+          type: integer
+          format: int64
+          maximum: 200
+          minimum: 1
+      responses:
+        '200':
+          description: A page, newest first
+          content:
+            application/json:
+              schema:
+                type: object
+                description: A page of a list.
+                required:
+                - items
+                properties:
+                  items:
+                    type: array
+                    items:
+                      type: object
+                      description: The term of a committee (一届业主委员会).
+                      required:
+                      - id
+                      - version
+                      - number
+                      - starts_on
+                      - ends_on
+                      - has_ended
+                      - seats
+                      - members
+                      - events
+                      properties:
+                        ends_on:
+                          type: string
+                          format: date
+                          description: The last day.
+                        events:
+                          type: array
+                          items:
+                            $ref: '#/components/schemas/TermEvent'
+                          description: Oldest first.
+                        has_ended:
+                          type: boolean
+                        id:
+                          type: string
+                        members:
+                          type: array
+                          items:
+                            $ref: '#/components/schemas/TermMember'
+                          description: Members, alternates by rank, and those who have left.
+                        notice:
+                          type: string
+                          description: The id of the newest notice on the estate's board that lists the members.
+                        number:
+                          type: integer
+                          format: int64
+                          description: Counts the terms that the service knows of. The highest is the current one.
+                        outlook:
+                          $ref: '#/components/schemas/TermOutlook'
+                          description: Only for the current term.
+                        poll:
+                          type: string
+                          description: The id of the election. Missing if the committee was elected elsewhere.
+                        seats:
+                          type: integer
+                          format: int32
+                          minimum: 0
+                        starts_on:
+                          type: string
+                          format: date
+                        version:
+                          type: integer
+                          format: int64
+                          description: The current version. Put it in quotation marks when you send it in `If-Match`.
+                    description: The items, in a fixed order.
+                  next:
+                    type: string
+                    description: '`cursor` for the next page; missing on the last page.'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+    post:
+      tags:
+      - terms
+      summary: Enter a committee that was elected elsewhere.
+      description: |-
+        It becomes the current one, and its members are posted on the estate's board. An election on this service creates its term by
+        itself when it becomes final. Only the chair and the supervisor may change terms.
+      operationId: terms_create_term
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewTerm'
+        required: true
+      responses:
+        '201':
+          description: The term
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Term'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/terms/{term}:
+    put:
+      tags:
+      - terms
+      summary: Set the dates and the offices.
+      description: A change is posted on the estate's board. A director who has an account becomes the chair.
+      operationId: terms_update_term
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: term
+        in: path
+        description: The term's id.
+        required: true
+        schema:
+          type: string
+      - name: If-Match
+        in: header
+        description: The ETag read last
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/TermUpdate'
+        required: true
+      responses:
+        '200':
+          description: The term
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Term'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/terms/{term}/events:
+    post:
+      tags:
+      - terms
+      summary: Record that a member has left, or that an alternate has stepped in.
+      description: The change is posted on the estate's board. A member who leaves loses the role of chair or member at once.
+      operationId: terms_record_event
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: term
+        in: path
+        description: The term's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewTermEvent'
+        required: true
+      responses:
+        '201':
+          description: The term
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Term'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/terms/{term}/events/{event}:
+    delete:
+      tags:
+      - terms
+      summary: Take back an event that was recorded by mistake.
+      description: A correction is posted. What a poll decided cannot be taken back.
+      operationId: terms_withdraw_event
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: term
+        in: path
+        description: The term's id.
+        required: true
+        schema:
+          type: string
+      - name: event
+        in: path
+        description: The event's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '204':
+          description: Taken back
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/terms/{term}/hand-over:
+    post:
+      tags:
+      - terms
+      summary: Hand over (交接).
+      description: |-
+        Ends the roles `chair` and `member` of everybody who is not on the committee; after the term, of everybody but the caretaker.
+        It is refused until one of those who stay is a chair.
+      operationId: terms_hand_over
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: term
+        in: path
+        description: The term's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      responses:
+        '204':
+          description: Handed over
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/terms/{term}/invitations:
+    post:
+      tags:
+      - terms
+      summary: Invite a member to the desk, or a caretaker.
+      description: |-
+        The director's link grants the role `chair`, the others' `member`. These links stay valid after the hand-over. A caretaker
+        becomes chair, and can be invited only while `outlook.needs_caretaker` is true.
+      operationId: terms_invite_member
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: term
+        in: path
+        description: The term's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewTermInvitation'
+        required: true
+      responses:
+        '201':
+          description: The link
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/TermInvitation'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/terms/{term}/members:
+    post:
+      tags:
+      - terms
+      summary: Seat the winner of a by-election that was held elsewhere.
+      operationId: terms_add_member
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: term
+        in: path
+        description: The term's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ElectedMember'
+        required: true
+      responses:
+        '201':
+          description: The term
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Term'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/terms/{term}/members/{member}:
+    put:
+      tags:
+      - terms
+      summary: Correct a member's name or flat, or name their account.
+      description: This also ends a doubt about whether the member is still an owner.
+      operationId: terms_update_member
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: term
+        in: path
+        description: The term's id.
+        required: true
+        schema:
+          type: string
+      - name: member
+        in: path
+        description: The member's id.
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/TermMemberUpdate'
+        required: true
+      responses:
+        '200':
+          description: The term
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Term'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/terms/{term}/polls:
+    post:
+      tags:
+      - terms
+      summary: Create the draft of a recall (罢免), a by-election (补选) or the election of the next committee (换届).
+      description: It takes over the arrangements of the estate's last poll. Only the chair and members may do this.
+      operationId: terms_begin_poll
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: term
+        in: path
+        description: The term's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewTermPoll'
+        required: true
+      responses:
+        '201':
+          description: A draft
+          headers:
+            ETag:
+              schema:
+                type: string
+            Location:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Poll'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
   /api/v1/identity/confirmations:
     post:
       tags:
@@ -12150,6 +15537,486 @@ paths:
                 $ref: '#/components/schemas/Problem'
       security:
       - {}
+  /api/v1/public/communities:
+    get:
+      tags:
+      - public
+      summary: List the estates of this service.
+      description: An owner finds the estate's page here even if its committee has published nothing.
+      operationId: public_list_estates
+      parameters:
+      - name: cursor
+        in: query
+        description: The `next` value from the previous page. Omit it for the first page.
+        required: false
+        schema:
+          type: string
+          maxLength: 4000
+      - name: limit
+        in: query
+        description: 'Maximum number of items on the page: 1 to 200, by default 50.'
+        required: false
+        schema:
+          type: integer
+          format: int64
+          maximum: 200
+          minimum: 1
+      responses:
+        '200':
+          description: A page, oldest first
+          content:
+            application/json:
+              schema:
+                type: object
+                description: A page of a list.
+                required:
+                - items
+                properties:
+                  items:
+                    type: array
+                    items:
+                      type: object
+                      description: An estate in the list of all.
+                      required:
+                      - id
+                      - name
+                      - address
+                      properties:
+                        address:
+                          type: string
+                        id:
+                          type: string
+                        name:
+                          type: string
+                    description: The items, in a fixed order.
+                  next:
+                    type: string
+                    description: '`cursor` for the next page; missing on the last page.'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}:
+    get:
+      tags:
+      - public
+      summary: Get an estate with its public polls and its last accounts.
+      operationId: public_show_estate
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The estate
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PublicEstate'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/board:
+    get:
+      tags:
+      - public
+      summary: List what hangs on an estate's board, with the frozen notices of its polls.
+      operationId: public_list_public_board
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: kind
+        in: query
+        description: Only entries of this kind. The notices of polls count as `notice`.
+        required: false
+        schema:
+          type: string
+      - name: cursor
+        in: query
+        description: The `next` value from the previous page. Omit it for the first page.
+        required: false
+        schema:
+          type: string
+          maxLength: 4000
+      - name: limit
+        in: query
+        description: 'Maximum number of items on the page: 1 to 200, by default 50.'
+        required: false
+        schema:
+          type: integer
+          format: int64
+          maximum: 200
+          minimum: 1
+      responses:
+        '200':
+          description: A page, newest first
+          content:
+            application/json:
+              schema:
+                type: object
+                description: A page of a list.
+                required:
+                - items
+                properties:
+                  items:
+                    type: array
+                    items:
+                      type: object
+                      description: An entry of the board, or a frozen notice of one of the estate's polls.
+                      required:
+                      - kind
+                      - state
+                      - title
+                      - digest
+                      - posted_at
+                      - corrected
+                      properties:
+                        corrected:
+                          type: boolean
+                          description: Whether a later one replaces it.
+                        digest:
+                          type: string
+                        id:
+                          type: string
+                          description: The entry's id. Missing for a poll's notice.
+                        kind:
+                          type: string
+                          enum:
+                          - notice
+                          - rules
+                          - decision
+                          - contract
+                          - fund
+                          - committee
+                          - expenses
+                          - accounts
+                        poll:
+                          type: string
+                          description: The poll of a notice, once it has a public page.
+                        posted_at:
+                          type: string
+                          format: date-time
+                        state:
+                          type: string
+                          enum:
+                          - posted
+                          - files_taken_down
+                          - taken_down
+                        title:
+                          type: string
+                          description: Empty if the entry was taken down.
+                    description: The items, in a fixed order.
+                  next:
+                    type: string
+                    description: '`cursor` for the next page; missing on the last page.'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/board/{entry}:
+    get:
+      tags:
+      - public
+      summary: Get an entry of an estate's board.
+      operationId: public_show_public_entry
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: entry
+        in: path
+        description: The entry's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The entry
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/BoardEntry'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/board/{entry}/annexes/{sha256}:
+    get:
+      tags:
+      - public
+      summary: Open an annex of an entry.
+      operationId: public_download_entry_annex
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: entry
+        in: path
+        description: The entry's id.
+        required: true
+        schema:
+          type: string
+      - name: sha256
+        in: path
+        description: SHA-256 of the file, as in the entry.
+        required: true
+        schema:
+          type: string
+      - name: Range
+        in: header
+        description: A single range of bytes
+        required: false
+        schema:
+          type:
+          - string
+          - 'null'
+      responses:
+        '200':
+          description: The file
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            image/jpeg:
+              schema:
+                type: string
+                format: binary
+            application/pdf:
+              schema:
+                type: string
+                format: binary
+        '206':
+          description: The requested range
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            image/jpeg:
+              schema:
+                type: string
+                format: binary
+            application/pdf:
+              schema:
+                type: string
+                format: binary
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/board/{entry}/frozen:
+    get:
+      tags:
+      - public
+      summary: Download the exact bytes of an entry.
+      description: Its digest is computed from these bytes.
+      operationId: public_download_frozen_entry
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: entry
+        in: path
+        description: The entry's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: Canonical JSON (RFC 8785)
+          content:
+            application/json:
+              schema:
+                type: object
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/board/{entry}/print:
+    get:
+      tags:
+      - public
+      summary: Get an entry as A4 pages to print, with the shares of a final sum.
+      operationId: public_print_public_entry
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: entry
+        in: path
+        description: The entry's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: An HTML page with a print button
+          content:
+            text/html:
+              schema:
+                type: string
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/board/{entry}/shares:
+    get:
+      tags:
+      - public
+      summary: List each unit's share of the final sum that an entry posts.
+      description: The list has no names. Once the poll is erased, the answer is `410`.
+      operationId: public_list_final_shares
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: entry
+        in: path
+        description: The entry's id.
+        required: true
+        schema:
+          type: string
+      - name: building
+        in: query
+        description: The unit's building (楼栋), written in any format.
+        required: false
+        schema:
+          type: string
+      - name: stair
+        in: query
+        description: The unit's stairwell (单元).
+        required: false
+        schema:
+          type: string
+      - name: room
+        in: query
+        description: The unit's room number (房号), or its whole address. If omitted, all voters are listed.
+        required: false
+        schema:
+          type: string
+      - name: cursor
+        in: query
+        description: The `next` value from the previous page. Omit it for the first page.
+        required: false
+        schema:
+          type: string
+          maxLength: 4000
+      - name: limit
+        in: query
+        description: 'Maximum number of items on the page: 1 to 200, by default 50.'
+        required: false
+        schema:
+          type: integer
+          format: int64
+          maximum: 200
+          minimum: 1
+      responses:
+        '200':
+          description: A page, by building, stair and room
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Shares'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
   /api/v1/public/communities/{community}/claims:
     post:
       tags:
@@ -12186,6 +16053,1564 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/ClaimMade'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/initiator/code:
+    post:
+      tags:
+      - petitions
+      summary: Request an SMS code, to come back to one's petitions.
+      description: A code is sent only to a phone that has opened a petition here. The reply does not reveal whether this one has.
+      operationId: petitions_request_initiator_code
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/InitiatorPhone'
+        required: true
+      responses:
+        '202':
+          description: The code's challenge
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PetitionChallenge'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/initiator/pass:
+    post:
+      tags:
+      - petitions
+      summary: Exchange the SMS code for an initiator's pass.
+      description: The pass is valid for twelve hours.
+      operationId: petitions_create_initiator_pass
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/InitiatorProof'
+        required: true
+      responses:
+        '201':
+          description: The pass
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PetitionPass'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/initiator/petitions:
+    get:
+      tags:
+      - petitions
+      summary: List the petitions that one has opened.
+      operationId: petitions_list_own_petitions
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The initiator's pass
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The petitions
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/OwnPetitions'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/initiator/petitions/{petition}:
+    get:
+      tags:
+      - petitions
+      summary: Get one's own petition with its names.
+      operationId: petitions_show_own_petition
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: petition
+        in: path
+        description: The petition's id.
+        required: true
+        schema:
+          type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The initiator's pass
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The petition
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PetitionDetails'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/initiator/petitions/{petition}/abandon:
+    post:
+      tags:
+      - petitions
+      summary: Give a petition up, as the initiator.
+      operationId: petitions_abandon_petition
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: petition
+        in: path
+        description: The petition's id.
+        required: true
+        schema:
+          type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The initiator's pass
+        required: true
+        schema:
+          type: string
+      responses:
+        '204':
+          description: Given up
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/initiator/petitions/{petition}/hand-in:
+    post:
+      tags:
+      - petitions
+      summary: Hand a petition in, as the initiator.
+      description: |-
+        It must have reached its threshold. Then nobody can sign or withdraw, the committee and the public see its text and totals, and
+        the period for the answer begins.
+      operationId: petitions_hand_in_petition
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: petition
+        in: path
+        description: The petition's id.
+        required: true
+        schema:
+          type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The initiator's pass
+        required: true
+        schema:
+          type: string
+      responses:
+        '204':
+          description: Handed in
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/initiator/petitions/{petition}/signatures:
+    post:
+      tags:
+      - petitions
+      summary: Enter a signature from paper or from the door, as the initiator.
+      description: The initiator keeps the signed sheets, and hands them to the 街道.
+      operationId: petitions_enter_signature
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: petition
+        in: path
+        description: The petition's id.
+        required: true
+        schema:
+          type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The initiator's pass
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/CollectedSignature'
+        required: true
+      responses:
+        '200':
+          description: Whether it is new
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/EnteredSignature'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/initiator/petitions/{petition}/signatures/{signature}:
+    delete:
+      tags:
+      - petitions
+      summary: Take a signature out, as the initiator.
+      description: If the petition has a roll, only the owner can take back what they signed by phone.
+      operationId: petitions_strike_signature
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: petition
+        in: path
+        description: The petition's id.
+        required: true
+        schema:
+          type: string
+      - name: signature
+        in: path
+        description: The signature's id.
+        required: true
+        schema:
+          type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The initiator's pass
+        required: true
+        schema:
+          type: string
+      responses:
+        '204':
+          description: It no longer counts
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/initiator/petitions/{petition}/table:
+    get:
+      tags:
+      - petitions
+      summary: Get the signatures of one's own petition as a printable page.
+      operationId: petitions_print_own_petition
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: petition
+        in: path
+        description: The petition's id.
+        required: true
+        schema:
+          type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The initiator's pass
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: HTML
+          content:
+            text/html:
+              schema:
+                type: string
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/issues:
+    get:
+      tags:
+      - issues
+      summary: List an estate's issues, or the objections to a named list.
+      description: Those that the staff have not taken up yet are only counted.
+      operationId: issues_list_public_issues
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: query
+        description: A named list's id, for the objections to it. Without it, the estate's own issues are listed.
+        required: false
+        schema:
+          type: string
+      - name: cursor
+        in: query
+        description: The `next` value from the previous page. Omit it for the first page.
+        required: false
+        schema:
+          type: string
+          maxLength: 4000
+      - name: limit
+        in: query
+        description: 'Maximum number of items on the page: 1 to 200, by default 50.'
+        required: false
+        schema:
+          type: integer
+          format: int64
+          maximum: 200
+          minimum: 1
+      responses:
+        '200':
+          description: A page, newest first
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PublicIssues'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+    post:
+      tags:
+      - issues
+      summary: Raise an issue, or object to a named list.
+      description: Anybody may, also from outside the list's extent. Repeating an issue that is not taken up yet returns its existing number.
+      operationId: issues_raise_issue
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/IssueBody'
+        required: true
+      responses:
+        '201':
+          description: Number and secret
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/RaisedIssue'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/issues/{issue}:
+    get:
+      tags:
+      - issues
+      summary: Get an issue's progress and answer.
+      operationId: issues_show_public_issue
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: issue
+        in: path
+        description: The issue's number.
+        required: true
+        schema:
+          type: integer
+          format: int64
+          minimum: 1
+      responses:
+        '200':
+          description: The issue
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PublicIssue'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/issues/{issue}/photos:
+    post:
+      tags:
+      - issues
+      summary: Add a photo to an issue.
+      description: |-
+        The body is the file: JPEG, PNG or WebP, at most 10 MiB. An issue takes three until it is closed. Location and camera data are
+        removed. Photos are not published.
+      operationId: issues_add_issue_photo
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: issue
+        in: path
+        description: The issue's number.
+        required: true
+        schema:
+          type: integer
+          format: int64
+          minimum: 1
+      - name: Yepiao-Secret
+        in: header
+        description: The issue's secret
+        required: true
+        schema:
+          type: string
+      requestBody:
+        description: The photo
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+        required: true
+      responses:
+        '204':
+          description: Stored
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/lists:
+    get:
+      tags:
+      - lists
+      summary: List the published lists of an estate.
+      operationId: lists_list_public_lists
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The lists
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/NamedLists'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/lists/{list}:
+    get:
+      tags:
+      - lists
+      summary: Get a published list.
+      operationId: lists_show_public_list
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The list
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/NamedList'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/lists/{list}/annexes/{sha256}:
+    get:
+      tags:
+      - lists
+      summary: Open an annex of a published list.
+      operationId: lists_download_list_annex
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      - name: sha256
+        in: path
+        description: SHA-256 of the file, as in the list.
+        required: true
+        schema:
+          type: string
+      - name: Range
+        in: header
+        description: A single range of bytes
+        required: false
+        schema:
+          type:
+          - string
+          - 'null'
+      responses:
+        '200':
+          description: The file
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            image/jpeg:
+              schema:
+                type: string
+                format: binary
+            application/pdf:
+              schema:
+                type: string
+                format: binary
+        '206':
+          description: The requested range
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            image/jpeg:
+              schema:
+                type: string
+                format: binary
+            application/pdf:
+              schema:
+                type: string
+                format: binary
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/lists/{list}/comments:
+    get:
+      tags:
+      - lists
+      summary: List the answered comments on a draft.
+      operationId: lists_list_public_comments
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The comments
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ListComments'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/lists/{list}/own:
+    get:
+      tags:
+      - lists
+      summary: Get one's own line, as an owner.
+      operationId: lists_show_own_line
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The owner's pass
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: What the list has about the owner
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/OwnList'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+    post:
+      tags:
+      - lists
+      summary: Answer a list, as an owner.
+      description: |-
+        The answer is not secret: the chair, the members and the supervisors can read it with the name. It replaces the voter's earlier
+        answer. On a draft, each request adds a comment. A voter can send 30.
+      operationId: lists_add_own_line
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The owner's pass
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewOwnLine'
+        required: true
+      responses:
+        '200':
+          description: What the list has about the owner
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/OwnList'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/lists/{list}/shares:
+    get:
+      tags:
+      - lists
+      summary: Get what a flat on each floor pays.
+      description: Not found if no shares are saved, or the vote has failed.
+      operationId: lists_show_public_list_shares
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The shares
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PublicListShares'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/owner/code:
+    post:
+      tags:
+      - public
+      summary: Request an SMS code, as an owner.
+      description: The code is sent to the owner's phone number on the newest roll. The reply does not reveal whether there is such a number.
+      operationId: public_request_owner_code
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/OwnerCodeRequest'
+        required: true
+      responses:
+        '202':
+          description: The code's id and limits
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/OwnerCodeSent'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/owner/code/again:
+    post:
+      tags:
+      - public
+      summary: Request an owner's code again.
+      description: This is possible only once, and at least a minute after the first request.
+      operationId: public_request_owner_code_again
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/OwnerResendRequest'
+        required: true
+      responses:
+        '202':
+          description: The code's id and limits
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/OwnerCodeSent'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/owner/pass:
+    post:
+      tags:
+      - public
+      summary: Exchange the SMS code for an owner's pass.
+      description: The pass is valid for an hour, in this estate.
+      operationId: public_create_owner_pass
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/OwnerProof'
+        required: true
+      responses:
+        '201':
+          description: The pass
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/OwnerPass'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/petition-code:
+    post:
+      tags:
+      - petitions
+      summary: Request the SMS code with which a petition is opened.
+      description: The reply does not reveal whether a code was sent, and the staff do not see the message.
+      operationId: petitions_request_opening_code
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/Petitioner'
+        required: true
+      responses:
+        '202':
+          description: The code's challenge
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PetitionChallenge'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/petitions:
+    get:
+      tags:
+      - petitions
+      summary: List the petitions that were handed in, and what a new one needs.
+      operationId: petitions_list_public_petitions
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: Petitions and thresholds
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PublicPetitions'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+    post:
+      tags:
+      - petitions
+      summary: Open a petition, as an owner.
+      description: It needs nobody's consent, and the initiator is its first signer. It keeps the roll, the phones and the threshold of this moment.
+      operationId: petitions_open_petition
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewPetition'
+        required: true
+      responses:
+        '201':
+          description: The petition's id and the initiator's pass
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/OpenedPetition'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/petitions/{petition}:
+    get:
+      tags:
+      - petitions
+      summary: Get a petition.
+      description: Until it is handed in, it is listed nowhere, so only those who were given its link find it.
+      operationId: petitions_show_petition
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: petition
+        in: path
+        description: The petition's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The petition
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Petition'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/petitions/{petition}/code:
+    post:
+      tags:
+      - petitions
+      summary: Request an SMS code, to sign a petition or to look at one's signature.
+      description: |-
+        The code goes to the phone that the roll had when the petition began. The reply does not reveal whether a code was sent, and the
+        staff do not see the message.
+      operationId: petitions_request_signer_code
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: petition
+        in: path
+        description: The petition's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/Petitioner'
+        required: true
+      responses:
+        '202':
+          description: The code's challenge
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PetitionChallenge'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/petitions/{petition}/pass:
+    post:
+      tags:
+      - petitions
+      summary: Exchange the SMS code for a signer's pass.
+      description: The pass is valid for an hour, for this petition alone.
+      operationId: petitions_create_signer_pass
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: petition
+        in: path
+        description: The petition's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/PetitionerProof'
+        required: true
+      responses:
+        '201':
+          description: The pass
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PetitionPass'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/petitions/{petition}/sheet:
+    get:
+      tags:
+      - petitions
+      summary: Get a petition as a printable page, with its QR code and empty lines to sign on.
+      operationId: petitions_print_petition_form
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: petition
+        in: path
+        description: The petition's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: HTML
+          content:
+            text/html:
+              schema:
+                type: string
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/petitions/{petition}/signature:
+    get:
+      tags:
+      - petitions
+      summary: Get one's own signature.
+      operationId: petitions_show_own_signature
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: petition
+        in: path
+        description: The petition's id.
+        required: true
+        schema:
+          type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The signer's pass
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: What the petition has about the owner
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/OwnSignature'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+    put:
+      tags:
+      - petitions
+      summary: Sign a petition.
+      description: The initiator and the supervisors can read the signature with flat and name. Signing again changes nothing.
+      operationId: petitions_sign_petition
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: petition
+        in: path
+        description: The petition's id.
+        required: true
+        schema:
+          type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The signer's pass
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: What the petition has about the owner
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/OwnSignature'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+    delete:
+      tags:
+      - petitions
+      summary: Withdraw one's signature.
+      description: This is possible until the petition is handed in, also for a signature that the initiator entered.
+      operationId: petitions_withdraw_signature
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: petition
+        in: path
+        description: The petition's id.
+        required: true
+        schema:
+          type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The signer's pass
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: What the petition has about the owner
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/OwnSignature'
         default:
           description: A problem
           headers:
@@ -12274,6 +17699,39 @@ paths:
                   next:
                     type: string
                     description: '`cursor` for the next page; missing on the last page.'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/terms/current:
+    get:
+      tags:
+      - public
+      summary: Get an estate's newest committee.
+      operationId: public_show_committee
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The committee
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PublicCommittee'
         default:
           description: A problem
           headers:
@@ -16158,6 +21616,207 @@ components:
           description: The time at which this condition stops blocking the step.
         words:
           $ref: '#/components/schemas/Words'
+    BoardAccounts:
+      type: object
+      description: 'The accounts of 公共收益 for one period, in fen: `opening` + `income` − `spent` = `closing`.'
+      required:
+      - opening
+      - income
+      - spent
+      - closing
+      properties:
+        closing:
+          type: integer
+          format: int64
+          minimum: 0
+        income:
+          type: integer
+          format: int64
+          minimum: 0
+        opening:
+          type: integer
+          format: int64
+          minimum: 0
+        spent:
+          type: integer
+          format: int64
+          minimum: 0
+      additionalProperties: false
+    BoardContent:
+      type: object
+      description: What an entry says.
+      required:
+      - title
+      - text
+      - signature
+      - date
+      - annexes
+      - names
+      properties:
+        accounts:
+          $ref: '#/components/schemas/BoardAccounts'
+        annexes:
+          type: array
+          items:
+            $ref: '#/components/schemas/Annex'
+          description: Empty once the files are taken down.
+        date:
+          type: string
+          description: The day of posting as it is printed.
+        link:
+          type: string
+          description: Where the estate's page shows more, without `#/`.
+        names:
+          type: array
+          items:
+            type: string
+          description: Digests of what the entry reports on.
+        period:
+          $ref: '#/components/schemas/BoardPeriod'
+        previous_closing:
+          type: integer
+          format: int64
+          description: The closing balance of the period before, if that was corrected or posted later and differs from `opening`.
+          minimum: 0
+        settlement:
+          $ref: '#/components/schemas/BoardSettlement'
+        signature:
+          type: string
+        text:
+          type: string
+          description: A paragraph on each line.
+        title:
+          type: string
+    BoardDefaults:
+      type: object
+      description: What a new entry can begin from.
+      required:
+      - signer
+      - works
+      properties:
+        last_accounts:
+          $ref: '#/components/schemas/LastAccounts'
+        signer:
+          type: string
+          description: Who is likely to sign it.
+          enum:
+          - preparatory_group
+          - owners_committee
+          - renewal_group
+          - management_board
+          - residents_committee
+          - street_office
+        works:
+          type: array
+          items:
+            $ref: '#/components/schemas/CarriedWork'
+          description: The works whose final sum can be split over the units.
+    BoardEntry:
+      type: object
+      description: An entry of the estate's board (公告栏).
+      required:
+      - id
+      - number
+      - kind
+      - state
+      - digest
+      - posted_at
+      properties:
+        content:
+          $ref: '#/components/schemas/BoardContent'
+          description: Missing if the entry was taken down.
+        corrected_by:
+          type: string
+          description: The id of the entry that replaces this one.
+        corrects:
+          type: string
+          description: The id of the entry that this one replaces.
+        digest:
+          type: string
+          description: SHA-256 of the frozen entry.
+        id:
+          type: string
+        kind:
+          type: string
+          enum:
+          - notice
+          - rules
+          - decision
+          - contract
+          - fund
+          - committee
+          - expenses
+          - accounts
+        number:
+          type: integer
+          format: int64
+          description: From 1 in each estate, without gaps.
+        posted_at:
+          type: string
+          format: date-time
+        state:
+          type: string
+          enum:
+          - posted
+          - files_taken_down
+          - taken_down
+        taken_down_at:
+          type: string
+          format: date-time
+    BoardPeriod:
+      type: object
+      description: Local days, both counted in.
+      required:
+      - from
+      - until
+      properties:
+        from:
+          type: string
+          format: date
+          example: 2027-01-01
+        until:
+          type: string
+          format: date
+          example: 2027-03-31
+      additionalProperties: false
+    BoardSettlement:
+      type: object
+      description: What a work that the owners voted for finally cost. Amounts are in fen.
+      required:
+      - poll
+      - item
+      - name
+      - voted_sum
+      - final_sum
+      properties:
+        final_sum:
+          type: integer
+          format: int64
+          minimum: 0
+        item:
+          type: integer
+          format: int32
+          description: The position of the question, from 0.
+          minimum: 0
+        name:
+          type: string
+          description: The matter's title or the offer's name.
+        poll:
+          type: string
+        voted_sum:
+          type: integer
+          format: int64
+          minimum: 0
+    BoardTakeDown:
+      type: object
+      description: What to take down.
+      required:
+      - only_files
+      properties:
+        only_files:
+          type: boolean
+          description: Whether the text stays.
+      additionalProperties: false
     BoxOpening:
       type: object
       description: A record of the opening of ballot boxes. Its photos are in `…/documents/boxes`.
@@ -16488,6 +22147,32 @@ components:
           format: int64
           description: The number of seats that stay unfilled because of the tie.
           minimum: 0
+    CarriedWork:
+      type: object
+      description: A cost that a poll with a final result has carried.
+      required:
+      - poll
+      - poll_title
+      - item
+      - name
+      - voted_sum
+      properties:
+        item:
+          type: integer
+          description: The position of the question, from 0.
+          minimum: 0
+        name:
+          type: string
+          description: The matter's title or the offer's name.
+        poll:
+          type: string
+        poll_title:
+          type: string
+        voted_sum:
+          type: integer
+          format: int64
+          description: In fen.
+          minimum: 0
     CastCodeSent:
       type: object
       description: The details of a one-time code that was sent by SMS.
@@ -16774,6 +22459,19 @@ components:
           $ref: '#/components/schemas/ChoiceOutcome'
         otherwise:
           $ref: '#/components/schemas/ChoiceOutcome'
+    Citation:
+      type: object
+      description: The source of a value.
+      required:
+      - basis
+      - source
+      properties:
+        basis:
+          type: string
+          description: '`L`: read in the statute; `S`: from a secondary source; `A`: a default of this program, not law.'
+        source:
+          type: string
+          description: The statute and its article, or a sentence that says that this is a default.
     Claim:
       type: object
       description: A claim without personal data.
@@ -16921,6 +22619,31 @@ components:
         expires_at:
           type: string
           format: date-time
+    CollectedSignature:
+      type: object
+      description: A signature that the initiator has collected.
+      required:
+      - unit
+      - name
+      properties:
+        area:
+          type: integer
+          format: int64
+          description: 'Where there is no roll: the area that the person owns, in 0.01 m².'
+          minimum: 0
+        name:
+          type: string
+          description: The name as written on the roll.
+          example: 王小明
+          maxLength: 60
+          minLength: 1
+        signature:
+          type: string
+          description: 'As drawn on the screen: an SVG path of `M` and `L` in a 600 × 300 box. Absent for a signature on paper.'
+          maxLength: 16000
+        unit:
+          $ref: '#/components/schemas/Unit'
+      additionalProperties: false
     CommitteeDecided:
       type: object
       description: The result of a committee election.
@@ -16980,6 +22703,74 @@ components:
           type: string
         turnout:
           $ref: '#/components/schemas/ItemTurnout'
+    CommitteeMeeting:
+      allOf:
+      - $ref: '#/components/schemas/MeetingSummary'
+      - type: object
+        required:
+        - version
+        - today
+        - seats
+        - members
+        - has_too_few
+        - needed
+        - guests
+        - resolutions
+        - scans
+        - deadlines
+        properties:
+          agenda_entry:
+            type: string
+            description: The id of the board's entry with the agenda.
+          called_on:
+            type: string
+            format: date
+            description: When the agenda was posted.
+          deadlines:
+            type: array
+            items:
+              $ref: '#/components/schemas/MeetingDeadline'
+            description: What has to be done before and after it, whether it is done or not.
+          guests:
+            type: string
+            description: Who else came 列席.
+          has_too_few:
+            type: boolean
+            description: Whether so few are left that a new committee has to be elected.
+          members:
+            type: array
+            items:
+              $ref: '#/components/schemas/MeetingMember'
+            description: Who has a seat on the day of the meeting.
+          needed:
+            $ref: '#/components/schemas/MeetingNumbers'
+          next_notice:
+            type: string
+            description: 'The text that the next step puts on the board: the agenda of a draft, the resolutions of a meeting that was held.'
+          notice_entry:
+            type: string
+            description: The id of the board's entry with the resolutions or the cancellation.
+          resolutions:
+            type: array
+            items:
+              $ref: '#/components/schemas/MeetingResolution'
+          scans:
+            type: array
+            items:
+              $ref: '#/components/schemas/MeetingScan'
+            description: Of the signed minutes.
+          seats:
+            type: integer
+            minimum: 0
+          today:
+            type: string
+            format: date
+            description: Today in the estate's time zone.
+          version:
+            type: integer
+            format: int64
+            description: The same as the `ETag`.
+      description: A meeting of the owners' committee.
     CommitteeRead:
       type: object
       description: An election's outcome under one rule for blank and invalid ballots. Candidates are 0-based positions in the published order.
@@ -17105,6 +22896,11 @@ components:
         community:
           type: string
           description: The community's id.
+        duties:
+          type: array
+          items:
+            $ref: '#/components/schemas/OpenDuty'
+          description: What the law asks by a day, the earliest first.
         group_until:
           type: string
           format: date
@@ -17725,6 +23521,24 @@ components:
           maxLength: 1000
           minLength: 1
       additionalProperties: false
+    ElectedMember:
+      type: object
+      description: The winner of a by-election that was held elsewhere.
+      required:
+      - name
+      properties:
+        day:
+          type: string
+          format: date
+          description: By default today.
+        name:
+          type: string
+          maxLength: 40
+          minLength: 1
+        unit:
+          $ref: '#/components/schemas/Unit'
+          description: A flat of this person on the roll. Without it, the flat is looked up by name.
+      additionalProperties: false
     ElectionScope:
       type: string
       description: Which seats the election fills.
@@ -17740,6 +23554,35 @@ components:
         ends:
           type: string
           format: date-time
+    EnteredListLine:
+      type: object
+      description: What became of a line that was entered.
+      required:
+      - id
+      - counts
+      - told
+      - household
+      properties:
+        counts:
+          type: boolean
+          description: False if the owner has a later line, which stands.
+        household:
+          $ref: '#/components/schemas/ListHousehold'
+        id:
+          type: string
+          description: The id that the client sent.
+        told:
+          type: boolean
+          description: Whether this request queued an SMS to the owner.
+    EnteredSignature:
+      type: object
+      description: What became of a collected signature.
+      required:
+      - is_new
+      properties:
+        is_new:
+          type: boolean
+          description: False if the owner had signed already.
     EnvelopeEntered:
       oneOf:
       - type: object
@@ -17811,6 +23654,38 @@ components:
         since:
           type: string
           format: date-time
+    EstatePoll:
+      type: object
+      description: A public poll of an estate.
+      required:
+      - id
+      - title
+      - state
+      properties:
+        closes:
+          type: string
+          format: date-time
+          description: The end of the voting, once it is announced.
+        id:
+          type: string
+        state:
+          type: string
+          enum:
+          - draft
+          - roll_published
+          - nominating
+          - candidates_published
+          - announced
+          - open
+          - closed
+          - counted
+          - published
+          - final
+          - filed
+          - cancelled
+        title:
+          type: string
+          description: The title, followed by the extent if the poll has one.
     EstateRules:
       type: object
       description: How the rules from which a new poll starts differ from those of the estate's place.
@@ -18030,6 +23905,56 @@ components:
           maximum: 3
           minimum: 1
       additionalProperties: false
+    HandledIssue:
+      allOf:
+      - $ref: '#/components/schemas/PublicIssue'
+      - type: object
+        required:
+        - version
+        properties:
+          name:
+            type: string
+            description: The raiser's masked name, for example `王**`. Missing for the property company.
+          version:
+            type: integer
+            format: int64
+            description: The current version. Put it in quotation marks when you send it in `If-Match`.
+      description: An issue as those see it who handle it.
+    HandledIssues:
+      allOf:
+      - type: object
+        description: A page of a list.
+        required:
+        - items
+        properties:
+          items:
+            type: array
+            items:
+              allOf:
+              - $ref: '#/components/schemas/PublicIssue'
+              - type: object
+                required:
+                - version
+                properties:
+                  name:
+                    type: string
+                    description: The raiser's masked name, for example `王**`. Missing for the property company.
+                  version:
+                    type: integer
+                    format: int64
+                    description: The current version. Put it in quotation marks when you send it in `If-Match`.
+              description: An issue as those see it who handle it.
+            description: The items, in a fixed order.
+          next:
+            type: string
+            description: '`cursor` for the next page; missing on the last page.'
+      - type: object
+        required:
+        - count
+        properties:
+          count:
+            $ref: '#/components/schemas/IssueFigures'
+      description: A page of issues, with their total numbers.
     Handover:
       type: object
       description: What a vote that begins from a poll takes over.
@@ -18045,7 +23970,7 @@ components:
           $ref: '#/components/schemas/PollContact'
         convener:
           type: string
-          description: The owners' committee if the poll elected one, otherwise the poll's own convener.
+          description: The owners' committee if the estate has one, the residents' committee after its term, otherwise the poll's own convener.
           enum:
           - preparatory_group
           - owners_committee
@@ -18423,6 +24348,200 @@ components:
               description: The unit's address, if it is known.
             - type: 'null'
       description: A row with its problems.
+    InitiatorPhone:
+      type: object
+      description: The phone with which a petition was opened.
+      required:
+      - phone
+      properties:
+        phone:
+          type: string
+          maxLength: 20
+      additionalProperties: false
+    InitiatorProof:
+      type: object
+      description: That phone, with the code that it received.
+      required:
+      - phone
+      - challenge
+      - code
+      properties:
+        challenge:
+          type: string
+          maxLength: 100
+        code:
+          type: string
+          description: The six-digit code from the SMS.
+          maxLength: 20
+        phone:
+          type: string
+          maxLength: 20
+      additionalProperties: false
+    IssueAssignment:
+      type: object
+      description: Summary, party and day of an issue. All are published.
+      required:
+      - summary
+      - party
+      properties:
+        due:
+          type: string
+          format: date
+          description: The last day for the answer. Omit it to keep the day, which at first follows from the place's period for issues.
+        party:
+          type: string
+          description: |-
+            `party_branch` 党支部, `residents_committee` 居委会, `owners_committee` 业委会, or `property_company` 物业, which gets no objection
+            to a list.
+          example: property_company
+        summary:
+          type: string
+          description: A summary without names.
+          example: 8 栋屋顶漏水
+          maxLength: 200
+          minLength: 1
+      additionalProperties: false
+    IssueBody:
+      type: object
+      description: An issue to be raised. The raiser is not looked up on the roll, and nothing of this is published.
+      required:
+      - name
+      - room
+      - contact
+      - text
+      properties:
+        contact:
+          type: string
+          description: Phone number or another way to reach the raiser.
+          maxLength: 100
+          minLength: 1
+        list:
+          type: string
+          description: The id of a published named list, to object to it.
+        name:
+          type: string
+          description: The raiser's name. Stored encrypted, like room, contact and text.
+          maxLength: 40
+          minLength: 1
+        room:
+          type: string
+          maxLength: 60
+          minLength: 1
+        shares:
+          type: array
+          items:
+            type: string
+          description: Which of `name`, `room` and `contact` the property company may see. By default none.
+        text:
+          type: string
+          description: What it is about. The property company reads it if the issue is assigned to it.
+          maxLength: 2000
+          minLength: 1
+      additionalProperties: false
+    IssueDetails:
+      type: object
+      description: The raiser and what they wrote. For the property company, details that the raiser did not share are empty.
+      required:
+      - name
+      - room
+      - contact
+      - text
+      - shares
+      - photos
+      properties:
+        contact:
+          type: string
+        name:
+          type: string
+        photos:
+          type: array
+          items:
+            type: string
+          description: The ids of the photos.
+        room:
+          type: string
+        shares:
+          type: array
+          items:
+            type: string
+            enum:
+            - name
+            - room
+            - contact
+          description: What the raiser agreed to show to the property company.
+        text:
+          type: string
+    IssueFigures:
+      type: object
+      description: How many issues there are, on all pages.
+      required:
+      - open
+      - waiting
+      - closed
+      properties:
+        closed:
+          type: integer
+          format: int64
+        open:
+          type: integer
+          format: int64
+          description: Those that are not closed.
+        waiting:
+          type: integer
+          format: int64
+          description: Those of the open ones that are not taken up yet.
+    IssueLink:
+      type: object
+      description: A meeting, named list or poll that an issue led to.
+      required:
+      - kind
+      - id
+      - stage
+      properties:
+        id:
+          type: string
+        kind:
+          type: string
+          enum:
+          - meeting
+          - list
+          - poll
+        stage:
+          type: string
+          description: While it is `preparing`, only the staff can open it.
+          enum:
+          - preparing
+          - running
+          - ended
+          - cancelled
+    IssueReply:
+      type: object
+      description: A public report of progress, or the answer.
+      required:
+      - at
+      - party
+      - relayed
+      - closes
+      properties:
+        at:
+          type: string
+          format: date-time
+        closes:
+          type: boolean
+          description: Whether it closed the issue.
+        party:
+          type: string
+          enum:
+          - party_branch
+          - residents_committee
+          - owners_committee
+          - property_company
+        relayed:
+          type: boolean
+          description: Whether the staff entered it for the property company.
+        text:
+          type: string
+          description: Missing if the staff took it down.
     ItemDecided:
       oneOf:
       - allOf:
@@ -18548,6 +24667,21 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/Jwk'
+    LastAccounts:
+      type: object
+      description: The accounts of the latest period.
+      required:
+      - entry
+      - period
+      - accounts
+      properties:
+        accounts:
+          $ref: '#/components/schemas/BoardAccounts'
+        entry:
+          type: string
+          description: The id of their entry.
+        period:
+          $ref: '#/components/schemas/BoardPeriod'
     LateShown:
       type: object
       description: A missed deadline.
@@ -18627,6 +24761,7 @@ components:
           - teller
           - canvasser
           - auditor
+          - property_company
           - operator
         state:
           type: string
@@ -18636,6 +24771,481 @@ components:
           - used
           - withdrawn
           - expired
+    ListCancellation:
+      type: object
+      description: Why a list is cancelled.
+      required:
+      - reason
+      properties:
+        reason:
+          type: string
+          description: It is published.
+          maxLength: 500
+          minLength: 1
+      additionalProperties: false
+    ListComment:
+      type: object
+      description: A comment on a draft, without the owner's name.
+      required:
+      - number
+      - text
+      - at
+      properties:
+        answer:
+          $ref: '#/components/schemas/ListCommentAnswer'
+        at:
+          type: string
+          format: date-time
+        number:
+          type: integer
+          format: int64
+          description: From 1, in the order of arrival.
+        paragraph:
+          type: integer
+          format: int64
+          description: The paragraph, from 1. Missing if the comment is on the whole draft.
+        text:
+          type: string
+          description: 'For the staff and the author: the owner''s words. For the public: the published text.'
+    ListCommentAnswer:
+      type: object
+      description: The public answer to a comment.
+      required:
+      - adopted
+      - text
+      - at
+      properties:
+        adopted:
+          type: boolean
+          description: 采纳.
+        at:
+          type: string
+          format: date-time
+        reason:
+          type: string
+        text:
+          type: string
+          description: The comment as it is published.
+    ListComments:
+      type: object
+      description: Comments in the order of arrival.
+      required:
+      - received
+      - items
+      properties:
+        items:
+          type: array
+          items:
+            $ref: '#/components/schemas/ListComment'
+        received:
+          type: integer
+          description: How many were received, answered or not.
+          minimum: 0
+    ListFlat:
+      type: object
+      description: A flat with what was saved for it. Until then its weight is 100 for each floor above the ground floor.
+      required:
+      - unit
+      - weight
+      - pays
+      properties:
+        floor:
+          type: integer
+          format: int32
+          description: 'Read from the room number: 5 for `501`.'
+          minimum: 0
+        in_favour:
+          type: boolean
+          description: Whether the owner chose 同意. Present once the vote is closed.
+        pays:
+          type: boolean
+        unit:
+          $ref: '#/components/schemas/Address'
+        weight:
+          type: integer
+          format: int64
+          description: In hundredths of a part.
+          minimum: 0
+    ListFloorShare:
+      type: object
+      description: What a paying flat on one floor pays, in fen.
+      required:
+      - least
+      - most
+      properties:
+        floor:
+          type: integer
+          format: int32
+          description: Left out for the flats whose numbers name no floor.
+          minimum: 0
+        least:
+          type: integer
+          format: int64
+          minimum: 0
+        most:
+          type: integer
+          format: int64
+          minimum: 0
+    ListHousehold:
+      type: object
+      description: A voter of a list. It says whether they answered, but not what.
+      required:
+      - voter
+      - building
+      - stair
+      - room
+      - units
+      - name
+      - area
+      - has_phone
+      - answered
+      properties:
+        answered:
+          type: boolean
+        area:
+          type: integer
+          format: int64
+          description: In 0.01 m².
+          minimum: 0
+        at:
+          type: string
+          format: date-time
+          description: When it was signed.
+        building:
+          type: string
+          description: The building of the first of `units`.
+        has_phone:
+          type: boolean
+          description: Whether the roll has a mobile number of the voter.
+        name:
+          type: string
+          description: Masked name.
+        room:
+          type: string
+        stair:
+          type: string
+        units:
+          type: array
+          items:
+            $ref: '#/components/schemas/Address'
+          description: The voter's flats inside the extent. A canvasser gets only those in their buildings.
+        voter:
+          type: string
+          description: The voter's key. It stays the same when other flats of the roll change.
+        way:
+          type: string
+          description: How the line that counts came.
+          enum:
+          - phone
+          - door
+          - paper
+          - mandate
+    ListHouseholds:
+      type: object
+      description: The voters of a list, in the order of the roll.
+      required:
+      - now
+      - items
+      properties:
+        items:
+          type: array
+          items:
+            $ref: '#/components/schemas/ListHousehold'
+        now:
+          type: string
+          format: date-time
+          description: The service's time, by which a phone can correct its clock.
+    ListLine:
+      type: object
+      description: A line with the owner's name.
+      required:
+      - id
+      - voter
+      - units
+      - name
+      - area
+      - answers
+      - way
+      - at
+      - recorded_at
+      - status
+      properties:
+        agent:
+          type: string
+        answers:
+          type: array
+          items:
+            type:
+            - integer
+            - 'null'
+            minimum: 0
+          description: For each question the position of the chosen option, or `null`. Empty in a withdrawal.
+        area:
+          type: integer
+          format: int64
+          description: In 0.01 m².
+          minimum: 0
+        at:
+          type: string
+          format: date-time
+          description: When the owner signed.
+        comment:
+          $ref: '#/components/schemas/ListRemark'
+        entered_by:
+          type: string
+          description: The name of the member of the staff who entered it.
+        id:
+          type: string
+        name:
+          type: string
+        recorded_at:
+          type: string
+          format: date-time
+          description: When the line arrived.
+        scan:
+          type: string
+          description: The id of the scan.
+        signature:
+          type: string
+        status:
+          type: string
+          description: '`replaced`: the voter has a later line. `lapsed`: the signer is no longer on the roll.'
+          enum:
+          - counts
+          - replaced
+          - withdrawal
+          - lapsed
+        units:
+          type: array
+          items:
+            $ref: '#/components/schemas/Address'
+          description: The voter's flats when the line arrived.
+        voter:
+          type: string
+          description: The voter's key.
+        way:
+          type: string
+          enum:
+          - phone
+          - door
+          - paper
+          - mandate
+    ListLines:
+      type: object
+      description: All lines of a list, in the order of arrival.
+      required:
+      - items
+      properties:
+        items:
+          type: array
+          items:
+            $ref: '#/components/schemas/ListLine'
+    ListPayer:
+      type: object
+      description: A flat that pays.
+      required:
+      - unit
+      - weight
+      properties:
+        unit:
+          $ref: '#/components/schemas/Unit'
+          description: Spelled as on the roll.
+        weight:
+          type: integer
+          format: int64
+          description: In hundredths of a part.
+          maximum: 1000000
+          minimum: 1
+      additionalProperties: false
+    ListQuestion:
+      type: object
+      description: A question of a list. An owner chooses one option.
+      required:
+      - text
+      - options
+      properties:
+        options:
+          type: array
+          items:
+            type: string
+          maxItems: 9
+          minItems: 2
+        text:
+          type: string
+          example: 您最希望先办哪件事？
+          maxLength: 200
+          minLength: 1
+      additionalProperties: false
+    ListQuestionTotals:
+      type: object
+      description: The totals of one question.
+      required:
+      - options
+      - skipped
+      properties:
+        options:
+          type: array
+          items:
+            $ref: '#/components/schemas/Counted'
+          description: In the order of the question's options.
+        skipped:
+          $ref: '#/components/schemas/Counted'
+          description: Those who answered the list, but not this question.
+    ListRemark:
+      type: object
+      description: An owner's own words.
+      required:
+      - text
+      properties:
+        paragraph:
+          type: integer
+          format: int32
+          description: The paragraph of a draft, from 1. Missing for the whole text.
+          minimum: 1
+        text:
+          type: string
+          maxLength: 1000
+      additionalProperties: false
+    ListScan:
+      type: object
+      description: A scan of a signed sheet or of a mandate.
+      required:
+      - id
+      - media
+      - bytes
+      - created_at
+      properties:
+        bytes:
+          type: integer
+          format: int64
+        created_at:
+          type: string
+          format: date-time
+        id:
+          type: string
+        media:
+          type: string
+          enum:
+          - image/jpeg
+          - application/pdf
+    ListScans:
+      type: object
+      description: The scans of a list, oldest first.
+      required:
+      - items
+      properties:
+        items:
+          type: array
+          items:
+            $ref: '#/components/schemas/ListScan'
+    ListSharePlan:
+      type: object
+      description: What the staff need to enter the shares.
+      required:
+      - flats
+      properties:
+        flats:
+          type: array
+          items:
+            $ref: '#/components/schemas/ListFlat'
+          description: All flats of the extent, by address. Empty unless the list is a signed vote that runs or has passed.
+        published:
+          $ref: '#/components/schemas/PublicListShares'
+    ListTable:
+      type: object
+      description: The voters whose lines count, in the order of the roll.
+      required:
+      - digest
+      - rows
+      properties:
+        digest:
+          type: string
+          description: SHA-256 of `table.csv`.
+        rows:
+          type: array
+          items:
+            $ref: '#/components/schemas/ListTableRow'
+    ListTableRow:
+      type: object
+      description: A voter whose line counts.
+      required:
+      - units
+      - name
+      - area
+      - answers
+      - at
+      - way
+      properties:
+        answers:
+          type: array
+          items:
+            type:
+            - integer
+            - 'null'
+            minimum: 0
+          description: For each question the position of the chosen option, or `null`.
+        area:
+          type: integer
+          format: int64
+          description: In 0.01 m².
+          minimum: 0
+        at:
+          type: string
+          format: date-time
+          description: When the owner signed.
+        name:
+          type: string
+        units:
+          type: array
+          items:
+            $ref: '#/components/schemas/Address'
+        way:
+          type: string
+          enum:
+          - phone
+          - door
+          - paper
+          - mandate
+    ListTotals:
+      type: object
+      description: The totals of a list, by people and area.
+      required:
+      - entitled
+      - answered
+      - silent
+      - lapsed
+      - questions
+      properties:
+        answered:
+          $ref: '#/components/schemas/Counted'
+        entitled:
+          $ref: '#/components/schemas/Counted'
+        lapsed:
+          type: integer
+          format: int64
+          description: How many who answered are no longer on the roll. Their answers do not count.
+          minimum: 0
+        majority:
+          type: string
+          description: The majority that a signed vote needs.
+          enum:
+          - ordinary
+          - special
+        questions:
+          type: array
+          items:
+            $ref: '#/components/schemas/ListQuestionTotals'
+        silent:
+          $ref: '#/components/schemas/Counted'
+          description: Those who did not answer, or withdrew.
+        verdict:
+          type: string
+          description: Only a signed vote that is closed has one.
+          enum:
+          - too_few_took_part
+          - carried
+          - rejected
+          - no_decision
     LogHead:
       type: object
       description: The head of a log.
@@ -18943,6 +25553,11 @@ components:
       - operator
       - roles
       properties:
+        company_of:
+          type: array
+          items:
+            $ref: '#/components/schemas/ServedCommunity'
+          description: The communities in which the account answers for the property company. Missing if there are none.
         id:
           type: string
           description: The account's id.
@@ -18979,6 +25594,262 @@ components:
         package:
           type: string
           description: SHA-256 of `package.json`.
+    MeetingAttendance:
+      type: object
+      description: How the members of the newest committee have attended its meetings in the last twelve months.
+      required:
+      - members
+      - law
+      - notice_days
+      properties:
+        law:
+          $ref: '#/components/schemas/Citation'
+          description: Where the limit of absences comes from.
+        members:
+          type: array
+          items:
+            $ref: '#/components/schemas/MemberAbsence'
+        notice_days:
+          type: integer
+          format: int32
+          description: How many days before a meeting its agenda is posted.
+        term_has_ended:
+          type: boolean
+          description: Missing if the estate has no committee.
+    MeetingCancellation:
+      type: object
+      required:
+      - reason
+      properties:
+        reason:
+          type: string
+          description: It is published.
+          maxLength: 200
+          minLength: 1
+      additionalProperties: false
+    MeetingDeadline:
+      type: object
+      required:
+      - duty
+      - due
+      - law
+      properties:
+        due:
+          type: string
+          format: date
+          description: The last day.
+        duty:
+          type: string
+          enum:
+          - post_result
+          - file_result
+          - report_decision
+          - first_meeting
+          - hand_over
+          - return_papers
+          - fill_seat
+          - file_change
+          - elect_anew
+          - begin_renewal
+          - post_agenda
+          - tell_residents
+          - post_resolutions
+          - regular_meeting
+          - form_group
+          - answer_petition
+          - post_accounts
+          - answer_issue
+        law:
+          $ref: '#/components/schemas/Citation'
+    MeetingMember:
+      type: object
+      required:
+      - id
+      - name
+      - office
+      - present
+      properties:
+        id:
+          type: string
+        name:
+          type: string
+        office:
+          type: string
+          description: In Chinese.
+        present:
+          type: boolean
+          description: '`false` until the minutes are entered.'
+    MeetingMinutes:
+      type: object
+      description: Who came to a meeting, and who agreed to what.
+      required:
+      - present
+      - resolutions
+      properties:
+        guests:
+          type: string
+          description: Who else came 列席.
+          maxLength: 200
+        present:
+          type: array
+          items:
+            type: string
+          description: Ids of the members who came in person.
+        resolutions:
+          type: array
+          items:
+            $ref: '#/components/schemas/NewResolution'
+          maxItems: 20
+      additionalProperties: false
+    MeetingNumbers:
+      type: object
+      description: How many members have to come, and how many have to agree.
+      required:
+      - present
+      - agreed
+      - agreed_of_seats
+      - quorum_law
+      - majority_law
+      properties:
+        agreed:
+          type: integer
+          minimum: 0
+        agreed_of_seats:
+          type: integer
+          description: How many would have to agree if empty seats counted.
+          minimum: 0
+        majority_law:
+          $ref: '#/components/schemas/Citation'
+        present:
+          type: integer
+          minimum: 0
+        quorum_law:
+          $ref: '#/components/schemas/Citation'
+    MeetingPlan:
+      type: object
+      description: When and where the committee meets, and about what.
+      required:
+      - day
+      - time
+      - place
+      - agenda
+      properties:
+        agenda:
+          type: array
+          items:
+            type: string
+          description: Each item is one line of at most 200 characters.
+          maxItems: 20
+          minItems: 1
+        day:
+          type: string
+          format: date
+          description: Within the committee's term.
+        place:
+          type: string
+          maxLength: 100
+          minLength: 1
+        time:
+          type: string
+          description: In the estate's time zone.
+          example: 19:00
+      additionalProperties: false
+    MeetingResolution:
+      type: object
+      required:
+      - text
+      - agreed
+      - verdict
+      properties:
+        agreed:
+          type: array
+          items:
+            type: string
+          description: Ids of members.
+        text:
+          type: string
+        verdict:
+          type: string
+          description: '`passed_with_seats_empty`: passed by the members who are left, but not if empty seats count.'
+          enum:
+          - passed
+          - passed_with_seats_empty
+          - not_passed
+          - too_few_present
+    MeetingScan:
+      type: object
+      required:
+      - id
+      - media
+      properties:
+        id:
+          type: string
+        media:
+          type: string
+          enum:
+          - image/jpeg
+          - application/pdf
+    MeetingSummary:
+      type: object
+      description: A meeting of the owners' committee, as lists have it.
+      required:
+      - id
+      - title
+      - state
+      - day
+      - time
+      - place
+      - agenda
+      properties:
+        agenda:
+          type: array
+          items:
+            type: string
+        day:
+          type: string
+          format: date
+        id:
+          type: string
+        place:
+          type: string
+        state:
+          type: string
+          description: '`called`: the agenda is posted; `held`: the minutes are entered; `posted`: the resolutions are posted.'
+          enum:
+          - draft
+          - called
+          - held
+          - posted
+          - cancelled
+        time:
+          type: string
+          description: In the estate's time zone.
+          example: 19:00
+        title:
+          type: string
+    MemberAbsence:
+      type: object
+      required:
+      - id
+      - name
+      - meetings
+      - missed
+      - reaches_limit
+      properties:
+        id:
+          type: string
+        meetings:
+          type: integer
+          description: Those held while the member had a seat.
+          minimum: 0
+        missed:
+          type: integer
+          minimum: 0
+        name:
+          type: string
+        reaches_limit:
+          type: boolean
+          description: Whether that is as many as the law names as a ground for a recall.
     Message:
       type: object
       description: An SMS message and its delivery state.
@@ -19042,6 +25913,7 @@ components:
           - nomination_accepted
           - nomination_rejected
           - objection_answered
+          - line_entered
     Minutes:
       type: object
       description: The parts of the minutes that the service cannot fill in itself.
@@ -19089,6 +25961,140 @@ components:
         text:
           type: string
           description: The text in Chinese.
+    NamedList:
+      type: object
+      description: A named list (签名册). It has no names, and is the same for the staff and the public.
+      required:
+      - id
+      - version
+      - purpose
+      - state
+      - title
+      - text
+      - paragraphs
+      - extent
+      - annexes
+      - questions
+      - convener
+      - days
+      - opens_at
+      - closes_at
+      - takes_lines
+      - tells_owner
+      properties:
+        annexes:
+          type: array
+          items:
+            $ref: '#/components/schemas/Annex'
+        cancel_reason:
+          type: string
+        closes_at:
+          type: string
+          format: date-time
+          description: 'The first instant at which an owner is too late. In a draft: if it were published now.'
+        convener:
+          type: string
+          enum:
+          - preparatory_group
+          - owners_committee
+          - renewal_group
+          - management_board
+          - residents_committee
+          - street_office
+        days:
+          type: integer
+          format: int32
+          description: For how many whole days owners can answer.
+          minimum: 0
+        digest:
+          type: string
+          description: SHA-256 of `table.csv`. Present once the list is closed.
+        ended_at:
+          type: string
+          format: date-time
+          description: When it was closed or cancelled.
+        entitled:
+          $ref: '#/components/schemas/Counted'
+          description: The voters of the extent when the list was published or, later, closed.
+        extent:
+          type: array
+          items:
+            $ref: '#/components/schemas/ExtentPart'
+          description: Empty for the whole estate.
+        id:
+          type: string
+        opens_at:
+          type: string
+          format: date-time
+          description: 'In a draft: when it would open if it were published now.'
+        paragraphs:
+          type: array
+          items:
+            type: string
+          description: The paragraphs of a draft that takes comments, which number them from 1. Empty for other lists.
+        published_at:
+          type: string
+          format: date-time
+        purpose:
+          type: string
+          enum:
+          - opinion
+          - comments
+          - petition
+          - signed_vote
+        questions:
+          type: array
+          items:
+            $ref: '#/components/schemas/ListQuestion'
+        state:
+          type: string
+          description: A list is `open` until somebody closes it, also after `closes_at`.
+          enum:
+          - draft
+          - published
+          - open
+          - closed
+          - cancelled
+        subject:
+          type: string
+          description: What a signed vote decides.
+          enum:
+          - rules_of_procedure
+          - management_rules
+          - committee
+          - property_company
+          - use_of_fund
+          - raising_of_fund
+          - rebuilding
+          - common_parts
+          - other_major
+        takes_lines:
+          type: boolean
+          description: Whether an owner can answer now.
+        tells_owner:
+          type: boolean
+          description: Whether a line that the staff enter is told to the owner by SMS. That depends on the operator's provider and templates.
+        text:
+          type: string
+        title:
+          type: string
+        totals:
+          $ref: '#/components/schemas/ListTotals'
+          description: Present once the list is closed.
+        version:
+          type: integer
+          format: int64
+          description: The current version. Put it in quotation marks when you send it in `If-Match`.
+    NamedLists:
+      type: object
+      description: The newest 200 lists, newest first.
+      required:
+      - items
+      properties:
+        items:
+          type: array
+          items:
+            $ref: '#/components/schemas/NamedList'
     NamedOffer:
       type: object
       description: An offer.
@@ -19146,6 +26152,61 @@ components:
           - string
           - 'null'
           description: Hints in base64 that speed up the check. They are not signed or stored and never decide whether a ballot is valid.
+      additionalProperties: false
+    NewBoardEntry:
+      type: object
+      description: An entry, as written.
+      required:
+      - kind
+      - title
+      properties:
+        accounts:
+          $ref: '#/components/schemas/BoardAccounts'
+          description: For the kind `accounts`. They have to continue those of the period before.
+        annexes:
+          type: array
+          items:
+            $ref: '#/components/schemas/Annex'
+          description: Files that were uploaded as annexes. Accounts need one.
+        corrects:
+          type: string
+          description: The id of an entry of the same kind that this one replaces.
+        final_sum:
+          $ref: '#/components/schemas/NewFinalSum'
+          description: 'For the kind `fund`: what a work cost that the owners voted for. The entry then has each unit''s share.'
+        kind:
+          type: string
+          enum:
+          - notice
+          - rules
+          - decision
+          - contract
+          - fund
+          - committee
+          - expenses
+          - accounts
+        period:
+          $ref: '#/components/schemas/BoardPeriod'
+          description: The days that it is about. Accounts need them.
+        signer:
+          type: string
+          description: Who signs it. By default the owners' committee.
+          enum:
+          - preparatory_group
+          - owners_committee
+          - renewal_group
+          - management_board
+          - residents_committee
+          - street_office
+        text:
+          type: string
+          description: A paragraph on each line. Greeting, signature and date are added. May be empty if there are annexes or figures.
+          maxLength: 20000
+        title:
+          type: string
+          example: 停水通知
+          maxLength: 200
+          minLength: 1
       additionalProperties: false
     NewBoxSeal:
       type: object
@@ -19403,6 +26464,28 @@ components:
           maxLength: 500
           minLength: 1
       additionalProperties: false
+    NewFinalSum:
+      type: object
+      description: What a work finally cost.
+      required:
+      - poll
+      - item
+      - amount
+      properties:
+        amount:
+          type: integer
+          format: int64
+          description: In fen, at most the amount that was carried.
+          minimum: 0
+        item:
+          type: integer
+          format: int32
+          description: The position of the question, from 0.
+          minimum: 0
+        poll:
+          type: string
+          description: The poll that carried it. Its result must be final.
+      additionalProperties: false
     NewInvitation:
       type: object
       description: An invitation to a role.
@@ -19424,7 +26507,9 @@ components:
           description: Whether the person works for the property management company.
         role:
           type: string
-          description: The role. Operators can invite a `chair` or `supervisor`; the chair a `member`, `teller`, `canvasser` or `auditor`.
+          description: |-
+            The role. Operators can invite a `chair` or `supervisor`; the chair a `member`, `teller`, `canvasser` or `auditor`,
+            or somebody of the `property_company`, who sees only the issues assigned to it.
           example: canvasser
       additionalProperties: false
     NewIssue:
@@ -19456,6 +26541,37 @@ components:
             $ref: '#/components/schemas/WantedPaper'
           description: The voters who get a paper ballot.
           maxItems: 500
+      additionalProperties: false
+    NewIssueLink:
+      type: object
+      description: Something in the same community that an issue led to.
+      required:
+      - kind
+      - id
+      properties:
+        id:
+          type: string
+        kind:
+          type: string
+          description: '`meeting`, `list` or `poll`.'
+          example: list
+      additionalProperties: false
+    NewIssueReply:
+      type: object
+      description: A report of progress, or the answer. It is published at once.
+      required:
+      - text
+      properties:
+        closes:
+          type: boolean
+          description: Whether the issue is closed by this reply; for an objection to a list, whether it is resolved.
+        party:
+          type: string
+          description: Whose words these are. By default the responsible party's. The property company speaks only for itself.
+        text:
+          type: string
+          maxLength: 2000
+          minLength: 1
       additionalProperties: false
     NewItem:
       oneOf:
@@ -19570,6 +26686,99 @@ components:
             enum:
             - choice
       description: A question.
+    NewListCommentAnswer:
+      type: object
+      description: The answer to a comment, as entered.
+      required:
+      - adopted
+      properties:
+        adopted:
+          type: boolean
+          description: 采纳.
+        reason:
+          type: string
+          description: Needed unless the comment is adopted.
+          maxLength: 1000
+        summary:
+          type: string
+          description: Published in the place of the owner's words. Use it if they say who wrote them, or name somebody.
+          maxLength: 1000
+      additionalProperties: false
+    NewListLine:
+      type: object
+      description: A line that the staff enter for an owner.
+      required:
+      - id
+      - voter
+      - way
+      properties:
+        agent:
+          type: string
+          description: 'Needed for `mandate`: the name of who signed for the owner.'
+          maxLength: 40
+        answers:
+          type: array
+          items:
+            type:
+            - integer
+            - 'null'
+            minimum: 0
+          description: For each question the position of the chosen option, from 0, or `null`.
+        at:
+          type: string
+          format: date-time
+          description: When the owner signed. It decides which of a voter's lines is the last. The default, and the latest time, is now.
+          maxLength: 40
+        comment:
+          $ref: '#/components/schemas/ListRemark'
+        id:
+          type: string
+          description: A random id that the client generates.
+          pattern: ^[0-9a-f]{32}$
+        scan:
+          type: string
+          description: 'Needed for `paper` and `mandate`: the id of the scan.'
+          maxLength: 64
+        signature:
+          type: string
+          description: 'Needed at the `door`: the signature from the touch screen, as an SVG path in a 600 × 300 box.'
+          example: M20 150L580 160
+          maxLength: 16000
+          pattern: ^M[ML0-9 ]*$
+        voter:
+          type: string
+          description: The voter's key, from the list of households.
+          maxLength: 100
+        way:
+          type: string
+          description: Anything but `phone`.
+          enum:
+          - phone
+          - door
+          - paper
+          - mandate
+        withdraw:
+          type: boolean
+          description: The owner takes back what they said.
+      additionalProperties: false
+    NewListShares:
+      type: object
+      description: An amount, and the flats that pay it.
+      required:
+      - amount
+      - payers
+      properties:
+        amount:
+          type: integer
+          format: int64
+          description: In fen.
+          minimum: 1
+        payers:
+          type: array
+          items:
+            $ref: '#/components/schemas/ListPayer'
+          minItems: 1
+      additionalProperties: false
     NewLostReceipt:
       type: object
       description: A receipt for a ballot that is missing from the log.
@@ -19688,6 +26897,75 @@ components:
             maxItems: 2
             minItems: 2
       description: The person who acts for a voter. `number` is the voter's number on the roll. ID card numbers are stored only as keyed digests.
+    NewNamedList:
+      type: object
+      description: A list, as entered.
+      required:
+      - purpose
+      - title
+      properties:
+        annexes:
+          type: array
+          items:
+            $ref: '#/components/schemas/Annex'
+        convener:
+          type: string
+          description: Who asks. The default is `preparatory_group`.
+          enum:
+          - preparatory_group
+          - owners_committee
+          - renewal_group
+          - management_board
+          - residents_committee
+          - street_office
+        days:
+          type: integer
+          format: int32
+          description: For how many whole days owners can answer. The default is 7.
+          maximum: 90
+          minimum: 1
+        extent:
+          type: array
+          items:
+            $ref: '#/components/schemas/ExtentPart'
+          description: The buildings and stairs whose owners are asked. Empty for the whole estate.
+        purpose:
+          type: string
+          description: The staff cannot open a `petition`.
+          enum:
+          - opinion
+          - comments
+          - petition
+          - signed_vote
+        questions:
+          type: array
+          items:
+            $ref: '#/components/schemas/ListQuestion'
+          description: The questions of a survey of opinions. A signed vote gets one by itself, with the options 同意, 反对 and 弃权.
+          maxItems: 10
+        subject:
+          type: string
+          description: What a signed vote decides. The default is `rebuilding`, as for a lift.
+          enum:
+          - rules_of_procedure
+          - management_rules
+          - committee
+          - property_company
+          - use_of_fund
+          - raising_of_fund
+          - rebuilding
+          - common_parts
+          - other_major
+        text:
+          type: string
+          description: The draft to comment on, or the matter of a signed vote. Only a survey of opinions may have none.
+          maxLength: 30000
+        title:
+          type: string
+          example: 3栋1单元加装电梯
+          maxLength: 100
+          minLength: 1
+      additionalProperties: false
     NewNomination:
       type: object
       description: A nomination that was submitted on paper.
@@ -19815,6 +27093,30 @@ components:
           description: The latest time to which the voting may be extended. If omitted, it cannot be extended.
           maxLength: 40
       additionalProperties: false
+    NewOwnLine:
+      type: object
+      description: An owner's answer.
+      required:
+      - id
+      properties:
+        answers:
+          type: array
+          items:
+            type:
+            - integer
+            - 'null'
+            minimum: 0
+          description: For each question the position of the chosen option, from 0, or `null`.
+        comment:
+          $ref: '#/components/schemas/ListRemark'
+        id:
+          type: string
+          description: A random id that the client generates. Sending it again has no effect.
+          pattern: ^[0-9a-f]{32}$
+        withdraw:
+          type: boolean
+          description: Takes back the earlier answer. Comments on a draft cannot be withdrawn.
+      additionalProperties: false
     NewPaperRestart:
       type: object
       description: The reason for restarting a count.
@@ -19857,6 +27159,35 @@ components:
           maxLength: 128
           minLength: 10
       additionalProperties: false
+    NewPetition:
+      type: object
+      description: A new petition, and who opens it.
+      required:
+      - kind
+      - owner
+      - challenge
+      - code
+      properties:
+        challenge:
+          type: string
+          maxLength: 100
+        code:
+          type: string
+          description: The six-digit code from the SMS.
+          maxLength: 20
+        entitled:
+          $ref: '#/components/schemas/StatedOwners'
+        kind:
+          type: string
+          description: '`meeting` 临时会议, `recall` 罢免 or `first_meeting` 首次业主大会.'
+          example: meeting
+        owner:
+          $ref: '#/components/schemas/Petitioner'
+        text:
+          type: string
+          description: What the assembly is to decide, and why. Only a first assembly needs none.
+          maxLength: 1000
+      additionalProperties: false
     NewPhotoRule:
       type: object
       description: The rule that says which deliveries need a photo.
@@ -19865,6 +27196,40 @@ components:
       properties:
         photo_rule:
           $ref: '#/components/schemas/PhotoRule'
+      additionalProperties: false
+    NewRecall:
+      type: object
+      required:
+      - member
+      properties:
+        annexes:
+          type: array
+          items:
+            $ref: '#/components/schemas/Annex'
+          description: The member's defence, and other documents.
+        grounds:
+          type: string
+          description: The text of the matter. It can be written in the draft.
+          maxLength: 200000
+        member:
+          type: string
+          description: The id of a sitting member.
+      additionalProperties: false
+    NewResolution:
+      type: object
+      required:
+      - text
+      - agreed
+      properties:
+        agreed:
+          type: array
+          items:
+            type: string
+          description: Ids of members who came.
+        text:
+          type: string
+          maxLength: 500
+          minLength: 1
       additionalProperties: false
     NewReview:
       type: object
@@ -19965,6 +27330,111 @@ components:
           type: string
         stair:
           type: string
+      additionalProperties: false
+    NewTerm:
+      type: object
+      description: A committee that was elected elsewhere.
+      required:
+      - starts_on
+      - ends_on
+      - seats
+      - members
+      properties:
+        alternates:
+          type: array
+          items:
+            $ref: '#/components/schemas/NewTermMember'
+          description: By rank.
+          maxItems: 25
+        ends_on:
+          type: string
+          format: date
+          description: The last day.
+          example: 2030-05-31
+        members:
+          type: array
+          items:
+            $ref: '#/components/schemas/NewTermMember'
+          maxItems: 25
+          minItems: 1
+        seats:
+          type: integer
+          format: int32
+          maximum: 25
+          minimum: 1
+        starts_on:
+          type: string
+          format: date
+          example: 2025-05-31
+      additionalProperties: false
+    NewTermEvent:
+      type: object
+      required:
+      - kind
+      - member
+      properties:
+        day:
+          type: string
+          format: date
+          description: By default today.
+        kind:
+          type: string
+          description: '`recalled` and `elected` are for decisions that the assembly took elsewhere.'
+          enum:
+          - resigned
+          - sold_flat
+          - incapacity
+          - recalled
+          - stepped_in
+          - elected
+        member:
+          type: string
+          description: The id of a member or an alternate.
+      additionalProperties: false
+    NewTermInvitation:
+      type: object
+      properties:
+        member:
+          type: string
+          description: The id of a sitting member. Without it, the supervisor invites a caretaker.
+      additionalProperties: false
+    NewTermMember:
+      type: object
+      required:
+      - name
+      properties:
+        name:
+          type: string
+          maxLength: 40
+          minLength: 1
+        office:
+          type: string
+          description: An alternate has none.
+          enum:
+          - director
+          - deputy
+          - member
+        unit:
+          $ref: '#/components/schemas/Unit'
+          description: A flat of this person on the roll. Without it, the flat is looked up by name.
+      additionalProperties: false
+    NewTermPoll:
+      type: object
+      required:
+      - purpose
+      properties:
+        purpose:
+          type: string
+          enum:
+          - recall
+          - by_election
+          - renewal
+        recalls:
+          type: array
+          items:
+            $ref: '#/components/schemas/NewRecall'
+          description: 'For a recall: one entry for each member.'
+          maxItems: 25
       additionalProperties: false
     NewTrustees:
       type: object
@@ -20693,6 +28163,65 @@ components:
         state:
           $ref: '#/components/schemas/Reported'
       additionalProperties: false
+    OpenDuty:
+      type: object
+      description: Something that has to be done by a day.
+      required:
+      - duty
+      - subject
+      - due
+      - law
+      - takes_tick
+      properties:
+        about:
+          type: string
+          description: 'What people know it by: a title, a name or a period, in Chinese.'
+        due:
+          type: string
+          format: date
+          description: The last day.
+        duty:
+          type: string
+          description: More kinds may be added later.
+          enum:
+          - post_result
+          - file_result
+          - report_decision
+          - first_meeting
+          - hand_over
+          - return_papers
+          - fill_seat
+          - file_change
+          - elect_anew
+          - begin_renewal
+          - post_agenda
+          - tell_residents
+          - post_resolutions
+          - regular_meeting
+          - form_group
+          - answer_petition
+          - post_accounts
+          - answer_issue
+        law:
+          $ref: '#/components/schemas/Citation'
+        subject:
+          type: string
+          description: The id of its poll, term, event, meeting or petition, or the last day of its period.
+        takes_tick:
+          type: boolean
+          description: Whether somebody can tick it as done. The others go when they are done in this program.
+    OpenedPetition:
+      type: object
+      description: A petition that was just opened.
+      required:
+      - id
+      - pass
+      properties:
+        id:
+          type: string
+        pass:
+          $ref: '#/components/schemas/PetitionPass'
+          description: The initiator's pass.
     OpeningLack:
       type: object
       description: A condition that prevents the poll from being opened.
@@ -20817,6 +28346,10 @@ components:
           type: string
           description: The reason for shortening the notice period of the meeting (会议公告期).
           maxLength: 1000
+        renewal:
+          type: string
+          description: The reason for announcing a major matter while the committee is being renewed (换届), in places whose law allows none.
+          maxLength: 1000
         result_comment:
           type: string
           description: The reason for shortening the publication period of the result (结果公示期).
@@ -20858,6 +28391,62 @@ components:
         reason:
           type: string
           description: The chair's reason.
+    OwnLine:
+      type: object
+      description: The last line of a voter.
+      required:
+      - answers
+      - way
+      - at
+      - withdrawn
+      properties:
+        answers:
+          type: array
+          items:
+            type:
+            - integer
+            - 'null'
+            minimum: 0
+        at:
+          type: string
+          format: date-time
+        comment:
+          $ref: '#/components/schemas/ListRemark'
+        way:
+          type: string
+          enum:
+          - phone
+          - door
+          - paper
+          - mandate
+        withdrawn:
+          type: boolean
+    OwnList:
+      type: object
+      description: What a list has about the owner.
+      required:
+      - units
+      - area
+      - comments
+      properties:
+        area:
+          type: integer
+          format: int64
+          description: In 0.01 m².
+          minimum: 0
+        comments:
+          type: array
+          items:
+            $ref: '#/components/schemas/ListComment'
+          description: The owner's comments on a draft.
+        line:
+          $ref: '#/components/schemas/OwnLine'
+          description: The last line, also if a co-owner or the staff entered it.
+        units:
+          type: array
+          items:
+            $ref: '#/components/schemas/Address'
+          description: The flats for which the owner answers.
     OwnNomination:
       type: object
       description: A nomination as shown to the nominee.
@@ -20909,6 +28498,17 @@ components:
           type: integer
           format: int64
           description: The current version. Put it in quotation marks when you send it in `If-Match`.
+    OwnPetitions:
+      type: object
+      description: An initiator's petitions.
+      required:
+      - items
+      properties:
+        items:
+          type: array
+          items:
+            $ref: '#/components/schemas/Petition'
+          description: Newest first.
     OwnShare:
       type: object
       description: A voter's estimated share of the amount of a matter or of an offer.
@@ -20934,6 +28534,46 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/OwnUnitShare'
+    OwnSignature:
+      type: object
+      description: What a petition has about one owner.
+      required:
+      - signed
+      properties:
+        line:
+          $ref: '#/components/schemas/OwnSignatureLine'
+          description: The last signature or withdrawal.
+        signed:
+          type: boolean
+    OwnSignatureLine:
+      type: object
+      description: An owner's last line in a petition.
+      required:
+      - units
+      - area
+      - way
+      - at
+      properties:
+        area:
+          type: integer
+          format: int64
+          description: In 0.01 m².
+          minimum: 0
+        at:
+          type: string
+          format: date-time
+        units:
+          type: array
+          items:
+            $ref: '#/components/schemas/Address'
+        way:
+          type: string
+          description: Anything but `phone` was entered by the initiator.
+          enum:
+          - phone
+          - door
+          - paper
+          - mandate
     OwnUnitShare:
       allOf:
       - $ref: '#/components/schemas/Address'
@@ -20947,6 +28587,40 @@ components:
             description: In fen.
             minimum: 0
       description: The share of one of a voter's units.
+    OwnerCodeRequest:
+      type: object
+      description: Flat and name of an owner who requests a code.
+      required:
+      - unit
+      - name
+      properties:
+        name:
+          type: string
+          description: The name as written on the roll.
+          example: 王小明
+          maxLength: 60
+          minLength: 1
+        unit:
+          $ref: '#/components/schemas/Unit'
+      additionalProperties: false
+    OwnerCodeSent:
+      type: object
+      description: The reply to a request for a code. It does not reveal whether the roll has a phone number for this person.
+      required:
+      - challenge
+      - expires_at
+      - again_at
+      properties:
+        again_at:
+          type: string
+          format: date-time
+          description: The earliest time at which the code can be resent. It can be resent only once.
+        challenge:
+          type: string
+          description: Identifies this request. Send it back together with the code.
+        expires_at:
+          type: string
+          format: date-time
     OwnerCorrection:
       type: object
       description: A right holder of a corrected unit.
@@ -20971,6 +28645,66 @@ components:
           - 'null'
           description: The phone number. If it is omitted, the known phone numbers are kept.
           maxLength: 30
+      additionalProperties: false
+    OwnerPass:
+      type: object
+      description: A pass with which an owner acts on the estate's page.
+      required:
+      - secret
+      - expires_at
+      properties:
+        expires_at:
+          type: string
+          format: date-time
+        secret:
+          type: string
+          description: Send this value in the header `Yepiao-Secret`.
+    OwnerProof:
+      type: object
+      description: An owner's flat and name, with the code that they received.
+      required:
+      - unit
+      - name
+      - challenge
+      - code
+      properties:
+        challenge:
+          type: string
+          description: The `challenge` returned when the code was requested.
+          maxLength: 100
+        code:
+          type: string
+          description: The six-digit code from the SMS.
+          maxLength: 20
+        name:
+          type: string
+          description: The name as written on the roll.
+          example: 王小明
+          maxLength: 60
+          minLength: 1
+        unit:
+          $ref: '#/components/schemas/Unit'
+      additionalProperties: false
+    OwnerResendRequest:
+      type: object
+      description: Flat and name of an owner who requests another code.
+      required:
+      - unit
+      - name
+      - challenge
+      properties:
+        challenge:
+          type: string
+          description: The `challenge` returned with the first code.
+          maxLength: 100
+        name:
+          type: string
+          description: The name as written on the roll.
+          example: 王小明
+          maxLength: 60
+          minLength: 1
+        unit:
+          $ref: '#/components/schemas/Unit'
       additionalProperties: false
     Page_RollChange:
       type: object
@@ -21593,6 +29327,293 @@ components:
           $ref: '#/components/schemas/Words'
         why:
           $ref: '#/components/schemas/Words'
+    Petition:
+      type: object
+      description: A petition (联名), without names.
+      required:
+      - id
+      - kind
+      - text
+      - state
+      - opened_at
+      - closes_at
+      - has_roll
+      - entitled
+      - threshold
+      - tells_owner
+      properties:
+        closes_at:
+          type: string
+          format: date-time
+          description: When it lapses, unless it is handed in before.
+        digest:
+          type: string
+          description: SHA-256 of the table that was handed in.
+        due:
+          $ref: '#/components/schemas/PetitionDue'
+        entitled:
+          $ref: '#/components/schemas/Counted'
+          description: All owners when the petition began.
+        handed_in_at:
+          type: string
+          format: date-time
+        has_roll:
+          type: boolean
+          description: False if the estate had no roll when the petition began. Then all figures are as people stated them (未核对).
+        id:
+          type: string
+        kind:
+          type: string
+          enum:
+          - meeting
+          - recall
+          - first_meeting
+        opened_at:
+          type: string
+          format: date-time
+        reached:
+          type: boolean
+          description: Whether enough have signed. Present with `signed`.
+        signed:
+          $ref: '#/components/schemas/Counted'
+          description: 'Until the petition is handed in, only for the initiator and supervisors: a running total of area would show who signed.'
+        signers:
+          type: integer
+          format: int64
+          description: How many have signed. Without a roll it is as private as `signed`, because signing for a flat would show whether it had signed.
+          minimum: 0
+        state:
+          type: string
+          enum:
+          - open
+          - handed_in
+          - abandoned
+          - lapsed
+        tells_owner:
+          type: boolean
+          description: Whether an owner with a phone hears by SMS of a signature that the initiator enters.
+        text:
+          type: string
+          description: The initiator's words.
+        threshold:
+          $ref: '#/components/schemas/PetitionThreshold'
+    PetitionChallenge:
+      type: object
+      description: The reply to a request for a code. It does not reveal whether a code was sent.
+      required:
+      - challenge
+      properties:
+        challenge:
+          type: string
+          description: Send it back together with the code.
+    PetitionCheck:
+      type: object
+      description: A petition that began without a roll, counted by the newest one.
+      required:
+      - signed
+      - entitled
+      - reached
+      properties:
+        entitled:
+          $ref: '#/components/schemas/Counted'
+        reached:
+          type: boolean
+        signed:
+          $ref: '#/components/schemas/Counted'
+    PetitionDetails:
+      type: object
+      description: A petition with its names.
+      required:
+      - petition
+      - signatures
+      - readers
+      properties:
+        check:
+          $ref: '#/components/schemas/PetitionCheck'
+          description: 'The initiator gets it only after handing in: before, they could use it to find out who is on the roll.'
+        csv:
+          type: string
+          description: The table that was handed in. Its SHA-256 in UTF-8 is the petition's `digest`.
+        petition:
+          $ref: '#/components/schemas/Petition'
+        readers:
+          type: array
+          items:
+            $ref: '#/components/schemas/PetitionReader'
+        signatures:
+          type: array
+          items:
+            $ref: '#/components/schemas/PetitionSignature'
+          description: In the order of arrival.
+    PetitionDue:
+      type: object
+      description: By when a petition that is handed in has to be answered.
+      required:
+      - day
+      - citation
+      properties:
+        citation:
+          $ref: '#/components/schemas/Citation'
+        day:
+          type: string
+          format: date
+    PetitionPass:
+      type: object
+      description: The pass of a signer or of an initiator.
+      required:
+      - secret
+      - expires_at
+      properties:
+        expires_at:
+          type: string
+          format: date-time
+        secret:
+          type: string
+          description: Send this value in the header `Yepiao-Secret`.
+    PetitionReader:
+      type: object
+      description: A supervisor who has read the names.
+      required:
+      - name
+      - at
+      properties:
+        at:
+          type: string
+          format: date-time
+          description: The last time.
+        name:
+          type: string
+    PetitionSignature:
+      type: object
+      description: A signature that counts.
+      required:
+      - id
+      - units
+      - name
+      - area
+      - way
+      - at
+      - may_strike
+      properties:
+        area:
+          type: integer
+          format: int64
+          description: In 0.01 m².
+          minimum: 0
+        at:
+          type: string
+          format: date-time
+        id:
+          type: string
+        may_strike:
+          type: boolean
+          description: Whether the initiator may take it out.
+        name:
+          type: string
+          description: The names of all right holders.
+        on_roll:
+          type: boolean
+          description: Whether the newest roll has this name in this flat. Only for supervisors, and only with `check`.
+        units:
+          type: array
+          items:
+            $ref: '#/components/schemas/Address'
+        way:
+          type: string
+          enum:
+          - phone
+          - door
+          - paper
+          - mandate
+    PetitionTerms:
+      type: object
+      description: What a kind of petition needs in this estate now.
+      required:
+      - kind
+      - threshold
+      properties:
+        kind:
+          type: string
+          enum:
+          - meeting
+          - recall
+          - first_meeting
+        threshold:
+          $ref: '#/components/schemas/PetitionThreshold'
+    PetitionThreshold:
+      type: object
+      description: How many have to sign.
+      required:
+      - of
+      - citation
+      properties:
+        area:
+          type: integer
+          format: int64
+          description: The least area in 0.01 m², if area counts.
+          minimum: 0
+        citation:
+          $ref: '#/components/schemas/Citation'
+        of:
+          type: string
+          description: Whether people alone count, people and area, or either of them.
+          enum:
+          - people
+          - both
+          - either
+        people:
+          type: integer
+          format: int64
+          description: The least number of people. Absent as long as the number of all owners is unknown.
+          minimum: 0
+        percent:
+          type: integer
+          format: int32
+          description: Absent if the law names a number of owners.
+          minimum: 0
+    Petitioner:
+      type: object
+      description: Who somebody says they are.
+      required:
+      - unit
+      - name
+      properties:
+        area:
+          type: integer
+          format: int64
+          description: 'Where there is no roll: the area that the person owns, in 0.01 m².'
+          minimum: 0
+        name:
+          type: string
+          description: The name as written on the roll.
+          example: 王小明
+          maxLength: 60
+          minLength: 1
+        phone:
+          type: string
+          description: 'Where there is no roll: the mobile number to which the code goes.'
+          maxLength: 20
+        unit:
+          $ref: '#/components/schemas/Unit'
+      additionalProperties: false
+    PetitionerProof:
+      type: object
+      description: An owner with the code that they received.
+      required:
+      - owner
+      - challenge
+      - code
+      properties:
+        challenge:
+          type: string
+          maxLength: 100
+        code:
+          type: string
+          description: The six-digit code from the SMS.
+          maxLength: 20
+        owner:
+          $ref: '#/components/schemas/Petitioner'
+      additionalProperties: false
     PhotoKept:
       type: object
       description: A stored photo.
@@ -22356,6 +30377,236 @@ components:
         until:
           type: string
           format: date-time
+    PublicChange:
+      type: object
+      required:
+      - day
+      - name
+      - left
+      - notice
+      properties:
+        day:
+          type: string
+          format: date
+        left:
+          type: boolean
+          description: False if the member took a seat.
+        name:
+          type: string
+        notice:
+          type: string
+          description: The id of the notice.
+    PublicCommittee:
+      type: object
+      properties:
+        term:
+          $ref: '#/components/schemas/PublicTerm'
+          description: Missing if the estate has no committee that the service knows of.
+    PublicEstate:
+      type: object
+      description: What the first screen of an estate's page says.
+      required:
+      - id
+      - name
+      - address
+      - polls
+      properties:
+        address:
+          type: string
+        buildings:
+          type: integer
+          description: The number of buildings on the newest roll. Missing without a roll.
+          minimum: 0
+        id:
+          type: string
+        last_accounts:
+          $ref: '#/components/schemas/LastAccounts'
+        name:
+          type: string
+        owners:
+          type: integer
+          format: int64
+          description: The number of owners on the newest roll. Missing without a roll.
+          minimum: 0
+        polls:
+          type: array
+          items:
+            $ref: '#/components/schemas/EstatePoll'
+          description: Its public polls, newest first.
+    PublicIssue:
+      type: object
+      description: An issue as everybody sees it.
+      required:
+      - number
+      - at
+      - state
+      - due
+      - overdue
+      - replies
+      - links
+      properties:
+        at:
+          type: string
+          format: date-time
+        due:
+          type: string
+          format: date
+          description: The last day for the answer.
+        links:
+          type: array
+          items:
+            $ref: '#/components/schemas/IssueLink'
+          description: What the issue led to.
+        list:
+          type: string
+          description: The id of the named list that this objects to.
+        number:
+          type: integer
+          format: int64
+        overdue:
+          type: boolean
+        party:
+          type: string
+          description: Who is responsible. Missing while the issue is `new`.
+          enum:
+          - party_branch
+          - residents_committee
+          - owners_committee
+          - property_company
+        replies:
+          type: array
+          items:
+            $ref: '#/components/schemas/IssueReply'
+          description: Progress and answer, oldest first.
+        state:
+          type: string
+          description: '`new` until the staff take it up. An objection to a list is unresolved until it is `closed`.'
+          enum:
+          - new
+          - open
+          - closed
+        summary:
+          type: string
+          description: Written by the staff. Missing while the issue is `new`.
+    PublicIssues:
+      allOf:
+      - type: object
+        description: A page of a list.
+        required:
+        - items
+        properties:
+          items:
+            type: array
+            items:
+              type: object
+              description: An issue as everybody sees it.
+              required:
+              - number
+              - at
+              - state
+              - due
+              - overdue
+              - replies
+              - links
+              properties:
+                at:
+                  type: string
+                  format: date-time
+                due:
+                  type: string
+                  format: date
+                  description: The last day for the answer.
+                links:
+                  type: array
+                  items:
+                    $ref: '#/components/schemas/IssueLink'
+                  description: What the issue led to.
+                list:
+                  type: string
+                  description: The id of the named list that this objects to.
+                number:
+                  type: integer
+                  format: int64
+                overdue:
+                  type: boolean
+                party:
+                  type: string
+                  description: Who is responsible. Missing while the issue is `new`.
+                  enum:
+                  - party_branch
+                  - residents_committee
+                  - owners_committee
+                  - property_company
+                replies:
+                  type: array
+                  items:
+                    $ref: '#/components/schemas/IssueReply'
+                  description: Progress and answer, oldest first.
+                state:
+                  type: string
+                  description: '`new` until the staff take it up. An objection to a list is unresolved until it is `closed`.'
+                  enum:
+                  - new
+                  - open
+                  - closed
+                summary:
+                  type: string
+                  description: Written by the staff. Missing while the issue is `new`.
+            description: The items, in a fixed order.
+          next:
+            type: string
+            description: '`cursor` for the next page; missing on the last page.'
+      - type: object
+        required:
+        - count
+        properties:
+          count:
+            $ref: '#/components/schemas/IssueFigures'
+      description: A page of issues, with their total numbers.
+    PublicListShares:
+      type: object
+      description: The shares as they are published. They name no flat, because a list of those who pay would show who agreed.
+      required:
+      - amount
+      - agreed
+      - floors
+      - saved_at
+      properties:
+        agreed:
+          type: boolean
+          description: Whether the shares were saved after the vote had passed. Otherwise they are an estimate.
+        amount:
+          type: integer
+          format: int64
+          description: In fen.
+          minimum: 0
+        floors:
+          type: array
+          items:
+            $ref: '#/components/schemas/ListFloorShare'
+          description: The floors on which somebody pays, from the lowest.
+        saved_at:
+          type: string
+          format: date-time
+    PublicMember:
+      type: object
+      required:
+      - name
+      - office
+      properties:
+        building:
+          type: string
+        name:
+          type: string
+        office:
+          type: string
+          enum:
+          - director
+          - deputy
+          - member
+        photo:
+          type: string
+          description: The address of the photo that was published for the election.
     PublicNotice:
       type: object
       description: The public view of a frozen notice.
@@ -22420,6 +30671,32 @@ components:
           type: string
         window:
           $ref: '#/components/schemas/Days'
+    PublicPetitions:
+      type: object
+      description: The petitions of an estate, as everybody sees them.
+      required:
+      - items
+      - kinds
+      - has_roll
+      - open_days
+      properties:
+        has_roll:
+          type: boolean
+          description: Whether the estate has a roll. If not, an initiator states the totals, and signers their phones and areas.
+        items:
+          type: array
+          items:
+            $ref: '#/components/schemas/Petition'
+          description: Those that were handed in and rest on a roll, newest first.
+        kinds:
+          type: array
+          items:
+            $ref: '#/components/schemas/PetitionTerms'
+        open_days:
+          type: integer
+          format: int32
+          description: For how many days a petition can be signed and handed in.
+          minimum: 0
     PublicPoll:
       allOf:
       - $ref: '#/components/schemas/PollStands'
@@ -22458,6 +30735,9 @@ components:
             type: string
             format: date-time
             description: The time until which the record is public. Missing until the poll is final or cancelled.
+          rehearsal:
+            type: boolean
+            description: Whether the poll belongs to a rehearsal. Its community then has no public page.
           restorations:
             type: array
             items:
@@ -22469,6 +30749,52 @@ components:
             type: boolean
             description: Whether the roll has corrections that are currently public.
       description: A poll as shown to visitors.
+    PublicTerm:
+      type: object
+      required:
+      - starts_on
+      - ends_on
+      - has_ended
+      - seats
+      - has_too_few
+      - members
+      - alternates
+      - changes
+      properties:
+        alternates:
+          type: array
+          items:
+            $ref: '#/components/schemas/PublicMember'
+          description: By rank.
+        changes:
+          type: array
+          items:
+            $ref: '#/components/schemas/PublicChange'
+          description: The ids of the notices of changes on the estate's board, with their days, newest first.
+        ends_on:
+          type: string
+          format: date
+          description: The last day.
+        has_ended:
+          type: boolean
+        has_too_few:
+          type: boolean
+          description: Whether so few members are left that a new committee has to be elected.
+        members:
+          type: array
+          items:
+            $ref: '#/components/schemas/PublicMember'
+          description: The director first, then the deputies.
+        poll:
+          type: string
+          description: The id of the election. Missing if the committee was elected elsewhere.
+        seats:
+          type: integer
+          format: int32
+          minimum: 0
+        starts_on:
+          type: string
+          format: date
     Publication:
       type: object
       description: The roll to be published.
@@ -22491,6 +30817,20 @@ components:
           description: 'Why the number is needed: `call`, `slips`, `meeting` or `complaint`.'
           example: call
       additionalProperties: false
+    RaisedIssue:
+      type: object
+      description: A new issue.
+      required:
+      - number
+      - secret
+      properties:
+        number:
+          type: integer
+          format: int64
+          description: Progress and answer are published under this number.
+        secret:
+          type: string
+          description: Send it in the `Yepiao-Secret` header to add photos. It cannot be shown again.
     Reason:
       type: object
       description: Why a row needs a decision.
@@ -23499,6 +31839,18 @@ components:
           type: string
         zh:
           type: string
+    ServedCommunity:
+      type: object
+      description: A community whose property company the caller works for.
+      required:
+      - community
+      - name
+      properties:
+        community:
+          type: string
+          description: The community's id.
+        name:
+          type: string
     Service:
       type: object
       description: Information about the service.
@@ -23930,6 +32282,21 @@ components:
         slip_has_link:
           type: boolean
           description: Whether the message with a slip's serial has the address at which to enter it.
+    StaffPetitions:
+      type: object
+      description: The petitions that the caller may know of.
+      required:
+      - items
+      - may_read_names
+      properties:
+        items:
+          type: array
+          items:
+            $ref: '#/components/schemas/Petition'
+          description: Newest first.
+        may_read_names:
+          type: boolean
+          description: Whether the caller is a supervisor who is not on the committee.
     StairReminder:
       type: object
       description: A reminder for the voters of one stairwell (单元).
@@ -23967,6 +32334,23 @@ components:
           type: string
         people:
           type: string
+    StatedOwners:
+      type: object
+      description: All owners of an estate without a roll, as the initiator knows them.
+      required:
+      - people
+      - area
+      properties:
+        area:
+          type: integer
+          format: int64
+          description: In 0.01 m².
+          minimum: 0
+        people:
+          type: integer
+          format: int64
+          minimum: 0
+      additionalProperties: false
     StatementAnswers:
       type: object
       description: Answers to the form's eligibility questions. For every question, `true` counts against the nominee.
@@ -24349,6 +32733,12 @@ components:
           - roll_missing
           - imports
           - claims
+          - issues_new
+          - issues_open
+          - issues_overdue
+          - members_in_doubt
+          - list_comments
+          - lists_to_close
           - poll_missing
           - next_step
           - objections
@@ -24373,6 +32763,301 @@ components:
           type: string
           format: date-time
           description: When the oldest pending item was created.
+    Term:
+      type: object
+      description: The term of a committee (一届业主委员会).
+      required:
+      - id
+      - version
+      - number
+      - starts_on
+      - ends_on
+      - has_ended
+      - seats
+      - members
+      - events
+      properties:
+        ends_on:
+          type: string
+          format: date
+          description: The last day.
+        events:
+          type: array
+          items:
+            $ref: '#/components/schemas/TermEvent'
+          description: Oldest first.
+        has_ended:
+          type: boolean
+        id:
+          type: string
+        members:
+          type: array
+          items:
+            $ref: '#/components/schemas/TermMember'
+          description: Members, alternates by rank, and those who have left.
+        notice:
+          type: string
+          description: The id of the newest notice on the estate's board that lists the members.
+        number:
+          type: integer
+          format: int64
+          description: Counts the terms that the service knows of. The highest is the current one.
+        outlook:
+          $ref: '#/components/schemas/TermOutlook'
+          description: Only for the current term.
+        poll:
+          type: string
+          description: The id of the election. Missing if the committee was elected elsewhere.
+        seats:
+          type: integer
+          format: int32
+          minimum: 0
+        starts_on:
+          type: string
+          format: date
+        version:
+          type: integer
+          format: int64
+          description: The current version. Put it in quotation marks when you send it in `If-Match`.
+    TermDuty:
+      type: object
+      required:
+      - duty
+      - due
+      - citation
+      properties:
+        citation:
+          $ref: '#/components/schemas/Citation'
+        due:
+          type: string
+          format: date
+        duty:
+          type: string
+          enum:
+          - post_result
+          - file_result
+          - report_decision
+          - first_meeting
+          - hand_over
+          - return_papers
+          - fill_seat
+          - file_change
+          - elect_anew
+          - begin_renewal
+          - post_agenda
+          - tell_residents
+          - post_resolutions
+          - regular_meeting
+          - form_group
+          - answer_petition
+          - post_accounts
+          - answer_issue
+        event:
+          type: string
+          description: The id of the event that it follows from. Such a duty stays in the list when it is done.
+        member:
+          type: string
+          description: The name of the member concerned.
+    TermEvent:
+      type: object
+      description: A change of the members.
+      required:
+      - id
+      - kind
+      - member
+      - day
+      properties:
+        day:
+          type: string
+          format: date
+        id:
+          type: string
+        kind:
+          type: string
+          enum:
+          - resigned
+          - sold_flat
+          - incapacity
+          - recalled
+          - stepped_in
+          - elected
+        member:
+          type: string
+          description: The member's id.
+        notice:
+          type: string
+          description: The id of its notice on the estate's board.
+        poll:
+          type: string
+          description: The id of the poll that decided it.
+    TermInvitation:
+      type: object
+      description: A one-time link. It cannot be shown again.
+      required:
+      - link
+      - expires_at
+      properties:
+        expires_at:
+          type: string
+          format: date-time
+        link:
+          type: string
+          description: Send it to the person privately, so that nobody else can read it.
+    TermMember:
+      type: object
+      required:
+      - id
+      - name
+      - office
+      - standing
+      - in_doubt
+      - invited
+      properties:
+        account:
+          type: string
+          description: The id of the member's account, as long as it has a role in the community.
+        id:
+          type: string
+        in_doubt:
+          type: boolean
+          description: The roll no longer has the member, but that may be a correction. Record a sale, or correct the member.
+        invited:
+          type: boolean
+          description: Whether a link was made that nobody has used.
+        name:
+          type: string
+        office:
+          type: string
+          enum:
+          - director
+          - deputy
+          - member
+        photo:
+          type: string
+          description: The address of the photo that was published for the election.
+        standing:
+          type: string
+          enum:
+          - sitting
+          - alternate
+          - left
+        unit:
+          $ref: '#/components/schemas/Address'
+          description: Missing if the member was not found on the roll. A sale is then not noticed.
+    TermMemberUpdate:
+      type: object
+      required:
+      - name
+      properties:
+        account:
+          type: string
+          description: The id of the person's account, if they are a chair or a member already. If omitted, it is not changed.
+        name:
+          type: string
+          maxLength: 40
+          minLength: 1
+        unit:
+          $ref: '#/components/schemas/Unit'
+          description: A flat of this person on the roll. Without it, the flat is looked up by name.
+      additionalProperties: false
+    TermOutlook:
+      type: object
+      description: What is open, and what the law asks next.
+      required:
+      - today
+      - duties
+      - vacancies
+      - polls
+      - needs_caretaker
+      - seat_ends
+      - recall
+      - after_term
+      properties:
+        after_term:
+          $ref: '#/components/schemas/Citation'
+          description: Why the committee decides nothing after its term.
+        duties:
+          type: array
+          items:
+            $ref: '#/components/schemas/TermDuty'
+        leaving:
+          type: array
+          items:
+            type: string
+          description: The names of those whose roles a hand-over would end. Missing while no successor can sign in as chair.
+        needs_caretaker:
+          type: boolean
+          description: Whether the supervisor may invite somebody from outside the committee as chair.
+        next_alternate:
+          type: string
+          description: The id of the alternate who can step in.
+        polls:
+          type: array
+          items:
+            $ref: '#/components/schemas/TermPoll'
+          description: The recalls and elections that are under way.
+        recall:
+          $ref: '#/components/schemas/Citation'
+          description: Why only the assembly recalls a member.
+        seat_ends:
+          $ref: '#/components/schemas/Citation'
+          description: Why a seat ends by itself.
+        tied_poll:
+          type: string
+          description: The id of the election whose tie leaves seats open.
+        today:
+          type: string
+          format: date
+        vacancies:
+          type: integer
+          description: Empty seats, without those that wait for a tie to be resolved.
+          minimum: 0
+    TermPoll:
+      type: object
+      required:
+      - id
+      - title
+      - purpose
+      - recalled
+      properties:
+        id:
+          type: string
+        purpose:
+          type: string
+          enum:
+          - recall
+          - by_election
+          - renewal
+        recalled:
+          type: array
+          items:
+            type: string
+          description: The ids of the members whose recall it asks.
+        title:
+          type: string
+    TermUpdate:
+      type: object
+      description: The dates and offices of a term.
+      required:
+      - starts_on
+      - ends_on
+      properties:
+        deputies:
+          type: array
+          items:
+            type: string
+          description: The ids of the members who are 副主任.
+        director:
+          type: string
+          description: The id of the member who is 主任.
+        ends_on:
+          type: string
+          format: date
+        starts_on:
+          type: string
+          format: date
+          description: It cannot be changed for a committee that was elected here.
+      additionalProperties: false
     TestMessageInput:
       type: object
       description: Where a test message goes.
@@ -24883,9 +33568,11 @@ components:
           description: What is erased. `roll` means the older versions of the roll.
           enum:
           - poll
+          - list
           - roll
           - import
           - claim
+          - issue
         poll:
           type: string
           description: The poll's id.
@@ -25330,6 +34017,8 @@ tags:
   description: Communities 小区
 - name: staff
   description: Roles of accounts in a community
+- name: terms
+  description: 'Terms 任期 of the owners'' committee: members, changes and the hand-over'
 - name: nominations
   description: Nominations 自荐、推荐, their review, and the order of candidates
 - name: voting
@@ -25340,6 +34029,10 @@ tags:
   description: 'Counting 计票: the trustees'' contributions, the result, and the files that prove it'
 - name: claims
   description: Claims of owners 业主登记 who are missing from the roll or recorded wrongly
+- name: lists
+  description: 'Named lists 签名册: surveys of opinions, comments on drafts, and signed votes'
+- name: petitions
+  description: Petitions 联名, which owners open without the committee
 - name: audit
   description: The audit log of staff actions
 - name: notices
@@ -25358,10 +34051,14 @@ tags:
   description: Slips 投票通知单
 - name: papers
   description: 'Paper ballots 纸质选票: issued, returned, counted by two tellers'
+- name: meetings
+  description: Meetings of the owners' committee 业委会会议, and its duties
 - name: filing
   description: 'Filing 备案: sheets to print, scans, the bundle, and what the office said'
 - name: objections
   description: Objections 异议 to what a poll publishes
+- name: issues
+  description: Issues 议事厅 that owners raise, and objections to named lists
 - name: public
   description: Public information about communities and polls
 - name: imports

@@ -226,7 +226,16 @@ impl Demo {
 
     fn is_believable(&self) {
         let people = self.json("api/demo/people");
-        assert_eq!(items(&people).iter().map(|person| person["name"].as_str()).collect::<BTreeSet<_>>().len(), 9, "{people}");
+        assert_eq!(items(&people).iter().map(|person| person["name"].as_str()).collect::<BTreeSet<_>>().len(), 10, "{people}");
+        let estates = self.json("api/v1/public/communities");
+        let [own, next_door] =
+            [0, 1].map(|at| format!("api/v1/public/communities/{}", estates["items"][at]["id"].as_str().unwrap()));
+        for estate in [&own, &next_door] {
+            assert_eq!(self.json(estate)["last_accounts"]["accounts"]["closing"], 1_620_000);
+            assert_eq!(self.json(&format!("{estate}/lists"))["items"][0]["state"], "open");
+            assert_eq!(self.json(&format!("{estate}/issues"))["items"][0]["state"], "closed");
+        }
+        assert_eq!(items(&self.json(&format!("{next_door}/terms/current"))["members"]).len(), 5);
         let poll = self.json(&format!("api/v1/public/polls/{}", self.poll()));
         let photos = items(&poll["items"][0]["candidates"]).iter().filter_map(|candidate| candidate["photo"].as_str());
         assert_eq!(photos.collect::<BTreeSet<_>>().len(), 9, "{poll}");

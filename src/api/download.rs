@@ -8,6 +8,11 @@ use actix_web::http::header;
 use crate::api::counting::{CachedFile, FileBody};
 use crate::api::range::RequestedRange;
 use crate::api::{Answer, Call, Code};
+use crate::store::file::File;
+
+/// Lets the browser's own viewer show the file, and nothing else load or run. `sandbox` would turn the viewer of PDFs off.
+const VIEWER_POLICY: &str = "default-src 'none'; img-src 'self'; object-src 'self'; style-src 'unsafe-inline'; \
+    frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
 
 /// The headers that describe a file.
 pub(super) struct Download {
@@ -59,6 +64,19 @@ impl Download {
         };
         Ok(response.body(FileBody::new(Arc::clone(file), range)))
     }
+}
+
+/// Sends an annex that everybody may open. A browser asks each time whether its copy is still good: a file can be taken down.
+pub(super) async fn send_annex(call: &Call, title: &str, annex: File) -> Answer {
+    let download = Download {
+        media: annex.media.as_str(),
+        disposition: inline_disposition(title, "annex", annex.media.extension()),
+        policy: VIEWER_POLICY,
+        cache: "no-cache",
+    };
+    let service = call.shared_service();
+    let content = call.wait_for(move || service.annexes().get_or_unseal(&service, &annex)).await?;
+    download.send(call, &content.map_err(|failure| call.problem(failure))?)
 }
 
 /// A `Content-Disposition` that shows a file in the browser, and saves it under a title in any script (RFC 6266). Clients that

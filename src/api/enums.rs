@@ -10,7 +10,7 @@ use serde::de::{self, DeserializeOwned};
 use utoipa::openapi::schema::{ArrayItems, Object, ObjectBuilder, Schema, Type};
 use utoipa::openapi::{OpenApi, RefOr};
 
-use crate::assembly::{convener, course, message, nomination, notice};
+use crate::assembly::{board, convener, course, list, message, nomination, notice};
 use crate::election;
 use crate::flows;
 use crate::store::{self, TextEnum};
@@ -79,13 +79,25 @@ macro_rules! named_schemas {
 }
 
 inline_schemas!(
+    board::EntryKind,
     convener::Convener,
     course::LegalPeriod,
     course::Phase,
+    list::Purpose,
+    list::State,
+    list::Status,
+    list::Way,
+    crate::assembly::duties::Duty,
+    crate::assembly::meeting::Verdict,
     message::delivery::Failure,
     nomination::review::Reason,
     notice::Kind,
     notice::posting::Seen,
+    crate::assembly::term::EventKind,
+    crate::assembly::term::Office,
+    crate::assembly::term::Standing,
+    crate::assembly::petition::PetitionKind,
+    crate::assembly::duties::Measure,
     election::log::opening::Maker,
     election::outcome::CommitteeVerdict,
     election::outcome::Majority,
@@ -97,13 +109,17 @@ inline_schemas!(
     election::roll::UnitUse,
     election::rules::Identification,
     election::rules::Revote,
+    store::board::EntryState,
     store::candidate_order::OrderRule,
     store::claim::Basis,
     store::claim::ClaimStatus,
     store::claim::RejectionReason,
     store::erasure::Kind,
     store::file::StoredMediaType,
+    store::issue::IssueState,
+    store::issue::Party,
     store::mandate::MandateKind,
+    store::meeting::MeetingState,
     store::membership::Role,
     store::message::MessageStatus,
     store::nomination::NominationStatus,
@@ -118,9 +134,14 @@ inline_schemas!(
     store::timer::TimerAction,
     flows::filing::OfficeEvent,
     flows::invite::InvitationState,
+    flows::issues::Detail,
+    flows::issues::links::LinkKind,
+    flows::issues::links::LinkStage,
     flows::join::LinkState,
     flows::mandates::MandateState,
     flows::paper::PaperState,
+    flows::terms::PollPurpose,
+    flows::petitions::PetitionState,
     flows::review::WarnedStep,
     flows::tasks::TaskKind,
 );

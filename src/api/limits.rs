@@ -25,8 +25,12 @@ pub(super) enum Submission {
     Claim,
     /// A voter's report that they did not cast the recorded ballot (我没投过).
     Denial,
+    /// A new petition (联名).
+    Petition,
     /// Any other objection.
     Objection,
+    /// An issue (议事厅), or an objection to a named list.
+    Issue,
 }
 
 /// Rate limits per minute. The burst size equals the limit.

@@ -1,8 +1,8 @@
 //! Serves the pages of `src/web`. In a release, `build.rs` builds them and they are embedded in the program. A debug build reads
 //! them from `src/web/dist`, where `npm ci --prefix src/web` puts them.
 //!
-//! Each page is the same file for every poll. Only the public page gets the poll's title and link preview ([`share_card`]). Pages
-//! load all data from the API, and the part of a URL after `#` never reaches the server.
+//! Each page is the same file for every poll. Only the public pages of a poll and of an estate get a title and link preview
+//! ([`share_card`]). Pages load all data from the API, and the part of a URL after `#` never reaches the server.
 //! Every page that is not for use offline gets the site's footer ([`Site`]).
 //! File names below `/assets/` contain a digest of the content, so browsers may cache these files for ever.
 //!
@@ -28,7 +28,7 @@ use crate::api::share_card;
 use crate::api::site::privacy::{self, Recipients};
 use crate::api::site::{Language, Site};
 use crate::crypto::hash::Digest;
-use crate::flows::polls;
+use crate::flows::{communities, polls};
 
 // Defines `struct Built`, which embeds the folder that `build.rs` chose.
 include!(concat!(env!("OUT_DIR"), "/pages.rs"));
@@ -36,17 +36,20 @@ include!(concat!(env!("OUT_DIR"), "/pages.rs"));
 /// The page that lists the public polls and says how to vote.
 const START_PAGE: &str = "start.html";
 const PUBLIC_PAGE: &str = "public.html";
+const ESTATE_PAGE: &str = "estate.html";
 /// The page for door-to-door visits. Only this page may use the camera, which it needs to scan the stubs of slips.
 const DOORS_PAGE: &str = "doors.html";
 /// Maps URL paths to page files. SMS messages link to `/r`, where owners who live elsewhere enter their slip's serial. People
 /// often type incomplete paths, so `/v` and `/p` are pages too. They also type trailing slashes, so [`mount`] adds each path with
 /// a trailing slash as well.
-const PAGES: [(&str, &str); 20] = [
+const PAGES: [(&str, &str); 23] = [
     ("/v/{poll}", "vote.html"),
     ("/v", "vote.html"),
     ("/r", "vote.html"),
     ("/p", START_PAGE),
     ("/p/{poll}", PUBLIC_PAGE),
+    ("/e", START_PAGE),
+    ("/e/{community}", ESTATE_PAGE),
     ("/verify", "verify.html"),
     ("/trustee", "trustee.html"),
     ("/", START_PAGE),
@@ -60,6 +63,7 @@ const PAGES: [(&str, &str); 20] = [
     ("/help", "help.html"),
     ("/help/canvassers", "help-canvassers.html"),
     ("/help/chair", "help-chair.html"),
+    ("/help/estate", "help-estate.html"),
     ("/help/next", "help-next.html"),
     ("/help/operator", "help-operator.html"),
     ("/help/owners", "help-owners.html"),
@@ -198,7 +202,7 @@ impl PageFiles {
 /// The part of the manual for those who use this page.
 fn help_path(page: &str) -> &'static str {
     match page {
-        "vote.html" | "verify.html" | PUBLIC_PAGE => "/help/owners",
+        "vote.html" | "verify.html" | PUBLIC_PAGE | ESTATE_PAGE => "/help/owners",
         DOORS_PAGE => "/help/canvassers",
         "trustee.html" => "/help/trustees",
         _ => "/help",
@@ -262,16 +266,27 @@ fn serve_page(request: &HttpRequest, service: &Service, name: &str) -> HttpRespo
     response
 }
 
-/// The public page with its poll's link preview. `None` if the poll is not public or the database does not answer; the page also
-/// works without the preview.
-async fn page_with_preview(request: &HttpRequest, call: &Call) -> Option<HttpResponse> {
+/// The public page of a poll or an estate with its link preview. `None` for other pages, for what is not public, and if the
+/// database does not answer; the page also works without the preview.
+async fn page_with_preview(request: &HttpRequest, call: &Call, name: &str) -> Option<HttpResponse> {
+    let (title, description) = match name {
+        PUBLIC_PAGE => {
+            let id = call.path_param("poll")?.to_owned();
+            let (community, title) =
+                call.query_anonymous_value(move |ctx| Ok(polls::find_public_titles(ctx, &id)?)).await.ok()??;
+            (format!("{community} · {title}"), share_card::POLL_DESCRIPTION)
+        }
+        ESTATE_PAGE => {
+            let id = call.path_param("community")?.to_owned();
+            let community = call.query_anonymous_value(move |ctx| Ok(communities::load_public(ctx, &id)?)).await.ok()?;
+            (community.name, share_card::ESTATE_DESCRIPTION)
+        }
+        _ => return None,
+    };
     let service = call.service();
-    let html = service.pages().text(PUBLIC_PAGE)?;
-    let id = call.path_param("poll")?.to_owned();
-    let (community, title) = call.query_anonymous_value(move |ctx| Ok(polls::find_public_titles(ctx, &id)?)).await.ok()??;
-    let html =
-        share_card::with_link_preview(html, &service.title_for_print(&format!("{community} · {title}")), service.web_origin())?;
-    Some(serve_file(request, &StaticFile::new(PUBLIC_PAGE, html), PAGE_POLICY, NO_CACHE))
+    let title = service.title_for_print(&title);
+    let html = share_card::with_link_preview(service.pages().text(name)?, &title, description, service.web_origin())?;
+    Some(serve_file(request, &StaticFile::new(name, html), PAGE_POLICY, NO_CACHE))
 }
 
 /// Serves the logo to browsers and chat apps that request an icon without reading the page.
@@ -341,7 +356,7 @@ async fn method_not_allowed(request: HttpRequest) -> HttpResponse {
 pub(super) fn mount(config: &mut web::ServiceConfig) {
     for (path, name) in PAGES {
         let handler = move |request: HttpRequest, call: Call| async move {
-            let preview_page = if name == PUBLIC_PAGE { page_with_preview(&request, &call).await } else { None };
+            let preview_page = page_with_preview(&request, &call, name).await;
             preview_page.unwrap_or_else(|| serve_page(&request, call.service(), name))
         };
         let paths = [path.to_owned(), format!("{}/", path.trim_end_matches('/'))];

@@ -91,6 +91,17 @@ const fn error_info(code: Code) -> ErrorInfo {
             Refusal::NotSuperior => ErrorInfo(403, "not_superior", "您不能给予或收回这个角色；请找组长或系统管理员", "You may not give or take this role; ask the chair or the operator"),
             Refusal::ConflictOfInterest => ErrorInfo(422, "conflict_of_interest", "物业公司或投标单位的人不能做计票人或三长；请指定别人", "Staff of the property company or of a bidder may not be teller or canvasser; name somebody else"),
             Refusal::LastChair => ErrorInfo(409, "last_chair", "要先有新的组长：请先邀请一位，再收回这个角色", "There has to be another chair first: invite one, then remove this role"),
+            Refusal::NoTerm => ErrorInfo(409, "no_term", "这个小区还没有登记业委会。请先在“小区事务”的“业委会”里登记", "The estate has no committee yet. Enter it under “Committee” first"),
+            Refusal::TermEnded => ErrorInfo(409, "term_ended", "本届业委会任期已满，不能再召集会议或作决定。请由换届小组、居委会或街道召集，选出新一届", "The committee's term has ended, so it can neither convene nor decide. The renewal group, the residents' committee or the street office convenes the next election"),
+            Refusal::TermReplaced => ErrorInfo(409, "term_replaced", "已经有新一届业委会了，往届的记录不能再改。请刷新页面", "There is a later committee, and earlier terms cannot be changed. Reload the page"),
+            Refusal::NotSitting => ErrorInfo(409, "not_sitting", "这位现在的身份不能办这件事：可能已经离任、已经递补，或者还是候补。请刷新页面再看", "This is not possible for this person, who may have left, have a seat already, or still be an alternate. Reload the page"),
+            Refusal::NoVacancy => ErrorInfo(409, "no_vacancy", "业委会现在没有空缺的席位。请先登记离任，或者先撤销递补", "The committee has no vacant seat. First record who has left, or take back who stepped in"),
+            Refusal::NotNextAlternate => ErrorInfo(409, "not_next_alternate", "候补委员要按顺序递补。排在前面的不愿递补的，请先登记这位辞职", "Alternates step in by rank. If the first one declines, record their resignation first"),
+            Refusal::EventStands => ErrorInfo(409, "event_stands", "这项变动不能撤销：它是表决的结果，或者这位委员之后还有别的变动（请先撤销后面的）", "This change cannot be taken back: a poll decided it, or the member has a later change, which has to be taken back first"),
+            Refusal::NoSuccessor => ErrorInfo(409, "no_successor", "现在交接就没有人能管理小区了。请先邀请主任（任期已满的，邀请临时负责人），等对方设好账号再交接", "Nobody could run the estate after the hand-over. First invite the director, or after the term a caretaker, and wait until they have an account"),
+            Refusal::NoCaretakerNeeded => ErrorInfo(403, "no_caretaker_needed", "只有街道/社区能指定临时负责人，而且要在业委会任期已满、正在换届、人数不足、无人负责或负责人正被提请罢免时", "Only the supervisor names a caretaker, and only if the term has ended, the next committee is being elected, too few members are left, nobody is chair, or the chair's recall is being voted on"),
+            Refusal::OwnRecall => ErrorInfo(403, "own_recall", "罢免您的表决还没有结束，这件事您要回避。请交给其他委员或街道/社区办理；您的申辩可以交给他们作为附件", "Your own recall is being voted on, so you have no part in this. Leave it to the other members or the supervisor, who can attach your defence"),
+            Refusal::TermPollRuns => ErrorInfo(409, "term_poll_runs", "这样的表决已经有一个在进行了。请接着办那一个，或者先取消它", "Such a vote is under way already. Go on with that one, or cancel it first"),
             Refusal::BuildingsForCanvassers => ErrorInfo(422, "buildings_for_canvassers", "只有三长才分配楼栋", "Only canvassers have buildings"),
             Refusal::NoPhone => ErrorInfo(409, "no_phone", "测试短信只发给您自己，而您的账号没有登记手机号，所以发不了。这不影响给业主发短信", "A test message goes only to yourself, and your account has no phone. Messages to owners do not depend on it"),
             Refusal::RollFile(refusal) => match refusal {
@@ -171,6 +182,25 @@ const fn error_info(code: Code) -> ErrorInfo {
             Refusal::SmsCodesOnly => ErrorInfo(409, "sms_codes_only", "本网站的短信只能发验证码，发不了通知单、提醒和其他通知；请改用打印、电话或上门", "This site's SMS carry only codes, and no slips, reminders or other notices; print, call or visit instead"),
             Refusal::RequestsClosed => ErrorInfo(409, "requests_closed", "现在不能申请：通知单还没有做好，或者投票已经结束；有问题请联系工作人员", "Nothing can be asked for now: the slips are not made yet, or the voting is over; ask the staff"),
             Refusal::HomeUnknown => ErrorInfo(422, "home_unknown", "这次表决的名册上没有这个房号；请核对楼栋、单元和房号，没有填错就请联系工作人员", "This vote's roll has no such room; check building, stair and room, and if they are right ask the staff"),
+            Refusal::OwnerPassEnded => ErrorInfo(401, "owner_pass_ended", "验证已经过期，请重新获取验证码", "Your proof has expired; ask for a new code"),
+            Refusal::PetitionCodeWrong => ErrorInfo(422, "code_wrong_or_old", "验证码不对，或者已经失效；请看清楚再输一次，还不行就再发一次", "The code is wrong or no longer valid; look again, or ask for another"),
+            Refusal::PetitionEnded => ErrorInfo(409, "petition_ended", "这份联名已经递交或结束，不能再签名、撤回或修改", "This petition was handed in or has ended; it takes no more signatures, withdrawals or changes"),
+            Refusal::PetitionShort => ErrorInfo(409, "petition_short", "签名还不够，不能递交；也许刚有人撤回，请刷新看看还差多少", "Too few have signed to hand it in; somebody may just have withdrawn, so reload to see what is missing"),
+            Refusal::PetitionFull => ErrorInfo(409, "petition_full", "这份联名的记录已满，不能再加；请签在纸上，交给发起人", "This petition can take no more lines; sign on paper and give it to the initiator"),
+            Refusal::TooManyPetitions => ErrorInfo(409, "too_many_petitions", "发起的联名太多了，暂时不能再发起；请用已有的联名，或者请另一位业主发起", "Too many petitions were opened; use one that exists, or let another owner open it"),
+            Refusal::PetitionerUnknown => ErrorInfo(422, "petitioner_unknown", "发起联名时的名册上，这个房号没有这位业主；请核对房号和姓名。没有填错的，请把签名纸留好，交给街道核对", "The roll, as it was when the petition began, has no such owner in this flat; check both. If they are right, keep the signed paper for the subdistrict office"),
+            Refusal::SignerWithdrew => ErrorInfo(409, "signer_withdrew", "这位业主已经自己撤回，不能代为登记；想再签的，请业主自己用手机签", "This owner has withdrawn; only they can sign again, by phone"),
+            Refusal::ListFrozen => ErrorInfo(409, "list_frozen", "已经发布，不能再改；要改内容，请取消后另起一份", "It is published and cannot be changed; cancel it and write a new one"),
+            Refusal::ListNotOpen => ErrorInfo(409, "list_not_open", "还没有开始，请到了开始时间再来", "It has not opened yet; come back when it has"),
+            Refusal::ListEnded => ErrorInfo(409, "list_ended", "已经截止，截止以后的答复不能登记", "It has ended, and answers from after the end cannot be entered"),
+            Refusal::ListStillRuns => ErrorInfo(409, "list_still_runs", "还没到截止时间，还有业主没有答复，不能提前结束", "Owners still have time and not all have answered, so it cannot be closed yet"),
+            Refusal::ListWithoutCost => ErrorInfo(409, "list_without_cost", "只有已经发布、正在进行或者已经通过的记名表决，才能分摊费用", "Only a signed vote that is published and runs, or has passed, has a cost to share"),
+            Refusal::ListNotClosed => ErrorInfo(409, "list_not_closed", "结束以后才有汇总表", "There is a table only once the list is closed"),
+            Refusal::NotOnList => ErrorInfo(403, "not_on_list", "您填的房屋不在这次的范围里。如果您在范围里另有房屋，请用那套房屋的房号重新验证", "This flat is not among those that are asked. If you own one that is, prove who you are with that flat"),
+            Refusal::VoterGone => ErrorInfo(409, "voter_gone", "名册更正过，这一户的业主变了；请刷新名单，核对后重新登记", "The roll was corrected and this flat has other owners now; reload the list, check, and enter it again"),
+            Refusal::TooManyLists => ErrorInfo(409, "too_many_lists", "没结束的签名册已经有 30 份；请先结束或删掉不用的", "30 lists are drafts or running; close or delete some first"),
+            Refusal::TooManyLines => ErrorInfo(409, "too_many_lines", "这一户已经登记了 30 次，不能再加；请联系工作人员", "This home has 30 lines already and can have no more; ask the staff"),
+            Refusal::ScansFull => ErrorInfo(409, "scans_full", "已经有 500 份扫描件，不能再加；一份 PDF 可以有很多页", "There are 500 scans already; one PDF can have many pages"),
             Refusal::OutsideExtent => ErrorInfo(422, "outside_extent", "这个房号不在这次的表决范围里，不用投票", "This flat lies outside the part of the estate that votes this time"),
             Refusal::ExtentEmpty => ErrorInfo(409, "extent_empty", "表决范围里有的楼栋或单元，现在的名册上没有；请在表决事项里重新选择范围", "The roll no longer has a building or stair of the extent; choose the extent again under the questions"),
             Refusal::NoShares => ErrorInfo(409, "no_shares", "没有分摊表：要先导入名册，并给维修资金或改建的事项填上金额；附了约定分摊表的不另计算", "There are no shares: they need a roll and an amount for the fund or for rebuilding, and none are computed beside agreed ones"),
@@ -234,6 +264,13 @@ const fn error_info(code: Code) -> ErrorInfo {
             Refusal::BoxesNotOpened => ErrorInfo(409, "boxes_not_opened", "请先登记开箱，再计票", "The opening of the boxes is not recorded; do that before counting"),
             Refusal::DocumentsFixed => ErrorInfo(409, "documents_fixed", "这些材料已经作为依据，不能再改动", "These documents are evidence now; they cannot be changed"),
             Refusal::MemosFull => ErrorInfo(409, "memos_full", "这一类记录已经有 200 条，不能再加", "There are 200 such entries; no more can be added"),
+            Refusal::MeetingState => ErrorInfo(409, "meeting_state", "这次会议现在不能做这一步；请刷新页面，看看它办到哪里了", "This step is not possible for the meeting now; reload the page to see where it stands"),
+            Refusal::MeetingPast => ErrorInfo(409, "meeting_past", "开会的日子已经过了，不能再公告议程。请改日期；已经开过的会，请直接填写会议记录", "The day of the meeting is past. Change the day, or enter the minutes if it was held"),
+            Refusal::MeetingNotYet => ErrorInfo(409, "meeting_not_yet", "还没有到开会的日子，开完会再填写会议记录", "The day of the meeting has not come; enter the minutes afterwards"),
+            Refusal::MeetingsFull => ErrorInfo(409, "meetings_full", "本届业委会的会议已经有 300 次，不能再加；请删除不用的草稿", "This term has 300 meetings; delete drafts that are not needed"),
+            Refusal::MinutesSigned => ErrorInfo(409, "minutes_signed", "会议记录已经签字上传。要改的话，请先删除上传的文件，改完重新打印、签字", "The signed minutes are uploaded. To change them, delete the scans, then print and sign again"),
+            Refusal::MinutesUnsigned => ErrorInfo(409, "minutes_unsigned", "请先让出席的委员在会议记录上签字，拍照上传，再公告决定", "Have those present sign the minutes and upload a picture, then post the resolutions"),
+            Refusal::DutyTakesNoTick => ErrorInfo(409, "duty_takes_no_tick", "这件事不用标记：在工作台里办完以后，它会自己消失", "This needs no tick: it goes by itself once it is done at the desk"),
             Refusal::PaperReturned => ErrorInfo(409, "paper_returned", "这张纸质选票已经收回登记过，不用再登记", "This paper ballot came back already; nothing needs to be done"),
             Refusal::PaperSameHand => ErrorInfo(403, "paper_same_hand", "这一步要另一个人做：发票和收票、扫描和确认不能是同一个人", "Another person has to do this: one hands out and another takes in, one scans and another confirms"),
             Refusal::PapersOut => ErrorInfo(409, "papers_out", "印好的纸质选票不够，请先加印", "Not enough paper ballots were printed; print more first"),
@@ -277,6 +314,7 @@ const fn error_info(code: Code) -> ErrorInfo {
             Refusal::AnnexEmpty => ErrorInfo(415, "annex_empty", "这个文件是空的，可能还没有下载完。请先在电脑上打开看一看，再上传", "This file is empty; perhaps its download has not finished. Open it on your computer first, then upload it"),
             Refusal::AnnexKind => ErrorInfo(415, "annex_kind", "附件只能是 PDF 或照片（JPG、PNG、WebP）。压缩包请先解压；其他文件请打开后另存为 PDF", "An annex is a PDF or a picture (JPEG, PNG, WebP). Unpack an archive first; open any other file and save it as PDF"),
             Refusal::AnnexesFull => ErrorInfo(409, "annexes_full", "这个小区已经存了 500 份附件。请从不用的草稿里移除附件；没有表决用到的附件，上传 7 天后自动删除", "This estate stores 500 annexes. Remove annexes from drafts that you do not need; a file that no poll names is deleted 7 days after its upload"),
+            Refusal::BoardDayFull => ErrorInfo(409, "board_day_full", "公告栏 24 小时内已经发了 50 份公告，请明天再发", "The board got 50 entries within 24 hours; post this one tomorrow"),
             Refusal::FilesFull => ErrorInfo(409, "files_full", "文件已经够多，请先删掉一个", "There are enough files; remove one first"),
             Refusal::NothingToElect => ErrorInfo(409, "nothing_to_elect", "表决事项里没有选举；要报名参选，先得有选举业委会的事项", "No item elects anybody; there has to be an election among the items first"),
             Refusal::NoTie => ErrorInfo(409, "no_tie", "没有因得票相同而待定的席位", "No equal votes leave a seat open"),
@@ -302,6 +340,11 @@ const fn error_info(code: Code) -> ErrorInfo {
             Refusal::NotPublished => ErrorInfo(409, "not_published", "这一项还没有公示；公示以后才能提异议", "It is not published yet; objections are possible afterwards"),
             Refusal::ObjectionsOver => ErrorInfo(409, "objections_over", "异议期已过；请直接联系工作人员，或者向街道、社区反映", "It is too late to object here; turn to the staff, or to the street office"),
             Refusal::TooManyObjections => ErrorInfo(429, "too_many_objections", "待答复的异议太多，请直接联系工作人员", "Too many objections wait for an answer; please see the staff"),
+            Refusal::TooManyIssues => ErrorInfo(429, "too_many_issues", "等待受理的问题太多，请直接联系业委会或居委会", "Too many issues wait to be taken up; please see the committee or the residents' committee"),
+            Refusal::IssuePhotosFull => ErrorInfo(409, "issue_photos_full", "这个小区等待受理的照片太多，这一张没有保存。您提的问题还在，请把照片直接交给工作人员", "Too many photos wait in this estate, and this one was not saved. Your issue stands; take the photo to the staff"),
+            Refusal::IssueNotAssigned => ErrorInfo(409, "issue_not_assigned", "这个问题还没有受理；请先写摘要、定下由谁办理", "This issue is not taken up yet; first write its summary and name who is responsible"),
+            Refusal::IssueClosed => ErrorInfo(409, "issue_closed", "这个问题已经办结；还有情况，请联系业委会重新办理", "This issue is closed; ask the committee to open it again"),
+            Refusal::TooManyReplies => ErrorInfo(409, "too_many_replies", "这个问题的记录已经写满；请办结它，没办完的另提一个", "This issue can take no more entries; close it, and raise a new one for what is left"),
             Refusal::RollTakenDown => ErrorInfo(410, "roll_taken_down", "名册公示期已满，名册不再公开展示；要查自己家的一行，请联系工作人员", "The publication of the roll is over; to see your own line, ask the staff"),
             Refusal::CandidatesTakenDown => ErrorInfo(410, "candidates_taken_down", "候选人资料的公开期已满，不再公开展示；姓名和得票见表决结果", "The candidates' details are no longer public; their names and votes are in the result"),
             Refusal::RecordNotPublic => ErrorInfo(410, "record_not_public", "选举档案的公开期已满。业主可以在公开页的“文件下载”里验证身份后下载，或者向小区的工作人员索取；结果和结果证书仍然公开", "The record is no longer public. Owners can download it under Files on the public page once they have proved who they are, or ask the estate's staff; result and certificate stay public"),
@@ -338,7 +381,8 @@ const fn step_refusal_status(refusal: CourseRefusal) -> u16 {
 /// An error response.
 #[derive(Debug)]
 pub(super) struct Problem {
-    code: Code,
+    /// Boxed, because every handler's `Result` has room for a problem.
+    code: Box<Code>,
     /// JSON pointer to the error in the body.
     pointer: Option<Box<str>>,
     invalid_fields: Box<[InvalidField]>,
@@ -393,7 +437,7 @@ impl Problem {
         let language = request.headers().get(header::ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok()).unwrap_or("");
         let is_chinese = !language.trim_start().to_ascii_lowercase().starts_with("en");
         Self {
-            code,
+            code: Box::new(code),
             pointer: None,
             invalid_fields: Box::default(),
             explanation: None,
@@ -446,7 +490,7 @@ impl Problem {
     }
 
     fn retry_after(&self) -> Option<u64> {
-        match self.code {
+        match *self.code {
             Code::TooMany => Some(10),
             Code::Busy => Some(2),
             Code::DiskFull => Some(60),
@@ -461,18 +505,18 @@ impl Problem {
 
 impl std::fmt::Display for Problem {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str(error_info(self.code).1)
+        f.write_str(error_info(*self.code).1)
     }
 }
 
 impl ResponseError for Problem {
     fn status_code(&self) -> StatusCode {
-        StatusCode::from_u16(error_info(self.code).0).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR)
+        StatusCode::from_u16(error_info(*self.code).0).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR)
     }
 
     fn error_response(&self) -> HttpResponse {
-        let ErrorInfo(status, code, chinese, english) = error_info(self.code);
-        let errors = match (self.code, &self.pointer) {
+        let ErrorInfo(status, code, chinese, english) = error_info(*self.code);
+        let errors = match (*self.code, &self.pointer) {
             (Code::Refused(Refusal::Field { field, reason }), _) => {
                 let [chinese, english] = reason.messages();
                 let detail = if self.is_chinese { chinese } else { english };
@@ -482,7 +526,7 @@ impl ResponseError for Problem {
             (_, None) => self.invalid_fields.iter().map(|field| self.field_problem(field)).collect(),
         };
         let language = if self.is_chinese { Language::Chinese } else { Language::English };
-        let detail = match (&self.explanation, self.code) {
+        let detail = match (&self.explanation, *self.code) {
             (Some(explanation), _) => {
                 let [chinese, english] = &explanation.messages;
                 Some(if self.is_chinese { chinese } else { english }.clone())
@@ -510,7 +554,7 @@ impl ResponseError for Problem {
         if status == 401 {
             response.insert_header((header::WWW_AUTHENTICATE, "Bearer"));
         }
-        if let Code::BeyondTheEnd { length } = self.code {
+        if let Code::BeyondTheEnd { length } = *self.code {
             response.insert_header((header::CONTENT_RANGE, format!("bytes */{length}")));
         }
         if let Some(methods) = &self.allow_header {

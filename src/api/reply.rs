@@ -43,7 +43,8 @@ pub(super) fn with_page_headers(reply: Reply) -> Reply {
     with_html_headers(reply, PAGE_POLICY.into())
 }
 
-fn with_html_headers(reply: Reply, policy: String) -> Reply {
+/// Adds the headers for an HTML page that has a policy of its own.
+pub(super) fn with_html_headers(reply: Reply, policy: String) -> Reply {
     let reply = with_header(reply, "Content-Type", "text/html; charset=utf-8".into());
     with_header(reply, "Content-Security-Policy", policy)
 }

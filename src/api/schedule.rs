@@ -66,7 +66,21 @@ fn run_due_jobs(service: &Service, should_log: bool, next_erasure_at: &AtomicI64
     let now = service.now();
     if next_erasure_at.load(Ordering::Relaxed) <= now {
         next_erasure_at.store(now.saturating_add(ERASURE_INTERVAL_MS), Ordering::Relaxed);
+        update_terms(service);
         erase_expired_data(service);
+    }
+}
+
+/// Applies the elections that an older program made final, which knew of no terms.
+fn update_terms(service: &Service) {
+    let communities = match transaction::read(service, crate::flows::terms::list_behind) {
+        Ok(communities) => communities,
+        Err(error) => return tracing::error!(%error, "final elections cannot be read"),
+    };
+    for community in communities {
+        if let Err(error) = transaction::write(service, |ctx| crate::flows::terms::apply_final_polls(ctx, &community)) {
+            tracing::error!(%community, %error, "a final election cannot be applied to the committee's term");
+        }
     }
 }
 

@@ -302,6 +302,9 @@ impl Service {
         for name in store::migrate(&mut connection)? {
             tracing::info!(name, "migration applied");
         }
+        if let Some([chinese, english]) = flows::moving::find_obstacle(&mut connection)? {
+            return Err(StartFault::Database(format!("{chinese} ({english})")));
+        }
         drop(connection);
         let timeout = if cfg!(debug_assertions) || settings.time != Time::Machine { TEST_DB_TIMEOUT } else { DB_TIMEOUT };
         // The demo simulates weeks in seconds. With full durability, it would spend a fifth of its time waiting for the disk.

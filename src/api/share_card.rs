@@ -1,4 +1,4 @@
-//! The link preview that a chat app shows when somebody shares a poll's public page.
+//! The link preview that a chat app shows when somebody shares the public page of a poll or an estate.
 //!
 //! For a site without a WeChat official account and its script, WeChat uses the page's title. Depending on its version and on
 //! where the link is shared from, it also uses the Open Graph tags or the first image of at least 300 pixels. Link crawlers run
@@ -7,7 +7,8 @@
 use maud::Render as _;
 
 /// The text of the link preview. It must not depend on the poll's state, because chat apps cache previews for a long time.
-const PREVIEW_DESCRIPTION: &str = "业主大会的公开页：表决什么、进行到哪一步、结果怎样，都在这里。";
+pub(super) const POLL_DESCRIPTION: &str = "业主大会的公开页：表决什么、进行到哪一步、结果怎样，都在这里。";
+pub(super) const ESTATE_DESCRIPTION: &str = "小区的公开页：业委会、公告、账目、表决和议事，都在这里。";
 
 /// Returns the path of the first image on a page.
 pub(super) fn first_image_path(html: &str) -> Option<&str> {
@@ -17,16 +18,16 @@ pub(super) fn first_image_path(html: &str) -> Option<&str> {
 }
 
 /// Returns the page with this title and link preview tags. `origin` is `https://host`. `None` if the page has no `<title>`.
-pub(super) fn with_link_preview(html: &str, title: &str, origin: &str) -> Option<String> {
+pub(super) fn with_link_preview(html: &str, title: &str, description: &'static str, origin: &str) -> Option<String> {
     let (before, rest) = html.split_once("<title>")?;
     let (_, after) = rest.split_once("</title>")?;
     let title = title.render().0;
     let image_tag =
         first_image_path(html).map(|path| format!("<meta property=\"og:image\" content=\"{}{path}\">", origin.render().0));
     Some(format!(
-        "{before}<title>{title}</title><meta name=\"description\" content=\"{PREVIEW_DESCRIPTION}\">\
+        "{before}<title>{title}</title><meta name=\"description\" content=\"{description}\">\
          <meta property=\"og:type\" content=\"website\"><meta property=\"og:site_name\" content=\"业票\">\
-         <meta property=\"og:title\" content=\"{title}\"><meta property=\"og:description\" content=\"{PREVIEW_DESCRIPTION}\">{}{after}",
+         <meta property=\"og:title\" content=\"{title}\"><meta property=\"og:description\" content=\"{description}\">{}{after}",
         image_tag.unwrap_or_default()
     ))
 }
@@ -39,7 +40,7 @@ mod tests {
 
     #[test]
     fn a_title_stays_text_and_the_picture_has_a_whole_address() {
-        let page = with_link_preview(PAGE, "</title><b>\"湖光\" & 南湖", "https://vote.example.cn").unwrap();
+        let page = with_link_preview(PAGE, "</title><b>\"湖光\" & 南湖", POLL_DESCRIPTION, "https://vote.example.cn").unwrap();
         let title = "&lt;/title&gt;&lt;b&gt;&quot;湖光&quot; &amp; 南湖";
         assert!(page.starts_with(&format!("<head><title>{title}</title>")), "{page}");
         assert!(page.contains(&format!("<meta property=\"og:title\" content=\"{title}\">")), "{page}");
@@ -48,6 +49,10 @@ mod tests {
 
     #[test]
     fn a_page_without_a_picture_names_none() {
-        assert!(!with_link_preview("<title>业票</title>", "湖光", "https://vote.example.cn").unwrap().contains("og:image"));
+        assert!(
+            !with_link_preview("<title>业票</title>", "湖光", POLL_DESCRIPTION, "https://vote.example.cn")
+                .unwrap()
+                .contains("og:image")
+        );
     }
 }

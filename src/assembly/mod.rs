@@ -12,18 +12,30 @@
 //! | [`nomination`] | nomination forms, reviews, the order on the ballot |
 //! | [`notice`] | texts and periods of public notices 公告 |
 //! | [`message`] | texts and quiet hours of SMS |
+//! | `board` | entries of the estate's board, and whether accounts add up |
 //! | `convener` | who convenes a meeting, and how papers name that body |
+//! | `duties` | what the law of a place asks between two polls |
+//! | `meeting` | whether a meeting of the committee has resolved something |
 //! | `filing` | what an office asks for when a result is filed |
 //! | `extent` | how titles and notices name the part of the estate that decides |
 //! | `fund` | which costs are split over the units |
+//! | `term` | the term of a committee, and what changes its members |
+//! | `agreed_shares` | shares of a cost by agreed weights, and what is published of them |
+//! | `list` | what a named list asks, which of its lines count, and its table |
 //! | `plan` | the proposed calendar |
 //! | `finding` | what speaks against a step without forbidding it |
 //! | `pasted` | what is dropped from a text that somebody pastes |
 //! | [`role`] | roles of the staff |
 //! | `short_code` | the 查票码 in a form that people can type |
 
+#[cfg(feature = "service")]
+pub(crate) mod agreed_shares;
+#[cfg(feature = "service")]
+pub(crate) mod board;
 pub(crate) mod convener;
 pub mod course;
+#[cfg(feature = "service")]
+pub(crate) mod duties;
 #[cfg(feature = "service")]
 pub(crate) mod extent;
 #[cfg(feature = "service")]
@@ -32,14 +44,20 @@ pub(crate) mod filing;
 pub(crate) mod finding;
 #[cfg(feature = "service")]
 pub(crate) mod fund;
+#[cfg(feature = "service")]
+pub(crate) mod list;
+pub(crate) mod meeting;
 pub mod message;
 pub mod nomination;
 pub mod notice;
 pub(crate) mod pasted;
 #[cfg(feature = "service")]
+pub(crate) mod petition;
 pub(crate) mod plan;
 pub mod role;
 pub mod roll_import;
 pub mod search;
 #[cfg(feature = "service")]
 pub(crate) mod short_code;
+#[cfg(feature = "service")]
+pub(crate) mod term;

@@ -6,11 +6,11 @@ use super::lang::Lang;
 use super::{Exit, Unusable};
 
 /// The commands of the service.
-const NAMES: [&str; 12] =
-    ["demo", "vote", "setup", "serve", "migrate", "openapi", "pages", "doctor", "secrets", "admin", "backup", "restore"];
+const NAMES: [&str; 13] =
+    ["demo", "vote", "setup", "serve", "migrate", "openapi", "pages", "doctor", "secrets", "admin", "backup", "restore", "move"];
 
 /// Accepts each command with any arguments, and does not list it in the help.
-pub(super) fn commands(_: Lang) -> [Command; 12] {
+pub(super) fn commands(_: Lang) -> [Command; 13] {
     NAMES.map(|name| {
         let rest = Arg::new("rest").num_args(0..).trailing_var_arg(true).allow_hyphen_values(true).hide(true);
         Command::new(name).hide(true).disable_help_flag(true).arg(rest)

@@ -7,7 +7,7 @@ use crate::assembly::role::Role as Office;
 use crate::flows::roles::{Right, Role, handles_votes, operator_has_right};
 use crate::flows::{Context, Error, Refusal, Result};
 use crate::store::account::{self, Account};
-use crate::store::{Millis, membership, poll_staff, session};
+use crate::store::{Millis, company_staff, membership, poll_staff, session};
 
 /// A signed-in member of the staff.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -30,6 +30,8 @@ pub(crate) enum CheckedRight {
         #[serde(default)]
         poll: Option<String>,
     },
+    /// The caller must answer for the property company of the community with this id.
+    Company { id: String },
     /// The caller must be appointed to a role in a poll.
     Poll {
         id: String,
@@ -53,6 +55,13 @@ impl CheckedRight {
                     (Some(current), Some(required)) => required.iter().all(|building| current.contains(building)),
                 };
                 if covers_buildings { Ok(()) } else { Err(Refusal::Forbidden.into()) }
+            }
+            Self::Company { id } => {
+                if company_staff::contains(ctx.conn, id, &caller.account)? {
+                    Ok(())
+                } else {
+                    Err(Error::NotFound)
+                }
             }
             Self::Poll { id, roles } => {
                 let is_appointed = appointed_roles(ctx, caller, id)?
@@ -229,6 +238,47 @@ pub(crate) fn authorize_poll(
     let buildings = access.allowed_buildings().map(<[String]>::to_vec);
     ctx.checked_rights.push(CheckedRight::Community { id: community.to_owned(), right, buildings, poll: Some(poll.to_owned()) });
     Ok(access)
+}
+
+/// Proof that a caller may work on a community's issues: as staff, or for the property company on those assigned to it.
+#[derive(Debug)]
+pub(crate) struct IssueAccess {
+    account: String,
+    community: String,
+    is_company: bool,
+}
+
+impl IssueAccess {
+    pub(crate) fn account(&self) -> &str {
+        &self.account
+    }
+
+    pub(crate) fn community(&self) -> &str {
+        &self.community
+    }
+
+    pub(crate) const fn is_company(&self) -> bool {
+        self.is_company
+    }
+}
+
+impl From<&CommunityAccess> for IssueAccess {
+    fn from(access: &CommunityAccess) -> Self {
+        Self { account: access.caller.account.clone(), community: access.community.clone(), is_company: false }
+    }
+}
+
+/// Like [`authorize`] with [`Right::HandleIssues`], but also admits the property company. No other check does.
+pub(crate) fn authorize_issues(ctx: &mut Context<'_>, caller: &Caller, community: &str) -> Result<IssueAccess> {
+    match authorize(ctx, caller, community, Right::HandleIssues) {
+        Err(Error::NotFound | Error::Refused(Refusal::Forbidden))
+            if company_staff::contains(ctx.conn, community, &caller.account)? =>
+        {
+            ctx.checked_rights.push(CheckedRight::Company { id: community.to_owned() });
+            Ok(IssueAccess { account: caller.account.clone(), community: community.to_owned(), is_company: true })
+        }
+        staff => Ok(IssueAccess::from(&staff?)),
+    }
 }
 
 fn appointed_roles(ctx: &mut Context<'_>, caller: &Caller, poll: &str) -> Result<Vec<Role>> {

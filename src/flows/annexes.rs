@@ -1,22 +1,26 @@
-//! Annexes 附件: PDF files and pictures that a poll names by their digest.
+//! Annexes 附件: PDF files and pictures that a poll, a list or an entry of the board names by their digest.
 //!
 //! The files belong to the community, so a run-off or a later poll can name the same ones. Nobody can delete one: it is kept
-//! until the last poll that names it is erased.
+//! as long as something names it.
 
 use std::collections::HashSet;
 
 use zeroize::Zeroizing;
 
 use crate::election::package::{AgendaItem, Annex};
+use crate::election::text::check_line;
 use crate::flows::audit::{self, Action};
 use crate::flows::files::{self, Kind, Owner, SanitisedFile};
 use crate::flows::polls::{self, Poll};
-use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, retention};
+use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, board, lists, retention};
 use crate::store::file::{self, File};
 use crate::store::{Millis, community, poll};
 
 /// How long a file is kept that no poll names, so that there is time to save the draft: a week.
 const UNNAMED_LIFETIME_MS: Millis = 7 * retention::DAY_MS;
+/// The most annexes of a list or an entry, and the characters of a title.
+const MAX_NAMED: usize = 20;
+const MAX_TITLE_LEN: usize = 200;
 
 /// An annex with its place in a poll.
 pub(crate) struct PlacedAnnex<'p> {
@@ -58,7 +62,7 @@ const fn owner(community: &str) -> Owner<'_> {
     Owner(Kind::Annex, community)
 }
 
-fn find_file(ctx: &mut Context<'_>, community: &str, digest: &str) -> Result<Option<File>> {
+pub(crate) fn find_file(ctx: &mut Context<'_>, community: &str, digest: &str) -> Result<Option<File>> {
     Ok(files::list(ctx, owner(community))?.into_iter().find(|file| file.digest == digest))
 }
 
@@ -87,14 +91,36 @@ pub(crate) fn open(ctx: &mut Context<'_>, community: &str, digest: &str) -> Resu
 
 /// Checks that the community has uploaded each file that a draft names, and that the size is the file's.
 pub(crate) fn check_uploaded(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
-    let annexes = list(poll);
+    let annexes = list(poll).into_iter().map(|PlacedAnnex { annex, pointer, .. }| (annex, pointer)).collect();
+    check_stored(ctx, &poll.row.community_id, annexes)
+}
+
+/// Checks the annexes of a list or an entry: their number, their titles and their files. `pointer` leads to their array.
+pub(crate) fn check_named(ctx: &mut Context<'_>, community: &str, annexes: &[Annex], pointer: &str) -> Result<()> {
+    if annexes.len() > MAX_NAMED {
+        let messages = [format!("附件最多 {MAX_NAMED} 份"), format!("There are {MAX_NAMED} annexes at most")];
+        return Err(Error::field(pointer, "too_long", messages));
+    }
+    let placed: Vec<_> = annexes.iter().enumerate().map(|(index, annex)| (annex, format!("{pointer}/{index}"))).collect();
+    if let Some((_, pointer)) = placed.iter().find(|(annex, _)| check_line(&annex.title, MAX_TITLE_LEN).is_err()) {
+        let messages = [
+            format!("请给附件起个名称：一行，最多 {MAX_TITLE_LEN} 个字"),
+            format!("Give the annex a title: one line of at most {MAX_TITLE_LEN} characters"),
+        ];
+        return Err(Error::field(format!("{pointer}/title"), "annex_title", messages));
+    }
+    check_stored(ctx, community, placed)
+}
+
+/// Checks annexes, each with its JSON pointer, against the community's files.
+fn check_stored(ctx: &mut Context<'_>, community: &str, annexes: Vec<(&Annex, String)>) -> Result<()> {
     if annexes.is_empty() {
         return Ok(());
     }
     // Erasure takes the same lock, so a file that is found here is still there when the draft is saved.
-    community::lock(ctx.conn, &poll.row.community_id)?;
-    let stored = files::list(ctx, owner(&poll.row.community_id))?;
-    for PlacedAnnex { annex, pointer, .. } in annexes {
+    community::lock(ctx.conn, community)?;
+    let stored = files::list(ctx, owner(community))?;
+    for (annex, pointer) in annexes {
         let digest = annex.sha256.to_string();
         let Some(file) = stored.iter().find(|file| file.digest == digest) else {
             let messages =
@@ -118,13 +144,15 @@ pub(crate) fn find_public(ctx: &mut Context<'_>, poll: &str, digest: &str) -> Re
     Ok((placed.annex.title.clone(), find_file(ctx, &community.id, digest)?.ok_or(Error::NotFound)?))
 }
 
-/// The ids of the files that are due for deletion: they are not new, and only polls in `erased` name them.
+/// The ids of the files that are due for deletion: they are not new, and nothing names them but polls and lists in `erased`.
 pub(crate) fn list_unused(ctx: &mut Context<'_>, community: &str, erased: &HashSet<String>) -> Result<Vec<String>> {
     let mut unused = files::list(ctx, owner(community))?;
     unused.retain(|file| file.created_at.saturating_add(UNNAMED_LIFETIME_MS) <= ctx.now);
     if unused.is_empty() {
         return Ok(Vec::new());
     }
+    let on_board = board::list_annex_digests(ctx, community)?;
+    unused.retain(|file| !on_board.contains(&file.digest));
     for row in poll::page(ctx.conn, community, false, (Millis::MIN, ""), i64::MAX)? {
         if !erased.contains(&row.id) {
             let named: HashSet<String> =
@@ -132,6 +160,8 @@ pub(crate) fn list_unused(ctx: &mut Context<'_>, community: &str, erased: &HashS
             unused.retain(|file| !named.contains(&file.digest));
         }
     }
+    let in_lists = lists::list_annex_digests(ctx, community, erased)?;
+    unused.retain(|file| !in_lists.contains(&file.digest));
     Ok(unused.into_iter().map(|file| file.id).collect())
 }
 

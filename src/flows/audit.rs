@@ -54,6 +54,14 @@ text_enum! {
         /// A canvasser's building assignment was changed.
         BuildingsAssigned = "staff.buildings_assigned",
         RoleRemoved = "staff.role_removed",
+        /// Somebody got the role that goes with their office on the committee.
+        RolePassedOn = "staff.role_passed_on",
+        TermBegun = "term.begun",
+        /// A term's dates or offices, or a member's details, were changed.
+        TermChanged = "term.changed",
+        TermEventRecorded = "term.event_recorded",
+        TermEventWithdrawn = "term.event_withdrawn",
+        TermHandedOver = "term.handed_over",
         /// A password reset link was created.
         ResetMade = "account.reset_made",
         PasswordReset = "account.password_reset",
@@ -225,6 +233,20 @@ text_enum! {
         PaperSheetSealed = "papers.sheet_sealed",
         /// The count of the paper ballots was restarted after two tellers had agreed on it.
         PapersBegunAnew = "papers.begun_anew",
+        ListDrafted = "list.drafted",
+        ListChanged = "list.changed",
+        ListDiscarded = "list.discarded",
+        ListPublished = "list.published",
+        ListClosed = "list.closed",
+        ListSharesSaved = "list.shares_saved",
+        ListCancelled = "list.cancelled",
+        /// A signed sheet or a mandate was uploaded to a named list.
+        ListScanned = "list.scanned",
+        /// The staff entered a line for an owner.
+        LineEntered = "list.line_entered",
+        CommentAnswered = "list.comment_answered",
+        /// Somebody read the names, signatures or comments of a named list.
+        LookedAtLines = "looked.list_lines",
         /// The mandate of a proxy, guardian or helper was recorded.
         MandateRecorded = "mandate.recorded",
         /// The mandate of a proxy, guardian or helper was withdrawn.
@@ -240,7 +262,17 @@ text_enum! {
         BoxesInUse = "papers.boxes_in_use",
         /// Somebody confirmed the time at which a ballot box was sealed.
         BoxSealConfirmed = "papers.box_seal_confirmed",
+        MeetingDrafted = "meeting.drafted",
+        MeetingDiscarded = "meeting.discarded",
+        MeetingCalled = "meeting.called",
+        MeetingCancelled = "meeting.cancelled",
+        MeetingRecorded = "meeting.recorded",
+        MeetingPosted = "meeting.posted",
+        DutyTicked = "duty.ticked",
+        DutyUnticked = "duty.unticked",
         AnnexUploaded = "annex.uploaded",
+        BoardPosted = "board.posted",
+        BoardTakenDown = "board.taken_down",
         DocumentAdded = "document.added",
         DocumentRemoved = "document.removed",
         LookedAtDocument = "document.looked",
@@ -256,6 +288,16 @@ text_enum! {
         CandidateStruck = "candidates.struck",
         /// Somebody looked at the scan of the count sheet.
         LookedAtPaperSheet = "looked.paper_sheet",
+        /// A member of the public raised an issue or objected to a named list.
+        IssueRaised = "issue.raised",
+        /// An issue got its summary, responsible party and day, or one of them was changed.
+        IssueAssigned = "issue.assigned",
+        IssueAnswered = "issue.answered",
+        IssueReplyTakenDown = "issue.reply_taken_down",
+        /// An issue led to a meeting, a named list or a poll.
+        IssueLinked = "issue.linked",
+        /// Somebody looked at an issue's text, raiser or photos.
+        LookedAtIssue = "looked.issue",
         /// A member of the public raised an objection.
         ObjectionRaised = "objection.raised",
         ObjectionAnswered = "objection.answered",
@@ -343,7 +385,7 @@ pub(crate) fn database_id(conn: &mut Connection) -> Result<Option<String>, Store
     Ok(audit::page(conn, SERVICE_CHAIN, 0, 1)?.pop().map(|entry| entry.digest))
 }
 
-fn verify_chains(conn: &mut Connection) -> Result<Vec<ChainStatus>, StoreError> {
+pub(super) fn verify_chains(conn: &mut Connection) -> Result<Vec<ChainStatus>, StoreError> {
     let mut chain_statuses = Vec::new();
     for (id, next_seq, head) in audit::chains(conn)? {
         let mut chain = ChainStatus { id, valid_entry_count: 0, head_digest: String::new(), fault: None };

@@ -3,9 +3,9 @@
 use crate::election::rules::{RuleSet, find_place};
 use crate::flows::access::{self, Caller, CommunityAccess};
 use crate::flows::audit::{self, Action};
-use crate::flows::{Context, Error, Fault, FieldFault, Refusal, Result, fields, rehearsals};
-use crate::store::Millis;
+use crate::flows::{Context, Error, Fault, FieldFault, Refusal, Result, fields, rehearsals, rolls};
 use crate::store::community::{self, Community};
+use crate::store::{Millis, roll_unit};
 
 /// The community details entered by an operator or by the community's chair.
 #[derive(Debug)]
@@ -109,6 +109,23 @@ pub(crate) fn page(ctx: &mut Context<'_>, caller: &Caller, after: &str, limit: i
 
 pub(crate) fn get(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Community> {
     community::by_id(ctx.conn, access.community())?.ok_or(Error::NotFound)
+}
+
+/// A community whose page is public: every one but a rehearsal. Nobody can switch the page off, because owners open petitions
+/// against their committee there.
+pub(crate) fn load_public(ctx: &mut Context<'_>, id: &str) -> Result<Community> {
+    community::by_id(ctx.conn, id)?.filter(|community| community.rehearsal_of.is_none()).ok_or(Error::NotFound)
+}
+
+/// A page of the communities whose page is public, ordered by id.
+pub(crate) fn public_page(ctx: &mut Context<'_>, after: &str, limit: i64) -> Result<Vec<Community>> {
+    Ok(community::real_page(ctx.conn, after, limit)?)
+}
+
+/// How many owners and buildings the newest roll has. `None` without a roll.
+pub(crate) fn count_owners_and_buildings(ctx: &mut Context<'_>, id: &str) -> Result<Option<(u64, usize)>> {
+    let Some(version) = rolls::latest(ctx, id)? else { return Ok(None) };
+    Ok(Some((version.total()?.people, roll_unit::buildings(ctx.conn, id)?.len())))
 }
 
 /// Updates the community's details, unless somebody else changed them since `version`.

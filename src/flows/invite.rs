@@ -8,7 +8,7 @@ use crate::flows::join::MAX_NAME_LEN;
 use crate::flows::roles::{Role, handles_votes};
 use crate::flows::{Context, Error, Refusal, Result, column, fields, token};
 use crate::store::invitation::{self, Grant, Invitation, InvitationEndReason};
-use crate::store::{TextEnum, account, membership, text_enum};
+use crate::store::{TextEnum, account, company_staff, membership, text_enum};
 
 text_enum! {
     /// The state of an invitation, as the staff see it.
@@ -20,6 +20,8 @@ const ROLE_LINK_TTL_DAYS: i64 = 7;
 /// How long a password reset link is valid, in days.
 const RESET_LINK_TTL_DAYS: i64 = 1;
 const DAY_MS: i64 = 24 * 60 * 60 * 1000;
+/// Whoever may grant this role may also appoint the property company's accounts.
+const COMPANY_RANK: Role = Role::Member;
 
 /// The role offered by an invitation.
 #[derive(Debug)]
@@ -81,7 +83,7 @@ pub(crate) fn create_for_role(ctx: &mut Context<'_>, access: &CommunityAccess, o
     Ok(link)
 }
 
-fn create_role_link(
+pub(super) fn create_role_link(
     ctx: &mut Context<'_>,
     community: &str,
     invited_by: Option<&str>,
@@ -95,8 +97,7 @@ fn create_role_link(
         return Err(Refusal::BuildingsForCanvassers.into());
     }
     let buildings = column::to_json("invitations.buildings", &buildings)?;
-    let name = offer.name.filter(|name| !fields::is_blank(name));
-    let name = name.map(|name| fields::line("name", &name, MAX_NAME_LEN)).transpose()?;
+    let name = validate_name(offer.name)?;
     let draft = NewLink {
         community: Some(community),
         role: Grant::Role(offer.role),
@@ -110,6 +111,45 @@ fn create_role_link(
     let link = create_link(ctx, draft)?;
     audit::record(ctx, community, invited_by, Action::Invited, &link.id, &[("role", offer.role.as_str().into())])?;
     Ok(link)
+}
+
+fn validate_name(name: Option<String>) -> Result<Option<String>, Refusal> {
+    name.filter(|name| !fields::is_blank(name)).map(|name| fields::line("name", &name, MAX_NAME_LEN)).transpose()
+}
+
+/// Invites somebody to answer for the property company.
+pub(crate) fn create_for_company(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    buildings: &[String],
+    name: Option<String>,
+) -> Result<InvitationLink> {
+    if !access.may_grant(COMPANY_RANK) {
+        return Err(Refusal::NotSuperior.into());
+    }
+    if !buildings.is_empty() {
+        return Err(Refusal::BuildingsForCanvassers.into());
+    }
+    let draft = NewLink {
+        community: Some(access.community()),
+        role: Grant::PropertyCompany,
+        account: None,
+        buildings: "[]".into(),
+        property_staff: true,
+        invited_by: Some(&access.caller().account),
+        name: validate_name(name)?,
+        ttl_days: ROLE_LINK_TTL_DAYS,
+    };
+    let link = create_link(ctx, draft)?;
+    audit::record_in_community(ctx, access, Action::Invited, &link.id, &[("role", Grant::PropertyCompany.as_str().into())])?;
+    Ok(link)
+}
+
+/// Each community in which an account works, with the role that somebody must be able to grant in order to be its superior.
+fn list_ranks(ctx: &mut Context<'_>, account: &str) -> Result<Vec<(String, Role)>> {
+    let roles = membership::list_by_account(ctx.conn, account)?.into_iter().map(|row| (row.community_id, row.role));
+    let companies = company_staff::list_communities(ctx.conn, account)?.into_iter().map(|community| (community, COMPANY_RANK));
+    Ok(roles.chain(companies).collect())
 }
 
 /// Invites an operator, unless one has an account. Earlier links are withdrawn: they may still stand in some terminal.
@@ -152,14 +192,14 @@ pub(crate) fn create_from_cli(ctx: &mut Context<'_>, community: Option<&str>, ro
 /// Creates a password reset link for a staff member. The caller must be allowed to grant every role that the account has in any
 /// community. Otherwise a chair could take over an account that has more rights elsewhere.
 pub(crate) fn create_reset(ctx: &mut Context<'_>, access: &CommunityAccess, account_id: &str) -> Result<InvitationLink> {
-    if membership::list_in_community(ctx.conn, access.community(), account_id)?.is_empty() {
+    let ranks = list_ranks(ctx, account_id)?;
+    if ranks.iter().all(|(community, _)| community != access.community()) {
         return Err(Error::NotFound);
     }
     let account = account::by_id(ctx.conn, account_id)?.ok_or(Error::NotFound)?;
-    let memberships = membership::list_by_account(ctx.conn, account_id)?;
-    let may_grant_all = memberships.iter().all(|membership| {
-        let in_scope = membership.community_id == access.community() || access.caller().is_operator;
-        in_scope && access.may_grant(membership.role)
+    let may_grant_all = ranks.iter().all(|(community, role)| {
+        let in_scope = community == access.community() || access.caller().is_operator;
+        in_scope && access.may_grant(*role)
     });
     if account.operator || !may_grant_all {
         return Err(Refusal::NotSuperior.into());
@@ -236,11 +276,14 @@ fn is_inviter_authorised(ctx: &mut Context<'_>, link: &Invitation) -> Result<boo
     if account::by_id(ctx.conn, inviter)?.is_some_and(|account| account.operator) {
         return Ok(true);
     }
+    if let Some(community) = &link.community_id
+        && super::terms::is_own_invitation(ctx, community, &link.id)?
+    {
+        return Ok(true);
+    }
     let roles: Vec<(String, Role)> = match (&link.account_id, &link.community_id, link.role) {
-        (Some(account), ..) => membership::list_by_account(ctx.conn, account)?
-            .into_iter()
-            .map(|membership| (membership.community_id, membership.role))
-            .collect(),
+        (Some(account), ..) => list_ranks(ctx, account)?,
+        (None, Some(community), Grant::PropertyCompany) => vec![(community.clone(), COMPANY_RANK)],
         (None, Some(community), Grant::Role(role)) => vec![(community.clone(), role)],
         (None, ..) => return Ok(false),
     };

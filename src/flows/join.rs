@@ -6,12 +6,13 @@ use crate::flows::access::Caller;
 use crate::flows::audit::{self, Action};
 use crate::flows::invite::InvitationState;
 use crate::flows::password::Password;
+use crate::flows::roles::handles_votes;
 use crate::flows::{Context, Error, Refusal, Result, StorageLocation, fields, invite, token};
 use crate::store::account::{self, Account};
 use crate::store::invitation::{self, Grant, Invitation};
 use crate::store::membership::{self, Membership};
 use crate::store::session::SessionEndReason;
-use crate::store::{Millis, StoreError, TextEnum, community, session, text_enum};
+use crate::store::{Millis, StoreError, TextEnum, community, company_staff, session, text_enum};
 
 text_enum! {
     /// The state of a link, as its holder sees it.
@@ -114,13 +115,29 @@ fn require_valid_link(ctx: &mut Context<'_>, row: Option<Invitation>) -> Result<
     if row.ended.is_none() { Ok(row) } else { Err(Refusal::InvitationWorthless.into()) }
 }
 
+fn refuse_duplicate(error: StoreError) -> Error {
+    match error {
+        StoreError::Duplicate => Refusal::RoleHeld.into(),
+        other => other.into(),
+    }
+}
+
 fn grant_role(ctx: &mut Context<'_>, invitation: &Invitation, account: &str) -> Result<()> {
     let chain = invitation.community_id.as_deref().unwrap_or(audit::SERVICE_CHAIN);
     let details = [("role", invitation.role.as_str().into()), ("invitation", invitation.id.as_str().into())];
     match (&invitation.community_id, invitation.role) {
         (None, _) => account::make_operator(ctx.conn, account)?,
         (Some(_), Grant::Operator | Grant::Reset) => return Err(Refusal::InvitationOfOtherKind.into()),
+        (Some(community), Grant::PropertyCompany) => {
+            if membership::list_in_community(ctx.conn, community, account)?.iter().any(|row| handles_votes(row.role)) {
+                return Err(Refusal::ConflictOfInterest.into());
+            }
+            company_staff::add(ctx.conn, community, account, ctx.now).map_err(refuse_duplicate)?;
+        }
         (Some(community), Grant::Role(role)) => {
+            if handles_votes(role) && company_staff::contains(ctx.conn, community, account)? {
+                return Err(Refusal::ConflictOfInterest.into());
+            }
             let row = Membership {
                 community_id: community.clone(),
                 account_id: account.to_owned(),
@@ -131,10 +148,8 @@ fn grant_role(ctx: &mut Context<'_>, invitation: &Invitation, account: &str) -> 
                 granted_by: invitation.invited_by.clone(),
                 granted_at: ctx.now,
             };
-            membership::add(ctx.conn, &row).map_err(|error| match error {
-                StoreError::Duplicate => Error::Refused(Refusal::RoleHeld),
-                other => other.into(),
-            })?;
+            membership::add(ctx.conn, &row).map_err(refuse_duplicate)?;
+            super::terms::link_account(ctx, community, &invitation.id, account)?;
         }
     }
     audit::record(ctx, chain, Some(account), Action::Joined, account, &details)

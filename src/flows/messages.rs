@@ -10,7 +10,7 @@
 //!
 //! A bad message never affects other messages or the transaction that queues it. A message that cannot be built is stored as
 //! failed. A message that cannot be read is postponed, and the next one is sent. Every failure is logged and shown to staff in
-//! the list of messages.
+//! the list of messages, except for those of petitions.
 
 use std::collections::BTreeMap;
 
@@ -149,6 +149,16 @@ pub(crate) fn queue_all(ctx: &mut Context<'_>, community_id: &str, new: &[NewMes
     Ok(rows.into_iter().map(|row| row.id).collect())
 }
 
+/// Queues a message of a petition. Staff see it in no list, count or task, because its time alone could tell them who signed.
+pub(crate) fn queue_unlisted(ctx: &mut Context<'_>, community_id: &str, new: &NewMessage<'_>) -> Result<()> {
+    let community = community::by_id(ctx.conn, community_id)?.ok_or(Error::NotFound)?;
+    if ctx.sms.includes(new.kind) {
+        let row = message::Message { unlisted: true, ..build_row(ctx, &community, new) };
+        message::add(ctx.conn, &[row])?;
+    }
+    Ok(())
+}
+
 /// The earliest time at which a message of this kind would be sent if it were queued now. At night, a message is sent only if the
 /// recipient asked for it.
 pub(crate) fn earliest_send_time(ctx: &Context<'_>, community: &community::Community, kind: Kind) -> Millis {
@@ -194,6 +204,7 @@ fn build_row(ctx: &mut Context<'_>, community: &community::Community, new: &NewM
         expires_at: new.expires_at.unwrap_or(latest_at).min(latest_at),
         created_at: ctx.now,
         unsure_since: None,
+        unlisted: false,
         id,
     }
 }

@@ -9,7 +9,7 @@ use crate::assembly::convener::Convener;
 use crate::assembly::course::Phase;
 use crate::flows::polls::{self, Poll, PollContent, StartingRules};
 use crate::flows::roles::Role;
-use crate::flows::{CommunityAccess, Context, Error, Result, Right, communities, counting, notices, rolls};
+use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, Right, communities, counting, notices, rolls, terms};
 use crate::store::{erasure, membership, trustee};
 
 /// What a vote that begins from a poll takes over, apart from that poll's contact.
@@ -73,8 +73,15 @@ pub(crate) fn begin(ctx: &mut Context<'_>, access: &CommunityAccess, last: &Poll
     polls::load(ctx, access, &poll.row.id)
 }
 
-/// A committee that was elected convenes from then on. Otherwise the convener stays.
+/// A committee that was elected convenes until its term ends. Otherwise the convener stays.
 fn propose_convener(ctx: &mut Context<'_>, last: &Poll) -> Result<Convener> {
+    match terms::require_current(ctx, &last.row.community_id) {
+        Ok(_) => return Ok(Convener::OwnersCommittee),
+        Err(Error::Refused(Refusal::TermEnded)) => return Ok(Convener::ResidentsCommittee),
+        Err(Error::Refused(Refusal::NoTerm)) => {}
+        Err(error) => return Err(error),
+    }
+    // An election whose result is public but not final has no term yet.
     if last.election().is_none() || !matches!(last.phase(), Phase::Published | Phase::Final | Phase::Filed) {
         return Ok(last.origin.convener);
     }

@@ -1,24 +1,21 @@
 //! Objections (异议): anybody can object to what a poll publishes, without an account. The preparatory group answers with a
 //! reason.
 //!
-//! The objector is not looked up on the roll: the response would reveal who is on it, and objections from people who are missing
-//! from it matter most. Objectors often mention neighbours and numbers, so their text is sealed and only a summary is published
-//! with the answer.
+//! What the objector writes is a sealed [`Statement`]; only a summary is published with the answer.
 //!
 //! An unanswered objection blocks the poll's next step ([`Course`](crate::assembly::course::Course)). After the announcement, an
 //! objection can no longer change the roll or the lists. Its answer then states the maximum weight that it could affect, which is
 //! used by [`material_to_matter`](crate::election::outcome::material_to_matter).
 
-use serde::{Deserialize, Serialize};
-use zeroize::{Zeroize, ZeroizeOnDrop};
-
 use crate::assembly::course::Phase;
 use crate::assembly::message::set::Decision;
 use crate::assembly::roll_import::typed;
-use crate::election::roll::masked_name;
 use crate::election::weight::Weight;
 use crate::flows::audit::{self, Action};
 use crate::flows::polls::{self, Poll};
+use crate::flows::statement::{
+    DUPLICATE_CHECK_LIMIT, Locations, MAX_SUMMARY_LEN, MAX_TEXT_LEN, MAX_UNANSWERED, Objector, Statement,
+};
 use crate::flows::submission_limits::Submitter;
 use crate::flows::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, StorageLocation, fields, messages};
 use crate::store::TextEnum;
@@ -28,28 +25,20 @@ use crate::store::objection::{self, Objection, ObjectionTopic};
 const PERSON_COLUMN: &str = "objections.person";
 /// The column that stores the objector's sealed text.
 const TEXT_COLUMN: &str = "objections.text";
-/// Maximum number of unanswered objections in a poll. Objections to ballots (我没投过) have a separate limit of the same size.
-const MAX_UNANSWERED: i64 = 1000;
-/// How many of the newest unanswered objections are decrypted to check a new one for duplicates.
-const DUPLICATE_CHECK_LIMIT: i64 = 200;
-
-/// The objector's details, as they entered them.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Zeroize, ZeroizeOnDrop)]
-pub(crate) struct Objector {
-    /// The objector's name (姓名).
-    pub(crate) name: String,
-    /// Room number (房号).
-    pub(crate) room: String,
-    /// A phone number or another way to contact the objector.
-    pub(crate) contact: String,
-}
 
 #[derive(Clone)]
 pub(crate) struct ObjectionInput {
     /// The topic: which publication the objection is about.
     pub(crate) about: String,
-    pub(crate) person: Objector,
-    pub(crate) text: zeroize::Zeroizing<String>,
+    pub(crate) statement: Statement,
+}
+
+fn locations(id: &str) -> Locations<'_> {
+    [StorageLocation(PERSON_COLUMN, id), StorageLocation(TEXT_COLUMN, id)]
+}
+
+fn open_statement(ctx: &Context<'_>, objection: &Objection) -> Result<Statement> {
+    Statement::open(ctx, locations(&objection.id), &objection.person, &objection.text)
 }
 
 /// Whether the objection's topic has been published. Objections to ballots are possible once the voting has begun.
@@ -70,12 +59,7 @@ pub(crate) fn submit(ctx: &mut Context<'_>, poll: &str, new: &ObjectionInput, su
     // Lock the poll, so that a step that counts open objections cannot run at the same time.
     let poll = polls::lock_as_system(ctx, &unlocked_poll.row.id)?;
     let topic = fields::parse_enum::<ObjectionTopic>("about", &new.about)?;
-    let Objector { name, room, contact } = &new.person;
-    let (name, room) = (fields::line("name", name, 40), fields::line("room", room, 60));
-    let (contact, text) =
-        (fields::line("contact", contact, 100), fields::text("text", &new.text, 2000).map(zeroize::Zeroizing::new));
-    fields::accept_all!(name, room, contact, text);
-    let person = Objector { name, room, contact };
+    let statement = new.statement.validate()?;
     // No new objections are accepted after the deadline. Only earlier objections that are unanswered can still delay the result.
     let is_past_deadline =
         poll.phase() == Phase::Published && polls::objection_deadline(&poll).is_some_and(|until| ctx.now >= until);
@@ -85,14 +69,13 @@ pub(crate) fn submit(ctx: &mut Context<'_>, poll: &str, new: &ObjectionInput, su
     if !is_published(&poll, topic) {
         return Err(Refusal::NotPublished.into());
     }
-    let masked = masked_name(&person.name, None);
+    let masked = statement.masked_name();
     for previous_row in objection::newest_unanswered(ctx.conn, &poll.row.id, (topic, &masked), DUPLICATE_CHECK_LIMIT)? {
-        if decrypt_objector(ctx, &previous_row)? == person
-            && ctx.vault.open_text(StorageLocation(TEXT_COLUMN, &previous_row.id), &previous_row.text)? == text
-        {
+        if open_statement(ctx, &previous_row)? == statement {
             return Ok(previous_row.number);
         }
     }
+    // Objections to ballots (我没投过) have a separate limit of the same size.
     let same_quota_topics: Vec<ObjectionTopic> = ObjectionTopic::ALL
         .iter()
         .copied()
@@ -103,6 +86,7 @@ pub(crate) fn submit(ctx: &mut Context<'_>, poll: &str, new: &ObjectionInput, su
     }
     let number = objection::reserve_next_number(ctx.conn, &poll.row.id)?.ok_or(Error::NotFound)?;
     let id = ctx.new_id();
+    let [person, text] = statement.seal(ctx, locations(&id))?;
     let row = Objection {
         poll_id: poll.row.id.clone(),
         number,
@@ -111,8 +95,8 @@ pub(crate) fn submit(ctx: &mut Context<'_>, poll: &str, new: &ObjectionInput, su
         state: poll.phase(),
         at: ctx.now,
         masked_name: masked,
-        person: ctx.vault.seal_json(ctx.rng, StorageLocation(PERSON_COLUMN, &id), &person)?,
-        text: ctx.vault.seal(ctx.rng, StorageLocation(TEXT_COLUMN, &id), text.as_bytes())?,
+        person,
+        text,
         answered_at: None,
         decision: None,
         summary: None,
@@ -146,14 +130,10 @@ fn decrypt_objector(ctx: &Context<'_>, objection: &Objection) -> Result<Objector
 }
 
 /// Returns the objector and the text. The access is recorded in the audit log first.
-pub(crate) fn get_details(
-    ctx: &mut Context<'_>,
-    access: &CommunityAccess,
-    objection: &Objection,
-) -> Result<(Objector, zeroize::Zeroizing<String>)> {
+pub(crate) fn get_details(ctx: &mut Context<'_>, access: &CommunityAccess, objection: &Objection) -> Result<Statement> {
     let details = [("number", objection.number.into())];
     audit::record_in_community(ctx, access, Action::LookedAtObjection, &objection.poll_id, &details)?;
-    Ok((decrypt_objector(ctx, objection)?, ctx.vault.open_text(StorageLocation(TEXT_COLUMN, &objection.id), &objection.text)?))
+    open_statement(ctx, objection)
 }
 
 /// An answer to an objection. All of its fields are published.
@@ -179,7 +159,8 @@ pub(crate) fn answer(
 ) -> Result<Objection> {
     let mut row = find(ctx, poll, number)?;
     let decision = fields::parse_enum("decision", &answer.decision)?;
-    let (summary, text) = (fields::line("summary", &answer.summary, 200), fields::text("answer", &answer.answer, 2000));
+    let (summary, text) =
+        (fields::line("summary", &answer.summary, MAX_SUMMARY_LEN), fields::text("answer", &answer.answer, MAX_TEXT_LEN));
     fields::accept_all!(summary, text);
     (row.summary, row.answer) = (Some(summary), Some(text));
     let is_new_decision = row.decision.replace(decision) != Some(decision);
@@ -248,10 +229,8 @@ pub(crate) fn answer_many(
 
 /// Erases the objectors' details and texts. The published answers are kept.
 pub(super) fn erase_objectors(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
-    let blank = Objector { name: String::new(), room: String::new(), contact: String::new() };
     for row in page(ctx, poll, None, 0, i64::MAX)? {
-        let person = ctx.vault.seal_json(ctx.rng, StorageLocation(PERSON_COLUMN, &row.id), &blank)?;
-        let text = ctx.vault.seal(ctx.rng, StorageLocation(TEXT_COLUMN, &row.id), "（保存期限已满，已删除）".as_bytes())?;
+        let [person, text] = Statement::erased().seal(ctx, locations(&row.id))?;
         objection::erase(ctx.conn, &row.id, &person, &text)?;
     }
     Ok(())

@@ -43,6 +43,28 @@ pub(crate) enum Refusal {
     ConflictOfInterest,
     /// A community's only chair cannot be removed.
     LastChair,
+    /// The estate has no committee.
+    NoTerm,
+    /// The committee's term has ended.
+    TermEnded,
+    /// A later committee exists.
+    TermReplaced,
+    /// The person does not have the standing on the committee that the change needs.
+    NotSitting,
+    /// The committee has no vacant seat.
+    NoVacancy,
+    /// Another alternate ranks higher.
+    NotNextAlternate,
+    /// A poll decided the event, or a later event depends on it.
+    EventStands,
+    /// Nobody could sign in as chair after the hand-over.
+    NoSuccessor,
+    /// Only the supervisor names a caretaker, and only for a committee that cannot act.
+    NoCaretakerNeeded,
+    /// The caller's own recall is being voted on.
+    OwnRecall,
+    /// Such a recall or election is under way already.
+    TermPollRuns,
     /// Only canvassers can have assigned buildings.
     BuildingsForCanvassers,
     /// The file cannot be read as a roll.
@@ -147,6 +169,8 @@ pub(crate) enum Refusal {
     AnnexKind,
     /// The community stores as many annexes as it may.
     AnnexesFull,
+    /// The board got as many entries as it takes in one day.
+    BoardDayFull,
     /// The poll's state machine does not allow this step.
     Course(CourseRefusal),
     /// The poll has no committee election.
@@ -195,6 +219,15 @@ pub(crate) enum Refusal {
     /// The result is final, so objections are no longer possible.
     ObjectionsOver,
     TooManyObjections,
+    /// Too many issues wait to be taken up.
+    TooManyIssues,
+    /// The photos of the issues that wait take too much room.
+    IssuePhotosFull,
+    /// The issue has no summary and no responsible party yet.
+    IssueNotAssigned,
+    IssueClosed,
+    /// The issue has as many replies or links as it can take.
+    TooManyReplies,
     /// The roll's publication period is over.
     RollTakenDown,
     /// The list of participants is no longer public.
@@ -309,6 +342,44 @@ pub(crate) enum Refusal {
     RequestsClosed,
     /// No voter of the poll has a unit at this address.
     HomeUnknown,
+    /// The owner's pass has expired, or never was one.
+    OwnerPassEnded,
+    /// The code of a petition is wrong, used up or too old. Which of these would tell whether somebody else has asked for one.
+    PetitionCodeWrong,
+    /// The petition was handed in, given up, or has lapsed.
+    PetitionEnded,
+    /// The petition has not reached its threshold.
+    PetitionShort,
+    /// A petition without a roll has as many lines as it may.
+    PetitionFull,
+    /// The initiator, or the community, has too many petitions.
+    TooManyPetitions,
+    /// The petition's roll has no voter with this flat and name.
+    PetitionerUnknown,
+    /// The owner has withdrawn by phone, so the initiator cannot enter a signature for them.
+    SignerWithdrew,
+    /// A published list cannot be changed.
+    ListFrozen,
+    /// The list is a draft, or its notice period still runs.
+    ListNotOpen,
+    /// The list is closed or cancelled, or the line was signed after its last day.
+    ListEnded,
+    /// Owners still have time to answer, and not all have.
+    ListStillRuns,
+    /// Only a signed vote that runs or has passed has shares.
+    ListWithoutCost,
+    /// Only a closed list has a table.
+    ListNotClosed,
+    /// The owner is no voter of the list's extent.
+    NotOnList,
+    /// The roll no longer has the voter for whom a line is entered.
+    VoterGone,
+    /// The community has too many lists that are drafts or running.
+    TooManyLists,
+    /// A voter has too many lines in one list.
+    TooManyLines,
+    /// A list has as many scans as it may.
+    ScansFull,
     /// The address lies outside the poll's extent.
     OutsideExtent,
     /// The roll has no voter in a part of the poll's extent.
@@ -429,6 +500,20 @@ pub(crate) enum Refusal {
     DocumentsFixed,
     /// The limit of 200 memos is reached.
     MemosFull,
+    /// The meeting's state does not allow this.
+    MeetingState,
+    /// An agenda cannot be posted after its meeting.
+    MeetingPast,
+    /// Minutes cannot be entered before their meeting.
+    MeetingNotYet,
+    /// The term has as many meetings as it can have.
+    MeetingsFull,
+    /// The minutes have a signed scan, so they cannot change.
+    MinutesSigned,
+    /// Resolutions that have passed need the signed minutes.
+    MinutesUnsigned,
+    /// The program knows by itself when this duty is done.
+    DutyTakesNoTick,
     PaperReturned,
     /// This action requires two different people.
     PaperSameHand,

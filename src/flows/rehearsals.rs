@@ -72,9 +72,9 @@ pub(crate) fn begin(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<C
 
 /// Removes a role in the rehearsal after it was removed in the real community. A person with no role left in the real community
 /// loses all roles, including those granted only in the rehearsal.
-pub(super) fn remove_role(ctx: &mut Context<'_>, access: &CommunityAccess, account: &str, role: Role) -> Result<()> {
-    let Some(Community { id, .. }) = community::rehearsal(ctx.conn, access.community())? else { return Ok(()) };
-    let has_left = membership::list_in_community(ctx.conn, access.community(), account)?.is_empty();
+pub(super) fn remove_role(ctx: &mut Context<'_>, (source, by): (&str, Option<&str>), account: &str, role: Role) -> Result<()> {
+    let Some(Community { id, .. }) = community::rehearsal(ctx.conn, source)? else { return Ok(()) };
+    let has_left = membership::list_in_community(ctx.conn, source, account)?.is_empty();
     for member in
         membership::list_in_community(ctx.conn, &id, account)?.into_iter().filter(|member| has_left || member.role == role)
     {
@@ -86,18 +86,11 @@ pub(super) fn remove_role(ctx: &mut Context<'_>, access: &CommunityAccess, accou
         if !membership::remove(ctx.conn, (&id, account, member.role), member.version)? {
             return Err(Refusal::Stale.into());
         }
-        audit::record(
-            ctx,
-            &id,
-            Some(&access.caller().account),
-            Action::RoleRemoved,
-            account,
-            &[("role", member.role.as_str().into())],
-        )?;
+        audit::record(ctx, &id, by, Action::RoleRemoved, account, &[("role", member.role.as_str().into())])?;
     }
     // A rehearsal needs a chair. Otherwise nobody could end it or start another one.
     if membership::count(ctx.conn, &id, Role::Chair)? == 0 {
-        let staff = membership::page(ctx.conn, access.community(), ("", ""), MAX_STAFF)?.into_iter();
+        let staff = membership::page(ctx.conn, source, ("", ""), MAX_STAFF)?.into_iter();
         for chair in staff.map(|colleague| colleague.membership).filter(|member| member.role == Role::Chair) {
             membership::add(ctx.conn, &Membership { community_id: id.clone(), version: 1, granted_at: ctx.now, ..chair })?;
         }

@@ -38,6 +38,14 @@ pub(crate) enum Right {
     HandOverPapers,
     /// See how many paper ballots are at each stage, and the progress of their count.
     SeePapers,
+    /// Read the lines of named lists with their names. Each reading is logged.
+    SeeLines,
+    /// Enter lines in named lists for owners. Canvassers may do this only in their own buildings.
+    EnterLines,
+    /// See the totals of petitions that were handed in.
+    SeePetitions,
+    /// See all petitions, and read who signed them.
+    SeePetitioners,
     /// See mandates (proxies, guardians, assisted voting), with masked names. Canvassers see only their own buildings.
     SeeMandates,
     /// See and download the documents filed with the office. Each download is logged.
@@ -48,6 +56,10 @@ pub(crate) enum Right {
     TryMessages,
     /// Record where a notice is posted, and see the photos.
     PostNotices,
+    /// See the committee's terms, with the members' flats.
+    SeeTerm,
+    /// Enter a committee, record its changes, and pass its roles on.
+    KeepTerm,
     /// Create polls and edit their questions.
     Prepare,
     /// Change a poll's state, and choose its rules and staff.
@@ -55,6 +67,8 @@ pub(crate) enum Right {
     /// See objections. Each access to the objector's data is logged.
     SeeObjections,
     AnswerObjections,
+    /// Read, assign and answer issues and objections to named lists. Each access to the raiser's data is logged.
+    HandleIssues,
     /// Import rolls: upload files, make decisions on their rows and complete imports.
     ImportRoll,
     /// See imports, with personal data masked.
@@ -106,7 +120,11 @@ impl Role {
             Right::SeeContacts | Right::SeeObjections | Right::SeeClaims | Right::SeeNominations | Right::SeeMessages => {
                 matches!(self, Self::Chair | Self::Member | Self::Supervisor)
             }
+            // Supervisors answer for the residents' committee and the party branch.
+            Right::HandleIssues => matches!(self, Self::Chair | Self::Member | Self::Supervisor),
             Right::PostNotices => !matches!(self, Self::Teller | Self::Auditor),
+            Right::SeeTerm => matches!(self, Self::Chair | Self::Member | Self::Supervisor),
+            Right::KeepTerm => matches!(self, Self::Chair | Self::Supervisor),
             Right::ImportRoll => matches!(self, Self::Chair | Self::Member),
             Right::SeeImports => matches!(self, Self::Chair | Self::Member | Self::Supervisor),
             Right::SeeRoll => !matches!(self, Self::Canvasser),
@@ -116,6 +134,9 @@ impl Role {
             Right::SeeTurnout => !matches!(self, Self::Auditor),
             Right::Attest | Right::HandOverPapers => handles_votes(self),
             Right::HandlePapers => matches!(self, Self::Teller),
+            Right::SeeLines | Right::SeePetitions => matches!(self, Self::Chair | Self::Member | Self::Supervisor),
+            Right::SeePetitioners => matches!(self, Self::Supervisor),
+            Right::EnterLines => matches!(self, Self::Chair | Self::Member | Self::Canvasser),
             Right::SeeMandates => !matches!(self, Self::Auditor),
             Right::SeeFiling => matches!(self, Self::Chair | Self::Member | Self::Supervisor),
             Right::SeePapers => !matches!(self, Self::Canvasser),

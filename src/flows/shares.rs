@@ -13,6 +13,7 @@ use crate::crypto::hash::Digest;
 use crate::election::roll::{Roll, UnitAddress, UnitUse, shares};
 use crate::flows::polls::{self, Poll};
 use crate::flows::{Context, Error, Refusal, Result, counting, retention, rolls};
+use crate::store::Millis;
 
 /// Most tables in the cache.
 const MAX_CACHED_TABLES: usize = 16;
@@ -118,16 +119,34 @@ pub(crate) fn find_public_table(ctx: &mut Context<'_>, poll: &Poll) -> Result<Op
     if is_public { find_table(ctx, poll) } else { Ok(None) }
 }
 
-/// Splits what the work of an item finally cost, over the same units. The sum must not exceed the amount that was carried.
-pub(crate) fn split_final_sum(ctx: &mut Context<'_>, poll: &Poll, item: usize, amount: u64) -> Result<ShareTable> {
-    let version = poll.row.roll_version_id.as_deref().filter(|_| matches!(poll.phase(), Phase::Final | Phase::Filed));
-    let version = version.ok_or(Refusal::CostNotCarried)?;
+/// The cost of an item, or of the offer that was chosen, if it was carried and the result is final.
+pub(crate) fn find_carried_cost(ctx: &mut Context<'_>, poll: &Poll, item: usize) -> Result<Option<Cost>> {
+    let costs: Vec<Cost> = list_costs(&poll.items).into_iter().filter(|cost| cost.item == item).collect();
+    if costs.is_empty() || !matches!(poll.phase(), Phase::Final | Phase::Filed) {
+        return Ok(None);
+    }
     let certificate = counting::certified_result(ctx, &poll.row.id)?.payload;
     let read = |path: &str| certificate.pointer(&format!("/items/{item}/{path}"));
     let is_carried = read("readings/by_rule/verdict").and_then(Value::as_str) == Some("carried");
     let winner = read("winner/position").and_then(Value::as_u64).map(usize::try_from).transpose()?;
-    let cost = list_costs(&poll.items).into_iter().find(|cost| is_carried && cost.item == item && cost.offer == winner);
-    let cost = cost.ok_or(Refusal::CostNotCarried)?;
+    Ok(costs.into_iter().find(|cost| is_carried && cost.offer == winner))
+}
+
+/// All costs that a community's polls have carried, each with the id and the title of its poll. The newest poll is first.
+pub(crate) fn list_carried_costs(ctx: &mut Context<'_>, community: &str) -> Result<Vec<(String, String, Cost)>> {
+    let mut carried = Vec::new();
+    for poll in polls::public_page(ctx, community, (Millis::MIN, ""), i64::MAX)?.iter().rev() {
+        for item in 0..poll.items.len() {
+            carried.extend(find_carried_cost(ctx, poll, item)?.map(|cost| (poll.row.id.clone(), poll.title_with_extent(), cost)));
+        }
+    }
+    Ok(carried)
+}
+
+/// Splits what the work of an item finally cost, over the same units. The sum must not exceed the amount that was carried.
+pub(crate) fn split_final_sum(ctx: &mut Context<'_>, poll: &Poll, item: usize, amount: u64) -> Result<Arc<ShareTable>> {
+    let cost = find_carried_cost(ctx, poll, item)?.ok_or(Refusal::CostNotCarried)?;
+    let version = poll.row.roll_version_id.as_deref().ok_or(Refusal::CostNotCarried)?;
     if !(1..=cost.amount).contains(&amount) {
         let limit = Yuan(cost.amount);
         let messages = [
@@ -136,6 +155,13 @@ pub(crate) fn split_final_sum(ctx: &mut Context<'_>, poll: &Poll, item: usize, a
         ];
         return Err(Error::field("/final_sum", "above_vote", messages));
     }
-    let roll = rolls::load_part(ctx, &poll.row.community_id, version, &poll.extent)?;
-    Ok(ShareTable { is_final_sum: true, ..ShareTable::new(&roll, vec![Cost { amount, ..cost }]) })
+    retention::check_not_erased(ctx, &poll.row.id)?;
+    let costs = vec![Cost { amount, ..cost }];
+    let key = Digest::of(format!("final {version} {:?} {costs:?}", poll.extent).as_bytes());
+    let cache = ctx.masked_lists;
+    let build = || {
+        let roll = rolls::load_part(ctx, &poll.row.community_id, version, &poll.extent)?;
+        Ok(ShareTable { is_final_sum: true, ..ShareTable::new(&roll, costs) })
+    };
+    cache.shares.get(key, build)
 }

@@ -82,7 +82,7 @@ pub(crate) fn remove(ctx: &mut Context<'_>, access: &CommunityAccess, (account, 
     if !membership::remove(ctx.conn, (access.community(), account, role), version)? {
         return Err(Refusal::Stale.into());
     }
-    rehearsals::remove_role(ctx, access, account, role)
+    rehearsals::remove_role(ctx, (access.community(), Some(&access.caller().account)), account, role)
 }
 
 /// Returns a staff member's phone number. The access is recorded in the audit log first, with the `purpose` that the caller

@@ -4,17 +4,20 @@
 //! database counts and loads no roll or package. [`timeline::load_timeline`] shows what blocks a poll's next step.
 
 use crate::assembly::course::{LegalPeriod, Phase};
+use crate::assembly::duties::Law;
 use crate::assembly::plan::Stage;
 use crate::flows::access::{self, Caller, CommunityAccess};
 use crate::flows::casting::requests;
 use crate::flows::doors::visits;
+use crate::flows::duties::{self, OpenDuty};
 use crate::flows::notices::{self, PostingStatus};
 use crate::flows::opening::deliveries;
 use crate::flows::paper::offline;
 use crate::flows::polls::{self, Poll};
 use crate::flows::roles::{Right, Role};
-use crate::flows::{Context, Explanation, Refusal, Result, communities, retention, rolls, ties, timeline};
+use crate::flows::{Context, Explanation, Refusal, Result, communities, law, retention, rolls, ties, timeline};
 use crate::store::community::Community;
+use crate::store::named_list;
 use crate::store::task::{self, Backlog};
 use crate::store::{Millis, erasure, membership, paper, poll, restoration, text_enum, voter};
 
@@ -37,6 +40,18 @@ text_enum! {
         Imports,
         /// Owners' claims are waiting for a decision.
         Claims,
+        /// Issues, or objections to named lists, are waiting to be taken up.
+        IssuesNew,
+        /// Issues are in hand and not closed yet.
+        IssuesOpen,
+        /// The day for the answer has passed for some of the new and open issues.
+        IssuesOverdue,
+        /// The roll no longer has a member of the committee, and somebody has to say whether that is a sale.
+        MembersInDoubt,
+        /// Comments on a draft are waiting for an answer.
+        ListComments,
+        /// The time of named lists is over, so they have to be closed.
+        ListsToClose,
         /// There is no poll yet.
         PollMissing,
         /// The next step of a poll has to be started.
@@ -102,6 +117,7 @@ pub(crate) struct PollTasks {
     /// What prevents the voting from beginning at its announced time, with explanations for this poll.
     pub(crate) opening_blockers: Vec<(Refusal, Option<Explanation>)>,
     pub(crate) tasks: Vec<Task>,
+    duties: Vec<OpenDuty>,
 }
 
 pub(crate) struct CommunityTasks {
@@ -114,6 +130,8 @@ pub(crate) struct CommunityTasks {
     pub(crate) roles: Vec<Role>,
     /// The open tasks that belong to no poll.
     pub(crate) tasks: Vec<Task>,
+    /// What the law asks by a day, the earliest first.
+    pub(crate) duties: Vec<OpenDuty>,
     /// The active polls, oldest first.
     pub(crate) polls: Vec<PollTasks>,
 }
@@ -146,10 +164,12 @@ pub(crate) fn list(ctx: &mut Context<'_>, caller: &Caller) -> Result<Vec<Communi
         }
         // An operator does not see the polls of an estate in which they have no role.
         let ids = if roles.is_empty() { Vec::new() } else { ids };
-        let polls = ids.iter().map(|id| poll_tasks(ctx, &access, id)).collect::<Result<_, _>>()?;
+        let law = law::of_community(&community)?;
+        let polls: Vec<PollTasks> = ids.iter().map(|id| poll_tasks(ctx, &access, law, id)).collect::<Result<_, _>>()?;
+        let duties = duties::list(ctx, &access, &community, polls.iter().flat_map(|poll| poll.duties.clone()).collect())?;
         let group_deadline = communities::group_deadline(&community)?;
         let plan = if all_polls.is_empty() { polls::plan_first_assembly(ctx, &community)? } else { Vec::new() };
-        result.push(CommunityTasks { community, group_deadline, plan, roles, tasks, polls });
+        result.push(CommunityTasks { community, group_deadline, plan, roles, tasks, duties, polls });
     }
     Ok(result)
 }
@@ -169,11 +189,26 @@ fn community_tasks(ctx: &mut Context<'_>, access: &CommunityAccess, needs_poll: 
     if access.has_right(Right::DecideClaims) {
         tasks.add(TaskKind::Claims, task::claim_backlog(ctx.conn, community)?);
     }
+    if access.has_right(Right::HandleIssues) {
+        let [new, open, overdue] = super::issues::load_backlogs(ctx, community)?;
+        tasks.add(TaskKind::IssuesOverdue, overdue);
+        tasks.add(TaskKind::IssuesNew, new);
+        tasks.add(TaskKind::IssuesOpen, open);
+    }
+    let current_term = if access.has_right(Right::KeepTerm) { super::terms::find_current(ctx, community)? } else { None };
+    if let Some(stored) = &current_term {
+        let doubt_count = stored.term.members.iter().filter(|member| member.is_in_doubt()).count();
+        tasks.add(TaskKind::MembersInDoubt, (i64::try_from(doubt_count)?, None));
+    }
+    if access.has_right(Right::Prepare) {
+        tasks.add(TaskKind::ListComments, named_list::comment_backlog(ctx.conn, community)?);
+        tasks.add(TaskKind::ListsToClose, named_list::overdue_backlog(ctx.conn, community, ctx.now)?);
+    }
     if access.has_right(Right::Conduct) {
         let chair_count = membership::count(ctx.conn, community, Role::Chair)?;
         let member_count = membership::count(ctx.conn, community, Role::Member)?;
-        tasks.add(TaskKind::MemberMissing, one_task_if(chair_count < 2 && member_count == 0));
-        tasks.add(TaskKind::PollMissing, one_task_if(needs_poll));
+        tasks.add(TaskKind::MemberMissing, one_task_if(chair_count < 2 && member_count == 0 && current_term.is_none()));
+        tasks.add(TaskKind::PollMissing, one_task_if(needs_poll && current_term.is_none()));
     }
     if access.has_right(Right::SeeMessages) && access.has_right(Right::TryMessages) {
         let cutoff = ctx.now.saturating_sub(FAILED_MESSAGE_TTL_MS);
@@ -203,7 +238,7 @@ fn find_restore_task(ctx: &mut Context<'_>, community: &Community) -> Result<Opt
     Ok(since.map(|since| Task { kind: TaskKind::Restored, count: 1, oldest_at: Some(since), due: None }))
 }
 
-fn poll_tasks(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<PollTasks> {
+fn poll_tasks(ctx: &mut Context<'_>, access: &CommunityAccess, law: &Law, id: &str) -> Result<PollTasks> {
     let access = &access.restrict_to_poll(ctx, id)?;
     let roles = access.roles();
     let poll = polls::load(ctx, access, id)?;
@@ -262,6 +297,7 @@ fn poll_tasks(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Resu
     let nomination_end = polls::find_nomination_end(ctx, &poll)?.filter(|end| *end > ctx.now);
     let until = current_period_end(&poll, ctx.now).or(nomination_end);
     Ok(PollTasks {
+        duties: duties::list_poll_duties(law, &poll)?,
         phase: poll.phase(),
         title: poll.title_with_extent(),
         id: poll.row.id,

@@ -12,12 +12,16 @@ text_enum! {
         SelfNomination,
         /// A recommended person accepts the nomination.
         Consent,
+        /// An owner opens, signs or returns to a petition.
+        Petition,
         /// A voter casts a ballot using a printed slip.
         Cast,
         /// A voter who received the slip by SMS fetches the credential.
         Release,
         /// An owner requests a poll's record that is no longer public.
         Record,
+        /// An owner acts on the estate's page.
+        Owner,
     }
 }
 

@@ -62,6 +62,12 @@ pub(crate) fn page(conn: &mut Connection, member: Option<&str>, after: &str, lim
     Ok(rows.filter(communities::id.eq_any(member_communities)).load(conn)?)
 }
 
+/// Returns a page of the communities that are no rehearsals, after the id `after`.
+pub(crate) fn real_page(conn: &mut Connection, after: &str, limit: i64) -> Result<Vec<Community>> {
+    let rows = communities::table.filter(communities::id.gt(after)).filter(communities::rehearsal_of.is_null());
+    Ok(rows.order(communities::id).limit(limit).select(Community::as_select()).load(conn)?)
+}
+
 /// Updates a community, unless it was changed since `community.version`. Returns whether it was updated.
 pub(crate) fn update(conn: &mut Connection, community: &Community) -> Result<bool> {
     let row = communities::table.find(&community.id).filter(communities::version.eq(community.version));

@@ -9,17 +9,20 @@ text_enum! {
     #[derive(PartialOrd, Ord)]
     pub(crate) enum Kind {
         Poll,
+        /// The names of a named list.
+        List,
         Roll,
         Import,
         Claim,
+        Issue,
     }
 }
 
-/// The erasure of a poll's personal data, of a version of a roll, or of an import.
+/// The erasure of a poll's personal data, of a list's names, of a version of a roll, or of an import.
 #[derive(Debug, Queryable, Selectable, Insertable)]
 #[diesel(table_name = erasures, treat_none_as_default_value = false)]
 pub(crate) struct Erasure {
-    /// The id of the poll, roll or import to erase.
+    /// The id of the poll, list, roll or import to erase.
     pub(crate) subject: String,
     pub(crate) community_id: String,
     pub(crate) kind: Kind,

@@ -18,6 +18,8 @@ pub(crate) enum Grant {
     Operator,
     /// The right to set a new password.
     Reset,
+    /// Answering for the property company of the link's community. This is not a [`Role`]: it has none of the staff's rights.
+    PropertyCompany,
     /// A role in the link's community.
     #[serde(untagged)]
     Role(Role),
@@ -31,6 +33,7 @@ impl TextEnum for Grant {
         Self::Role(Role::Teller),
         Self::Role(Role::Canvasser),
         Self::Role(Role::Auditor),
+        Self::PropertyCompany,
         Self::Operator,
         Self::Reset,
     ];
@@ -39,6 +42,7 @@ impl TextEnum for Grant {
         match self {
             Self::Operator => "operator",
             Self::Reset => "reset",
+            Self::PropertyCompany => "property_company",
             Self::Role(role) => role.as_str(),
         }
     }

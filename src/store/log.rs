@@ -118,6 +118,11 @@ pub(crate) fn active_poll_ids(conn: &mut Connection) -> Result<Vec<String>> {
     Ok(rows.order(logs::poll_id).select(logs::poll_id).load(conn)?)
 }
 
+/// The polls that have a log.
+pub(crate) fn poll_ids(conn: &mut Connection) -> Result<Vec<String>> {
+    Ok(logs::table.order(logs::poll_id).select(logs::poll_id).load(conn)?)
+}
+
 /// Locks a log for appending until the transaction ends.
 pub(crate) fn lock(conn: &mut Connection, poll: &str) -> Result<Option<Log>> {
     let update = diesel::update(logs::table.find(poll)).set(logs::appended.eq(plus_one(logs::appended)));

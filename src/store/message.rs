@@ -43,6 +43,7 @@ impl TextEnum for Topic {
         Self::Decision(Decision::NominationAccepted),
         Self::Decision(Decision::NominationRejected),
         Self::Decision(Decision::ObjectionAnswered),
+        Self::Decision(Decision::LineEntered),
     ];
 
     fn as_str(self) -> &'static str {
@@ -87,6 +88,8 @@ pub(crate) struct Message {
     pub(crate) created_at: Millis,
     /// When the latest attempt began that may have been accepted, although no answer came.
     pub(crate) unsure_since: Option<Millis>,
+    /// Whether the message is left out of every list, count and task that staff see.
+    pub(crate) unlisted: bool,
 }
 
 /// The columns that describe a message's state.
@@ -234,8 +237,8 @@ pub(crate) fn backlog(conn: &mut Connection, now: Millis) -> Result<(i64, Option
     Ok((count, due.select(diesel::dsl::min(dsl::at)).first(conn)?))
 }
 
-/// Up to `limit` messages of a community with an id greater than `after`, ordered by id.
+/// Up to `limit` listed messages of a community with an id greater than `after`, ordered by id.
 pub(crate) fn page(conn: &mut Connection, community: &str, after: &str, limit: i64) -> Result<Vec<Message>> {
     let rows = messages::table.filter(dsl::community_id.eq(community)).filter(dsl::id.gt(after));
-    Ok(rows.order(dsl::id).limit(limit).select(Message::as_select()).load(conn)?)
+    Ok(rows.filter(dsl::unlisted.eq(false)).order(dsl::id).limit(limit).select(Message::as_select()).load(conn)?)
 }

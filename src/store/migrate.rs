@@ -56,6 +56,14 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (44, "sms-providers", include_str!("../../migrations/0044-sms-providers.sql")),
     (45, "poll-agenda", include_str!("../../migrations/0045-poll-agenda.sql")),
     (46, "next-vote", include_str!("../../migrations/0046-next-vote.sql")),
+    (47, "named-lists", include_str!("../../migrations/0047-named-lists.sql")),
+    (48, "petitions", include_str!("../../migrations/0048-petitions.sql")),
+    (49, "list-shares", include_str!("../../migrations/0049-list-shares.sql")),
+    (50, "terms", include_str!("../../migrations/0050-terms.sql")),
+    (51, "meetings", include_str!("../../migrations/0051-meetings.sql")),
+    (52, "board", include_str!("../../migrations/0052-board.sql")),
+    (53, "issues", include_str!("../../migrations/0053-issues.sql")),
+    (54, "moves", include_str!("../../migrations/0054-moves.sql")),
 ];
 
 /// Takes an advisory lock. Its key is "yepiao" in ASCII, which other users of the PostgreSQL server are unlikely to use.
@@ -183,6 +191,21 @@ mod tests {
         let rows = crate::store::objection::page(&mut conn, "p", None, 0, 10).unwrap();
         let actual: Vec<(i64, &str, &str)> = rows.iter().map(|row| (row.number, row.about.as_str(), row.text.as_str())).collect();
         assert_eq!(actual, [(1, "notice", "sealed text"), (2, "ballot", "sealed text")]);
+    }
+
+    #[test]
+    fn invitations_outlive_the_table_that_knew_no_property_company() {
+        let mut conn = Connection::open("sqlite::memory:").unwrap();
+        for (number, _, text) in MIGRATIONS {
+            if *number == 53 {
+                let insert = "INSERT INTO invitations (id, digest, role, buildings, property_staff, created_at, expires_at, name) \
+                              VALUES ('i', 'd', 'operator', '[]', FALSE, 1, 9, '王小明')";
+                conn.batch_execute(insert).unwrap();
+            }
+            conn.batch_execute(text).unwrap();
+        }
+        let row = crate::store::invitation::find_valid(&mut conn, "d", 8).unwrap().unwrap();
+        assert_eq!((row.id.as_str(), row.created_at, row.name.as_deref()), ("i", 1, Some("王小明")));
     }
 
     /// Rows are inserted with `None` as NULL, so such a default would never apply.

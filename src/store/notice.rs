@@ -74,6 +74,25 @@ pub(crate) fn page(conn: &mut Connection, poll: &str, only_frozen: bool, after: 
     if only_frozen { Ok(rows.filter(notices::digest.is_not_null()).load(conn)?) } else { Ok(rows.load(conn)?) }
 }
 
+/// A frozen notice without its text.
+#[derive(Queryable)]
+pub(crate) struct FrozenNotice {
+    pub(crate) id: String,
+    pub(crate) poll_id: String,
+    pub(crate) digest: String,
+    pub(crate) frozen_at: Millis,
+    /// When its poll became public.
+    pub(crate) public_since: Option<Millis>,
+}
+
+/// The frozen notices of all polls of a community.
+pub(crate) fn list_frozen(conn: &mut Connection, community: &str) -> Result<Vec<FrozenNotice>> {
+    let rows = notices::table.inner_join(polls::table.on(polls::id.eq(notices::poll_id)));
+    let rows = rows.filter(polls::community_id.eq(community)).filter(notices::digest.is_not_null());
+    let (digest, frozen_at) = (notices::digest.assume_not_null(), notices::frozen_at.assume_not_null());
+    Ok(rows.select((notices::id, notices::poll_id, digest, frozen_at, polls::public_since)).load(conn)?)
+}
+
 /// Whether another poll of the community has a frozen notice of this kind.
 pub(crate) fn is_frozen_in_other_poll(conn: &mut Connection, community: &str, poll: &str, kind: NoticeKind) -> Result<bool> {
     let other_polls = polls::table.filter(polls::community_id.eq(community)).filter(polls::id.ne(poll)).select(polls::id);

@@ -76,7 +76,7 @@ pub(crate) fn remove(conn: &mut Connection, id: &str) -> Result<()> {
 }
 
 /// The number of the newest version; 0 if there is none.
-pub(super) fn latest_version_number(conn: &mut Connection, community: &str) -> Result<i64> {
+pub(crate) fn latest_version_number(conn: &mut Connection, community: &str) -> Result<i64> {
     let rows = rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::complete);
     Ok(rows.select(diesel::dsl::max(rolls::number)).first::<Option<i64>>(conn)?.unwrap_or_default())
 }

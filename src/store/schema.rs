@@ -98,6 +98,87 @@ diesel::table! {
 }
 
 diesel::table! {
+    named_lists (id) {
+        id -> Text,
+        community_id -> Text,
+        version -> BigInt,
+        purpose -> Text,
+        state -> Text,
+        content -> Text,
+        roll_id -> Nullable<Text>,
+        opens_at -> Nullable<BigInt>,
+        closes_at -> Nullable<BigInt>,
+        created_by -> Nullable<Text>,
+        created_at -> BigInt,
+        published_at -> Nullable<BigInt>,
+        ended_at -> Nullable<BigInt>,
+        figures -> Nullable<Text>,
+        cancel_reason -> Nullable<Text>,
+    }
+}
+
+diesel::table! {
+    petitions (id) {
+        id -> Text,
+        community_id -> Text,
+        kind -> Text,
+        place -> Text,
+        initiator -> Nullable<Text>,
+        directory -> Nullable<Text>,
+        handed_in_at -> Nullable<BigInt>,
+    }
+}
+
+diesel::table! {
+    petition_readings (petition_id, account_id) {
+        petition_id -> Text,
+        account_id -> Text,
+        read_at -> BigInt,
+    }
+}
+
+diesel::table! {
+    list_lines (id) {
+        id -> Text,
+        list_id -> Text,
+        number -> BigInt,
+        voter -> Text,
+        content -> Text,
+        evidence -> Text,
+        entered_by -> Nullable<Text>,
+        signed_at -> BigInt,
+        recorded_at -> BigInt,
+    }
+}
+
+diesel::table! {
+    list_comments (id) {
+        id -> Text,
+        list_id -> Text,
+        community_id -> Text,
+        number -> BigInt,
+        paragraph -> Nullable<BigInt>,
+        created_at -> BigInt,
+        answer -> Nullable<Text>,
+    }
+}
+
+diesel::table! {
+    list_shares (id) {
+        id -> Text,
+        summary -> Text,
+        payers -> Nullable<Text>,
+    }
+}
+
+diesel::table! {
+    list_tables (id) {
+        id -> Text,
+        sealed -> Text,
+    }
+}
+
+diesel::table! {
     mandates (id) {
         id -> Text,
         poll_id -> Text,
@@ -132,6 +213,34 @@ diesel::table! {
 }
 
 diesel::table! {
+    meetings (id) {
+        id -> Text,
+        community_id -> Text,
+        term_id -> Text,
+        version -> BigInt,
+        state -> Text,
+        day -> Text,
+        plan -> Text,
+        minutes -> Nullable<Text>,
+        called_on -> Nullable<Text>,
+        agenda_entry -> Nullable<Text>,
+        notice_entry -> Nullable<Text>,
+        created_at -> BigInt,
+    }
+}
+
+diesel::table! {
+    duty_ticks (community_id, party, duty, subject) {
+        community_id -> Text,
+        party -> Text,
+        duty -> Text,
+        subject -> Text,
+        ticked_by -> Text,
+        ticked_at -> BigInt,
+    }
+}
+
+diesel::table! {
     memos (id) {
         id -> Text,
         poll_id -> Text,
@@ -140,6 +249,23 @@ diesel::table! {
         content -> Text,
         recorded_by -> Text,
         recorded_at -> BigInt,
+    }
+}
+
+diesel::table! {
+    terms (id) {
+        id -> Text,
+        community_id -> Text,
+        number -> BigInt,
+        version -> BigInt,
+        content -> Text,
+        created_at -> BigInt,
+    }
+}
+
+diesel::table! {
+    term_polls (poll_id) {
+        poll_id -> Text,
     }
 }
 
@@ -256,6 +382,35 @@ diesel::table! {
 }
 
 diesel::table! {
+    issues (id) {
+        id -> Text,
+        community_id -> Text,
+        list_id -> Nullable<Text>,
+        number -> BigInt,
+        version -> BigInt,
+        at -> BigInt,
+        masked_name -> Text,
+        person -> Text,
+        text -> Text,
+        secret_digest -> Text,
+        state -> Text,
+        party -> Nullable<Text>,
+        due -> Text,
+        summary -> Nullable<Text>,
+        handling -> Text,
+        erase_at -> Nullable<BigInt>,
+    }
+}
+
+diesel::table! {
+    company_staff (community_id, account_id) {
+        community_id -> Text,
+        account_id -> Text,
+        granted_at -> BigInt,
+    }
+}
+
+diesel::table! {
     objections (id) {
         id -> Text,
         poll_id -> Text,
@@ -324,6 +479,13 @@ diesel::table! {
         details -> Text,
         previous -> Text,
         digest -> Text,
+    }
+}
+
+diesel::table! {
+    moves (id) {
+        id -> Text,
+        state -> Text,
     }
 }
 
@@ -463,6 +625,7 @@ diesel::table! {
         expires_at -> BigInt,
         created_at -> BigInt,
         unsure_since -> Nullable<BigInt>,
+        unlisted -> Bool,
     }
 }
 
@@ -894,6 +1057,22 @@ diesel::table! {
 }
 
 diesel::table! {
+    board_entries (id) {
+        id -> Text,
+        community_id -> Text,
+        number -> BigInt,
+        kind -> Text,
+        state -> Text,
+        title -> Text,
+        content -> Nullable<Text>,
+        digest -> Text,
+        corrects -> Nullable<Text>,
+        posted_at -> BigInt,
+        taken_down_at -> Nullable<BigInt>,
+    }
+}
+
+diesel::table! {
     postings (id) {
         id -> Text,
         notice_id -> Text,
@@ -1080,6 +1259,8 @@ diesel::table! {
 }
 
 diesel::joinable!(memberships -> accounts (account_id));
+diesel::joinable!(company_staff -> accounts (account_id));
+diesel::allow_tables_to_appear_in_same_query!(company_staff, accounts);
 diesel::allow_tables_to_appear_in_same_query!(refresh_tokens, sessions);
 diesel::allow_tables_to_appear_in_same_query!(memberships, accounts, communities);
 diesel::allow_tables_to_appear_in_same_query!(polls, communities);
@@ -1088,9 +1269,11 @@ diesel::allow_tables_to_appear_in_same_query!(notices, polls);
 diesel::allow_tables_to_appear_in_same_query!(releases, slips);
 diesel::allow_tables_to_appear_in_same_query!(file_contents, files);
 diesel::allow_tables_to_appear_in_same_query!(claims, files);
+diesel::allow_tables_to_appear_in_same_query!(issues, files);
 diesel::joinable!(poll_staff -> accounts (account_id));
 diesel::allow_tables_to_appear_in_same_query!(poll_staff, accounts);
 diesel::allow_tables_to_appear_in_same_query!(poll_offices, polls);
 diesel::allow_tables_to_appear_in_same_query!(erasures, polls);
+diesel::allow_tables_to_appear_in_same_query!(term_polls, polls);
 diesel::allow_tables_to_appear_in_same_query!(mandates, poll_voters);
 diesel::allow_tables_to_appear_in_same_query!(voter_requests, poll_voters);

@@ -1,10 +1,14 @@
 //! All encrypted columns, listed for key rotation. Stored replies are left out, because they are deleted after a day.
 
 use crate::store::prelude::*;
+use crate::store::schema::issues;
+use crate::store::schema::terms;
 use crate::store::schema::{
-    accounts, claims, door_photos, door_visits, erasure_holds, file_contents, mandates, memos, messages, nominations, objections,
-    papers, poll_keys, poll_voters, roll_contacts, roll_imports, roll_overlaps, roll_units, rolls, slips, sms_reports,
+    accounts, claims, door_photos, door_visits, erasure_holds, file_contents, mandates, meetings, memos, messages, nominations,
+    objections, papers, poll_keys, poll_voters, roll_contacts, roll_imports, roll_overlaps, roll_units, rolls, slips,
+    sms_reports,
 };
+use crate::store::schema::{list_lines, list_shares, list_tables, petitions};
 use crate::store::{Connection, Result};
 
 /// Ids and sealed values.
@@ -65,6 +69,7 @@ pub(crate) const COLUMNS: &[Column] = &[
     column!(rolls.salt),
     column!(roll_units.content),
     column!(roll_contacts.phones),
+    column!(terms.content),
     column!(1, roll_imports.cells, is_not_null),
     column!(roll_imports.decisions, is_not_null),
     column!(roll_overlaps.reason),
@@ -75,13 +80,21 @@ pub(crate) const COLUMNS: &[Column] = &[
     column!(2, door_photos.sealed),
     column!(papers.serial),
     column!(mandates.terms),
+    column!(list_lines.content),
+    column!(list_lines.evidence),
+    column!(list_shares.payers, is_not_null),
+    column!(1, list_tables.sealed),
+    column!(1, petitions.directory, is_not_null),
     column!(memos.content),
+    column!(meetings.minutes, is_not_null),
     column!(2, file_contents.sealed),
     column!(claims.person, is_not_null),
     column!(nominations.content, is_not_null),
     column!(poll_keys.seed),
     column!(objections.person),
     column!(objections.text),
+    column!(issues.person),
+    column!(issues.text),
     column!(erasure_holds.reason),
 ];
 

@@ -33,9 +33,10 @@ pub(crate) fn expiring_claim_backlog(conn: &mut Connection, community: &str, cut
     Ok(rows.select((count_star(), min(claims::erase_at))).first(conn)?)
 }
 
-/// Counts the messages that have failed since `since`.
+/// Counts the listed messages that have failed since `since`.
 pub(crate) fn failed_message_backlog(conn: &mut Connection, community: &str, since: Millis) -> Result<Backlog> {
     let rows = messages::table.filter(messages::community_id.eq(community)).filter(messages::state.eq(MessageStatus::Failed));
+    let rows = rows.filter(messages::unlisted.eq(false));
     Ok(rows.filter(messages::at.ge(since)).select((count_star(), min(messages::at))).first(conn)?)
 }
 

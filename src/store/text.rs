@@ -6,11 +6,15 @@ use diesel::backend::Backend;
 use diesel::deserialize::{self, FromSql};
 use diesel::sql_types::Text;
 
+use crate::assembly::board::EntryKind;
 use crate::assembly::convener::Convener;
 use crate::assembly::course::Phase;
+use crate::assembly::duties::Duty;
+use crate::assembly::list;
 use crate::assembly::message::delivery::Failure;
 use crate::assembly::notice::posting::Seen;
 use crate::assembly::notice::{self};
+use crate::assembly::petition::PetitionKind;
 use crate::election::channels::line::Channel;
 use crate::election::log::leaf::State;
 use crate::election::log::opening::Maker;
@@ -134,9 +138,22 @@ macro_rules! impl_text_enum {
     };
 }
 
+impl TextEnum for Duty {
+    const ALL: &'static [Self] = <Self as strum::VariantArray>::VARIANTS;
+
+    fn as_str(self) -> &'static str {
+        self.into()
+    }
+}
+
 impl_text_enum!(Phase);
 impl_text_enum!(notice::Kind);
 impl_text_enum!(Seen);
+impl_text_enum!(EntryKind {
+    Notice = "notice", Rules = "rules", Decision = "decision", Contract = "contract", Fund = "fund", Committee = "committee",
+    Expenses = "expenses", Accounts = "accounts"
+});
+text_column!(EntryKind);
 impl_text_enum!(Channel { Electronic = "electronic", Paper = "paper", Assisted = "assisted" });
 impl_text_enum!(ConflictRule { FirstValid = "first_valid", Paper = "paper" });
 impl_text_enum!(Convener {
@@ -145,7 +162,11 @@ impl_text_enum!(Convener {
 });
 impl_text_enum!(Failure { Refused = "refused", Undeliverable = "undeliverable", Attempts = "attempts", Expired = "expired" });
 impl_text_enum!(Identification { Sms = "sms", Witness = "witness", Official = "official", Digits = "digits" });
+impl_text_enum!(list::Purpose { Opinion = "opinion", Comments = "comments", Petition = "petition", SignedVote = "signed_vote" });
+text_column!(list::Purpose);
 impl_text_enum!(Maker { Authority = "authority", Service = "service" });
+impl_text_enum!(PetitionKind { Meeting = "meeting", Recall = "recall", FirstMeeting = "first_meeting" });
+text_column!(PetitionKind);
 impl_text_enum!(RevoteRule { No = "no", Once = "once", UntilClose = "until_close" });
 impl_text_enum!(State {
     Closed = "closed", Counted = "counted", Published = "published", Final = "final", Filed = "filed", Cancelled = "cancelled"
@@ -206,22 +227,28 @@ mod tests {
         for (column, words) in [
             ("ballots.channel", words(&[Channel::Paper])),
             ("ballots.level", words::<Identification>(&[])),
+            ("board_entries.kind", words::<EntryKind>(&[])),
+            ("board_entries.state", words::<store::board::EntryState>(&[])),
             ("candidate_orders.rule", words::<store::candidate_order::OrderRule>(&[])),
             ("cast_sessions.level", words::<Identification>(&[])),
             ("claims.basis", words::<store::claim::Basis>(&[])),
             ("claims.reason", words::<store::claim::RejectionReason>(&[])),
             ("claims.state", words::<store::claim::ClaimStatus>(&[])),
-            ("erasures.kind", words(&[store::erasure::Kind::Claim])),
             ("files.media", words::<store::file::StoredMediaType>(&[])),
             ("files.owner_kind", words::<store::file::OwnerKind>(&[])),
             ("invitations.ended", words::<store::invitation::InvitationEndReason>(&[])),
             ("invitations.role", words::<store::invitation::Grant>(&[])),
+            ("issues.party", words::<store::issue::Party>(&[])),
+            ("issues.state", words::<store::issue::IssueState>(&[])),
             ("logs.conflict", words::<ConflictRule>(&[])),
             ("logs.revote", words::<RevoteRule>(&[])),
             ("logs.state", words::<State>(&[])),
+            ("meetings.state", words::<store::meeting::MeetingState>(&[])),
+            ("duty_ticks.party", words::<store::duty_tick::Party>(&[])),
             ("memberships.role", words::<Role>(&[])),
             ("messages.because", words::<Failure>(&[])),
             ("messages.state", words::<store::message::MessageStatus>(&[])),
+            ("moves.state", words::<store::moving::MoveState>(&[])),
             ("nominations.origin", words::<store::nomination::OriginKind>(&[])),
             ("nominations.standing", words::<store::nomination::NominationStatus>(&[])),
             ("objections.about", words::<store::objection::ObjectionTopic>(&[])),

@@ -5,17 +5,20 @@ use std::collections::HashSet;
 
 use crate::store::prelude::*;
 use crate::store::schema::{
-    announced_packages, audit_entries, ballots, candidate_draws, candidate_orders, candidate_strikes, cast_sessions, chains,
-    claims, closing_signatures, codes, communities, counts, door_photos, door_visits, envelope_entries, envelope_notes,
-    erasure_holds, erasures, file_contents, files, held_receipts, invitations, log_leaves, log_tiles, logs, lost_receipts,
-    mandates, memberships, memos, messages, nominations, notices, objections, openings, paper_counts, paper_tallies, papers,
-    participation, photo_rules, poll_agendas, poll_contacts, poll_keys, poll_offices, poll_staff, poll_steps, poll_timers,
-    poll_voters, polls, postings, published_rolls, releases, restored_logs, results, revotes, roll_contacts, roll_imports,
-    roll_mappings, roll_overlaps, roll_units, roll_words, rolls, slip_deliveries, slip_deliveries_taken_back, slip_printers,
-    slips, sms_reports, stair_reminders, tie_lots, trustee_boards, trustee_messages, trustee_seats, trustee_shares, turnouts,
-    voter_lists, voter_reminders, voter_requests,
+    announced_packages, audit_entries, ballots, board_entries, candidate_draws, candidate_orders, candidate_strikes,
+    cast_sessions, chains, claims, closing_signatures, codes, communities, counts, door_photos, door_visits, duty_ticks,
+    envelope_entries, envelope_notes, erasure_holds, erasures, file_contents, files, held_receipts, invitations, log_leaves,
+    log_tiles, logs, lost_receipts, mandates, meetings, memberships, memos, messages, nominations, notices, objections, openings,
+    paper_counts, paper_tallies, papers, participation, photo_rules, poll_agendas, poll_contacts, poll_keys, poll_offices,
+    poll_staff, poll_steps, poll_timers, poll_voters, polls, postings, published_rolls, releases, restored_logs, results,
+    revotes, roll_contacts, roll_imports, roll_mappings, roll_overlaps, roll_units, roll_words, rolls, slip_deliveries,
+    slip_deliveries_taken_back, slip_printers, slips, sms_reports, stair_reminders, tie_lots, trustee_boards, trustee_messages,
+    trustee_seats, trustee_shares, turnouts, voter_lists, voter_reminders, voter_requests,
 };
 use crate::store::schema::{community_rules, poll_origins};
+use crate::store::schema::{company_staff, issues};
+use crate::store::schema::{list_comments, list_lines, list_shares, list_tables, named_lists, petition_readings, petitions};
+use crate::store::schema::{term_polls, terms};
 use crate::store::{Connection, Result, guards};
 
 /// Deletes from each listed table the rows that belong to the given polls or community.
@@ -86,10 +89,14 @@ pub(crate) fn delete_community(conn: &mut Connection, id: &str) -> Result<bool> 
     delete!(conn, poll_id = &ids, [restored_logs, held_receipts, lost_receipts, logs, poll_timers, openings, poll_keys]);
     delete!(conn, poll_id = &ids, [voter_lists, trustee_messages, trustee_seats, trustee_boards]);
     delete!(conn, poll_id = &ids, [candidate_strikes, candidate_orders, candidate_draws, objections, poll_offices]);
-    delete!(conn, poll_id = &ids, [poll_steps, announced_packages, tie_lots, revotes]);
+    delete!(conn, poll_id = &ids, [poll_steps, announced_packages, tie_lots, revotes, term_polls]);
     delete!(conn, poll_id = &ids, [poll_origins, poll_agendas]);
     let community = [id];
     delete!(conn, community_id = community, [polls, claims, sms_reports, community_rules]);
+    let lists: Vec<String> = named_lists::table.filter(named_lists::community_id.eq(id)).select(named_lists::id).load(conn)?;
+    delete!(conn, list_id = &lists, [list_comments, list_lines]);
+    delete!(conn, petition_id = &lists, [petition_readings]);
+    delete!(conn, id = &lists, [petitions, list_shares, list_tables, named_lists]);
     let file_ids = files::table.filter(files::community_id.eq(id)).select(files::id);
     diesel::delete(file_contents::table.filter(file_contents::id.eq_any(file_ids))).execute(conn)?;
     delete!(
@@ -97,7 +104,10 @@ pub(crate) fn delete_community(conn: &mut Connection, id: &str) -> Result<bool> 
         community_id = community,
         [files, codes, messages, roll_overlaps, roll_mappings, roll_words, roll_imports, roll_contacts]
     );
-    delete!(conn, community_id = community, [roll_units, rolls, invitations, memberships, erasures]);
+    delete!(conn, community_id = community, [roll_units, rolls, invitations, memberships, erasures, board_entries]);
+    delete!(conn, community_id = community, [issues, company_staff]);
+    delete!(conn, community_id = community, [terms]);
+    delete!(conn, community_id = community, [meetings, duty_ticks]);
     delete!(conn, id = community, [erasure_holds]);
     diesel::delete(audit_entries::table.filter(audit_entries::chain.eq(id))).execute(conn)?;
     diesel::delete(chains::table.find(id)).execute(conn)?;

@@ -19,7 +19,7 @@ function first(): Plugin {
     buildStart() {
       this.emitFile({ type: 'asset', fileName, source });
     },
-    transformIndexHtml: (_, { path }) => (/(?:vote|public)\.html$/.test(path) ? [{ tag: 'script', attrs: { src: `/${fileName}` }, injectTo: 'head-prepend' }] : []),
+    transformIndexHtml: (_, { path }) => (/(?:vote|public|estate)\.html$/.test(path) ? [{ tag: 'script', attrs: { src: `/${fileName}` }, injectTo: 'head-prepend' }] : []),
   };
 }
 

@@ -157,6 +157,10 @@ fn from_the_filing_to_its_bundle(stored: &Stored) {
     for text in ["丁小雨", "M20 150L580 160", "司马代理", "见证甲", "会议正常进行"] {
         assert!(all.contains(text), "{text}");
     }
+    // The election was final before there were terms.
+    let terms = poll.path("").split("/polls/").next().unwrap().to_owned() + "/terms";
+    let term = service::waits("the term", || poll.chair.get(&terms)["items"].get(0).cloned());
+    assert!(term["poll"] == poll.id.as_str() && term["members"][0]["unit"].is_object(), "{term}");
     erasure::years_later_only_the_result_is_left(stored, &service, &poll);
 }
 

@@ -361,12 +361,15 @@ fn two_of_three_trustees_open_the_sums_and_whoever_is_wrong_is_named(server: &Se
     let ahead = open.poll.chair.get(&format!("{}/road", open.poll.path)).ok(200);
     assert_eq!((&ahead["next"]["action"], &ahead["next"]["ready"]), (&json!("publish_result"), &json!(true)), "{ahead}");
     server.get(&open.path("participants")).problem(409, "not_published");
+    let duties = || crate::meetings::duties(&open.poll.chair).iter().map(|open| open["duty"].clone()).collect::<Vec<_>>();
+    assert_eq!(duties(), ["post_result"]);
     open.step("publish-result").ok(200);
     let result = server.get(&open.path("result")).ok(200);
     assert!(result["published_at"].is_string() && result["comments_until"].is_string(), "{result}");
     // The period for the filing runs too, and ends later.
     let work = open.poll.chair.get("/api/v1/work").ok(200);
     assert_eq!(work["communities"][0]["polls"][0]["until"], result["comments_until"], "{work}");
+    assert_eq!(duties(), ["report_decision"]);
     let notice = open.poll.chair.post(&format!("{}/notices", open.poll.path), &json!({ "kind": "result" })).ok(201);
     let decided = notice["parts"][3]["text"].as_str().unwrap();
     assert!(

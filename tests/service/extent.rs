@@ -323,6 +323,21 @@ fn one_building_decides_on_its_roof(server: &Server) {
     assert_has(&get(poll, "shares/sheet?final_sum=887000").text, &["各户结算分摊表", "2,324.00"]);
     let settled = read_last_column(&get(poll, "shares/workbook?final_sum=887000").bytes);
     assert_eq!(settled, [2_324.0, 2_930.0, 3_616.0, 8_870.0].map(Data::Float));
+
+    let (board, id) = poll.path.split_once("/polls/").map(|(community, id)| (format!("{community}/board"), id)).unwrap();
+    let works = poll.chair.get(&format!("{board}/defaults")).ok(200)["works"].clone();
+    assert_eq!((column(&works, "poll"), column(&works, "voted_sum")), (json!([id]), json!([1_000_000])));
+    let post_final_sum = |amount: u64| {
+        let final_sum = json!({ "poll": id, "item": 0, "amount": amount });
+        poll.chair.post(&board, &json!({ "kind": "fund", "title": "屋顶维修结算", "final_sum": final_sum }))
+    };
+    assert_eq!(post_final_sum(1_000_001).problem(422, "field_invalid")["errors"][0]["code"], "above_vote");
+    let entry = post_final_sum(887_000).ok(201);
+    assert_eq!(post_final_sum(113_000).problem(422, "field_invalid")["errors"][0]["code"], "settled_already");
+    let entry = format!("{}/{}", board.replace("/v1/", "/v1/public/"), entry["id"].as_str().unwrap());
+    let share_of = |flat: &str| column(&server.get(&format!("{entry}/shares?room={flat}")).ok(200)["items"], "amounts");
+    assert_eq!((share_of("3-1-102"), share_of("5-1-101")), (json!([[293_000]]), json!([])));
+    assert_has(&server.get(&format!("{entry}/print")).text, &["结算 8,870.00 元", "各户结算分摊表", "3,616.00"]);
 }
 
 stories!(

@@ -74,6 +74,10 @@ fn a_public_page_has_the_card_of_its_poll(server: &Server) {
     let again = |etag: &str| server.request("GET", &address).header("If-None-Match", etag).send().status;
     assert_eq!((again(&page.etag()), again(&unknown.etag())), (304, 200));
 
+    let estate = server.get(&format!("/e/{}", election.community));
+    protected(&estate);
+    assert!(estate.text.contains("<meta property=\"og:title\" content=\"湖光小区\">") && estate.text.contains("og:image"));
+
     let (_, image) = page.text.split_once("og:image\" content=\"https://vote.example.cn").unwrap();
     let picture = server.get(image.split('"').next().unwrap());
     let decoded = image::load_from_memory(&picture.bytes).unwrap();

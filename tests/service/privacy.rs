@@ -91,7 +91,7 @@ fn story(server: Server) {
     assert!(!said.contains("fault"), "{said}");
 }
 
-/// The same for those who have no account: a claimant and a nominee.
+/// The same for those who have no account: a claimant, who also raises an issue, and a nominee.
 fn owners(server: Server) {
     let (name, phone, note) = ("慕容晓月", "13904319911", "我家的门铃坏了");
     let election = Election::nominating(&server);
@@ -108,6 +108,10 @@ fn owners(server: Server) {
         spoiled[field] = value;
         errors.push(server.post(&claims, &spoiled));
     }
+    let issue = json!({ "name": name, "room": "1-1-108", "contact": phone, "text": note });
+    super::issues::Raised::new(&server, &election.community, &issue).add_photo(&server, 60).ok(204);
+    let issues = format!("/api/v1/public/communities/{}/issues", election.community);
+    errors.push(server.post(&issues, &json!({ "name": name, "room": "", "contact": phone, "text": note, "shares": [phone] })));
     let mut form = form();
     form["occupation"] = note.into();
     // Not somebody who is called as the staff of these stories are: accounts have their names in clear.
@@ -120,17 +124,26 @@ fn owners(server: Server) {
     form["sex"] = phone.into();
     errors.push(nominee.asks(&server, "PUT", "").header("If-Match", "\"1\"").json(&form).send());
     errors.push(server.request("GET", &nominee.path()).header("Yepiao-Secret", &format!("{}x", nominee.secret)).send());
+    let estate = super::named_lists::Estate::new(&server);
+    let (pass, answered) = estate.sign_survey(name, note);
+    drop(estate);
     let path = election.path();
     let listed = [
         format!("/api/v1/communities/{}/audit?limit=200", election.community),
         format!("/api/v1/communities/{}/claims", election.community),
+        format!("/api/v1/communities/{}/issues", election.community),
         format!("{path}/nominations"),
         path.clone(),
     ];
     let listed = listed.map(|path| election.chair.get(&path).text);
     let open = ["/metrics".to_owned(), format!("/api/v1/public/polls/{}", election.poll)].map(|path| server.get(&path).text);
     let (held, nominee) = (held.secret, nominee.secret);
-    let secrets = [("claim's secret", held.as_str()), ("nominee's secret", nominee.as_str()), ("code", code.as_str())];
+    let secrets = [
+        ("claim's secret", held.as_str()),
+        ("nominee's secret", nominee.as_str()),
+        ("code", code.as_str()),
+        ("pass", pass.as_str()),
+    ];
     let people = [
         ("name", name),
         ("phone", phone),
@@ -144,7 +157,7 @@ fn owners(server: Server) {
         nowhere(&format!("error {at}"), &error.text, &people);
         nowhere(&format!("error {at}"), &error.text, &secrets[..2]);
     }
-    for text in listed.iter().chain(&open) {
+    for text in listed.iter().chain(&open).chain(&answered) {
         nowhere("a list", text, &people);
         nowhere("a list", text, &secrets[..2]);
     }

@@ -3,27 +3,34 @@
 
 mod across;
 mod annexes;
+mod board;
 mod casting;
 mod claims;
 mod counting;
 mod doors;
 mod filing;
+mod issues;
 mod lengths;
+mod meetings;
 mod messages;
+mod named_lists;
 mod nominations;
 mod notices;
 mod once;
 mod opening;
 mod papers;
 mod people;
+mod petitions;
 mod polls;
 mod rolls;
+mod terms;
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
+use self::meetings::Meetings;
 use self::nominations::Nominations;
 use self::polls::Polls;
 use super::claims::Held;
@@ -51,6 +58,11 @@ struct World<'s> {
     paper: String,
     polls: Polls,
     nominations: Nominations,
+    issues: issues::Issues<'s>,
+    lists: named_lists::Lists,
+    meetings: Meetings,
+    /// A petition's id, and its initiator's pass.
+    petition: (String, String),
     /// An import that nobody has ended; a fresh one where one is used up.
     import: RefCell<String>,
     /// A decision about one of its rows.
@@ -64,6 +76,10 @@ struct World<'s> {
     notices: [String; 3],
     notice_digest: String,
     posting: String,
+    /// An entry of the board, with an annex.
+    entry: String,
+    /// The committee's term.
+    term: Value,
 }
 
 const ROLES: [&str; 7] = ["operator", "chair", "member", "supervisor", "teller", "canvasser", "auditor"];
@@ -89,10 +105,14 @@ impl<'s> World<'s> {
         let pair = text(&overlaps["items"][0]["pair"]);
         let polls = Polls::new(server, chair, &format!("/api/v1/communities/{community}"), &version, &pair);
         let nominations = Nominations::new(chair, &format!("/api/v1/communities/{community}"), &version);
+        let lists = named_lists::Lists::new(chair, &format!("/api/v1/communities/{community}"));
+        let petition = petitions::open(server, &community);
         let claims = ["3-2-501", "3-2-502"]
             .map(|unit| crate::claims::submit(server, &community, &crate::claims::of(unit, "王小明", "13904310001")));
         let paper = text(&claims[0].attaches(server, "application/pdf", PAPER.as_bytes()).ok(201)["id"]);
-        crate::annexes::attach(chair, &format!("/api/v1/communities/{community}"), "合同", PAPER.as_bytes());
+        let annex = crate::annexes::attach(chair, &format!("/api/v1/communities/{community}"), "合同", PAPER.as_bytes());
+        let entry = json!({ "kind": "contract", "title": "物业合同", "annexes": [annex] });
+        let entry = text(&chair.post(&format!("/api/v1/communities/{community}/board"), &entry).ok(201)["id"]);
         let listed = chair.get(&format!("/api/v1/communities/{community}/claims")).ok(200);
         let mut ids = listed["items"].as_array().unwrap().iter().map(|claim| text(&claim["id"]));
         let claims = claims.map(|held| (held, ids.next().unwrap()));
@@ -105,11 +125,15 @@ impl<'s> World<'s> {
         let (frozen, shown) = crate::notices::frozen(chair, &poll, &json!(["A"]));
         let posting = text(&crate::notices::seen(chair, &frozen, "place=A&seen=hangs").ok(201)["id"]);
         let notices = [draft, ready, frozen].map(|path| path.rsplit('/').next().unwrap().to_owned());
+        let issues = issues::Issues::new(server, chair, &community);
+        let term = terms::enter(server, chair, &community);
         let world = Self {
             server,
+            term,
             notices,
             notice_digest: text(&shown["digest"]),
             posting,
+            entry,
             claims,
             paper,
             community,
@@ -118,15 +142,20 @@ impl<'s> World<'s> {
             invitation: text(&made["id"]),
             import: RefCell::default(),
             decision: RefCell::default(),
+            meetings: Meetings::default(),
             word: RefCell::default(),
             version,
             unit: text(&units["items"][0]["id"]),
             pair,
             polls,
             nominations,
+            issues,
+            lists,
+            petition,
             people,
         };
         world.refresh("{word}");
+        world.refresh("{meeting}");
         world.refresh("{import}/decisions/{decision}");
         world.refresh("{nomination}/photos/{photo}");
         world
@@ -135,6 +164,7 @@ impl<'s> World<'s> {
     /// What a route uses up, anew.
     fn refresh(&self, template: &str) {
         self.nominations.refresh(&self.people["member"], template);
+        self.meetings.refresh(self.server, &self.people["chair"], &self.community, template);
         if template.contains("{word}") {
             let chair = &self.people["chair"];
             let known = chair.get(&format!("/api/v1/communities/{}/roll/words", self.community)).ok(200);
@@ -173,6 +203,9 @@ impl<'s> World<'s> {
 
     /// The version of what a route changes.
     fn etag(template: &str) -> &'static str {
+        if template.contains("{issue}") {
+            return issues::Issues::ETAG;
+        }
         if template.contains("{decision}")
             || ["/freeze", "/extend", "/open", "/publish-result", "/publish-result-before-answers", "/make-final", "}/file"]
                 .iter()
@@ -180,10 +213,13 @@ impl<'s> World<'s> {
         {
             return "\"2\"";
         }
-        Nominations::etag(template).unwrap_or_else(|| Polls::etag(template))
+        Nominations::etag(template).or_else(|| Meetings::etag(template)).unwrap_or_else(|| Polls::etag(template))
     }
 
     fn path(&self, template: &str) -> String {
+        let template = &self.issues.fill(template);
+        let template = &self.lists.fill(template);
+        let template = &self.meetings.fill(template);
         let template = &self.nominations.fill(template).replace("/voters/{number}", "/voters/1");
         let role = match template {
             _ if template.ends_with("}/buildings") => "canvasser",
@@ -205,12 +241,17 @@ impl<'s> World<'s> {
         (template.clone() + query)
             .replace("{number}", &claim.0.number)
             .replace("{claim}", &claim.1)
+            .replace("{petition}", &self.petition.0)
+            .replace("{signature}", "none")
             .replace("{file}", &self.paper)
             .replace("{community}", &self.community)
             .replace("{account}", &self.people[role].id)
             .replace("{role}", role)
             .replace("{poll}", self.polls.of(template))
             .replace("{objection}", "1")
+            .replace("{term}", self.term["id"].as_str().unwrap())
+            .replace("{member}", self.term["members"][0]["id"].as_str().unwrap())
+            .replace("{event}", "none")
             .replace("{invitation}", &self.invitation)
             .replace("{place}", "1")
             .replace("{number}", "1")
@@ -229,6 +270,7 @@ impl<'s> World<'s> {
             .replace("{pair}", &self.pair)
             .replace("{notice}", &self.notices[notice])
             .replace("{posting}", &self.posting)
+            .replace("{entry}", &self.entry)
             // Nothing was handed over.
             .replace("{delivery}", "none")
             .replace("{visit}", "none")
@@ -293,7 +335,10 @@ fn table() -> impl Iterator<Item = &'static Known> {
         nominations::TABLE,
         papers::TABLE,
         filing::TABLE,
+        meetings::TABLE,
         annexes::TABLE,
+        named_lists::TABLE,
+        petitions::TABLE,
         people::TABLE,
         rolls::TABLE,
         people::AFTERWARDS,
@@ -302,8 +347,11 @@ fn table() -> impl Iterator<Item = &'static Known> {
         casting::TABLE,
         counting::TABLE,
         claims::TABLE,
+        issues::TABLE,
         notices::TABLE,
+        board::TABLE,
         messages::TABLE,
+        terms::TABLE,
         people::LAST,
     ];
     tables.into_iter().flatten()
@@ -395,6 +443,8 @@ fn request_as<'s>(
         "/api/v1/messages/reports" => request.signed(&GatewayKey::of_the_demo()),
         "/api/v1/identity/confirmations" => request.signed(&GatewayKey::of_real_names()),
         path if path.contains("/public/nominations/") => request.header("Yepiao-Secret", &world.nominations.secret()),
+        path if path.ends_with("{issue}/photos") => request.header("Yepiao-Secret", &world.issues.raised.secret),
+        path if path.contains("/initiator/") => request.header("Yepiao-Secret", &world.petition.1),
         path if path.contains("/public/claims/") => request.header("Yepiao-Secret", &world.claims[0].0.secret),
         _ => request,
     }
@@ -484,7 +534,7 @@ fn each_role_may_what_the_table_says_and_nothing_else(server: &Server) {
                     let expected = match (versioned, takes_file) {
                         (true, _) => (428, "version_required"),
                         (false, true) if known.path.ends_with("/postings") || known.path.ends_with("/scan") => (415, "file_kind"),
-                        (false, true) if known.path.ends_with("{folder}") => (415, "file_kind"),
+                        (false, true) if known.path.ends_with("{folder}") || known.path.ends_with("/scans") => (415, "file_kind"),
                         (false, true) if known.path.ends_with("/annexes") => (415, "annex_kind"),
                         (false, true) if known.path.ends_with("/points") => (400, "bad_body"),
                         (false, true) => (422, "roll_file_no_columns"),

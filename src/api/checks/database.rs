@@ -5,7 +5,7 @@ use crate::api::checks::{Finding, Level, Setup, Topic, backup};
 use crate::api::clock::describe_time;
 use crate::flows::log::continuity::Replication;
 use crate::flows::polls::{self, MissingHolidays};
-use crate::flows::{audit, clock, messages, sms_holds};
+use crate::flows::{audit, clock, messages, moving, sms_holds};
 use crate::store::identity::{self, Identity};
 use crate::store::{self, Connection, Link, Millis, StoreError, restoration};
 
@@ -53,6 +53,7 @@ pub(super) fn check(setup: &Setup<'_>, database: Result<(Connection, Link), Stri
     findings.push(check_writing(conn));
     findings.extend(check_identity(conn, setup.replication));
     findings.push(check_restoration(conn));
+    findings.extend(check_move(conn));
     findings.extend(check_holidays(conn, setup));
     findings
 }
@@ -200,6 +201,15 @@ fn check_identity(conn: &mut Connection, replication: Replication) -> Vec<Findin
         ));
     }
     findings
+}
+
+/// Reports a database on which no service starts because of a move.
+fn check_move(conn: &mut Connection) -> Option<Finding> {
+    let subject = Subject(Topic::Database, ["搬迁", "move"]);
+    match moving::find_obstacle(conn) {
+        Ok(obstacle) => obstacle.map(|advice| subject.bad(["", ""], advice)),
+        Err(error) => Some(subject.failed(&error, LOOK_AT_DATABASE)),
+    }
 }
 
 /// Checks whether a restored database waits for checkpoints, and of which polls.

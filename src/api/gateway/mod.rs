@@ -89,7 +89,7 @@ impl Sms {
         let host = host(public_url);
         Text::ALL
             .into_iter()
-            .chain([Text::RECORD_CODE, Text::REMINDER])
+            .chain([Text::RECORD_CODE, Text::REMINDER, Text::ESTATE_CODE])
             .map(|text| (text.name, text.words(&self.signature, host), text.category.rule()))
             .collect()
     }

@@ -9,10 +9,14 @@
 //! | [`offers`] | the offers of a choice, side by side |
 //! | [`poster`] | the result on one page |
 //! | [`notice_data`] | loads the data for a notice, its annexes and the poster |
+//! | [`board`] | an entry of the estate's board, and the poster for the stairs |
 //! | [`slips`] | 投票通知单 |
 //! | [`shares`] | each unit's share of a cost |
 //! | [`ballots`], [`count_sheet`] | paper ballots, and the sheet on which tellers sign their count |
 //! | [`doors`] | lists for door-to-door visits, and the register of deliveries |
+//! | [`minutes`] | the minutes of a meeting of the committee |
+//! | [`lists`] | of a named list: its notice, the form for one home, the table to hand in |
+//! | [`petitions`] | a petition to sign on paper, and its table of signatures |
 //! | [`pictures`] | scans and photos in the printable version of the filing bundle |
 //! | [`report`] | paragraphs and tables: blank forms, and the sheets that are filed |
 //!
@@ -21,11 +25,15 @@
 pub(super) mod annex_list;
 pub(super) mod annexes;
 pub(super) mod ballots;
+pub(super) mod board;
 pub(super) mod count_sheet;
 pub(super) mod doors;
+pub(super) mod lists;
+pub(super) mod minutes;
 pub(super) mod notice;
 pub(super) mod notice_data;
 mod offers;
+pub(super) mod petitions;
 pub(super) mod pictures;
 pub(super) mod poster;
 pub(super) mod report;

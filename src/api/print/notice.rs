@@ -46,7 +46,7 @@ pub(in crate::api) struct NoticePage<'n> {
 /// A paragraph between title and signature.
 #[derive(Debug)]
 #[cfg_attr(test, derive(serde::Serialize), serde(tag = "role", content = "text", rename_all = "snake_case"))]
-enum Line {
+pub(super) enum Line {
     Salutation(String),
     Heading(String),
     Text(String),
@@ -115,7 +115,7 @@ fn count_lines(text: &str, points: usize, indent: usize) -> usize {
 }
 
 /// Returns the largest font size at which the text fits on one page, when `used_height` is already taken.
-fn choose_font_size(lines: &[Line], used_height: usize) -> usize {
+pub(super) fn choose_font_size(lines: &[Line], used_height: usize) -> usize {
     let fits_on_page = |points: &usize| {
         let count = |(Line::Salutation(text) | Line::Heading(text) | Line::Text(text)): &Line| count_lines(text, *points, 2);
         let line_height = points.saturating_mul(POINT_UM).saturating_mul(3).div_ceil(2);
@@ -136,7 +136,7 @@ fn render_with_nowrap_numbers(text: &str) -> Markup {
     }
 }
 
-fn render_lines(lines: &[Line]) -> Markup {
+pub(super) fn render_lines(lines: &[Line]) -> Markup {
     html! {
         @for line in lines {
             @match line {

@@ -4,15 +4,11 @@ use actix_web::web::{Bytes, Payload};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::download::{Download, inline_disposition};
+use crate::api::download::send_annex;
 use crate::api::uploads::Uploader;
 use crate::api::{Answer, Call, CommunityPath, PathParams, Router, add_routes, reply};
 use crate::flows::{Right, access, annexes, files};
 use crate::store::file::StoredMediaType;
-
-/// Lets the browser's own viewer show the file, and nothing else load or run. `sandbox` would turn the viewer of PDFs off.
-const VIEWER_POLICY: &str = "default-src 'none'; img-src 'self'; object-src 'self'; style-src 'unsafe-inline'; \
-    frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, upload_annex, download_annex, download_public_annex);
@@ -49,8 +45,8 @@ struct AnnexFile {
 
 /// Upload the file of an annex.
 ///
-/// Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. A PDF is stored unchanged, a picture as a JPEG without metadata. Any poll of
-/// the community can then name the file by `sha256` and `bytes`. A file that no poll names is deleted after 7 days.
+/// Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. A PDF is stored unchanged, a picture as a JPEG without metadata. Any poll,
+/// list or board entry of the community can then name the file by `sha256` and `bytes`. A file that nothing names is deleted after 7 days.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/annexes",
     tag = "polls", params(CommunityPath),
     request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The PDF or picture"),
@@ -93,13 +89,5 @@ async fn download_annex(call: Call, path: PathParams<AnnexPath>) -> Answer {
         headers(("ETag" = String)))))]
 async fn download_public_annex(call: Call, path: PathParams<PublicAnnexPath>) -> Answer {
     let (title, annex) = call.query_anonymous_value(move |ctx| Ok(annexes::find_public(ctx, &path.poll, &path.sha256)?)).await?;
-    let download = Download {
-        media: annex.media.as_str(),
-        disposition: inline_disposition(&title, "annex", annex.media.extension()),
-        policy: VIEWER_POLICY,
-        cache: "public, max-age=3600",
-    };
-    let service = call.shared_service();
-    let content = call.wait_for(move || service.annexes().get_or_unseal(&service, &annex)).await?;
-    download.send(&call, &content.map_err(|failure| call.problem(failure))?)
+    send_annex(&call, &title, annex).await
 }

@@ -6,6 +6,7 @@ use zeroize::Zeroizing;
 
 use crate::api::{Answer, Body, Call, PendingAnswer, Result, Router, add_routes, reply};
 use crate::flows::idempotency::Reply;
+use crate::flows::issues::company;
 use crate::flows::password::Password;
 use crate::flows::{access, me, session, sign_in};
 use crate::store::membership::Role;
@@ -20,6 +21,18 @@ struct Me {
     /// Whether this is an operator's account.
     operator: bool,
     roles: Vec<CommunityRole>,
+    /// The communities in which the account answers for the property company. Missing if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    company_of: Vec<ServedCommunity>,
+}
+
+/// A community whose property company the caller works for.
+#[derive(Serialize, ToSchema)]
+struct ServedCommunity {
+    /// The community's id.
+    community: String,
+    name: String,
 }
 
 /// A role in a community.
@@ -69,8 +82,16 @@ fn show_account(call: Call) -> PendingAnswer {
         let roles = me::roles(ctx, caller)?;
         let roles =
             roles.into_iter().map(|row| CommunityRole { community: row.community, role: row.role, buildings: row.buildings });
-        let me =
-            Me { id: account.id, login: account.login, name: account.name, operator: account.operator, roles: roles.collect() };
+        let served = company::list_communities(ctx, caller)?.into_iter();
+        let company_of = served.map(|row| ServedCommunity { community: row.id, name: row.name }).collect();
+        let me = Me {
+            id: account.id,
+            login: account.login,
+            name: account.name,
+            operator: account.operator,
+            roles: roles.collect(),
+            company_of,
+        };
         reply::json(200, &me)
     })
 }

@@ -26,6 +26,7 @@ const TEMPLATE_LABELS: &[(&str, BilingualStr)] = &[
     ("ballot_voided", ["选票作废", "Ballot voided"]),
     ("paper_received", ["收到纸质选票", "Paper ballot received"]),
     ("vote_reminder", ["投票提醒", "Reminder to vote"]),
+    ("line_entered", ["已代业主登记", "Line entered for an owner"]),
     ("claim_confirmed", ["业主登记已确认", "Registration confirmed"]),
     ("claim_rejected", ["业主登记没有通过", "Registration rejected"]),
     ("nomination_accepted", ["报名通过审查", "Nomination accepted"]),

@@ -40,7 +40,7 @@ fn load_poll(ctx: &mut Context<'_>, caller: &Caller, path: &PollPath) -> Result<
 
 fn load_table(ctx: &mut Context<'_>, poll: &Poll, query: &FinalSumQuery) -> Result<Arc<ShareTable>, Error> {
     match query.final_sum {
-        Some(amount) => shares::split_final_sum(ctx, poll, query.item.unwrap_or(0).into(), amount).map(Arc::new),
+        Some(amount) => shares::split_final_sum(ctx, poll, query.item.unwrap_or(0).into(), amount),
         None => Ok(shares::find_table(ctx, poll)?.ok_or(Refusal::NoShares)?),
     }
 }

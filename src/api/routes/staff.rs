@@ -80,7 +80,8 @@ struct RoleView {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewInvitation {
-    /// The role. Operators can invite a `chair` or `supervisor`; the chair a `member`, `teller`, `canvasser` or `auditor`.
+    /// The role. Operators can invite a `chair` or `supervisor`; the chair a `member`, `teller`, `canvasser` or `auditor`,
+    /// or somebody of the `property_company`, who sees only the issues assigned to it.
     #[schema(example = "canvasser")]
     role: String,
     /// The buildings to assign if the role is `canvasser`.
@@ -272,8 +273,12 @@ fn create_invitation(call: Call, path: PathParams<CommunityPath>, body: Body<New
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Staff)?;
         let NewInvitation { role, buildings, property_staff, name } = body.read()?;
-        let role = fields::parse_enum("role", &role)?;
-        let invitation = invite::create_for_role(ctx, &access, invite::RoleOffer { role, buildings, property_staff, name })?;
+        let invitation = if Grant::parse(&role) == Some(Grant::PropertyCompany) {
+            invite::create_for_company(ctx, &access, &buildings, name)?
+        } else {
+            let role = fields::parse_enum("role", &role)?;
+            invite::create_for_role(ctx, &access, invite::RoleOffer { role, buildings, property_staff, name })?
+        };
         reply::json(201, &to_link_view(&service, invitation))
     })
 }

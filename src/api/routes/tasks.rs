@@ -3,10 +3,13 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use crate::api::views::law::Citation;
 use crate::api::views::plan::PlanStage;
 use crate::api::views::polls::BilingualText;
 use crate::api::{Call, PendingAnswer, Router, add_routes, problem, reply, to_rfc3339};
 use crate::assembly::course::Phase;
+use crate::assembly::duties::Duty;
+use crate::flows::duties;
 use crate::flows::roles::Role;
 use crate::flows::tasks::{self, CommunityTasks, PollTasks, TaskKind};
 use crate::flows::{Explanation, Refusal};
@@ -42,8 +45,37 @@ struct CommunityWork {
     roles: Vec<Role>,
     /// Tasks that do not belong to a poll.
     tasks: Vec<Task>,
+    /// What the law asks by a day, the earliest first.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    duties: Vec<OpenDuty>,
     /// Polls that are not filed or cancelled, oldest first.
     polls: Vec<PollWork>,
+}
+
+/// Something that has to be done by a day.
+#[derive(Serialize, ToSchema)]
+struct OpenDuty {
+    /// More kinds may be added later.
+    duty: Duty,
+    /// The id of its poll, term, event, meeting or petition, or the last day of its period.
+    subject: String,
+    /// What people know it by: a title, a name or a period, in Chinese.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    about: Option<String>,
+    /// The last day.
+    #[schema(format = Date)]
+    due: String,
+    law: Citation,
+    /// Whether somebody can tick it as done. The others go when they are done in this program.
+    takes_tick: bool,
+}
+
+impl From<duties::OpenDuty> for OpenDuty {
+    fn from(open: duties::OpenDuty) -> Self {
+        let (due, law, takes_tick) = (open.due.value.to_string(), Citation::new(&open.due), open.takes_tick());
+        Self { duty: open.duty, subject: open.subject, about: open.about, due, law, takes_tick }
+    }
 }
 
 /// The caller's pending tasks in a poll.
@@ -105,7 +137,7 @@ fn to_task_views(tasks: Vec<tasks::Task>) -> Vec<Task> {
 
 impl From<PollTasks> for PollWork {
     fn from(poll: PollTasks) -> Self {
-        let PollTasks { id, title, phase, until, opening_blockers: blockers, tasks } = poll;
+        let PollTasks { id, title, phase, until, opening_blockers: blockers, tasks, .. } = poll;
         let blockers = blockers.into_iter().map(OpeningBlocker::from).collect();
         Self { poll: id, title, state: phase, until: until.map(to_rfc3339), opening_lacks: blockers, tasks: to_task_views(tasks) }
     }
@@ -113,7 +145,7 @@ impl From<PollTasks> for PollWork {
 
 impl From<CommunityTasks> for CommunityWork {
     fn from(summary: CommunityTasks) -> Self {
-        let CommunityTasks { community, group_deadline, plan, roles, tasks, polls } = summary;
+        let CommunityTasks { community, group_deadline, plan, roles, tasks, duties, polls } = summary;
         Self {
             community: community.id,
             name: community.name,
@@ -123,6 +155,7 @@ impl From<CommunityTasks> for CommunityWork {
             rehearsal_until: community.wipe_at.map(to_rfc3339),
             roles,
             tasks: to_task_views(tasks),
+            duties: duties.into_iter().map(OpenDuty::from).collect(),
             polls: polls.into_iter().map(PollWork::from).collect(),
         }
     }

@@ -28,8 +28,8 @@ const TITLE: Words = ["个人信息处理规则", "How your personal data are ha
 
 const SUMMARY: [Words; 4] = [
     [
-        "您的信息只用来办业主大会：核对业主身份、表决、计票和备案。",
-        "Your data serve only the owners' assembly: to check who is an owner, to vote, to count and to file the result.",
+        "您的信息只用来办业主大会和小区的共同事务：核对业主身份、征询意见、表决、计票和备案。",
+        "Your data serve only the owners' assembly and the estate's common affairs: to check who is an owner, to ask opinions, to vote, to count and to file the result.",
     ],
     [
         "房号、面积、姓，以及哪一户参加了投票，会公开一段时间，让大家核对。",
@@ -50,7 +50,7 @@ const ORGANISERS: Words = [
 const OPERATOR_UNKNOWN: Words =
     ["还没有填写，请问小区的工作人员或居委会", "Not stated yet; ask your estate's staff or the residents' committee"];
 
-const PROCESSING: [Words; 5] = [
+const PROCESSING: [Words; 6] = [
     [
         "信息来自工作人员导入的业主名册、送达和收票的记录，以及您自己填写、上传的内容。",
         "The data come from the roll that the staff import, their records of deliveries and papers, and what you type or upload.",
@@ -58,6 +58,10 @@ const PROCESSING: [Words; 5] = [
     [
         "名册上的姓名、手机号和您上传的材料，加密保存在本网站的服务器上。工作人员查看，会留下记录。",
         "Names and phone numbers on the roll, and papers that you upload, are stored encrypted on this site's server. When staff look at them, that is logged.",
+    ],
+    [
+        "意见调查、草案意见和记名表决不保密：组长、成员和街道、社区能看到您的姓名和答复，汇总表可以交给主管部门。公开的只有合计，以及答复过的草案意见，都不写姓名。",
+        "Surveys, comments on drafts and signed votes are not secret: the chair, the members and the supervisors see your name with your answer, and the table may be handed to an office. Only totals and answered comments are published, without names.",
     ],
     [
         "证件号码是敏感信息，只用来分清同名的业主、核对身份。名册导入以后，只留末四位和一段用来比对的摘要。",
@@ -76,6 +80,10 @@ const PROCESSING: [Words; 5] = [
 const AUTHORITIES: Words = [
     "街道、社区指导和监督表决，可以查看表决的材料，并收到备案材料。",
     "The street office and the community supervise the vote. They can see its papers, and get the filing.",
+];
+const PROPERTY_COMPANY: Words = [
+    "物业看不到名册。您在议事厅提的问题交给物业办时，物业能看到原文和照片；姓名、房号、联系方式，您同意哪项才给哪项。",
+    "The property company sees no roll. If an issue that you raised is assigned to it, it sees your text and photos, and of your name, flat and contact only what you agreed to.",
 ];
 const SMS_RECIPIENT: Words =
     ["：给您发短信时，得到您的手机号和短信内容。", " gets your phone number and the text whenever you are sent an SMS."];
@@ -176,6 +184,7 @@ pub(in crate::api) fn render(site: &Site, recipients: Recipients, language: Lang
                         @if let Some(provider) = recipients.sms_provider { li { b { (say(provider)) } (say(SMS_RECIPIENT)) } }
                         @if recipients.has_real_name_service { li { (say(REAL_NAME_RECIPIENT)) } }
                         li { (say(AUTHORITIES)) }
+                        li { (say(PROPERTY_COMPANY)) }
                     }
 
                     h2 { (say(["您的权利，怎样办理", "Your rights, and how to use them"])) }

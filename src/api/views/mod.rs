@@ -1,6 +1,8 @@
 //! JSON types that several route modules share. A type that only one module uses is defined there.
 
 pub(super) mod agenda;
+pub(super) mod law;
+pub(super) mod lists;
 pub(super) mod plan;
 pub(super) mod polls;
 pub(super) mod rolls;

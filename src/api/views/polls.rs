@@ -489,6 +489,10 @@ pub(in crate::api) struct PublicPoll {
     stands: PollSummary,
     /// The name by which the community is commonly known.
     community_name: String,
+    /// Whether the poll belongs to a rehearsal. Its community then has no public page.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    rehearsal: bool,
     /// Whether the roll has corrections that are currently public.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
@@ -572,6 +576,7 @@ impl PublicPoll {
             lost_receipts: (lost_receipts > 0).then_some(lost_receipts),
             restorations: Vec::new(),
             nomination_ends: None,
+            rehearsal: community.rehearsal_of.is_some(),
             roll_corrected: false,
             record_access: match audience {
                 Audience::Public => RecordAccess::Public,

@@ -8,7 +8,7 @@ use zeroize::Zeroizing;
 
 use super::kind::Kind;
 use super::template::Template;
-use super::text::{Category, Text, Values};
+use super::text::{Category, ESTATE_PURPOSE, Text, Values};
 
 /// The templates that the operator has registered.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -20,7 +20,7 @@ pub(crate) enum TemplateSet {
     ThirdWithoutLink,
 }
 
-/// A decision on something that an owner handed in. Only the third set has texts for these.
+/// What became of something that an owner handed in. Only the third set has texts for these.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Decision {
@@ -30,6 +30,8 @@ pub(crate) enum Decision {
     NominationRejected,
     /// Has the value `number`, the objection's number.
     ObjectionAnswered,
+    /// Somebody entered a line in a named list for the owner.
+    LineEntered,
 }
 
 /// A template as the operator hands it in for review.
@@ -54,6 +56,11 @@ const OWNER_CODE: Text = Text::new(
     "otp_owner",
     Category::Code,
     "验证码 {code}，用于候选人报名或下载选举档案，10 分钟内有效。请不要告诉任何人，工作人员不会向您要验证码。",
+);
+const ESTATE_CODE: Text = Text::new(
+    "otp_estate",
+    Category::Code,
+    "验证码 {code}，用于业主签名、表决或提意见，10 分钟内有效。请不要告诉任何人，工作人员不会向您要验证码。",
 );
 const SLIP_WITH_LINK: Text = Text::new(
     "slip_with_link",
@@ -105,6 +112,8 @@ pub(crate) fn template_title(name: &str) -> &str {
     match name {
         "otp_vote" => "投票验证码",
         "otp_owner" => "报名验证码",
+        "otp_estate" => "签名验证码",
+        "line_entered" => "已代为登记",
         "slip_with_link" | "slip_without_link" => "通知单编号",
         "slip_void" => "通知单作废",
         "ballot_recorded" => "收到电子选票",
@@ -122,8 +131,14 @@ pub(crate) fn template_title(name: &str) -> &str {
 }
 
 impl Decision {
-    pub(crate) const ALL: [Self; 5] =
-        [Self::ClaimConfirmed, Self::ClaimRejected, Self::NominationAccepted, Self::NominationRejected, Self::ObjectionAnswered];
+    pub(crate) const ALL: [Self; 6] = [
+        Self::ClaimConfirmed,
+        Self::ClaimRejected,
+        Self::NominationAccepted,
+        Self::NominationRejected,
+        Self::ObjectionAnswered,
+        Self::LineEntered,
+    ];
 
     pub(crate) const fn text(self) -> Text {
         match self {
@@ -146,6 +161,11 @@ impl Decision {
                 "nomination_rejected",
                 Category::Notice,
                 "您在业主大会的候选人报名没有通过资格审查。理由可以在报名时用的页面上查看，也可以问工作人员。",
+            ),
+            Self::LineEntered => Text::new(
+                "line_entered",
+                Category::Notice,
+                "您家对小区事务的意见、表决或联名签名，已由他人代为登记。如果您家没有人签过名，请马上联系街道或居委会。",
             ),
             Self::ObjectionAnswered => Text::new(
                 "objection_answered",
@@ -184,10 +204,13 @@ impl TemplateSet {
                 .map(|kind| register(kind.word(), kind.words(signature, host), kind == Kind::Code, None))
                 .chain([register_text(Text::REMINDER)])
                 .collect(),
-            Self::Second => Text::ALL.into_iter().chain([Text::RECORD_CODE, Text::REMINDER]).map(register_text).collect(),
+            Self::Second => {
+                Text::ALL.into_iter().chain([Text::RECORD_CODE, Text::REMINDER, Text::ESTATE_CODE]).map(register_text).collect()
+            }
             Self::Third | Self::ThirdWithoutLink => [
                 VOTING_CODE,
                 OWNER_CODE,
+                ESTATE_CODE,
                 self.slip(),
                 SLIP_VOID,
                 BALLOT_RECORDED,
@@ -233,6 +256,7 @@ impl TemplateSet {
         let halves = || value("serial")?.split_once('-').map(|(first, second)| vec![("first", first), ("second", second)]);
         let (text, pairs) = match kind {
             Kind::Code if VOTING_PURPOSES.contains(&value("purpose")?) => (VOTING_CODE, vec![("code", value("code")?)]),
+            Kind::Code if value("purpose")? == ESTATE_PURPOSE => (ESTATE_CODE, vec![("code", value("code")?)]),
             Kind::Code => (OWNER_CODE, vec![("code", value("code")?)]),
             Kind::SlipSent => (self.slip(), halves()?),
             Kind::SlipVoided => (SLIP_VOID, halves()?),

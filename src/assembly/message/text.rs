@@ -16,6 +16,9 @@ use super::template::{Template, TemplateFault};
 /// The values of a template, by name.
 pub type Values = BTreeMap<String, Zeroizing<String>>;
 
+/// The purpose of the code with which an owner acts on the estate's page.
+pub(crate) const ESTATE_PURPOSE: &str = "业主签名、表决或提意见";
+
 /// What a text is registered as.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Category {
@@ -94,6 +97,9 @@ impl Text {
     /// The code of an owner who wants a record. It is younger than [`Self::ALL`], whose length is fixed.
     pub(crate) const RECORD_CODE: Self = code("code_record", "下载选举档案");
 
+    /// The code of an owner who signs, answers or raises a matter.
+    pub(crate) const ESTATE_CODE: Self = code("code_estate", ESTATE_PURPOSE);
+
     /// The texts for every [`Kind`].
     pub const ALL: [Self; 10] = [
         code("code_vote", "业主大会投票"),
@@ -138,7 +144,7 @@ impl Text {
         let value = |name: &str| values.get(name).map_or("", |value| value.as_str());
         let text = Self::ALL
             .into_iter()
-            .chain([Self::RECORD_CODE])
+            .chain([Self::RECORD_CODE, Self::ESTATE_CODE])
             .find(|text| text.kind == Some(kind) && text.purpose == value("purpose"))?;
         let own: Vec<(&str, &str)> = match text.category {
             Category::Code => vec![("code", value("code"))],
@@ -182,7 +188,7 @@ mod tests {
 
     #[test]
     fn every_text_follows_the_rule_that_it_names() {
-        for text in Text::ALL.into_iter().chain([Text::REMINDER, Text::RECORD_CODE]) {
+        for text in Text::ALL.into_iter().chain([Text::REMINDER, Text::RECORD_CODE, Text::ESTATE_CODE]) {
             let words = text.words(SIGNATURE, HOST);
             let template = text.template(SIGNATURE, HOST).unwrap();
             let (is_code, is_link) = (text.category == Category::Code, text.category == Category::Link);
@@ -199,7 +205,11 @@ mod tests {
             assert_eq!((words.matches('【').count(), words.contains("}{")), (1, false), "{words}");
             assert!(words.chars().count() <= 500 && !words.contains("测试"), "{words}");
             assert_eq!(
-                Text::ALL.iter().chain(&[Text::REMINDER, Text::RECORD_CODE]).filter(|other| other.name == text.name).count(),
+                Text::ALL
+                    .iter()
+                    .chain(&[Text::REMINDER, Text::RECORD_CODE, Text::ESTATE_CODE])
+                    .filter(|other| other.name == text.name)
+                    .count(),
                 1,
                 "{words}"
             );

@@ -3,6 +3,7 @@
 //! demo cannot show. Only the clock jumps from period to period, and all keys and credentials are made in this one process, which
 //! every answer says.
 
+mod between;
 mod companies;
 mod count;
 mod days;
@@ -216,6 +217,8 @@ impl Demo {
         let mut stage = Stage::new(&client, lang, tells);
         road::found(&mut stage, &link, &self.state.password)?;
         let (slips, trustees) = estate::hold_voting(&mut stage, &self.origin, &days, &mut random(lang)?)?;
+        between::fill_page(&stage)?;
+        between::found_neighbour(&stage, &self.state.password)?;
         self.folder.keep_slips(&slips)?;
         self.state.slip = estate::with_phones(slips).next().unwrap_or_default();
         (self.state.community, self.state.poll) = (stage.community, stage.poll);

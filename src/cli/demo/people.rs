@@ -38,6 +38,10 @@ pub(super) const OFFICES: [Office; 9] = [
     office("auditor", ["shenji", "林思齐"], ["审计人", "auditor"], "19999990009"),
 ];
 
+/// Who leads the committee of the estate next door.
+pub(super) const NEIGHBOUR: Office =
+    office("chair", ["zhuren", "唐文静"], ["南湖示范小区业委会主任", "chair of the committee next door"], "19999990010");
+
 /// The canvasser's buildings.
 pub(super) const CANVASSED: [&str; 2] = ["1栋", "2栋"];
 

@@ -41,20 +41,30 @@ const RULES_OF_PROCEDURE: &str = "第一条 业主大会由本小区全体业主
 pub(super) fn found(stage: &mut Stage<'_>, link: &str, password: &str) -> Result<(), Unusable> {
     let [operator, rest @ ..] = &OFFICES;
     stage.people.push(Person::join(stage.client, operator, password, link)?);
-    let rules = RuleSet::parse(RULES.text().as_bytes()).map(|rules| rules.rules().id.clone()).unwrap_or_default();
-    let community = json!({ "name": "湖光示范小区", "address": "吉林省长春市朝阳区湖光路", "rules": rules });
-    let made = stage.operator()?.post("api/v1/communities", &community)?;
-    stage.community = format!("api/v1/communities/{}", text(&made, "id"));
+    stage.community = found_estate(stage, "湖光示范小区", "吉林省长春市朝阳区湖光路")?;
     rest.iter().try_for_each(|office| stage.joins(office, password))
+}
+
+/// The operator founds an estate; its path.
+pub(super) fn found_estate(stage: &Stage<'_>, name: &str, address: &str) -> Result<String, Unusable> {
+    let rules = RuleSet::parse(RULES.text().as_bytes()).map(|rules| rules.rules().id.clone()).unwrap_or_default();
+    let made = stage.operator()?.post("api/v1/communities", &json!({ "name": name, "address": address, "rules": rules }))?;
+    Ok(format!("api/v1/communities/{}", text(&made, "id")))
+}
+
+/// Makes a version of an estate's roll from a file; its id.
+pub(super) fn import_roll(stage: &Stage<'_>, chair: &Person<'_>, community: &str, file: &str) -> Result<String, Unusable> {
+    let imports = format!("{community}/roll/imports");
+    let answer = chair.ask("POST", &imports, "", Some(("application/octet-stream", file.as_bytes())))?;
+    let import = stage.client.json(&answer)?;
+    let taken = chair.send("POST", &format!("{imports}/{}/take", text(&import, "id")), "\"1\"", &json!({}))?;
+    Ok(text(taken.get("version").unwrap_or(&Value::Null), "id"))
 }
 
 /// The roll from the file to a version in which everything was looked at; its id.
 fn take_roll(stage: &Stage<'_>) -> Result<String, Unusable> {
     let (chair, rolls) = (stage.chair()?, format!("{}/roll", stage.community));
-    let answer = chair.ask("POST", &format!("{rolls}/imports"), "", Some(("application/octet-stream", FILE.as_bytes())))?;
-    let import = stage.client.json(&answer)?;
-    let taken = chair.send("POST", &format!("{rolls}/imports/{}/take", text(&import, "id")), "\"1\"", &json!({}))?;
-    let id = text(taken.get("version").unwrap_or(&Value::Null), "id");
+    let id = import_roll(stage, chair, &stage.community, FILE)?;
     let (overlaps, _) = chair.get(&format!("{rolls}/versions/{id}/overlaps"))?;
     for overlap in list(&overlaps, "items") {
         chair.post(&format!("{rolls}/versions/{id}/overlaps/{}", text(overlap, "pair")), &json!({ "reason": APART }))?;

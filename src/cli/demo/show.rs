@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use serde_json::Value;
 
 use super::folder::{Folder, Reached, Slip, State};
-use super::people::OFFICES;
+use super::people::{NEIGHBOUR, OFFICES};
 use crate::cli::client::{Client, Refused};
 use crate::cli::lang::Lang;
 use crate::cli::qr;
@@ -134,7 +134,7 @@ fn addresses(origin: &str, poll: &str, lang: Lang) -> String {
 fn accounts(password: &str, lang: Lang) -> String {
     let head = lang.pick("账号（密码都是", "Accounts (all with the password");
     let mut text = format!("{head} {password}{}\n", lang.pick("）", ")"));
-    for office in &OFFICES {
+    for office in OFFICES.iter().chain([&NEIGHBOUR]) {
         let [zh, en] = office.titles;
         let _ = writeln!(text, "  {}{}{}", pad(office.login, 16), pad(office.name, 8), lang.pick(zh, en));
     }

@@ -4,6 +4,7 @@ mod admin;
 mod backup;
 mod doctor;
 mod erase;
+mod moving;
 mod openapi;
 mod options;
 mod pages;
@@ -21,7 +22,7 @@ use super::{Exit, Unusable, demo, vote};
 use crate::api::StartFault;
 
 /// All commands that need the feature `service`. `cli/absent.rs` names them for a program without it.
-pub(super) fn commands(lang: Lang) -> [Command; 12] {
+pub(super) fn commands(lang: Lang) -> [Command; 13] {
     [
         demo::command(lang),
         vote::command(lang),
@@ -36,6 +37,7 @@ pub(super) fn commands(lang: Lang) -> [Command; 12] {
         admin::command(lang),
         backup::command(lang),
         restore::command(lang),
+        moving::command(lang),
     ]
 }
 
@@ -54,6 +56,7 @@ pub(super) fn run(name: &str, matches: &ArgMatches, lang: Lang) -> Option<Result
         "admin" => admin::run(matches, lang),
         "backup" => backup::run(matches, lang),
         "restore" => restore::run(matches, lang),
+        "move" => moving::run(matches, lang),
         _ => return None,
     })
 }

@@ -11,6 +11,7 @@ use crate::flows::audit::{self, Action};
 use crate::flows::claims::review::{address, get, load_undecided_claim, save_decision};
 use crate::flows::claims::{PersonalData, RETENTION_MS};
 use crate::flows::rolls::{self, UnitChange, UnitContent, contact};
+use crate::flows::statement::{Objector, Statement};
 use crate::flows::submission_limits::Submitter;
 use crate::flows::{CommunityAccess, Context, Fault, FieldFault, Refusal, Result, fields, messages, objections};
 use crate::store::claim::{Claim, ClaimStatus, Decision};
@@ -132,9 +133,8 @@ fn raise_objections(ctx: &mut Context<'_>, claim: &Claim, person: &PersonalData,
             claim.number
         );
         let (name, contact) = (person.name.to_string(), person.phone.to_string());
-        let person = objections::Objector { name, room: unit.to_string(), contact };
-        let new =
-            objections::ObjectionInput { about: ObjectionTopic::Roll.as_str().to_owned(), person, text: Zeroizing::new(text) };
+        let statement = Statement { person: Objector { name, room: unit.to_string(), contact }, text: Zeroizing::new(text) };
+        let new = objections::ObjectionInput { about: ObjectionTopic::Roll.as_str().to_owned(), statement };
         objections::submit(ctx, &poll.id, &new, Submitter::Staff)?;
         count = count.saturating_add(1);
     }

@@ -26,6 +26,7 @@ use zeroize::Zeroizing;
 
 use crate::assembly::message::kind::Kind;
 use crate::assembly::message::phone::takes_sms;
+use crate::assembly::message::text::ESTATE_PURPOSE;
 use crate::assembly::message::turn::{KEPT, next_turn};
 use crate::election::serial::typed_characters;
 use crate::flows::messages::{self, NewMessage};
@@ -59,6 +60,7 @@ impl Purpose {
             Self::Cast => "业主大会投票",
             Self::Release => "打开您的电子选票",
             Self::Record => "下载选举档案",
+            Self::Owner | Self::Petition => ESTATE_PURPOSE,
         }
     }
 }
@@ -297,7 +299,11 @@ fn generate_and_send_code(
             expires_at: Some(expires_at),
             ..NewMessage::without_values(Kind::Code, Some(&phone))
         };
-        messages::queue(ctx, scope.community, &new)?;
+        if scope.purpose == Purpose::Petition {
+            messages::queue_unlisted(ctx, scope.community, &new)?;
+        } else {
+            messages::queue(ctx, scope.community, &new)?;
+        }
     }
     Ok(code_digest(ctx, id, &code))
 }

@@ -306,12 +306,12 @@ fn who_only_names_a_person_is_not_told_what_else_the_phone_gets() {
 #[test]
 fn every_purpose_has_a_text_of_its_own() {
     let mut names = Vec::new();
-    for purpose in [Purpose::SelfNomination, Purpose::Consent, Purpose::Cast, Purpose::Release, Purpose::Record] {
+    for purpose in [Purpose::SelfNomination, Purpose::Consent, Purpose::Cast, Purpose::Release, Purpose::Record, Purpose::Owner] {
         let values = [("purpose", purpose.display_name()), ("code", "402917")];
         let values = values.map(|(name, value)| (name.to_owned(), Zeroizing::new(value.to_owned()))).into();
         names.push(Text::of(Kind::Code, &values).unwrap().0.name);
     }
-    assert_eq!(names, ["code_nomination", "code_consent", "code_vote", "code_slip", "code_record"]);
+    assert_eq!(names, ["code_nomination", "code_consent", "code_vote", "code_slip", "code_record", "code_estate"]);
 }
 
 #[test]

@@ -48,11 +48,7 @@ impl Recipient {
         let line = |field, text: &Option<String>| text.as_ref().map(|text| fields::line(field, text, MAX_NAME_LEN)).transpose();
         let (name, relation) = (line("recipient/name", &self.name)?, line("recipient/relation", &self.relation)?);
         if let Some(path) = &self.signature {
-            let field = "recipient/signature";
-            ensure(path.len() <= MAX_SIGNATURE_LEN, field, FieldFault::Long)?;
-            let is_valid_path =
-                path.starts_with('M') && path.bytes().all(|byte| matches!(byte, b'M' | b'L' | b' ' | b'0'..=b'9'));
-            ensure(is_valid_path, field, FieldFault::Characters)?;
+            check_signature("recipient/signature", path)?;
         }
         Ok(ctx.vault.seal_json(ctx.rng, StorageLocation(RECIPIENT_COLUMN, visit), &Self { name, relation, ..self.clone() })?)
     }
@@ -61,6 +57,13 @@ impl Recipient {
         let Some(sealed) = &visit.recipient else { return Ok(Self::default()) };
         Ok(ctx.vault.open_json(StorageLocation(RECIPIENT_COLUMN, &visit.id), sealed)?)
     }
+}
+
+/// Checks a signature that was drawn on a screen.
+pub(crate) fn check_signature(field: &'static str, path: &str) -> Result<(), Refusal> {
+    ensure(path.len() <= MAX_SIGNATURE_LEN, field, FieldFault::Long)?;
+    let is_valid_path = path.starts_with('M') && path.bytes().all(|byte| matches!(byte, b'M' | b'L' | b' ' | b'0'..=b'9'));
+    ensure(is_valid_path, field, FieldFault::Characters)
 }
 
 /// A visit to be recorded.

@@ -25,6 +25,8 @@ pub(crate) const CONTENT_COLUMN: &str = "file_contents.sealed";
 pub(crate) enum Kind {
     /// Evidence for an owner's claim.
     Claim,
+    /// A photo that shows what an issue is about.
+    Issue,
     /// A nominee's photo.
     Nomination,
     /// A photo of a notice on its board.
@@ -33,6 +35,8 @@ pub(crate) enum Kind {
     PaperSheet,
     /// A scan or photo in one of a poll's folders ([`super::documents`]).
     Document,
+    /// A signed sheet or a mandate of a named list. It belongs to the list.
+    ListScan,
     /// A file that polls can name as an annex. It belongs to the community ([`super::annexes`]).
     Annex,
 }
@@ -45,12 +49,13 @@ impl Kind {
     /// Converts this kind to the value that the database stores.
     const fn owner_kind(self) -> OwnerKind {
         match self {
-            Self::Claim => OwnerKind::Claim,
+            // An issue's photos are a visitor's evidence too, and the ids of claims and issues differ.
+            Self::Claim | Self::Issue => OwnerKind::Claim,
             Self::Nomination => OwnerKind::Nomination,
             Self::Posting => OwnerKind::Posting,
             // SQLite cannot alter the column's CHECK constraint, so these kinds share one value. Their owner ids still differ:
-            // a poll's id, a folder of a poll, and a community's id.
-            Self::PaperSheet | Self::Document | Self::Annex => OwnerKind::PaperSheet,
+            // a poll's id, a folder of a poll, a list's id, and a community's id.
+            Self::PaperSheet | Self::Document | Self::ListScan | Self::Annex => OwnerKind::PaperSheet,
         }
     }
 
@@ -58,24 +63,26 @@ impl Kind {
     const fn max_files(self) -> i64 {
         match self {
             Self::Claim => 6,
+            Self::Issue => 3,
             // Two files are needed: the current photo and its replacement.
             Self::Nomination => 2,
             Self::Posting => 12,
             Self::PaperSheet => 1,
             Self::Document => 40,
-            Self::Annex => 500,
+            Self::ListScan | Self::Annex => 500,
         }
     }
 
     /// Whether PDF files are accepted as well as pictures.
     const fn accepts_pdf(self) -> bool {
-        matches!(self, Self::Claim | Self::PaperSheet | Self::Document | Self::Annex)
+        matches!(self, Self::Claim | Self::PaperSheet | Self::Document | Self::ListScan | Self::Annex)
     }
 
     /// Maximum length of a stored picture's longer side, in pixels. A title deed or a face is still clear at this size.
     const fn max_side_px(self) -> u32 {
         match self {
-            Self::Claim | Self::Posting | Self::PaperSheet | Self::Document | Self::Annex => 2400,
+            Self::Claim | Self::Posting | Self::PaperSheet | Self::Document | Self::ListScan | Self::Annex => 2400,
+            Self::Issue => 1600,
             Self::Nomination => 1200,
         }
     }

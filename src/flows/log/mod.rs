@@ -18,7 +18,7 @@ mod tests;
 mod writer;
 
 pub(crate) use keys::{Purpose, generate_keys, note_signer, signing_key};
-pub(crate) use proof::{Head, head, leaves, prove_consistency, prove_inclusion, root_from_stored_hashes};
+pub(crate) use proof::{Head, head, leads_to_head, leaves, prove_consistency, prove_inclusion, root_from_stored_hashes};
 pub(crate) use resume::{
     RestoreVerdict, check_may_sign, confirm_restore, list_restores, losses, record_proven_loss, resume_without_checkpoint,
     waiting_polls,

@@ -80,6 +80,12 @@ pub(crate) fn root_from_stored_hashes(ctx: &mut Context<'_>, poll: &str, size: u
     range_root(ctx.conn, poll, 0..size)
 }
 
+/// Whether the hashes of all leaves give the stored head. Unlike [`range_root`], this does not rely on the roots of tiles.
+pub(crate) fn leads_to_head(conn: &mut Connection, poll: &str) -> Result<bool> {
+    let row = log::by_poll(conn, poll)?.ok_or(Error::NotFound)?;
+    Ok(root(&parse_hashes(&log::hashes(conn, poll, 0..row.size)?)?) == parse_tree(&row)?.root())
+}
+
 /// Whether the checkpoint matches a prefix of the log.
 pub(super) fn contains_checkpoint(ctx: &mut Context<'_>, poll: &str, checkpoint: &Checkpoint) -> Result<bool> {
     Ok(checkpoint.size <= size(ctx, poll)? && range_root(ctx.conn, poll, 0..checkpoint.size)? == checkpoint.root)

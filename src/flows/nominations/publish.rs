@@ -3,6 +3,7 @@
 use zeroize::Zeroizing;
 
 use crate::assembly::course::Publication as Hung;
+use crate::assembly::nomination::Form;
 use crate::assembly::nomination::conflict::may_stand;
 use crate::assembly::nomination::order::agrees;
 use crate::election::package::{Candidate, Warning};
@@ -98,6 +99,16 @@ pub(super) fn published_ids(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<St
         return Ok(Vec::new());
     };
     Ok(column::from_json("candidate_orders.nominations", &order.nominations)?)
+}
+
+/// The form of the candidate at this position of the published list. `None` if it was erased.
+pub(crate) fn find_published_form(ctx: &mut Context<'_>, poll: &Poll, position: usize) -> Result<Option<Form>> {
+    let Some(id) = published_ids(ctx, poll)?.into_iter().nth(position) else { return Ok(None) };
+    match super::load(ctx, poll, &id) {
+        Ok(stored) => Ok(stored.content.map(|content| content.nomination.form().clone())),
+        Err(Error::NotFound) => Ok(None),
+        Err(error) => Err(error),
+    }
 }
 
 /// Whether the published list shows this photo.

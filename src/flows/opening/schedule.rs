@@ -11,7 +11,7 @@ use crate::election::log::rules::Rules;
 use crate::flows::opening::prepare;
 use crate::flows::paper::offline;
 use crate::flows::polls::{self, Poll, WaiverReasons};
-use crate::flows::{CommunityAccess, Context, Fault, Refusal, Result, ResultExt as _, log, nominations};
+use crate::flows::{CommunityAccess, Context, Fault, Refusal, Result, ResultExt as _, log, nominations, terms};
 pub(crate) use crate::store::timer::Timer;
 use crate::store::timer::TimerAction;
 use crate::store::{Millis, opening, timer};
@@ -40,7 +40,10 @@ pub(crate) fn run(ctx: &mut Context<'_>, timer: &Timer) -> Result<bool> {
     match timer.action {
         TimerAction::Open => open(ctx, &mut poll)?,
         TimerAction::Close => close(ctx, &mut poll)?,
-        TimerAction::Final => polls::finalize_by_timer(ctx, &mut poll)?,
+        TimerAction::Final => {
+            polls::finalize_by_timer(ctx, &mut poll)?;
+            terms::apply_final_polls(ctx, &poll.row.community_id)?;
+        }
     }
     Ok(true)
 }

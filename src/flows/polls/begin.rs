@@ -4,14 +4,13 @@ use crate::assembly::convener::Convener;
 use crate::assembly::course::{Course, CourseRefusal, Phase};
 use crate::assembly::pasted::{clean_line, clean_text};
 use crate::election::credential::base58_character;
-use crate::election::outcome::Subject;
 use crate::election::package::{
-    AgendaFault, AgendaItem, AgendaMatter, Annex, ChoiceItem, CommitteeItem, CommitteeVote, Offer, PackageProblem, Part, Scope,
+    AgendaFault, AgendaItem, AgendaMatter, Annex, ChoiceItem, CommitteeItem, CommitteeVote, Offer, Part, Scope,
 };
 use crate::election::rules::find_place;
 use crate::flows::audit::{self, Action as Entry};
 use crate::flows::polls::{CommunityAccess, Context, Error, Fault, Poll, Refusal, save};
-use crate::flows::{Result, annexes, column, communities, rehearsals};
+use crate::flows::{Result, annexes, column, communities, rehearsals, terms};
 use crate::store::poll::{self, Poll as Row};
 
 /// Maximum length of a title in a package, in characters.
@@ -186,7 +185,8 @@ fn set_content(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll,
         let messages = ["一次表决只能有一个选举事项", "a poll elects one committee"];
         return Err(Error::field(format!("/items/{second}"), "second_election", messages));
     }
-    check_no_recall(&poll.items)?;
+    terms::check_recall_matters(ctx, access.community(), &poll.items)?;
+    terms::check_not_recalled(ctx, poll, &access.caller().account)?;
     let is_new_extent = content.extent != poll.extent;
     (poll.extent, poll.annexes) = (content.extent, clean_annexes(content.annexes));
     poll.row.items = column::to_json("polls.items", &poll.items)?;
@@ -202,14 +202,6 @@ fn set_content(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll,
     }
     let candidates = poll.row.candidates.as_deref().map(|text| column::from_json("polls.candidates", text)).transpose()?;
     poll.set_candidates(candidates)
-}
-
-/// Refuses a matter about the committee. A package can state a recall (罢免), but the service has no procedure for one.
-fn check_no_recall(items: &[AgendaItem]) -> Result<()> {
-    let is_recall = |item: &AgendaItem| matches!(item, AgendaItem::Matter(matter) if matter.subject == Subject::Committee);
-    let problem = PackageProblem::CommitteeAsMatter;
-    let to_error = |index| Error::field(format!("/items/{index}/subject"), problem.code(), problem.words());
-    items.iter().position(is_recall).map(to_error).map_or(Ok(()), Err)
 }
 
 /// Whether the questions are the same, apart from their wording.

@@ -72,7 +72,7 @@ use crate::election::package::{Agenda, AgendaItem, Annex, Candidate, CommitteeIt
 use crate::election::rules::RuleSet;
 use crate::flows::audit::{self, Action as Entry};
 use crate::flows::notices::CurrentNotice;
-use crate::flows::{CommunityAccess, Context, Error, Fault, Refusal, Result, column, log, rehearsals, retention};
+use crate::flows::{CommunityAccess, Context, Error, Fault, Refusal, Result, column, log, rehearsals, retention, terms};
 use crate::store::community::{self, Community};
 use crate::store::poll::{self, Poll as Row};
 use crate::store::poll_origin::{self, Origin};
@@ -271,12 +271,16 @@ impl Poll {
     }
 }
 
-/// Loads a poll of the caller's community. Refused if the operation needs personal data that were erased.
+/// Loads a poll of the caller's community. Refused if the operation needs personal data that were erased, and for
+/// anything but seeing it if the poll asks the caller's recall.
 pub(crate) fn load(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<Poll> {
     let row = poll::by_id(ctx.conn, id)?.filter(|row| row.community_id == access.community());
     let poll = Poll::read(ctx, row.ok_or(Error::NotFound)?)?;
     if poll.has_ended() && !access.right().applies_after_erasure() {
         retention::check_not_erased(ctx, id)?;
+    }
+    if access.right() != crate::flows::Right::See {
+        terms::check_not_recalled(ctx, &poll, &access.caller().account)?;
     }
     Ok(poll)
 }
@@ -374,13 +378,21 @@ pub(crate) fn apply(
     if actor == Actor::Person(Office::Chair) && rehearsals::is_rehearsal(ctx, access.community())? {
         reasons.fill_rehearsal_defaults();
     }
+    if matches!(action, Action::PublishRoll { .. } | Action::Announce { .. }) {
+        terms::check_convener(ctx, poll)?;
+    }
     let act = Act { by: actor, at: ctx.now, action, override_reason: reasons.general.clone() };
     let evidence = PeriodEvidence { notices: poll.notices(), reasons: reasons.by_period.clone() };
     match poll.course.apply_with(&act, &evidence, &poll.rules) {
         Ok(next) => {
             // Publishing a result waives no period. Its reason explains why unanswered objections did not stop it.
             let publish_reason = reasons.general.filter(|_| matches!(act.action, Action::PublishResult { .. }));
-            let reason = override_reason(&poll.course, &next).or(publish_reason);
+            let mut reason = override_reason(&poll.course, &next).or(publish_reason);
+            if matches!(act.action, Action::Announce { .. })
+                && let Some(despite_renewal) = terms::check_renewal_pause(ctx, poll, reasons.renewal.as_deref())?
+            {
+                reason = Some(reason.into_iter().chain([despite_renewal]).collect::<Vec<_>>().join("\n"));
+            }
             transition(ctx, Some(&access.caller().account), poll, (act.action, reason), next)
         }
         Err(refusal) => Err(reasons::step_error(poll, &act, &reasons, refusal)),

@@ -15,6 +15,8 @@ pub(crate) struct WaiverReasons {
     pub(crate) general: Option<String>,
     /// A separate reason for each waived period.
     pub(crate) by_period: BTreeMap<LegalPeriod, String>,
+    /// The reason for announcing a major matter during 换届, where the law allows none.
+    pub(crate) renewal: Option<String>,
 }
 
 impl WaiverReasons {

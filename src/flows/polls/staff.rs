@@ -52,11 +52,13 @@ pub(crate) fn appoint(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Po
     audit::record_in_community(ctx, access, Entry::PollStaffNamed, &poll.row.id, &details)
 }
 
-/// Refuses people with a conflict of interest: the poll's candidates, and anybody marked as property company staff in any role.
+/// Refuses people with a conflict of interest: the poll's candidates, a member whose recall it asks,
+/// and anybody marked as property company staff in any role.
 /// This is checked when they are appointed and whenever they handle a vote, because a conflict can arise later.
 pub(crate) fn check_no_conflict(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<()> {
     let memberships = membership::list_in_community(ctx.conn, &poll.row.community_id, account)?;
     let property_staff = memberships.iter().any(|membership| membership.property_staff);
+    crate::flows::terms::check_not_recalled(ctx, poll, account)?;
     let is_candidate = nominations::is_nominee(ctx, poll, account)?;
     check_eligible(is_candidate, property_staff).map_err(|exclusion| match exclusion {
         Exclusion::PropertyStaff => Refusal::ConflictOfInterest.into(),

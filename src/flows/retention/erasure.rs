@@ -2,21 +2,24 @@
 //!
 //! An erasure is announced first and happens at least [`ERASURE_NOTICE_DAYS`] later, even if it is long overdue. This gives staff
 //! the same time to object in every case, including after an upgrade, a restore or a hold. The transaction that erases the data
-//! checks again that the erasure is still due. Claims have their own expiry date, after which they are hidden.
+//! checks again that the erasure is still due. Claims and issues have their own expiry dates.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use zeroize::Zeroizing;
 
+use crate::assembly::list::Purpose;
 use crate::flows::audit::{self, Action};
-use crate::flows::retention::{ERASURE_NOTICE_DAYS, IMPORT_RETENTION_DAYS, ROLL_RETENTION_YEARS, add_days, add_years, deadlines};
+use crate::flows::retention::{
+    ERASURE_NOTICE_DAYS, IMPORT_RETENTION_DAYS, LIST_RETENTION_YEARS, ROLL_RETENTION_YEARS, add_days, add_years, deadlines,
+};
 use crate::flows::{
-    CommunityAccess, Context, Error, Refusal, Result, StorageLocation, annexes, claims, codes, fields, idempotency, objections,
-    polls, rolls,
+    CommunityAccess, Context, Error, Refusal, Result, StorageLocation, annexes, claims, codes, fields, idempotency, issues,
+    lists, objections, petitions, polls, rolls,
 };
 pub(crate) use crate::store::erasure::Kind;
 use crate::store::erasure::{self, Erasure, LegalHold};
-use crate::store::{Millis, StoreError, claim, community, poll, roll, roll_import, task, voter, wipe};
+use crate::store::{Millis, StoreError, claim, community, issue, named_list, poll, roll, roll_import, task, voter, wipe};
 
 const HOLD_REASON_COLUMN: &str = "erasure_holds.reason";
 
@@ -29,6 +32,8 @@ struct ErasurePlan {
     to_erase: Vec<(Kind, String)>,
     /// The claims whose expiry is postponed, because it would fall during a hold or too soon after it.
     claims_to_postpone: Vec<String>,
+    /// The issues whose erasure is postponed for the same reason.
+    issues_to_postpone: Vec<(String, Millis)>,
     /// The files of annexes that no poll will name once `to_erase` is done.
     unused_annexes: Vec<String>,
 }
@@ -37,11 +42,11 @@ struct ErasurePlan {
 struct Expiry {
     kind: Kind,
     at: Millis,
-    /// The polls that must be erased before this object.
+    /// The polls and lists that must be erased before this object.
     depends_on: Vec<String>,
 }
 
-/// Returns when each poll, replaced roll version and open import of a community expires. The map is keyed by id.
+/// Returns when each poll, list, replaced roll version and open import of a community expires. The map is keyed by id.
 fn list_expiries(ctx: &mut Context<'_>, community: &str) -> Result<BTreeMap<String, Expiry>> {
     let mut expiry_by_id = BTreeMap::new();
     let mut polls_by_version: HashMap<String, Vec<(String, Millis)>> = HashMap::new();
@@ -53,6 +58,15 @@ fn list_expiries(ctx: &mut Context<'_>, community: &str) -> Result<BTreeMap<Stri
             polls_by_version.entry(version).or_default().push((row.id.clone(), at));
         }
         expiry_by_id.insert(row.id, Expiry { kind: Kind::Poll, at, depends_on: Vec::new() });
+    }
+    // An announcement would tell the staff of a petition, so petitions are erased in their own way.
+    for row in named_list::list_by_community(ctx.conn, community)?.into_iter().filter(|row| row.purpose != Purpose::Petition) {
+        let Some(ended_at) = row.ended_at.or(row.closes_at) else { continue };
+        let at = add_years(ended_at, LIST_RETENTION_YEARS);
+        if let Some(version) = row.roll_id {
+            polls_by_version.entry(version).or_default().push((row.id.clone(), at));
+        }
+        expiry_by_id.insert(row.id, Expiry { kind: Kind::List, at, depends_on: Vec::new() });
     }
     // The versions are sorted newest first. The newest one is skipped, because it never expires.
     let versions = roll::page(ctx.conn, community, i64::MAX, i64::MAX)?;
@@ -76,6 +90,7 @@ fn plan_erasure(ctx: &mut Context<'_>, community: &str) -> Result<ErasurePlan> {
     if erasure::find_hold(ctx.conn, community)?.is_some() {
         plan.to_withdraw = announced.into_iter().map(|row| row.subject).collect();
         plan.claims_to_postpone = claim::ids_due_for_erasure(ctx.conn, community, earliest_due)?;
+        plan.issues_to_postpone = issue::list_expiring(ctx.conn, community, earliest_due)?;
         return Ok(plan);
     }
     let mut erased_ids: HashSet<String> = completed.into_iter().map(|row| row.subject).collect();
@@ -102,6 +117,7 @@ fn plan_erasure(ctx: &mut Context<'_>, community: &str) -> Result<ErasurePlan> {
         plan.to_announce.push(Erasure { subject, community_id, kind, due_at: earliest_due, done_at: None });
     }
     plan.to_erase.extend(claim::ids_due_for_erasure(ctx.conn, community, ctx.now)?.into_iter().map(|id| (Kind::Claim, id)));
+    plan.to_erase.extend(issue::list_expiring(ctx.conn, community, ctx.now)?.into_iter().map(|(id, _)| (Kind::Issue, id)));
     Ok(plan)
 }
 
@@ -113,19 +129,25 @@ pub(crate) fn list_communities(ctx: &mut Context<'_>) -> Result<Vec<String>> {
 
 /// Whether [`process_erasures`] has anything to do. Does not change any data.
 pub(crate) fn is_due(ctx: &mut Context<'_>, community: &str) -> Result<bool> {
+    if !petitions::erasure::list_expired(ctx, community)?.is_empty() {
+        return Ok(true);
+    }
     let ErasurePlan {
         to_withdraw: withdraw,
         to_announce: announce,
         to_erase: erase,
         claims_to_postpone: postpone,
+        issues_to_postpone,
         unused_annexes,
     } = plan_erasure(ctx, community)?;
-    Ok(!(withdraw.is_empty() && announce.is_empty() && erase.is_empty() && postpone.is_empty() && unused_annexes.is_empty()))
+    let postpones_nothing = postpone.is_empty() && issues_to_postpone.is_empty();
+    Ok(!(withdraw.is_empty() && announce.is_empty() && erase.is_empty() && postpones_nothing && unused_annexes.is_empty()))
 }
 
 /// Announces upcoming erasures in a community and carries out those that are due.
 pub(crate) fn process_erasures(ctx: &mut Context<'_>, community: &str) -> Result<()> {
     community::lock(ctx.conn, community)?;
+    petitions::erasure::erase_expired(ctx, community)?;
     let plan = plan_erasure(ctx, community)?;
     for subject in &plan.to_withdraw {
         erasure::cancel(ctx.conn, subject)?;
@@ -136,12 +158,17 @@ pub(crate) fn process_erasures(ctx: &mut Context<'_>, community: &str) -> Result
     for id in &plan.claims_to_postpone {
         claims::postpone_erasure(ctx, id, add_days(ctx.now, ERASURE_NOTICE_DAYS.saturating_add(1)))?;
     }
+    for (id, _) in &plan.issues_to_postpone {
+        issue::postpone_erasure(ctx.conn, id, add_days(ctx.now, ERASURE_NOTICE_DAYS.saturating_add(1)))?;
+    }
     for (kind, id) in &plan.to_erase {
         match kind {
             Kind::Poll => erase_poll(ctx, id)?,
+            Kind::List => lists::erase(ctx, community, id)?,
             Kind::Roll => roll::erase_reason(ctx.conn, id)?,
             Kind::Import => roll_import::discard(ctx.conn, id, ctx.now)?,
             Kind::Claim => claims::erase(ctx, id)?,
+            Kind::Issue => issues::erase(ctx, id)?,
         }
         erasure::finish(ctx.conn, id, ctx.now)?;
     }
@@ -207,6 +234,10 @@ pub(crate) fn list_upcoming_erasures(ctx: &mut Context<'_>, access: &CommunityAc
         task::expiring_claim_backlog(ctx.conn, access.community(), add_days(ctx.now, ERASURE_NOTICE_DAYS))?
     {
         upcoming.push(ScheduledErasure { kind: Kind::Claim, poll: None, count, due_at });
+    }
+    let expiring = issue::list_expiring(ctx.conn, access.community(), add_days(ctx.now, ERASURE_NOTICE_DAYS))?;
+    if let Some(&(_, due_at)) = expiring.first() {
+        upcoming.push(ScheduledErasure { kind: Kind::Issue, poll: None, count: i64::try_from(expiring.len())?, due_at });
     }
     upcoming.sort_by_key(|entry| entry.due_at);
     Ok(upcoming)

@@ -22,22 +22,33 @@ const RECORD_PUBLIC_DAYS: i64 = 30;
 pub(crate) const ERASURE_NOTICE_DAYS: i64 = 30;
 /// How many days a decided claim is kept. It covers the year in which an owner can sue (建筑物区分所有权司法解释 12).
 pub(crate) const CLAIM_RETENTION_DAYS: i64 = 366;
+/// How many years an issue's sealed part is kept after its last change. This is the time limit for lawsuits (民法典 188).
+const ISSUE_RETENTION_YEARS: i64 = 3;
 /// How many days an unfinished import is kept before it is erased.
 const IMPORT_RETENTION_DAYS: i64 = 60;
 /// The longest possible term of a committee (业主大会和业主委员会指导规则 31). It is used because the actual term is unknown.
 const MAX_TERM_YEARS: i64 = 5;
+/// How many years the names of a named list are kept after its end. This is the time limit for lawsuits (民法典 188).
+pub(crate) const LIST_RETENTION_YEARS: i64 = 3;
+/// How many days a petition is kept that ended without being handed in.
+pub(crate) const PETITION_RETENTION_DAYS: i64 = 30;
 /// Minimum number of years to keep a replaced roll version. This is the time limit for lawsuits (民法典 188).
 const ROLL_RETENTION_YEARS: i64 = 3;
 
-const fn add_days(at: Millis, days: i64) -> Millis {
+pub(crate) const fn add_days(at: Millis, days: i64) -> Millis {
     at.saturating_add(days.saturating_mul(DAY_MS))
 }
 
 /// Adds years to a time. Returns `Millis::MAX` (never) if the result is outside the calendar's range.
-fn add_years(at: Millis, years: i64) -> Millis {
+pub(crate) fn add_years(at: Millis, years: i64) -> Millis {
     let try_add_years =
         || Timestamp::from_millisecond(at).ok()?.to_zoned(TimeZone::UTC).checked_add(Span::new().try_years(years).ok()?).ok();
     try_add_years().map_or(Millis::MAX, |later| later.timestamp().as_millisecond())
+}
+
+/// When the sealed part of an issue is erased, if it is last changed at `changed_at`.
+pub(crate) fn issue_erasure_time(changed_at: Millis) -> Millis {
+    add_years(changed_at, ISSUE_RETENTION_YEARS)
 }
 
 /// The times at which the data of a poll expire.

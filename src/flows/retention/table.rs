@@ -2,7 +2,8 @@
 //! a copy.
 
 use crate::flows::retention::{
-    CLAIM_RETENTION_DAYS, IMPORT_RETENTION_DAYS, MAX_TERM_YEARS, RECORD_PUBLIC_DAYS, ROLL_RETENTION_YEARS,
+    CLAIM_RETENTION_DAYS, IMPORT_RETENTION_DAYS, ISSUE_RETENTION_YEARS, LIST_RETENTION_YEARS, MAX_TERM_YEARS,
+    PETITION_RETENTION_DAYS, RECORD_PUBLIC_DAYS, ROLL_RETENTION_YEARS,
 };
 
 /// The national rules' `retention_years`: how long data are kept after a result or after a committee's term.
@@ -31,9 +32,13 @@ pub(crate) enum RetentionLimit {
     PublicRecord,
     Term,
     Retention,
+    List,
+    Petition,
     OldRoll,
+    NextCommittee,
     Import,
     Claim,
+    Issue,
     WithinADay,
     CommunityDeleted,
 }
@@ -66,10 +71,21 @@ impl RetentionLimit {
                     ),
                 ]
             }
+            Self::List => [
+                format!("签名册结束后 {LIST_RETENTION_YEARS} 年"),
+                format!("{LIST_RETENTION_YEARS} years after the list has ended"),
+            ],
+            Self::Petition => [
+                format!("递交后 {LIST_RETENTION_YEARS} 年；没有递交的，放弃或到期后 {PETITION_RETENTION_DAYS} 天"),
+                format!(
+                    "{LIST_RETENTION_YEARS} years after it is handed in; otherwise {PETITION_RETENTION_DAYS} days after it is given up or lapses"
+                ),
+            ],
             Self::OldRoll => [
                 format!("被新版替换满 {ROLL_RETENTION_YEARS} 年，并且用过它的表决都已到期"),
                 format!("{ROLL_RETENTION_YEARS} years after it was replaced, and not before the polls that used it"),
             ],
+            Self::NextCommittee => ["下一届业委会产生".into(), "there is a next committee".into()],
             Self::Import => [
                 format!("导入完成或放弃；没人处理的，最迟 {IMPORT_RETENTION_DAYS} 天"),
                 format!("the import is completed or discarded; {IMPORT_RETENTION_DAYS} days at most"),
@@ -77,6 +93,10 @@ impl RetentionLimit {
             Self::Claim => [
                 format!("处理后 {CLAIM_RETENTION_DAYS} 天；撤回的当即删除"),
                 format!("{CLAIM_RETENTION_DAYS} days after the decision; at once if withdrawn"),
+            ],
+            Self::Issue => [
+                format!("最后一次办理后 {ISSUE_RETENTION_YEARS} 年"),
+                format!("{ISSUE_RETENTION_YEARS} years after it was last handled"),
             ],
             Self::WithinADay => [
                 "短信：发出或作废时，其中号码为查询是否送到最多再留一天；其余的：一天以后".into(),
@@ -145,6 +165,18 @@ pub(crate) const DATA_KINDS: &[DataKind] = &[
         until: RetentionLimit::Term,
     },
     DataKind {
+        description: ["业委会成员的姓名、职务、任期和变动", "the committee's members: name, office, term and changes"],
+        purpose: ["业主知道谁代表自己", "owners know who acts for them"],
+        audience: AUDIENCE_PUBLIC,
+        until: RetentionLimit::CommunityDeleted,
+    },
+    DataKind {
+        description: ["业委会成员住的楼栋", "the building of each member of the committee"],
+        purpose: ["业主知道找谁", "owners know whom to turn to"],
+        audience: AUDIENCE_PUBLIC,
+        until: RetentionLimit::NextCommittee,
+    },
+    DataKind {
         description: ["公告、召集人的联系方式、异议人的姓", "notices, the convener's contact, objectors' surnames"],
         purpose: ["依法公告", "the law wants them published"],
         audience: AUDIENCE_PUBLIC,
@@ -155,6 +187,21 @@ pub(crate) const DATA_KINDS: &[DataKind] = &[
         purpose: ["业主知道表决的是什么", "owners know what they vote on"],
         audience: AUDIENCE_PUBLIC,
         until: RetentionLimit::Retention,
+    },
+    DataKind {
+        description: ["维修结算的分摊：房号、面积、金额", "the final shares of a repair: room, area, amount"],
+        purpose: ["各户核对自己的分摊", "each flat checks its share"],
+        audience: AUDIENCE_PUBLIC,
+        until: RetentionLimit::Retention,
+    },
+    DataKind {
+        description: [
+            "公告栏的公告和附件；误登个人信息的，可以要求随时撤下",
+            "entries of the estate's board and their files; personal data posted by mistake are taken down on request",
+        ],
+        purpose: ["依法公开", "the law wants them published"],
+        audience: AUDIENCE_PUBLIC,
+        until: RetentionLimit::CommunityDeleted,
     },
     DataKind {
         description: [
@@ -175,6 +222,39 @@ pub(crate) const DATA_KINDS: &[DataKind] = &[
         until: RetentionLimit::Retention,
     },
     DataKind {
+        description: [
+            "意见调查、草案意见、记名表决：房号、姓名、答复、意见原文、签名、扫描件、各户分摊",
+            "surveys, comments on drafts and signed votes: room, name, answers, comments as written, signatures, scans, shares",
+        ],
+        purpose: ["统计结果，有争议时作证据", "the totals are made from them; evidence in a dispute"],
+        audience: [
+            "组长、成员、街道和社区，每次查看都留下记录；汇总表可以交给主管部门",
+            "chair, members and supervisors, each reading is logged; the table may be handed to an office",
+        ],
+        until: RetentionLimit::List,
+    },
+    DataKind {
+        description: [
+            "业委会会议记录：谁出席、谁同意、列席的人、签字的扫描件",
+            "minutes of the committee: who came, who agreed, guests, signed scans",
+        ],
+        purpose: ["证明业委会的决定", "proves what the committee resolved"],
+        audience: [
+            "有职责的工作人员；出席和缺席的委员名单随决定公告",
+            "staff whose duty it is; the notice names who came and who did not",
+        ],
+        until: RetentionLimit::CommunityDeleted,
+    },
+    DataKind {
+        description: [
+            "联名：房号、姓名、面积、签名，发起时另存的手机号",
+            "petitions: room, name, area, signature, and a copy of the phones when it began",
+        ],
+        purpose: ["证明有足够的业主提议", "shows that enough owners ask for it"],
+        audience: ["发起人、街道和社区；手机号：只有系统自己", "the initiator and supervisors; numbers: the service alone"],
+        until: RetentionLimit::Petition,
+    },
+    DataKind {
         description: ["投票资格码、为一次表决另存的手机号", "voting credentials, and a poll's copy of phone numbers"],
         purpose: ["印通知单、发验证码", "slips are printed and codes sent"],
         audience: ["资格码：组长；手机号：只有系统自己", "credentials: the chair; numbers: the service alone"],
@@ -188,6 +268,15 @@ pub(crate) const DATA_KINDS: &[DataKind] = &[
         purpose: ["下一次表决要用", "the next poll needs it"],
         audience: AUDIENCE_STAFF,
         until: RetentionLimit::CommunityDeleted,
+    },
+    DataKind {
+        description: [
+            "业委会成员的房号、证件号码的摘要、共有人的姓名",
+            "a committee member's room, keyed hash of the ID number, and co-owners' names",
+        ],
+        purpose: ["发现委员不再是业主", "shows when a member is no longer an owner"],
+        audience: AUDIENCE_STAFF,
+        until: RetentionLimit::NextCommittee,
     },
     DataKind {
         description: ["旧版名册、原业主的手机号", "older versions of the roll, and former owners' phones"],
@@ -206,6 +295,18 @@ pub(crate) const DATA_KINDS: &[DataKind] = &[
         purpose: ["更正名册，有争议时作证据", "corrects the roll; evidence in a dispute"],
         audience: AUDIENCE_STAFF,
         until: RetentionLimit::Claim,
+    },
+    DataKind {
+        description: [
+            "议事厅的问题、对签名册的异议：姓名、房号、联系方式、原文、照片",
+            "an issue, or an objection to a named list: name, room, contact, text, photos",
+        ],
+        purpose: ["办理和答复；只公开摘要和答复", "it is handled and answered; only summary and replies are public"],
+        audience: [
+            "有职责的工作人员；交给物业的问题，办结前物业能看到原文、照片和本人同意的几项",
+            "staff whose duty it is; while an issue is with the property company, it sees text, photos and the details agreed to",
+        ],
+        until: RetentionLimit::Issue,
     },
     DataKind {
         description: [

@@ -227,12 +227,13 @@ impl PreparedVersion {
         Ok(())
     }
 
-    /// Makes the version visible after all its rows are written, and returns it.
+    /// Makes the version visible after all its rows are written, and returns it. A member of the committee may lose the seat by it.
     pub(super) fn publish(&self, ctx: &mut Context<'_>) -> Result<Version> {
         let made_at = ctx.now;
         if !roll::record_heartbeat(ctx.conn, &self.row.id, made_at)? || !roll::publish(ctx.conn, &self.row.id)? {
             return Err(StoreError::Busy.into());
         }
+        crate::flows::terms::compare_with_roll(ctx, &self.row.community_id)?;
         Ok(Version { made_at, complete: true, ..self.row.clone() })
     }
 

@@ -18,6 +18,7 @@ pub(crate) mod create;
 pub(crate) mod decide;
 pub(crate) mod decide_batch;
 mod erase;
+pub(crate) mod holders;
 pub(crate) mod import;
 pub(crate) mod import_changes;
 pub(crate) mod overlaps;

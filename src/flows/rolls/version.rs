@@ -10,6 +10,7 @@ use crate::crypto::hash::Digest;
 use crate::election::jcs::to_jcs;
 use crate::election::package::{Part, extent_covers};
 use crate::election::roll::{Change, Counting, HolderRow, MaskedRoll, Roll, SALT_BYTES, UnitAddress};
+use crate::election::weight::Weight;
 use crate::flows::masked_lists::MaskedList;
 use crate::flows::rolls::content::{Owner, Unit};
 use crate::flows::rolls::create::VersionTotals;
@@ -34,6 +35,12 @@ impl Version {
 
     pub(crate) fn totals(&self) -> Result<VersionTotals> {
         Ok(column::from_json("rolls.totals", &self.totals)?)
+    }
+
+    /// All voters, by people and area.
+    pub(crate) fn total(&self) -> Result<Weight> {
+        let totals = self.totals()?;
+        Ok(if self.parking_as_area { totals.with_parking } else { totals.without_parking })
     }
 }
 

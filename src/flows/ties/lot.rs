@@ -185,6 +185,7 @@ pub(crate) fn set_tie_draw_seed(ctx: &mut Context<'_>, access: &CommunityAccess,
         return Err(Refusal::DrawMissing.into());
     }
     audit::record_in_community(ctx, access, Entry::DrawSeeded, id, &[("index", index.into())])?;
+    crate::flows::terms::apply_lot(ctx, id)?;
     get_tie_draw(ctx, id)
 }
 

@@ -1,8 +1,8 @@
 /** The desk's menu: which entries and tabs somebody has, which one is lit, and what the badges count. */
 import { describe, expect, it } from 'vitest';
 import type { TaskKind } from '../src/api/enums.ts';
-import { buildMenu, type Viewpoint } from '../src/desk/frame/menu.ts';
-import { SCREENS } from '../src/desk/screens.ts';
+import { buildMenu, ENTRIES, type Viewpoint } from '../src/desk/frame/menu.ts';
+import { ESTATE_TABS, SCREENS } from '../src/desk/screens.ts';
 
 const CHAIR: Viewpoint = { roles: ['chair'], community: 'c1', poll: { id: 'p1', state: 'open', elects: true }, tasks: [], screen: undefined };
 const tabsOf = (view: Viewpoint): string[] => buildMenu(view).flatMap(({ tabs }) => tabs.map(({ to }) => to));
@@ -19,6 +19,13 @@ describe('the menu of the desk', () => {
       '小区事务',
       '人员与设置',
     ]);
+  });
+
+  it('keeps the years between polls in the tabs of one entry, which is there before any poll', () => {
+    expect(ENTRIES).toHaveLength(9);
+    const affairs = buildMenu({ ...CHAIR, poll: undefined }).find(({ name }) => name.zh === '小区事务');
+    const own = SCREENS.filter(({ path, roles }) => ESTATE_TABS.includes(path) && roles.includes('chair')).map(({ path }) => `/c/c1/${path}`);
+    expect(affairs?.tabs.map(({ to }) => to).sort()).toEqual([...own, '/c/c1/filed'].sort());
   });
 
   it('leads only the operator to the system, also before there is an estate', () => {

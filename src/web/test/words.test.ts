@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
 const folder = new URL('../src/', import.meta.url);
-const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => /^(?:base|credentials|demo|desk|doors|guide|participants|public|start|trustee|verify|vote)\/.*\.(?:ts|vue)$/.test(name))
+const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => /^(?:base|credentials|demo|desk|doors|estate|guide|participants|public|start|trustee|verify|vote)\/.*\.(?:ts|vue)$/.test(name))
   // Slips and notices are in Chinese for everybody.
   .filter((name) => name !== 'credentials/SlipSheet.vue' && name !== 'base/notice.ts');
 /** Without comments, which may be in any language. */

@@ -28,6 +28,11 @@ const BUDGETS = new Map([
   ['assets/base.png', 3_000],
   ['assets/public.js', 20_000],
   ['assets/public.css', 4_000],
+  ['estate.html', 1_500],
+  ['assets/estate.js', 15_000],
+  ['assets/estate.css', 6_000],
+  ['assets/estate-vue.js', 32_000],
+  ['assets/estate-base.png', 3_000],
   ['verify.html', 1_500],
   ['assets/verify.js', 43_000],
   ['assets/verify.css', 3_000],
@@ -61,6 +66,7 @@ const BUDGETS = new Map([
 const FIRST_LOADS = new Map([
   ['vote.html', 60_000],
   ['public.html', 60_000],
+  ['estate.html', 60_000],
   ['start.html', 60_000],
   ['doors.html', 60_000],
   // On a laptop, once: browsers keep it.
@@ -87,6 +93,7 @@ for (const configFile of [
   'vite.vote.config.ts',
   'vite.desk.config.ts',
   'vite.doors.config.ts',
+  'vite.estate.config.ts',
   'vite.trustee.config.ts',
   'vite.crypto.config.ts',
 ]) {
@@ -94,7 +101,7 @@ for (const configFile of [
   for (const file of (Array.isArray(built) ? built : [built]).flatMap(({ output }) => output)) {
     const name = file.fileName.replace(/-[\w-]{8}(?=\.\w+$)/, '');
     if (file.type === 'chunk' ? !file.isEntry : name.endsWith('.css')) pieces.set(name, file.type === 'chunk' ? PIECE : STYLE);
-    // Two builds write the first script.
+    // Several builds write the first script.
     if (name === 'assets/first.js' && configFile !== 'vite.config.ts') continue;
     const bytes = size(file.type === 'chunk' ? file.code : file.source);
     found.push([name, bytes]);

@@ -104,4 +104,10 @@ pub(super) fn vote_again<'s>(server: &'s Server, before: &Announced<'s>, version
     assert_eq!(item["readings"]["by_rule"]["verdict"], "complete", "{item}");
     assert_eq!(item["elected"][0]["name"], TIED[1], "{item}");
     assert_eq!(item["readings"]["by_rule"]["ties"], json!([]));
+    voting.open.step("publish-result").ok(200);
+    voting.open.poll.step("make-final", &json!({ "override_reason": "全体业主都已确认结果" }));
+    let term = crate::terms::current(&voting.open.poll.chair, &voting.open.poll.community);
+    let sitting = crate::terms::names(&term, "sitting");
+    assert!(sitting.len() == 5 && sitting.contains(&TIED[1]) && term["outlook"]["tied_poll"].is_null(), "{term}");
+    assert_eq!((&term["number"], &term["events"][0]["kind"]), (&json!(1), &json!("elected")));
 }

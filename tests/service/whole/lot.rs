@@ -4,13 +4,13 @@
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use super::super::casting::world::Open;
+use super::super::casting::world::{Open, alter};
 use super::super::server::{Answer, PASSWORD, Server};
 use super::estate::Estate;
 use super::road::announced;
 use super::votes::Voting;
 use super::{FIVE, FOUR, TIED, choice, owner, voter_of};
-use crate::stories;
+use crate::{stories, terms};
 
 const SEED: &str = "03 08 11 19 25 31 + 07";
 
@@ -91,6 +91,7 @@ fn a_lot_that_anybody_repeats_decides_between_equal_votes(server: &Server) {
     seed(&open, SEED).problem(409, "draw_too_early");
     open.step("publish-result").ok(200);
     open.poll.chair.request("POST", &format!("{}/revote", open.poll.path)).send().problem(409, "tie_by_lot");
+    open.poll.step("make-final", &json!({ "override_reason": "全体业主都已确认结果" }));
     open.poll.wait(server, 3601);
     let drawn = seed(&open, SEED).ok(200);
     seed(&open, "another").problem(409, "draw_missing");
@@ -112,7 +113,21 @@ fn a_lot_that_anybody_repeats_decides_between_equal_votes(server: &Server) {
     in_the_log(&open, &lot["seeded_index"], &both);
     // The certificate of before stands, and the log that went on fits to it.
     assert_eq!(open.result()["certified"], result["certified"]);
-    open.a_head_of_today_holds("published");
+    open.a_head_of_today_holds("final");
+    // The lot fills the seat that the election left open. So does a service that finds an election of an older program.
+    let assert_seated = |open: &Open<'_>| {
+        let term = terms::current(&open.poll.chair, &open.poll.community);
+        let sitting = terms::names(&term, "sitting");
+        assert!(sitting.len() == 5 && sitting.contains(&first), "{term}");
+        assert_eq!(terms::names(&term, "alternate"), [second]);
+    };
+    assert_seated(&open);
+    alter(server, "DELETE FROM terms; DELETE FROM term_polls");
+    open.poll.wait(server, 601);
+    for _ in (0..100).take_while(|_| terms::current(&open.poll.chair, &open.poll.community).is_null()) {
+        std::thread::sleep(std::time::Duration::from_millis(200));
+    }
+    assert_seated(&open);
     let other = server.beside();
     other.wait(open.poll.waited);
     assert_eq!(other.get(&public).ok(200), lot);

@@ -19,6 +19,7 @@ use super::opening::{TRUSTEES, later};
 use super::pictures::PAPER;
 use super::rehearsal::leaves_nothing;
 use super::server::Server;
+use super::terms;
 use crate::stories;
 use estate::{Estate, OWNERS, Owner, SIXTEEN, UNSOLD, area};
 use papers::Desk;
@@ -226,6 +227,17 @@ fn from_a_messy_file_to_a_result_that_stands(server: &Server) {
         assert_eq!(taken, 1, "{action}: {steps}");
     }
     drop(beside);
+    // The committee exists, and the tied seat is no vacancy.
+    let term = terms::current(&voting.open.poll.chair, &voting.open.poll.community);
+    let mut sitting = terms::names(&term, "sitting");
+    sitting.sort_by_key(|name| FOUR.elects.iter().position(|known| known == name));
+    assert_eq!((sitting.as_slice(), &term["seats"]), (FOUR.elects, &json!(5)));
+    assert_eq!((&term["outlook"]["vacancies"], &term["outlook"]["tied_poll"]), (&json!(0), &json!(voting.open.poll.poll)));
+    for member in term["members"].as_array().unwrap() {
+        assert_eq!(member["unit"]["room"], owner(member["name"].as_str().unwrap()).1);
+        let photo = member["photo"].as_str().map(|photo| server.get(photo).status);
+        assert_eq!(photo, (member["name"] == "张三").then_some(200));
+    }
 
     // The rule set has the owners vote again between the two who are tied.
     again::vote_again(server, &voting.open.poll, &version, &took_part);

@@ -18,7 +18,7 @@ use crate::flows::{Context, Right, next_vote, polls};
 struct Handover {
     /// The title of the earlier poll.
     title: String,
-    /// The owners' committee if the poll elected one, otherwise the poll's own convener.
+    /// The owners' committee if the estate has one, the residents' committee after its term, otherwise the poll's own convener.
     convener: Convener,
     /// Missing if the estate has no roll.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]

@@ -14,7 +14,8 @@ use crate::api::{
 use crate::assembly::course::Phase;
 use crate::assembly::search::Search;
 use crate::election::weight::Weight;
-use crate::flows::objections::{self, ObjectionInput, Objector, is_after_announcement};
+use crate::flows::objections::{self, ObjectionInput, is_after_announcement};
+use crate::flows::statement::Statement;
 use crate::flows::{Context, Error, Right, access, polls};
 use crate::store::TextEnum;
 use crate::store::objection::{Objection, ObjectionDecision, ObjectionTopic};
@@ -308,7 +309,7 @@ fn show_objection(call: Call, path: PathParams<ObjectionPath>) -> PendingAnswer 
         let access = access::authorize(ctx, caller, &path.community, Right::SeeObjections)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let objection = objections::find(ctx, &poll, path.parse_number()?)?;
-        let (person, text) = objections::get_details(ctx, &access, &objection)?;
+        let Statement { person, text } = objections::get_details(ctx, &access, &objection)?;
         let details = ObjectionDetails {
             name: person.name.clone(),
             room: person.room.clone(),
@@ -383,8 +384,8 @@ async fn raise_objection(call: Call, path: PathParams<PublicPollPath>, body: Bod
     let submitter = call.count_submission(if denies_having_voted { Submission::Denial } else { Submission::Objection });
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let NewObjection { about, name, room, contact, text } = body.read()?;
-        let person = Objector { name: name.to_string(), room: room.to_string(), contact: contact.to_string() };
-        let number = objections::submit(ctx, &path.poll, &ObjectionInput { about, person, text }, submitter)?;
+        let statement = Statement::new(&name, &room, &contact, text);
+        let number = objections::submit(ctx, &path.poll, &ObjectionInput { about, statement }, submitter)?;
         Ok(Ok(reply::json(201, &CreatedObjection { number })?))
     })
     .await

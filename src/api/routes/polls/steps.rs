@@ -14,7 +14,7 @@ use crate::api::{
 use crate::assembly::course::Phase;
 use crate::flows::opening::schedule;
 use crate::flows::polls::{Meeting, WaiverReasons};
-use crate::flows::{Right, access, polls};
+use crate::flows::{Right, access, polls, terms};
 use crate::store::poll_step::{Step, StepAction};
 
 /// The request body for a step that is allowed only after a legally required period has ended.
@@ -338,6 +338,7 @@ fn make_final(call: Call, path: PathParams<PollPath>, body: Body<AdvanceBody>) -
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let (access, mut poll) = lock_for_update(ctx, caller, &path, Right::Conduct, version)?;
         polls::make_final(ctx, &access, &mut poll, body.read()?.into())?;
+        terms::apply_final_polls(ctx, access.community())?;
         poll_reply(200, &poll)
     })
 }

@@ -77,8 +77,8 @@ export interface paths {
         put?: never;
         /**
          * Upload the file of an annex.
-         * @description Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. A PDF is stored unchanged, a picture as a JPEG without metadata. Any poll of
-         *     the community can then name the file by `sha256` and `bytes`. A file that no poll names is deleted after 7 days.
+         * @description Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. A PDF is stored unchanged, a picture as a JPEG without metadata. Any poll,
+         *     list or board entry of the community can then name the file by `sha256` and `bytes`. A file that nothing names is deleted after 7 days.
          */
         post: operations["polls_upload_annex"];
         delete?: never;
@@ -118,6 +118,116 @@ export interface paths {
         get: operations["audit_list"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/board": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List what hangs on the board, with the frozen notices of the estate's polls. */
+        get: operations["notices_list_board"];
+        put?: never;
+        /**
+         * Post an entry on the board.
+         * @description It is public at once and never changed. To change it, post another that `corrects` it.
+         */
+        post: operations["notices_post_entry"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/board/defaults": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the last accounts, and the works that can be settled. */
+        get: operations["notices_show_board_defaults"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/board/poster": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the poster for the stairs, with the QR code of the estate's page. */
+        get: operations["notices_print_stair_poster"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/board/{entry}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get an entry of the board. */
+        get: operations["notices_show_entry"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/board/{entry}/print": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get an entry as A4 pages to print. */
+        get: operations["notices_print_entry"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/board/{entry}/take-down": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Take down an entry, or its files, because of personal data.
+         * @description This cannot be undone. The board goes on showing the entry's number, kind and day, and that it was taken down. A file that
+         *     nothing else names is deleted within 7 days.
+         */
+        post: operations["notices_take_entry_down"];
         delete?: never;
         options?: never;
         head?: never;
@@ -224,6 +334,67 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/communities/{community}/company-staff": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the property company's accounts.
+         * @description Canvassers may not use this endpoint.
+         */
+        get: operations["staff_list_company_staff"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/company-staff/{account}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Remove an account from the property company.
+         * @description This takes effect immediately. Only the chair and operators may do this.
+         */
+        delete: operations["staff_remove_company_staff"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/duties/{duty}/{subject}/tick": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Tick a duty as done.
+         * @description Only for an open duty with `takes_tick`. The committee and the supervisor each tick their own list.
+         */
+        put: operations["meetings_tick_duty"];
+        post?: never;
+        /** Take the tick of a duty back. */
+        delete: operations["meetings_untick_duty"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/communities/{community}/invitations": {
         parameters: {
             query?: never;
@@ -257,6 +428,694 @@ export interface paths {
         post?: never;
         /** Withdraw an unused invitation. */
         delete: operations["staff_withdraw"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/issues": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List issues and objections to named lists.
+         * @description For the chair, members and supervisors. The property company gets those that are assigned to it.
+         */
+        get: operations["issues_list_issues"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/issues/{issue}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get an issue, without what is sealed. */
+        get: operations["issues_show_issue"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/issues/{issue}/assignment": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Take up an issue, or change its summary, party or day.
+         * @description Only the chair, members and supervisors may do this.
+         */
+        put: operations["issues_assign_issue"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/issues/{issue}/links": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Link an issue to a meeting, named list or poll that it led to.
+         * @description Only the chair, members and supervisors may do this.
+         */
+        post: operations["issues_link_issue"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/issues/{issue}/look": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Get an issue's text and raiser.
+         * @description The access is recorded in the audit log. The property company may do this until the issue is closed.
+         */
+        post: operations["issues_look_at_issue"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/issues/{issue}/photos/{picture}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download an issue's photo.
+         * @description The access is recorded in the audit log.
+         */
+        get: operations["issues_download_issue_photo"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/issues/{issue}/replies": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Publish an issue's progress or answer.
+         * @description A reply by the staff that does not close a closed issue opens it again.
+         */
+        post: operations["issues_reply_to_issue"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/issues/{issue}/replies/{reply}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Take down a reply's text.
+         * @description That there was a reply stays public. Only the chair, members and supervisors may do this.
+         */
+        delete: operations["issues_take_down_issue_reply"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/lists": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the named lists of a community. */
+        get: operations["lists_list_lists"];
+        put?: never;
+        /**
+         * Create the draft of a named list.
+         * @description It needs no poll. A community can have 30 lists that are drafts or running.
+         */
+        post: operations["lists_create_list"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/lists/{list}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get a named list. */
+        get: operations["lists_show_list"];
+        /** Change the draft of a named list. */
+        put: operations["lists_update_list"];
+        post?: never;
+        /** Delete the draft of a named list. */
+        delete: operations["lists_delete_list"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/lists/{list}/cancel": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Cancel a published list.
+         * @description It stays public with the reason, and gets no totals.
+         */
+        post: operations["lists_cancel_list"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/lists/{list}/close": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Close a named list and publish its totals.
+         * @description The lines are checked against the newest roll, and totals and table are frozen. Before `closes_at`, only a survey of opinions
+         *     can be closed, or a list that everybody has answered.
+         */
+        post: operations["lists_close_list"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/lists/{list}/comments": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Read all comments on a draft.
+         * @description It is recorded in the audit log.
+         */
+        get: operations["lists_list_comments"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/lists/{list}/comments/{comment}/answer": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Answer a comment, and publish both.
+         * @description This is possible after the list is closed too. A second answer replaces the first.
+         */
+        post: operations["lists_answer_comment"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/lists/{list}/households": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the voters of a named list.
+         * @description All come at once, so that a phone can keep them for doors without a signal. Canvassers get only their own buildings.
+         */
+        get: operations["lists_list_households"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/lists/{list}/lines": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Read the lines of a list, with names and signatures.
+         * @description It is recorded in the audit log.
+         */
+        get: operations["lists_list_lines"];
+        put?: never;
+        /**
+         * Enter a line for an owner.
+         * @description Sending the same `id` again has no effect. What was signed before `closes_at` is taken until the list is closed, and never
+         *     replaces a line that was signed later. Canvassers may do this only in their own buildings.
+         */
+        post: operations["lists_enter_line"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/lists/{list}/progress": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the totals of a list as they stand.
+         * @description They have no verdict. Only those who may read the names see them before the list is closed.
+         */
+        get: operations["lists_show_progress"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/lists/{list}/publish": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Publish a named list.
+         * @description Its content can no longer be changed. It opens at once; a signed vote opens by itself when the rules' notice period is over.
+         */
+        post: operations["lists_publish_list"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/lists/{list}/scans": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the scans of a list. */
+        get: operations["lists_list_scans"];
+        put?: never;
+        /**
+         * Upload the scan of a signed sheet or of a mandate.
+         * @description Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. Lines then name it by its id. A list can have 500.
+         */
+        post: operations["lists_upload_scan"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/lists/{list}/scans/{scan}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download a scan.
+         * @description It is recorded in the audit log.
+         */
+        get: operations["lists_download_scan"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/lists/{list}/shares": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the flats of a signed vote with their weights.
+         * @description It is recorded in the audit log.
+         */
+        get: operations["lists_show_list_shares"];
+        put?: never;
+        /**
+         * Split the cost of a signed vote by weights.
+         * @description This replaces earlier shares. Each is rounded down to the fen, and the fen left over go to the largest remainders.
+         */
+        post: operations["lists_save_list_shares"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/lists/{list}/sheets/{sheet}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get a sheet of a published list as a printable page.
+         * @description The `notice` of a closed list has its totals. The `form` exists until the list is closed, the `table` from then on. The table
+         *     has names, so the audit log records each access.
+         */
+        get: operations["lists_print_list_sheet"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/lists/{list}/table": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Read the table of a closed list.
+         * @description It is recorded in the audit log.
+         */
+        get: operations["lists_show_table"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/lists/{list}/table.csv": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download the table of a closed list.
+         * @description The SHA-256 of this file is the list's published `digest`. The download is recorded in the audit log.
+         */
+        get: operations["lists_download_table"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/lists/{list}/table.xlsx": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download the table of a closed list as `.xlsx`.
+         * @description It is recorded in the audit log.
+         */
+        get: operations["lists_export_list_table"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/meetings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the committee's meetings. */
+        get: operations["meetings_list_meetings"];
+        put?: never;
+        /**
+         * Draft a meeting of the committee.
+         * @description The estate needs a committee whose term has not ended. A day in the past is for a meeting that was held already.
+         */
+        post: operations["meetings_create_meeting"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/meetings/attendance": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Count how often each member has stayed away in the last twelve months. */
+        get: operations["meetings_show_meeting_attendance"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/meetings/{meeting}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get a meeting of the committee. */
+        get: operations["meetings_show_meeting"];
+        /** Change the draft of a meeting. */
+        put: operations["meetings_update_meeting"];
+        post?: never;
+        /** Delete a meeting of which nothing was posted or signed. */
+        delete: operations["meetings_discard_meeting"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/meetings/{meeting}/agenda": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Post the agenda of a meeting on the estate's board.
+         * @description Its day, place and agenda cannot be changed afterwards.
+         */
+        post: operations["meetings_post_meeting_agenda"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/meetings/{meeting}/cancel": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Call a meeting off whose agenda is posted. */
+        post: operations["meetings_cancel_meeting"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/meetings/{meeting}/minutes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Print the minutes of a meeting, for those present to sign. */
+        get: operations["meetings_print_meeting_minutes"];
+        /**
+         * Enter or correct the minutes of a meeting.
+         * @description Possible from the day of the meeting until a scan is added. Resolutions are counted against all members of that day.
+         */
+        put: operations["meetings_record_meeting"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/meetings/{meeting}/notice": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Post the resolutions of a meeting on the estate's board.
+         * @description If one has passed, this needs a scan of the signed minutes. Nothing can be changed afterwards.
+         */
+        post: operations["meetings_post_meeting_resolutions"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/meetings/{meeting}/scans": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Add a scan of the signed minutes.
+         * @description Accepts JPEG, PNG, WebP or PDF of at most 10 MiB, and 40 files for a meeting. Scans are not published.
+         */
+        post: operations["meetings_add_meeting_scan"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/meetings/{meeting}/scans/{file}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download a scan of the signed minutes.
+         * @description The access is recorded in the audit log.
+         */
+        get: operations["meetings_download_meeting_scan"];
+        put?: never;
+        post?: never;
+        /**
+         * Delete a scan of the signed minutes.
+         * @description Not possible once the resolutions are posted.
+         */
+        delete: operations["meetings_remove_meeting_scan"];
         options?: never;
         head?: never;
         patch?: never;
@@ -296,6 +1155,63 @@ export interface paths {
          * @description Between 21:00 and 08:00, sending is delayed until the morning. Only the chair and operators may do this.
          */
         post: operations["messages_try_out"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/petitions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List petitions.
+         * @description Supervisors get all. The chair and the members get only those that were handed in.
+         */
+        get: operations["petitions_list_petitions"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/petitions/{petition}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get a petition with its names, as a supervisor.
+         * @description The initiator is shown who read them. The audit log has no entry, because the chair reads it.
+         */
+        get: operations["petitions_read_petition"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/petitions/{petition}/table": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the signatures of a petition as a printable page, as a supervisor. */
+        get: operations["petitions_print_petition"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -3380,6 +4296,187 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/communities/{community}/terms": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the terms of the estate's committees. */
+        get: operations["terms_list_terms"];
+        put?: never;
+        /**
+         * Enter a committee that was elected elsewhere.
+         * @description It becomes the current one, and its members are posted on the estate's board. An election on this service creates its term by
+         *     itself when it becomes final. Only the chair and the supervisor may change terms.
+         */
+        post: operations["terms_create_term"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/terms/{term}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Set the dates and the offices.
+         * @description A change is posted on the estate's board. A director who has an account becomes the chair.
+         */
+        put: operations["terms_update_term"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/terms/{term}/events": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Record that a member has left, or that an alternate has stepped in.
+         * @description The change is posted on the estate's board. A member who leaves loses the role of chair or member at once.
+         */
+        post: operations["terms_record_event"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/terms/{term}/events/{event}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Take back an event that was recorded by mistake.
+         * @description A correction is posted. What a poll decided cannot be taken back.
+         */
+        delete: operations["terms_withdraw_event"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/terms/{term}/hand-over": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Hand over (交接).
+         * @description Ends the roles `chair` and `member` of everybody who is not on the committee; after the term, of everybody but the caretaker.
+         *     It is refused until one of those who stay is a chair.
+         */
+        post: operations["terms_hand_over"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/terms/{term}/invitations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Invite a member to the desk, or a caretaker.
+         * @description The director's link grants the role `chair`, the others' `member`. These links stay valid after the hand-over. A caretaker
+         *     becomes chair, and can be invited only while `outlook.needs_caretaker` is true.
+         */
+        post: operations["terms_invite_member"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/terms/{term}/members": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Seat the winner of a by-election that was held elsewhere. */
+        post: operations["terms_add_member"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/terms/{term}/members/{member}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Correct a member's name or flat, or name their account.
+         * @description This also ends a doubt about whether the member is still an owner.
+         */
+        put: operations["terms_update_member"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/terms/{term}/polls": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Create the draft of a recall (罢免), a by-election (补选) or the election of the next committee (换届).
+         * @description It takes over the arrangements of the estate's last poll. Only the chair and members may do this.
+         */
+        post: operations["terms_begin_poll"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/identity/confirmations": {
         parameters: {
             query?: never;
@@ -3617,6 +4714,151 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/public/communities": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the estates of this service.
+         * @description An owner finds the estate's page here even if its committee has published nothing.
+         */
+        get: operations["public_list_estates"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get an estate with its public polls and its last accounts. */
+        get: operations["public_show_estate"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/board": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List what hangs on an estate's board, with the frozen notices of its polls. */
+        get: operations["public_list_public_board"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/board/{entry}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get an entry of an estate's board. */
+        get: operations["public_show_public_entry"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/board/{entry}/annexes/{sha256}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Open an annex of an entry. */
+        get: operations["public_download_entry_annex"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/board/{entry}/frozen": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download the exact bytes of an entry.
+         * @description Its digest is computed from these bytes.
+         */
+        get: operations["public_download_frozen_entry"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/board/{entry}/print": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get an entry as A4 pages to print, with the shares of a final sum. */
+        get: operations["public_print_public_entry"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/board/{entry}/shares": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List each unit's share of the final sum that an entry posts.
+         * @description The list has no names. Once the poll is erased, the answer is `410`.
+         */
+        get: operations["public_list_final_shares"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/public/communities/{community}/claims": {
         parameters: {
             query?: never;
@@ -3637,6 +4879,551 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/public/communities/{community}/initiator/code": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Request an SMS code, to come back to one's petitions.
+         * @description A code is sent only to a phone that has opened a petition here. The reply does not reveal whether this one has.
+         */
+        post: operations["petitions_request_initiator_code"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/initiator/pass": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Exchange the SMS code for an initiator's pass.
+         * @description The pass is valid for twelve hours.
+         */
+        post: operations["petitions_create_initiator_pass"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/initiator/petitions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the petitions that one has opened. */
+        get: operations["petitions_list_own_petitions"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/initiator/petitions/{petition}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get one's own petition with its names. */
+        get: operations["petitions_show_own_petition"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/initiator/petitions/{petition}/abandon": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Give a petition up, as the initiator. */
+        post: operations["petitions_abandon_petition"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/initiator/petitions/{petition}/hand-in": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Hand a petition in, as the initiator.
+         * @description It must have reached its threshold. Then nobody can sign or withdraw, the committee and the public see its text and totals, and
+         *     the period for the answer begins.
+         */
+        post: operations["petitions_hand_in_petition"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/initiator/petitions/{petition}/signatures": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Enter a signature from paper or from the door, as the initiator.
+         * @description The initiator keeps the signed sheets, and hands them to the 街道.
+         */
+        post: operations["petitions_enter_signature"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/initiator/petitions/{petition}/signatures/{signature}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Take a signature out, as the initiator.
+         * @description If the petition has a roll, only the owner can take back what they signed by phone.
+         */
+        delete: operations["petitions_strike_signature"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/initiator/petitions/{petition}/table": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the signatures of one's own petition as a printable page. */
+        get: operations["petitions_print_own_petition"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/issues": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List an estate's issues, or the objections to a named list.
+         * @description Those that the staff have not taken up yet are only counted.
+         */
+        get: operations["issues_list_public_issues"];
+        put?: never;
+        /**
+         * Raise an issue, or object to a named list.
+         * @description Anybody may, also from outside the list's extent. Repeating an issue that is not taken up yet returns its existing number.
+         */
+        post: operations["issues_raise_issue"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/issues/{issue}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get an issue's progress and answer. */
+        get: operations["issues_show_public_issue"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/issues/{issue}/photos": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Add a photo to an issue.
+         * @description The body is the file: JPEG, PNG or WebP, at most 10 MiB. An issue takes three until it is closed. Location and camera data are
+         *     removed. Photos are not published.
+         */
+        post: operations["issues_add_issue_photo"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/lists": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the published lists of an estate. */
+        get: operations["lists_list_public_lists"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/lists/{list}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get a published list. */
+        get: operations["lists_show_public_list"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/lists/{list}/annexes/{sha256}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Open an annex of a published list. */
+        get: operations["lists_download_list_annex"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/lists/{list}/comments": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the answered comments on a draft. */
+        get: operations["lists_list_public_comments"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/lists/{list}/own": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get one's own line, as an owner. */
+        get: operations["lists_show_own_line"];
+        put?: never;
+        /**
+         * Answer a list, as an owner.
+         * @description The answer is not secret: the chair, the members and the supervisors can read it with the name. It replaces the voter's earlier
+         *     answer. On a draft, each request adds a comment. A voter can send 30.
+         */
+        post: operations["lists_add_own_line"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/lists/{list}/shares": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get what a flat on each floor pays.
+         * @description Not found if no shares are saved, or the vote has failed.
+         */
+        get: operations["lists_show_public_list_shares"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/owner/code": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Request an SMS code, as an owner.
+         * @description The code is sent to the owner's phone number on the newest roll. The reply does not reveal whether there is such a number.
+         */
+        post: operations["public_request_owner_code"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/owner/code/again": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Request an owner's code again.
+         * @description This is possible only once, and at least a minute after the first request.
+         */
+        post: operations["public_request_owner_code_again"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/owner/pass": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Exchange the SMS code for an owner's pass.
+         * @description The pass is valid for an hour, in this estate.
+         */
+        post: operations["public_create_owner_pass"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/petition-code": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Request the SMS code with which a petition is opened.
+         * @description The reply does not reveal whether a code was sent, and the staff do not see the message.
+         */
+        post: operations["petitions_request_opening_code"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/petitions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the petitions that were handed in, and what a new one needs. */
+        get: operations["petitions_list_public_petitions"];
+        put?: never;
+        /**
+         * Open a petition, as an owner.
+         * @description It needs nobody's consent, and the initiator is its first signer. It keeps the roll, the phones and the threshold of this moment.
+         */
+        post: operations["petitions_open_petition"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/petitions/{petition}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get a petition.
+         * @description Until it is handed in, it is listed nowhere, so only those who were given its link find it.
+         */
+        get: operations["petitions_show_petition"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/petitions/{petition}/code": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Request an SMS code, to sign a petition or to look at one's signature.
+         * @description The code goes to the phone that the roll had when the petition began. The reply does not reveal whether a code was sent, and the
+         *     staff do not see the message.
+         */
+        post: operations["petitions_request_signer_code"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/petitions/{petition}/pass": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Exchange the SMS code for a signer's pass.
+         * @description The pass is valid for an hour, for this petition alone.
+         */
+        post: operations["petitions_create_signer_pass"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/petitions/{petition}/sheet": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get a petition as a printable page, with its QR code and empty lines to sign on. */
+        get: operations["petitions_print_petition_form"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/petitions/{petition}/signature": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get one's own signature. */
+        get: operations["petitions_show_own_signature"];
+        /**
+         * Sign a petition.
+         * @description The initiator and the supervisors can read the signature with flat and name. Signing again changes nothing.
+         */
+        put: operations["petitions_sign_petition"];
+        post?: never;
+        /**
+         * Withdraw one's signature.
+         * @description This is possible until the petition is handed in, also for a signature that the initiator entered.
+         */
+        delete: operations["petitions_withdraw_signature"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/public/communities/{community}/polls": {
         parameters: {
             query?: never;
@@ -3646,6 +5433,23 @@ export interface paths {
         };
         /** List a community's public polls. */
         get: operations["public_list"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/terms/current": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get an estate's newest committee. */
+        get: operations["public_show_committee"];
         put?: never;
         post?: never;
         delete?: never;
@@ -5342,6 +7146,109 @@ export interface components {
             until?: string;
             words: components["schemas"]["Words"];
         };
+        /** @description The accounts of 公共收益 for one period, in fen: `opening` + `income` − `spent` = `closing`. */
+        BoardAccounts: {
+            /** Format: int64 */
+            closing: number;
+            /** Format: int64 */
+            income: number;
+            /** Format: int64 */
+            opening: number;
+            /** Format: int64 */
+            spent: number;
+        };
+        /** @description What an entry says. */
+        BoardContent: {
+            accounts?: components["schemas"]["BoardAccounts"];
+            /** @description Empty once the files are taken down. */
+            annexes: components["schemas"]["Annex"][];
+            /** @description The day of posting as it is printed. */
+            date: string;
+            /** @description Where the estate's page shows more, without `#/`. */
+            link?: string;
+            /** @description Digests of what the entry reports on. */
+            names: string[];
+            period?: components["schemas"]["BoardPeriod"];
+            /**
+             * Format: int64
+             * @description The closing balance of the period before, if that was corrected or posted later and differs from `opening`.
+             */
+            previous_closing?: number;
+            settlement?: components["schemas"]["BoardSettlement"];
+            signature: string;
+            /** @description A paragraph on each line. */
+            text: string;
+            title: string;
+        };
+        /** @description What a new entry can begin from. */
+        BoardDefaults: {
+            last_accounts?: components["schemas"]["LastAccounts"];
+            /**
+             * @description Who is likely to sign it.
+             * @enum {string}
+             */
+            signer: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
+            /** @description The works whose final sum can be split over the units. */
+            works: components["schemas"]["CarriedWork"][];
+        };
+        /** @description An entry of the estate's board (公告栏). */
+        BoardEntry: {
+            /** @description Missing if the entry was taken down. */
+            content?: components["schemas"]["BoardContent"];
+            /** @description The id of the entry that replaces this one. */
+            corrected_by?: string;
+            /** @description The id of the entry that this one replaces. */
+            corrects?: string;
+            /** @description SHA-256 of the frozen entry. */
+            digest: string;
+            id: string;
+            /** @enum {string} */
+            kind: "notice" | "rules" | "decision" | "contract" | "fund" | "committee" | "expenses" | "accounts";
+            /**
+             * Format: int64
+             * @description From 1 in each estate, without gaps.
+             */
+            number: number;
+            /** Format: date-time */
+            posted_at: string;
+            /** @enum {string} */
+            state: "posted" | "files_taken_down" | "taken_down";
+            /** Format: date-time */
+            taken_down_at?: string;
+        };
+        /** @description Local days, both counted in. */
+        BoardPeriod: {
+            /**
+             * Format: date
+             * @example 2027-01-01
+             */
+            from: string;
+            /**
+             * Format: date
+             * @example 2027-03-31
+             */
+            until: string;
+        };
+        /** @description What a work that the owners voted for finally cost. Amounts are in fen. */
+        BoardSettlement: {
+            /** Format: int64 */
+            final_sum: number;
+            /**
+             * Format: int32
+             * @description The position of the question, from 0.
+             */
+            item: number;
+            /** @description The matter's title or the offer's name. */
+            name: string;
+            poll: string;
+            /** Format: int64 */
+            voted_sum: number;
+        };
+        /** @description What to take down. */
+        BoardTakeDown: {
+            /** @description Whether the text stays. */
+            only_files: boolean;
+        };
         /** @description A record of the opening of ballot boxes. Its photos are in `…/documents/boxes`. */
         BoxOpening: {
             /** @description A description of the boxes that were opened. */
@@ -5501,6 +7408,20 @@ export interface components {
              */
             seats: number;
         };
+        /** @description A cost that a poll with a final result has carried. */
+        CarriedWork: {
+            /** @description The position of the question, from 0. */
+            item: number;
+            /** @description The matter's title or the offer's name. */
+            name: string;
+            poll: string;
+            poll_title: string;
+            /**
+             * Format: int64
+             * @description In fen.
+             */
+            voted_sum: number;
+        };
         /** @description The details of a one-time code that was sent by SMS. */
         CastCodeSent: {
             /** @description Identifies the sent code. Send it back together with the code. */
@@ -5658,6 +7579,13 @@ export interface components {
             by_rule: components["schemas"]["ChoiceOutcome"];
             otherwise: components["schemas"]["ChoiceOutcome"];
         };
+        /** @description The source of a value. */
+        Citation: {
+            /** @description `L`: read in the statute; `S`: from a secondary source; `A`: a default of this program, not law. */
+            basis: string;
+            /** @description The statute and its article, or a sentence that says that this is a default. */
+            source: string;
+        };
         /** @description A claim without personal data. */
         Claim: {
             /** @enum {string} */
@@ -5733,6 +7661,22 @@ export interface components {
             /** Format: date-time */
             expires_at: string;
         };
+        /** @description A signature that the initiator has collected. */
+        CollectedSignature: {
+            /**
+             * Format: int64
+             * @description Where there is no roll: the area that the person owns, in 0.01 m².
+             */
+            area?: number;
+            /**
+             * @description The name as written on the roll.
+             * @example 王小明
+             */
+            name: string;
+            /** @description As drawn on the screen: an SVG path of `M` and `L` in a 600 × 300 box. Absent for a signature on paper. */
+            signature?: string;
+            unit: components["schemas"]["Unit"];
+        };
         /** @description The result of a committee election. */
         CommitteeDecided: {
             /**
@@ -5760,6 +7704,43 @@ export interface components {
             sentences: components["schemas"]["SentenceSaid"][];
             title: string;
             turnout: components["schemas"]["ItemTurnout"];
+        };
+        /** @description A meeting of the owners' committee. */
+        CommitteeMeeting: components["schemas"]["MeetingSummary"] & {
+            /** @description The id of the board's entry with the agenda. */
+            agenda_entry?: string;
+            /**
+             * Format: date
+             * @description When the agenda was posted.
+             */
+            called_on?: string;
+            /** @description What has to be done before and after it, whether it is done or not. */
+            deadlines: components["schemas"]["MeetingDeadline"][];
+            /** @description Who else came 列席. */
+            guests: string;
+            /** @description Whether so few are left that a new committee has to be elected. */
+            has_too_few: boolean;
+            /** @description Who has a seat on the day of the meeting. */
+            members: components["schemas"]["MeetingMember"][];
+            needed: components["schemas"]["MeetingNumbers"];
+            /** @description The text that the next step puts on the board: the agenda of a draft, the resolutions of a meeting that was held. */
+            next_notice?: string;
+            /** @description The id of the board's entry with the resolutions or the cancellation. */
+            notice_entry?: string;
+            resolutions: components["schemas"]["MeetingResolution"][];
+            /** @description Of the signed minutes. */
+            scans: components["schemas"]["MeetingScan"][];
+            seats: number;
+            /**
+             * Format: date
+             * @description Today in the estate's time zone.
+             */
+            today: string;
+            /**
+             * Format: int64
+             * @description The same as the `ETag`.
+             */
+            version: number;
         };
         /** @description An election's outcome under one rule for blank and invalid ballots. Candidates are 0-based positions in the published order. */
         CommitteeRead: {
@@ -5813,6 +7794,8 @@ export interface components {
         CommunityWork: {
             /** @description The community's id. */
             community: string;
+            /** @description What the law asks by a day, the earliest first. */
+            duties?: components["schemas"]["OpenDuty"][];
             /**
              * Format: date
              * @description The preparatory group's deadline for holding the first assembly. Missing if the group's founding date is unknown.
@@ -6133,6 +8116,17 @@ export interface components {
             /** @description The reason for publishing before all objections are answered. It is public. */
             reason: string;
         };
+        /** @description The winner of a by-election that was held elsewhere. */
+        ElectedMember: {
+            /**
+             * Format: date
+             * @description By default today.
+             */
+            day?: string;
+            name: string;
+            /** @description A flat of this person on the roll. Without it, the flat is looked up by name. */
+            unit?: components["schemas"]["Unit"];
+        };
         /**
          * @description Which seats the election fills.
          * @enum {string}
@@ -6142,6 +8136,21 @@ export interface components {
         EndShown: {
             /** Format: date-time */
             ends: string;
+        };
+        /** @description What became of a line that was entered. */
+        EnteredListLine: {
+            /** @description False if the owner has a later line, which stands. */
+            counts: boolean;
+            household: components["schemas"]["ListHousehold"];
+            /** @description The id that the client sent. */
+            id: string;
+            /** @description Whether this request queued an SMS to the owner. */
+            told: boolean;
+        };
+        /** @description What became of a collected signature. */
+        EnteredSignature: {
+            /** @description False if the owner had signed already. */
+            is_new: boolean;
         };
         /** @description The result of entering an envelope. */
         EnvelopeEntered: {
@@ -6171,6 +8180,19 @@ export interface components {
             reason: string;
             /** Format: date-time */
             since: string;
+        };
+        /** @description A public poll of an estate. */
+        EstatePoll: {
+            /**
+             * Format: date-time
+             * @description The end of the voting, once it is announced.
+             */
+            closes?: string;
+            id: string;
+            /** @enum {string} */
+            state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
+            /** @description The title, followed by the extent if the poll has one. */
+            title: string;
         };
         /** @description How the rules from which a new poll starts differ from those of the estate's place. */
         EstateRules: {
@@ -6282,11 +8304,38 @@ export interface components {
              */
             step: number;
         };
+        /** @description An issue as those see it who handle it. */
+        HandledIssue: components["schemas"]["PublicIssue"] & {
+            /** @description The raiser's masked name, for example `王**`. Missing for the property company. */
+            name?: string;
+            /**
+             * Format: int64
+             * @description The current version. Put it in quotation marks when you send it in `If-Match`.
+             */
+            version: number;
+        };
+        /** @description A page of issues, with their total numbers. */
+        HandledIssues: {
+            /** @description The items, in a fixed order. */
+            items: (components["schemas"]["PublicIssue"] & {
+                /** @description The raiser's masked name, for example `王**`. Missing for the property company. */
+                name?: string;
+                /**
+                 * Format: int64
+                 * @description The current version. Put it in quotation marks when you send it in `If-Match`.
+                 */
+                version: number;
+            })[];
+            /** @description `cursor` for the next page; missing on the last page. */
+            next?: string;
+        } & {
+            count: components["schemas"]["IssueFigures"];
+        };
         /** @description What a vote that begins from a poll takes over. */
         Handover: {
             contact?: components["schemas"]["PollContact"];
             /**
-             * @description The owners' committee if the poll elected one, otherwise the poll's own convener.
+             * @description The owners' committee if the estate has one, the residents' committee after its term, otherwise the poll's own convener.
              * @enum {string}
              */
             convener: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
@@ -6458,6 +8507,100 @@ export interface components {
             reasons: components["schemas"]["Reason"][];
             unit?: components["schemas"]["Address"] | null;
         };
+        /** @description The phone with which a petition was opened. */
+        InitiatorPhone: {
+            phone: string;
+        };
+        /** @description That phone, with the code that it received. */
+        InitiatorProof: {
+            challenge: string;
+            /** @description The six-digit code from the SMS. */
+            code: string;
+            phone: string;
+        };
+        /** @description Summary, party and day of an issue. All are published. */
+        IssueAssignment: {
+            /**
+             * Format: date
+             * @description The last day for the answer. Omit it to keep the day, which at first follows from the place's period for issues.
+             */
+            due?: string;
+            /**
+             * @description `party_branch` 党支部, `residents_committee` 居委会, `owners_committee` 业委会, or `property_company` 物业, which gets no objection
+             *     to a list.
+             * @example property_company
+             */
+            party: string;
+            /**
+             * @description A summary without names.
+             * @example 8 栋屋顶漏水
+             */
+            summary: string;
+        };
+        /** @description An issue to be raised. The raiser is not looked up on the roll, and nothing of this is published. */
+        IssueBody: {
+            /** @description Phone number or another way to reach the raiser. */
+            contact: string;
+            /** @description The id of a published named list, to object to it. */
+            list?: string;
+            /** @description The raiser's name. Stored encrypted, like room, contact and text. */
+            name: string;
+            room: string;
+            /** @description Which of `name`, `room` and `contact` the property company may see. By default none. */
+            shares?: string[];
+            /** @description What it is about. The property company reads it if the issue is assigned to it. */
+            text: string;
+        };
+        /** @description The raiser and what they wrote. For the property company, details that the raiser did not share are empty. */
+        IssueDetails: {
+            contact: string;
+            name: string;
+            /** @description The ids of the photos. */
+            photos: string[];
+            room: string;
+            /** @description What the raiser agreed to show to the property company. */
+            shares: ("name" | "room" | "contact")[];
+            text: string;
+        };
+        /** @description How many issues there are, on all pages. */
+        IssueFigures: {
+            /** Format: int64 */
+            closed: number;
+            /**
+             * Format: int64
+             * @description Those that are not closed.
+             */
+            open: number;
+            /**
+             * Format: int64
+             * @description Those of the open ones that are not taken up yet.
+             */
+            waiting: number;
+        };
+        /** @description A meeting, named list or poll that an issue led to. */
+        IssueLink: {
+            id: string;
+            /** @enum {string} */
+            kind: "meeting" | "list" | "poll";
+            /**
+             * @description While it is `preparing`, only the staff can open it.
+             * @enum {string}
+             */
+            stage: "preparing" | "running" | "ended" | "cancelled";
+        };
+        /** @description A public report of progress, or the answer. */
+        IssueReply: {
+            /** Format: date-time */
+            at: string;
+            /** @description Whether it closed the issue. */
+            closes: boolean;
+            /** @enum {string} */
+            party: "party_branch" | "residents_committee" | "owners_committee" | "property_company";
+            /** @description Whether the staff entered it for the property company. */
+            relayed: boolean;
+            /** @description Missing if the staff took it down. */
+            text?: string;
+        };
         /** @description The result of one question on the ballot. */
         ItemDecided: (components["schemas"]["CommitteeDecided"] & {
             /** @enum {string} */
@@ -6517,6 +8660,13 @@ export interface components {
         Keys: {
             keys: components["schemas"]["Jwk"][];
         };
+        /** @description The accounts of the latest period. */
+        LastAccounts: {
+            accounts: components["schemas"]["BoardAccounts"];
+            /** @description The id of their entry. */
+            entry: string;
+            period: components["schemas"]["BoardPeriod"];
+        };
         /** @description A missed deadline. */
         LateShown: {
             /** Format: date-time */
@@ -6556,12 +8706,264 @@ export interface components {
              * @description The role that the link grants. Missing if the link resets a password.
              * @enum {string}
              */
-            role?: "chair" | "member" | "supervisor" | "teller" | "canvasser" | "auditor" | "operator";
+            role?: "chair" | "member" | "supervisor" | "teller" | "canvasser" | "auditor" | "property_company" | "operator";
             /**
              * @description The state of the link. The link can be used only if this is `good`.
              * @enum {string}
              */
             state: "good" | "used" | "withdrawn" | "expired";
+        };
+        /** @description Why a list is cancelled. */
+        ListCancellation: {
+            /** @description It is published. */
+            reason: string;
+        };
+        /** @description A comment on a draft, without the owner's name. */
+        ListComment: {
+            answer?: components["schemas"]["ListCommentAnswer"];
+            /** Format: date-time */
+            at: string;
+            /**
+             * Format: int64
+             * @description From 1, in the order of arrival.
+             */
+            number: number;
+            /**
+             * Format: int64
+             * @description The paragraph, from 1. Missing if the comment is on the whole draft.
+             */
+            paragraph?: number;
+            /** @description For the staff and the author: the owner's words. For the public: the published text. */
+            text: string;
+        };
+        /** @description The public answer to a comment. */
+        ListCommentAnswer: {
+            /** @description 采纳. */
+            adopted: boolean;
+            /** Format: date-time */
+            at: string;
+            reason?: string;
+            /** @description The comment as it is published. */
+            text: string;
+        };
+        /** @description Comments in the order of arrival. */
+        ListComments: {
+            items: components["schemas"]["ListComment"][];
+            /** @description How many were received, answered or not. */
+            received: number;
+        };
+        /** @description A flat with what was saved for it. Until then its weight is 100 for each floor above the ground floor. */
+        ListFlat: {
+            /**
+             * Format: int32
+             * @description Read from the room number: 5 for `501`.
+             */
+            floor?: number;
+            /** @description Whether the owner chose 同意. Present once the vote is closed. */
+            in_favour?: boolean;
+            pays: boolean;
+            unit: components["schemas"]["Address"];
+            /**
+             * Format: int64
+             * @description In hundredths of a part.
+             */
+            weight: number;
+        };
+        /** @description What a paying flat on one floor pays, in fen. */
+        ListFloorShare: {
+            /**
+             * Format: int32
+             * @description Left out for the flats whose numbers name no floor.
+             */
+            floor?: number;
+            /** Format: int64 */
+            least: number;
+            /** Format: int64 */
+            most: number;
+        };
+        /** @description A voter of a list. It says whether they answered, but not what. */
+        ListHousehold: {
+            answered: boolean;
+            /**
+             * Format: int64
+             * @description In 0.01 m².
+             */
+            area: number;
+            /**
+             * Format: date-time
+             * @description When it was signed.
+             */
+            at?: string;
+            /** @description The building of the first of `units`. */
+            building: string;
+            /** @description Whether the roll has a mobile number of the voter. */
+            has_phone: boolean;
+            /** @description Masked name. */
+            name: string;
+            room: string;
+            stair: string;
+            /** @description The voter's flats inside the extent. A canvasser gets only those in their buildings. */
+            units: components["schemas"]["Address"][];
+            /** @description The voter's key. It stays the same when other flats of the roll change. */
+            voter: string;
+            /**
+             * @description How the line that counts came.
+             * @enum {string}
+             */
+            way?: "phone" | "door" | "paper" | "mandate";
+        };
+        /** @description The voters of a list, in the order of the roll. */
+        ListHouseholds: {
+            items: components["schemas"]["ListHousehold"][];
+            /**
+             * Format: date-time
+             * @description The service's time, by which a phone can correct its clock.
+             */
+            now: string;
+        };
+        /** @description A line with the owner's name. */
+        ListLine: {
+            agent?: string;
+            /** @description For each question the position of the chosen option, or `null`. Empty in a withdrawal. */
+            answers: (number | null)[];
+            /**
+             * Format: int64
+             * @description In 0.01 m².
+             */
+            area: number;
+            /**
+             * Format: date-time
+             * @description When the owner signed.
+             */
+            at: string;
+            comment?: components["schemas"]["ListRemark"];
+            /** @description The name of the member of the staff who entered it. */
+            entered_by?: string;
+            id: string;
+            name: string;
+            /**
+             * Format: date-time
+             * @description When the line arrived.
+             */
+            recorded_at: string;
+            /** @description The id of the scan. */
+            scan?: string;
+            signature?: string;
+            /**
+             * @description `replaced`: the voter has a later line. `lapsed`: the signer is no longer on the roll.
+             * @enum {string}
+             */
+            status: "counts" | "replaced" | "withdrawal" | "lapsed";
+            /** @description The voter's flats when the line arrived. */
+            units: components["schemas"]["Address"][];
+            /** @description The voter's key. */
+            voter: string;
+            /** @enum {string} */
+            way: "phone" | "door" | "paper" | "mandate";
+        };
+        /** @description All lines of a list, in the order of arrival. */
+        ListLines: {
+            items: components["schemas"]["ListLine"][];
+        };
+        /** @description A flat that pays. */
+        ListPayer: {
+            /** @description Spelled as on the roll. */
+            unit: components["schemas"]["Unit"];
+            /**
+             * Format: int64
+             * @description In hundredths of a part.
+             */
+            weight: number;
+        };
+        /** @description A question of a list. An owner chooses one option. */
+        ListQuestion: {
+            options: string[];
+            /** @example 您最希望先办哪件事？ */
+            text: string;
+        };
+        /** @description The totals of one question. */
+        ListQuestionTotals: {
+            /** @description In the order of the question's options. */
+            options: components["schemas"]["Counted"][];
+            /** @description Those who answered the list, but not this question. */
+            skipped: components["schemas"]["Counted"];
+        };
+        /** @description An owner's own words. */
+        ListRemark: {
+            /**
+             * Format: int32
+             * @description The paragraph of a draft, from 1. Missing for the whole text.
+             */
+            paragraph?: number;
+            text: string;
+        };
+        /** @description A scan of a signed sheet or of a mandate. */
+        ListScan: {
+            /** Format: int64 */
+            bytes: number;
+            /** Format: date-time */
+            created_at: string;
+            id: string;
+            /** @enum {string} */
+            media: "image/jpeg" | "application/pdf";
+        };
+        /** @description The scans of a list, oldest first. */
+        ListScans: {
+            items: components["schemas"]["ListScan"][];
+        };
+        /** @description What the staff need to enter the shares. */
+        ListSharePlan: {
+            /** @description All flats of the extent, by address. Empty unless the list is a signed vote that runs or has passed. */
+            flats: components["schemas"]["ListFlat"][];
+            published?: components["schemas"]["PublicListShares"];
+        };
+        /** @description The voters whose lines count, in the order of the roll. */
+        ListTable: {
+            /** @description SHA-256 of `table.csv`. */
+            digest: string;
+            rows: components["schemas"]["ListTableRow"][];
+        };
+        /** @description A voter whose line counts. */
+        ListTableRow: {
+            /** @description For each question the position of the chosen option, or `null`. */
+            answers: (number | null)[];
+            /**
+             * Format: int64
+             * @description In 0.01 m².
+             */
+            area: number;
+            /**
+             * Format: date-time
+             * @description When the owner signed.
+             */
+            at: string;
+            name: string;
+            units: components["schemas"]["Address"][];
+            /** @enum {string} */
+            way: "phone" | "door" | "paper" | "mandate";
+        };
+        /** @description The totals of a list, by people and area. */
+        ListTotals: {
+            answered: components["schemas"]["Counted"];
+            entitled: components["schemas"]["Counted"];
+            /**
+             * Format: int64
+             * @description How many who answered are no longer on the roll. Their answers do not count.
+             */
+            lapsed: number;
+            /**
+             * @description The majority that a signed vote needs.
+             * @enum {string}
+             */
+            majority?: "ordinary" | "special";
+            questions: components["schemas"]["ListQuestionTotals"][];
+            /** @description Those who did not answer, or withdrew. */
+            silent: components["schemas"]["Counted"];
+            /**
+             * @description Only a signed vote that is closed has one.
+             * @enum {string}
+             */
+            verdict?: "too_few_took_part" | "carried" | "rejected" | "no_decision";
         };
         /** @description The head of a log. */
         LogHead: {
@@ -6738,6 +9140,8 @@ export interface components {
         };
         /** @description The caller's account and roles. */
         Me: {
+            /** @description The communities in which the account answers for the property company. Missing if there are none. */
+            company_of?: components["schemas"]["ServedCommunity"][];
             /** @description The account's id. */
             id: string;
             login: string;
@@ -6759,6 +9163,117 @@ export interface components {
             opens: string;
             /** @description SHA-256 of `package.json`. */
             package: string;
+        };
+        /** @description How the members of the newest committee have attended its meetings in the last twelve months. */
+        MeetingAttendance: {
+            /** @description Where the limit of absences comes from. */
+            law: components["schemas"]["Citation"];
+            members: components["schemas"]["MemberAbsence"][];
+            /**
+             * Format: int32
+             * @description How many days before a meeting its agenda is posted.
+             */
+            notice_days: number;
+            /** @description Missing if the estate has no committee. */
+            term_has_ended?: boolean;
+        };
+        MeetingCancellation: {
+            /** @description It is published. */
+            reason: string;
+        };
+        MeetingDeadline: {
+            /**
+             * Format: date
+             * @description The last day.
+             */
+            due: string;
+            /** @enum {string} */
+            duty: "post_result" | "file_result" | "report_decision" | "first_meeting" | "hand_over" | "return_papers" | "fill_seat" | "file_change" | "elect_anew" | "begin_renewal" | "post_agenda" | "tell_residents" | "post_resolutions" | "regular_meeting" | "form_group" | "answer_petition" | "post_accounts" | "answer_issue";
+            law: components["schemas"]["Citation"];
+        };
+        MeetingMember: {
+            id: string;
+            name: string;
+            /** @description In Chinese. */
+            office: string;
+            /** @description `false` until the minutes are entered. */
+            present: boolean;
+        };
+        /** @description Who came to a meeting, and who agreed to what. */
+        MeetingMinutes: {
+            /** @description Who else came 列席. */
+            guests?: string;
+            /** @description Ids of the members who came in person. */
+            present: string[];
+            resolutions: components["schemas"]["NewResolution"][];
+        };
+        /** @description How many members have to come, and how many have to agree. */
+        MeetingNumbers: {
+            agreed: number;
+            /** @description How many would have to agree if empty seats counted. */
+            agreed_of_seats: number;
+            majority_law: components["schemas"]["Citation"];
+            present: number;
+            quorum_law: components["schemas"]["Citation"];
+        };
+        /** @description When and where the committee meets, and about what. */
+        MeetingPlan: {
+            /** @description Each item is one line of at most 200 characters. */
+            agenda: string[];
+            /**
+             * Format: date
+             * @description Within the committee's term.
+             */
+            day: string;
+            place: string;
+            /**
+             * @description In the estate's time zone.
+             * @example 19:00
+             */
+            time: string;
+        };
+        MeetingResolution: {
+            /** @description Ids of members. */
+            agreed: string[];
+            text: string;
+            /**
+             * @description `passed_with_seats_empty`: passed by the members who are left, but not if empty seats count.
+             * @enum {string}
+             */
+            verdict: "passed" | "passed_with_seats_empty" | "not_passed" | "too_few_present";
+        };
+        MeetingScan: {
+            id: string;
+            /** @enum {string} */
+            media: "image/jpeg" | "application/pdf";
+        };
+        /** @description A meeting of the owners' committee, as lists have it. */
+        MeetingSummary: {
+            agenda: string[];
+            /** Format: date */
+            day: string;
+            id: string;
+            place: string;
+            /**
+             * @description `called`: the agenda is posted; `held`: the minutes are entered; `posted`: the resolutions are posted.
+             * @enum {string}
+             */
+            state: "draft" | "called" | "held" | "posted" | "cancelled";
+            /**
+             * @description In the estate's time zone.
+             * @example 19:00
+             */
+            time: string;
+            title: string;
+        };
+        MemberAbsence: {
+            id: string;
+            /** @description Those held while the member had a seat. */
+            meetings: number;
+            missed: number;
+            name: string;
+            /** @description Whether that is as many as the law names as a ground for a recall. */
+            reaches_limit: boolean;
         };
         /** @description An SMS message and its delivery state. */
         Message: {
@@ -6792,7 +9307,7 @@ export interface components {
              * @description The message's template, which shows what the message is about.
              * @enum {string}
              */
-            template: "code" | "trial" | "slip_sent" | "slip_voided" | "ballot_received" | "ballot_voided" | "paper_received" | "vote_reminder" | "claim_confirmed" | "claim_rejected" | "nomination_accepted" | "nomination_rejected" | "objection_answered";
+            template: "code" | "trial" | "slip_sent" | "slip_voided" | "ballot_received" | "ballot_voided" | "paper_received" | "vote_reminder" | "claim_confirmed" | "claim_rejected" | "nomination_accepted" | "nomination_rejected" | "objection_answered" | "line_entered";
         };
         /** @description The parts of the minutes that the service cannot fill in itself. */
         Minutes: {
@@ -6815,6 +9330,74 @@ export interface components {
             pointer: string;
             /** @description The text in Chinese. */
             text: string;
+        };
+        /** @description A named list (签名册). It has no names, and is the same for the staff and the public. */
+        NamedList: {
+            annexes: components["schemas"]["Annex"][];
+            cancel_reason?: string;
+            /**
+             * Format: date-time
+             * @description The first instant at which an owner is too late. In a draft: if it were published now.
+             */
+            closes_at: string;
+            /** @enum {string} */
+            convener: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
+            /**
+             * Format: int32
+             * @description For how many whole days owners can answer.
+             */
+            days: number;
+            /** @description SHA-256 of `table.csv`. Present once the list is closed. */
+            digest?: string;
+            /**
+             * Format: date-time
+             * @description When it was closed or cancelled.
+             */
+            ended_at?: string;
+            /** @description The voters of the extent when the list was published or, later, closed. */
+            entitled?: components["schemas"]["Counted"];
+            /** @description Empty for the whole estate. */
+            extent: components["schemas"]["ExtentPart"][];
+            id: string;
+            /**
+             * Format: date-time
+             * @description In a draft: when it would open if it were published now.
+             */
+            opens_at: string;
+            /** @description The paragraphs of a draft that takes comments, which number them from 1. Empty for other lists. */
+            paragraphs: string[];
+            /** Format: date-time */
+            published_at?: string;
+            /** @enum {string} */
+            purpose: "opinion" | "comments" | "petition" | "signed_vote";
+            questions: components["schemas"]["ListQuestion"][];
+            /**
+             * @description A list is `open` until somebody closes it, also after `closes_at`.
+             * @enum {string}
+             */
+            state: "draft" | "published" | "open" | "closed" | "cancelled";
+            /**
+             * @description What a signed vote decides.
+             * @enum {string}
+             */
+            subject?: "rules_of_procedure" | "management_rules" | "committee" | "property_company" | "use_of_fund" | "raising_of_fund" | "rebuilding" | "common_parts" | "other_major";
+            /** @description Whether an owner can answer now. */
+            takes_lines: boolean;
+            /** @description Whether a line that the staff enter is told to the owner by SMS. That depends on the operator's provider and templates. */
+            tells_owner: boolean;
+            text: string;
+            title: string;
+            /** @description Present once the list is closed. */
+            totals?: components["schemas"]["ListTotals"];
+            /**
+             * Format: int64
+             * @description The current version. Put it in quotation marks when you send it in `If-Match`.
+             */
+            version: number;
+        };
+        /** @description The newest 200 lists, newest first. */
+        NamedLists: {
+            items: components["schemas"]["NamedList"][];
         };
         /** @description An offer. */
         NamedOffer: {
@@ -6851,6 +9434,30 @@ export interface components {
             ballot: string;
             /** @description Hints in base64 that speed up the check. They are not signed or stored and never decide whether a ballot is valid. */
             hints?: string | null;
+        };
+        /** @description An entry, as written. */
+        NewBoardEntry: {
+            /** @description For the kind `accounts`. They have to continue those of the period before. */
+            accounts?: components["schemas"]["BoardAccounts"];
+            /** @description Files that were uploaded as annexes. Accounts need one. */
+            annexes?: components["schemas"]["Annex"][];
+            /** @description The id of an entry of the same kind that this one replaces. */
+            corrects?: string;
+            /** @description For the kind `fund`: what a work cost that the owners voted for. The entry then has each unit's share. */
+            final_sum?: components["schemas"]["NewFinalSum"];
+            /** @enum {string} */
+            kind: "notice" | "rules" | "decision" | "contract" | "fund" | "committee" | "expenses" | "accounts";
+            /** @description The days that it is about. Accounts need them. */
+            period?: components["schemas"]["BoardPeriod"];
+            /**
+             * @description Who signs it. By default the owners' committee.
+             * @enum {string}
+             */
+            signer?: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
+            /** @description A paragraph on each line. Greeting, signature and date are added. May be empty if there are annexes or figures. */
+            text?: string;
+            /** @example 停水通知 */
+            title: string;
         };
         /** @description The details of a sealed box, as entered by a teller. */
         NewBoxSeal: {
@@ -7001,6 +9608,21 @@ export interface components {
             /** @description A description of the lawsuit or complaint. Only staff can see it. */
             reason: string;
         };
+        /** @description What a work finally cost. */
+        NewFinalSum: {
+            /**
+             * Format: int64
+             * @description In fen, at most the amount that was carried.
+             */
+            amount: number;
+            /**
+             * Format: int32
+             * @description The position of the question, from 0.
+             */
+            item: number;
+            /** @description The poll that carried it. Its result must be final. */
+            poll: string;
+        };
         /** @description An invitation to a role. */
         NewInvitation: {
             /** @description The buildings to assign if the role is `canvasser`. */
@@ -7010,7 +9632,8 @@ export interface components {
             /** @description Whether the person works for the property management company. */
             property_staff?: boolean;
             /**
-             * @description The role. Operators can invite a `chair` or `supervisor`; the chair a `member`, `teller`, `canvasser` or `auditor`.
+             * @description The role. Operators can invite a `chair` or `supervisor`; the chair a `member`, `teller`, `canvasser` or `auditor`,
+             *     or somebody of the `property_company`, who sees only the issues assigned to it.
              * @example canvasser
              */
             role: string;
@@ -7032,6 +9655,23 @@ export interface components {
             stair?: string;
             /** @description The voters who get a paper ballot. */
             voters?: components["schemas"]["WantedPaper"][];
+        };
+        /** @description Something in the same community that an issue led to. */
+        NewIssueLink: {
+            id: string;
+            /**
+             * @description `meeting`, `list` or `poll`.
+             * @example list
+             */
+            kind: string;
+        };
+        /** @description A report of progress, or the answer. It is published at once. */
+        NewIssueReply: {
+            /** @description Whether the issue is closed by this reply; for an objection to a list, whether it is resolved. */
+            closes?: boolean;
+            /** @description Whose words these are. By default the responsible party's. The property company speaks only for itself. */
+            party?: string;
+            text: string;
         };
         /** @description A question. */
         NewItem: {
@@ -7090,6 +9730,55 @@ export interface components {
             /** @enum {string} */
             type: "choice";
         };
+        /** @description The answer to a comment, as entered. */
+        NewListCommentAnswer: {
+            /** @description 采纳. */
+            adopted: boolean;
+            /** @description Needed unless the comment is adopted. */
+            reason?: string;
+            /** @description Published in the place of the owner's words. Use it if they say who wrote them, or name somebody. */
+            summary?: string;
+        };
+        /** @description A line that the staff enter for an owner. */
+        NewListLine: {
+            /** @description Needed for `mandate`: the name of who signed for the owner. */
+            agent?: string;
+            /** @description For each question the position of the chosen option, from 0, or `null`. */
+            answers?: (number | null)[];
+            /**
+             * Format: date-time
+             * @description When the owner signed. It decides which of a voter's lines is the last. The default, and the latest time, is now.
+             */
+            at?: string;
+            comment?: components["schemas"]["ListRemark"];
+            /** @description A random id that the client generates. */
+            id: string;
+            /** @description Needed for `paper` and `mandate`: the id of the scan. */
+            scan?: string;
+            /**
+             * @description Needed at the `door`: the signature from the touch screen, as an SVG path in a 600 × 300 box.
+             * @example M20 150L580 160
+             */
+            signature?: string;
+            /** @description The voter's key, from the list of households. */
+            voter: string;
+            /**
+             * @description Anything but `phone`.
+             * @enum {string}
+             */
+            way: "phone" | "door" | "paper" | "mandate";
+            /** @description The owner takes back what they said. */
+            withdraw?: boolean;
+        };
+        /** @description An amount, and the flats that pay it. */
+        NewListShares: {
+            /**
+             * Format: int64
+             * @description In fen.
+             */
+            amount: number;
+            payers: components["schemas"]["ListPayer"][];
+        };
         /** @description A receipt for a ballot that is missing from the log. */
         NewLostReceipt: {
             /** @description The signed receipt that the voter received. */
@@ -7143,6 +9832,38 @@ export interface components {
             property_staff: boolean;
             /** @description The witnesses' names. They appear in the public record. */
             witnesses: string[];
+        };
+        /** @description A list, as entered. */
+        NewNamedList: {
+            annexes?: components["schemas"]["Annex"][];
+            /**
+             * @description Who asks. The default is `preparatory_group`.
+             * @enum {string}
+             */
+            convener?: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
+            /**
+             * Format: int32
+             * @description For how many whole days owners can answer. The default is 7.
+             */
+            days?: number;
+            /** @description The buildings and stairs whose owners are asked. Empty for the whole estate. */
+            extent?: components["schemas"]["ExtentPart"][];
+            /**
+             * @description The staff cannot open a `petition`.
+             * @enum {string}
+             */
+            purpose: "opinion" | "comments" | "petition" | "signed_vote";
+            /** @description The questions of a survey of opinions. A signed vote gets one by itself, with the options 同意, 反对 and 弃权. */
+            questions?: components["schemas"]["ListQuestion"][];
+            /**
+             * @description What a signed vote decides. The default is `rebuilding`, as for a lift.
+             * @enum {string}
+             */
+            subject?: "rules_of_procedure" | "management_rules" | "committee" | "property_company" | "use_of_fund" | "raising_of_fund" | "rebuilding" | "common_parts" | "other_major";
+            /** @description The draft to comment on, or the matter of a signed vote. Only a survey of opinions may have none. */
+            text?: string;
+            /** @example 3栋1单元加装电梯 */
+            title: string;
         };
         /** @description A nomination that was submitted on paper. */
         NewNomination: {
@@ -7209,6 +9930,16 @@ export interface components {
              */
             extend_until?: string;
         };
+        /** @description An owner's answer. */
+        NewOwnLine: {
+            /** @description For each question the position of the chosen option, from 0, or `null`. */
+            answers?: (number | null)[];
+            comment?: components["schemas"]["ListRemark"];
+            /** @description A random id that the client generates. Sending it again has no effect. */
+            id: string;
+            /** @description Takes back the earlier answer. Comments on a draft cannot be withdrawn. */
+            withdraw?: boolean;
+        };
         /** @description The reason for restarting a count. */
         NewPaperRestart: {
             /** @example 计票人王芳住院，不能签字 */
@@ -7229,9 +9960,37 @@ export interface components {
             /** Format: password */
             password: string;
         };
+        /** @description A new petition, and who opens it. */
+        NewPetition: {
+            challenge: string;
+            /** @description The six-digit code from the SMS. */
+            code: string;
+            entitled?: components["schemas"]["StatedOwners"];
+            /**
+             * @description `meeting` 临时会议, `recall` 罢免 or `first_meeting` 首次业主大会.
+             * @example meeting
+             */
+            kind: string;
+            owner: components["schemas"]["Petitioner"];
+            /** @description What the assembly is to decide, and why. Only a first assembly needs none. */
+            text?: string;
+        };
         /** @description The rule that says which deliveries need a photo. */
         NewPhotoRule: {
             photo_rule: components["schemas"]["PhotoRule"];
+        };
+        NewRecall: {
+            /** @description The member's defence, and other documents. */
+            annexes?: components["schemas"]["Annex"][];
+            /** @description The text of the matter. It can be written in the draft. */
+            grounds?: string;
+            /** @description The id of a sitting member. */
+            member: string;
+        };
+        NewResolution: {
+            /** @description Ids of members who came. */
+            agreed: string[];
+            text: string;
         };
         /** @description A new review. */
         NewReview: {
@@ -7284,6 +10043,59 @@ export interface components {
         NewStairReminder: {
             building: string;
             stair: string;
+        };
+        /** @description A committee that was elected elsewhere. */
+        NewTerm: {
+            /** @description By rank. */
+            alternates?: components["schemas"]["NewTermMember"][];
+            /**
+             * Format: date
+             * @description The last day.
+             * @example 2030-05-31
+             */
+            ends_on: string;
+            members: components["schemas"]["NewTermMember"][];
+            /** Format: int32 */
+            seats: number;
+            /**
+             * Format: date
+             * @example 2025-05-31
+             */
+            starts_on: string;
+        };
+        NewTermEvent: {
+            /**
+             * Format: date
+             * @description By default today.
+             */
+            day?: string;
+            /**
+             * @description `recalled` and `elected` are for decisions that the assembly took elsewhere.
+             * @enum {string}
+             */
+            kind: "resigned" | "sold_flat" | "incapacity" | "recalled" | "stepped_in" | "elected";
+            /** @description The id of a member or an alternate. */
+            member: string;
+        };
+        NewTermInvitation: {
+            /** @description The id of a sitting member. Without it, the supervisor invites a caretaker. */
+            member?: string;
+        };
+        NewTermMember: {
+            name: string;
+            /**
+             * @description An alternate has none.
+             * @enum {string}
+             */
+            office?: "director" | "deputy" | "member";
+            /** @description A flat of this person on the roll. Without it, the flat is looked up by name. */
+            unit?: components["schemas"]["Unit"];
+        };
+        NewTermPoll: {
+            /** @enum {string} */
+            purpose: "recall" | "by_election" | "renewal";
+            /** @description For a recall: one entry for each member. */
+            recalls?: components["schemas"]["NewRecall"][];
         };
         /** @description The trustees to appoint for a poll. */
         NewTrustees: {
@@ -7640,6 +10452,32 @@ export interface components {
             id: string;
             state: components["schemas"]["Reported"];
         };
+        /** @description Something that has to be done by a day. */
+        OpenDuty: {
+            /** @description What people know it by: a title, a name or a period, in Chinese. */
+            about?: string;
+            /**
+             * Format: date
+             * @description The last day.
+             */
+            due: string;
+            /**
+             * @description More kinds may be added later.
+             * @enum {string}
+             */
+            duty: "post_result" | "file_result" | "report_decision" | "first_meeting" | "hand_over" | "return_papers" | "fill_seat" | "file_change" | "elect_anew" | "begin_renewal" | "post_agenda" | "tell_residents" | "post_resolutions" | "regular_meeting" | "form_group" | "answer_petition" | "post_accounts" | "answer_issue";
+            law: components["schemas"]["Citation"];
+            /** @description The id of its poll, term, event, meeting or petition, or the last day of its period. */
+            subject: string;
+            /** @description Whether somebody can tick it as done. The others go when they are done in this program. */
+            takes_tick: boolean;
+        };
+        /** @description A petition that was just opened. */
+        OpenedPetition: {
+            id: string;
+            /** @description The initiator's pass. */
+            pass: components["schemas"]["PetitionPass"];
+        };
         /** @description A condition that prevents the poll from being opened. */
         OpeningLack: {
             /** @description The blocker's code, the same as in the poll's timeline. */
@@ -7698,6 +10536,8 @@ export interface components {
             candidates?: string;
             /** @description The reason for shortening the notice period of the meeting (会议公告期). */
             notice?: string;
+            /** @description The reason for announcing a major matter while the committee is being renewed (换届), in places whose law allows none. */
+            renewal?: string;
             /** @description The reason for shortening the publication period of the result (结果公示期). */
             result_comment?: string;
             /** @description The reason for shortening the publication period of the roll (名册公示期). */
@@ -7719,6 +10559,30 @@ export interface components {
             /** @description The chair's reason. */
             reason: string;
         };
+        /** @description The last line of a voter. */
+        OwnLine: {
+            answers: (number | null)[];
+            /** Format: date-time */
+            at: string;
+            comment?: components["schemas"]["ListRemark"];
+            /** @enum {string} */
+            way: "phone" | "door" | "paper" | "mandate";
+            withdrawn: boolean;
+        };
+        /** @description What a list has about the owner. */
+        OwnList: {
+            /**
+             * Format: int64
+             * @description In 0.01 m².
+             */
+            area: number;
+            /** @description The owner's comments on a draft. */
+            comments: components["schemas"]["ListComment"][];
+            /** @description The last line, also if a co-owner or the staff entered it. */
+            line?: components["schemas"]["OwnLine"];
+            /** @description The flats for which the owner answers. */
+            units: components["schemas"]["Address"][];
+        };
         /** @description A nomination as shown to the nominee. */
         OwnNomination: {
             /** @description The submitted form. Missing after the personal data has been erased. */
@@ -7738,6 +10602,11 @@ export interface components {
              */
             version: number;
         };
+        /** @description An initiator's petitions. */
+        OwnPetitions: {
+            /** @description Newest first. */
+            items: components["schemas"]["Petition"][];
+        };
         /** @description A voter's estimated share of the amount of a matter or of an offer. */
         OwnShare: {
             /**
@@ -7751,6 +10620,28 @@ export interface components {
             offer?: number;
             units: components["schemas"]["OwnUnitShare"][];
         };
+        /** @description What a petition has about one owner. */
+        OwnSignature: {
+            /** @description The last signature or withdrawal. */
+            line?: components["schemas"]["OwnSignatureLine"];
+            signed: boolean;
+        };
+        /** @description An owner's last line in a petition. */
+        OwnSignatureLine: {
+            /**
+             * Format: int64
+             * @description In 0.01 m².
+             */
+            area: number;
+            /** Format: date-time */
+            at: string;
+            units: components["schemas"]["Address"][];
+            /**
+             * @description Anything but `phone` was entered by the initiator.
+             * @enum {string}
+             */
+            way: "phone" | "door" | "paper" | "mandate";
+        };
         /** @description The share of one of a voter's units. */
         OwnUnitShare: components["schemas"]["Address"] & {
             /**
@@ -7758,6 +10649,27 @@ export interface components {
              * @description In fen.
              */
             amount: number;
+        };
+        /** @description Flat and name of an owner who requests a code. */
+        OwnerCodeRequest: {
+            /**
+             * @description The name as written on the roll.
+             * @example 王小明
+             */
+            name: string;
+            unit: components["schemas"]["Unit"];
+        };
+        /** @description The reply to a request for a code. It does not reveal whether the roll has a phone number for this person. */
+        OwnerCodeSent: {
+            /**
+             * Format: date-time
+             * @description The earliest time at which the code can be resent. It can be resent only once.
+             */
+            again_at: string;
+            /** @description Identifies this request. Send it back together with the code. */
+            challenge: string;
+            /** Format: date-time */
+            expires_at: string;
         };
         /** @description A right holder of a corrected unit. */
         OwnerCorrection: {
@@ -7769,6 +10681,37 @@ export interface components {
             name: string;
             /** @description The phone number. If it is omitted, the known phone numbers are kept. */
             phone?: string | null;
+        };
+        /** @description A pass with which an owner acts on the estate's page. */
+        OwnerPass: {
+            /** Format: date-time */
+            expires_at: string;
+            /** @description Send this value in the header `Yepiao-Secret`. */
+            secret: string;
+        };
+        /** @description An owner's flat and name, with the code that they received. */
+        OwnerProof: {
+            /** @description The `challenge` returned when the code was requested. */
+            challenge: string;
+            /** @description The six-digit code from the SMS. */
+            code: string;
+            /**
+             * @description The name as written on the roll.
+             * @example 王小明
+             */
+            name: string;
+            unit: components["schemas"]["Unit"];
+        };
+        /** @description Flat and name of an owner who requests another code. */
+        OwnerResendRequest: {
+            /** @description The `challenge` returned with the first code. */
+            challenge: string;
+            /**
+             * @description The name as written on the roll.
+             * @example 王小明
+             */
+            name: string;
+            unit: components["schemas"]["Unit"];
         };
         /** @description A page of a list. */
         Page_RollChange: {
@@ -8077,6 +11020,161 @@ export interface components {
             what: components["schemas"]["Words"];
             who: components["schemas"]["Words"];
             why: components["schemas"]["Words"];
+        };
+        /** @description A petition (联名), without names. */
+        Petition: {
+            /**
+             * Format: date-time
+             * @description When it lapses, unless it is handed in before.
+             */
+            closes_at: string;
+            /** @description SHA-256 of the table that was handed in. */
+            digest?: string;
+            due?: components["schemas"]["PetitionDue"];
+            /** @description All owners when the petition began. */
+            entitled: components["schemas"]["Counted"];
+            /** Format: date-time */
+            handed_in_at?: string;
+            /** @description False if the estate had no roll when the petition began. Then all figures are as people stated them (未核对). */
+            has_roll: boolean;
+            id: string;
+            /** @enum {string} */
+            kind: "meeting" | "recall" | "first_meeting";
+            /** Format: date-time */
+            opened_at: string;
+            /** @description Whether enough have signed. Present with `signed`. */
+            reached?: boolean;
+            /** @description Until the petition is handed in, only for the initiator and supervisors: a running total of area would show who signed. */
+            signed?: components["schemas"]["Counted"];
+            /**
+             * Format: int64
+             * @description How many have signed. Without a roll it is as private as `signed`, because signing for a flat would show whether it had signed.
+             */
+            signers?: number;
+            /** @enum {string} */
+            state: "open" | "handed_in" | "abandoned" | "lapsed";
+            /** @description Whether an owner with a phone hears by SMS of a signature that the initiator enters. */
+            tells_owner: boolean;
+            /** @description The initiator's words. */
+            text: string;
+            threshold: components["schemas"]["PetitionThreshold"];
+        };
+        /** @description The reply to a request for a code. It does not reveal whether a code was sent. */
+        PetitionChallenge: {
+            /** @description Send it back together with the code. */
+            challenge: string;
+        };
+        /** @description A petition that began without a roll, counted by the newest one. */
+        PetitionCheck: {
+            entitled: components["schemas"]["Counted"];
+            reached: boolean;
+            signed: components["schemas"]["Counted"];
+        };
+        /** @description A petition with its names. */
+        PetitionDetails: {
+            /** @description The initiator gets it only after handing in: before, they could use it to find out who is on the roll. */
+            check?: components["schemas"]["PetitionCheck"];
+            /** @description The table that was handed in. Its SHA-256 in UTF-8 is the petition's `digest`. */
+            csv?: string;
+            petition: components["schemas"]["Petition"];
+            readers: components["schemas"]["PetitionReader"][];
+            /** @description In the order of arrival. */
+            signatures: components["schemas"]["PetitionSignature"][];
+        };
+        /** @description By when a petition that is handed in has to be answered. */
+        PetitionDue: {
+            citation: components["schemas"]["Citation"];
+            /** Format: date */
+            day: string;
+        };
+        /** @description The pass of a signer or of an initiator. */
+        PetitionPass: {
+            /** Format: date-time */
+            expires_at: string;
+            /** @description Send this value in the header `Yepiao-Secret`. */
+            secret: string;
+        };
+        /** @description A supervisor who has read the names. */
+        PetitionReader: {
+            /**
+             * Format: date-time
+             * @description The last time.
+             */
+            at: string;
+            name: string;
+        };
+        /** @description A signature that counts. */
+        PetitionSignature: {
+            /**
+             * Format: int64
+             * @description In 0.01 m².
+             */
+            area: number;
+            /** Format: date-time */
+            at: string;
+            id: string;
+            /** @description Whether the initiator may take it out. */
+            may_strike: boolean;
+            /** @description The names of all right holders. */
+            name: string;
+            /** @description Whether the newest roll has this name in this flat. Only for supervisors, and only with `check`. */
+            on_roll?: boolean;
+            units: components["schemas"]["Address"][];
+            /** @enum {string} */
+            way: "phone" | "door" | "paper" | "mandate";
+        };
+        /** @description What a kind of petition needs in this estate now. */
+        PetitionTerms: {
+            /** @enum {string} */
+            kind: "meeting" | "recall" | "first_meeting";
+            threshold: components["schemas"]["PetitionThreshold"];
+        };
+        /** @description How many have to sign. */
+        PetitionThreshold: {
+            /**
+             * Format: int64
+             * @description The least area in 0.01 m², if area counts.
+             */
+            area?: number;
+            citation: components["schemas"]["Citation"];
+            /**
+             * @description Whether people alone count, people and area, or either of them.
+             * @enum {string}
+             */
+            of: "people" | "both" | "either";
+            /**
+             * Format: int64
+             * @description The least number of people. Absent as long as the number of all owners is unknown.
+             */
+            people?: number;
+            /**
+             * Format: int32
+             * @description Absent if the law names a number of owners.
+             */
+            percent?: number;
+        };
+        /** @description Who somebody says they are. */
+        Petitioner: {
+            /**
+             * Format: int64
+             * @description Where there is no roll: the area that the person owns, in 0.01 m².
+             */
+            area?: number;
+            /**
+             * @description The name as written on the roll.
+             * @example 王小明
+             */
+            name: string;
+            /** @description Where there is no roll: the mobile number to which the code goes. */
+            phone?: string;
+            unit: components["schemas"]["Unit"];
+        };
+        /** @description An owner with the code that they received. */
+        PetitionerProof: {
+            challenge: string;
+            /** @description The six-digit code from the SMS. */
+            code: string;
+            owner: components["schemas"]["Petitioner"];
         };
         /** @description A stored photo. */
         PhotoKept: {
@@ -8458,6 +11556,126 @@ export interface components {
             /** Format: date-time */
             until: string;
         };
+        PublicChange: {
+            /** Format: date */
+            day: string;
+            /** @description False if the member took a seat. */
+            left: boolean;
+            name: string;
+            /** @description The id of the notice. */
+            notice: string;
+        };
+        PublicCommittee: {
+            /** @description Missing if the estate has no committee that the service knows of. */
+            term?: components["schemas"]["PublicTerm"];
+        };
+        /** @description What the first screen of an estate's page says. */
+        PublicEstate: {
+            address: string;
+            /** @description The number of buildings on the newest roll. Missing without a roll. */
+            buildings?: number;
+            id: string;
+            last_accounts?: components["schemas"]["LastAccounts"];
+            name: string;
+            /**
+             * Format: int64
+             * @description The number of owners on the newest roll. Missing without a roll.
+             */
+            owners?: number;
+            /** @description Its public polls, newest first. */
+            polls: components["schemas"]["EstatePoll"][];
+        };
+        /** @description An issue as everybody sees it. */
+        PublicIssue: {
+            /** Format: date-time */
+            at: string;
+            /**
+             * Format: date
+             * @description The last day for the answer.
+             */
+            due: string;
+            /** @description What the issue led to. */
+            links: components["schemas"]["IssueLink"][];
+            /** @description The id of the named list that this objects to. */
+            list?: string;
+            /** Format: int64 */
+            number: number;
+            overdue: boolean;
+            /**
+             * @description Who is responsible. Missing while the issue is `new`.
+             * @enum {string}
+             */
+            party?: "party_branch" | "residents_committee" | "owners_committee" | "property_company";
+            /** @description Progress and answer, oldest first. */
+            replies: components["schemas"]["IssueReply"][];
+            /**
+             * @description `new` until the staff take it up. An objection to a list is unresolved until it is `closed`.
+             * @enum {string}
+             */
+            state: "new" | "open" | "closed";
+            /** @description Written by the staff. Missing while the issue is `new`. */
+            summary?: string;
+        };
+        /** @description A page of issues, with their total numbers. */
+        PublicIssues: {
+            /** @description The items, in a fixed order. */
+            items: {
+                /** Format: date-time */
+                at: string;
+                /**
+                 * Format: date
+                 * @description The last day for the answer.
+                 */
+                due: string;
+                /** @description What the issue led to. */
+                links: components["schemas"]["IssueLink"][];
+                /** @description The id of the named list that this objects to. */
+                list?: string;
+                /** Format: int64 */
+                number: number;
+                overdue: boolean;
+                /**
+                 * @description Who is responsible. Missing while the issue is `new`.
+                 * @enum {string}
+                 */
+                party?: "party_branch" | "residents_committee" | "owners_committee" | "property_company";
+                /** @description Progress and answer, oldest first. */
+                replies: components["schemas"]["IssueReply"][];
+                /**
+                 * @description `new` until the staff take it up. An objection to a list is unresolved until it is `closed`.
+                 * @enum {string}
+                 */
+                state: "new" | "open" | "closed";
+                /** @description Written by the staff. Missing while the issue is `new`. */
+                summary?: string;
+            }[];
+            /** @description `cursor` for the next page; missing on the last page. */
+            next?: string;
+        } & {
+            count: components["schemas"]["IssueFigures"];
+        };
+        /** @description The shares as they are published. They name no flat, because a list of those who pay would show who agreed. */
+        PublicListShares: {
+            /** @description Whether the shares were saved after the vote had passed. Otherwise they are an estimate. */
+            agreed: boolean;
+            /**
+             * Format: int64
+             * @description In fen.
+             */
+            amount: number;
+            /** @description The floors on which somebody pays, from the lowest. */
+            floors: components["schemas"]["ListFloorShare"][];
+            /** Format: date-time */
+            saved_at: string;
+        };
+        PublicMember: {
+            building?: string;
+            name: string;
+            /** @enum {string} */
+            office: "director" | "deputy" | "member";
+            /** @description The address of the photo that was published for the election. */
+            photo?: string;
+        };
         /** @description The public view of a frozen notice. */
         PublicNotice: {
             corrected_by: string[];
@@ -8476,6 +11694,19 @@ export interface components {
             places: string[];
             poll: string;
             window?: components["schemas"]["Days"];
+        };
+        /** @description The petitions of an estate, as everybody sees them. */
+        PublicPetitions: {
+            /** @description Whether the estate has a roll. If not, an initiator states the totals, and signers their phones and areas. */
+            has_roll: boolean;
+            /** @description Those that were handed in and rest on a roll, newest first. */
+            items: components["schemas"]["Petition"][];
+            kinds: components["schemas"]["PetitionTerms"][];
+            /**
+             * Format: int32
+             * @description For how many days a petition can be signed and handed in.
+             */
+            open_days: number;
         };
         /** @description A poll as shown to visitors. */
         PublicPoll: components["schemas"]["PollStands"] & {
@@ -8504,6 +11735,8 @@ export interface components {
              * @description The time until which the record is public. Missing until the poll is final or cancelled.
              */
             record_public_until?: string;
+            /** @description Whether the poll belongs to a rehearsal. Its community then has no public page. */
+            rehearsal?: boolean;
             /**
              * @description Lists every time the log was restored from a backup or a standby, even if no loss is known. Anyone who voted after `since`
              *     should check their ballot.
@@ -8511,6 +11744,28 @@ export interface components {
             restorations?: components["schemas"]["LogRestoration"][];
             /** @description Whether the roll has corrections that are currently public. */
             roll_corrected?: boolean;
+        };
+        PublicTerm: {
+            /** @description By rank. */
+            alternates: components["schemas"]["PublicMember"][];
+            /** @description The ids of the notices of changes on the estate's board, with their days, newest first. */
+            changes: components["schemas"]["PublicChange"][];
+            /**
+             * Format: date
+             * @description The last day.
+             */
+            ends_on: string;
+            has_ended: boolean;
+            /** @description Whether so few members are left that a new committee has to be elected. */
+            has_too_few: boolean;
+            /** @description The director first, then the deputies. */
+            members: components["schemas"]["PublicMember"][];
+            /** @description The id of the election. Missing if the committee was elected elsewhere. */
+            poll?: string;
+            /** Format: int32 */
+            seats: number;
+            /** Format: date */
+            starts_on: string;
         };
         /** @description The roll to be published. */
         Publication: {
@@ -8524,6 +11779,16 @@ export interface components {
              * @example call
              */
             purpose: string;
+        };
+        /** @description A new issue. */
+        RaisedIssue: {
+            /**
+             * Format: int64
+             * @description Progress and answer are published under this number.
+             */
+            number: number;
+            /** @description Send it in the `Yepiao-Secret` header to add photos. It cannot be shown again. */
+            secret: string;
         };
         /** @description Why a row needs a decision. */
         Reason: {
@@ -9027,6 +12292,12 @@ export interface components {
             en: string;
             zh: string;
         };
+        /** @description A community whose property company the caller works for. */
+        ServedCommunity: {
+            /** @description The community's id. */
+            community: string;
+            name: string;
+        };
         /** @description Information about the service. */
         Service: {
             /** @description Whether this is the demo: one process generated all keys and credentials, and nothing is secret. */
@@ -9275,6 +12546,13 @@ export interface components {
             /** @description Whether the message with a slip's serial has the address at which to enter it. */
             slip_has_link: boolean;
         };
+        /** @description The petitions that the caller may know of. */
+        StaffPetitions: {
+            /** @description Newest first. */
+            items: components["schemas"]["Petition"][];
+            /** @description Whether the caller is a supervisor who is not on the committee. */
+            may_read_names: boolean;
+        };
         /** @description A reminder for the voters of one stairwell (单元). */
         StairReminder: {
             /**
@@ -9293,6 +12571,16 @@ export interface components {
         Standings: {
             area: string;
             people: string;
+        };
+        /** @description All owners of an estate without a roll, as the initiator knows them. */
+        StatedOwners: {
+            /**
+             * Format: int64
+             * @description In 0.01 m².
+             */
+            area: number;
+            /** Format: int64 */
+            people: number;
         };
         /** @description Answers to the form's eligibility questions. For every question, `true` counts against the nominee. */
         StatementAnswers: {
@@ -9480,12 +12768,149 @@ export interface components {
              * @description The kind of task. More kinds may be added later.
              * @enum {string}
              */
-            kind: "chair_missing" | "member_missing" | "roll_missing" | "imports" | "claims" | "poll_missing" | "next_step" | "objections" | "nominations" | "opening_blocked" | "notices_to_write" | "notice_drafts" | "notices_to_post" | "deliveries" | "voter_requests" | "door_wishes" | "envelopes" | "paper_count" | "paper_seal" | "failed_messages" | "restored" | "log_waits" | "erasures" | "erasure_held" | "run_off";
+            kind: "chair_missing" | "member_missing" | "roll_missing" | "imports" | "claims" | "issues_new" | "issues_open" | "issues_overdue" | "members_in_doubt" | "list_comments" | "lists_to_close" | "poll_missing" | "next_step" | "objections" | "nominations" | "opening_blocked" | "notices_to_write" | "notice_drafts" | "notices_to_post" | "deliveries" | "voter_requests" | "door_wishes" | "envelopes" | "paper_count" | "paper_seal" | "failed_messages" | "restored" | "log_waits" | "erasures" | "erasure_held" | "run_off";
             /**
              * Format: date-time
              * @description When the oldest pending item was created.
              */
             oldest?: string;
+        };
+        /** @description The term of a committee (一届业主委员会). */
+        Term: {
+            /**
+             * Format: date
+             * @description The last day.
+             */
+            ends_on: string;
+            /** @description Oldest first. */
+            events: components["schemas"]["TermEvent"][];
+            has_ended: boolean;
+            id: string;
+            /** @description Members, alternates by rank, and those who have left. */
+            members: components["schemas"]["TermMember"][];
+            /** @description The id of the newest notice on the estate's board that lists the members. */
+            notice?: string;
+            /**
+             * Format: int64
+             * @description Counts the terms that the service knows of. The highest is the current one.
+             */
+            number: number;
+            /** @description Only for the current term. */
+            outlook?: components["schemas"]["TermOutlook"];
+            /** @description The id of the election. Missing if the committee was elected elsewhere. */
+            poll?: string;
+            /** Format: int32 */
+            seats: number;
+            /** Format: date */
+            starts_on: string;
+            /**
+             * Format: int64
+             * @description The current version. Put it in quotation marks when you send it in `If-Match`.
+             */
+            version: number;
+        };
+        TermDuty: {
+            citation: components["schemas"]["Citation"];
+            /** Format: date */
+            due: string;
+            /** @enum {string} */
+            duty: "post_result" | "file_result" | "report_decision" | "first_meeting" | "hand_over" | "return_papers" | "fill_seat" | "file_change" | "elect_anew" | "begin_renewal" | "post_agenda" | "tell_residents" | "post_resolutions" | "regular_meeting" | "form_group" | "answer_petition" | "post_accounts" | "answer_issue";
+            /** @description The id of the event that it follows from. Such a duty stays in the list when it is done. */
+            event?: string;
+            /** @description The name of the member concerned. */
+            member?: string;
+        };
+        /** @description A change of the members. */
+        TermEvent: {
+            /** Format: date */
+            day: string;
+            id: string;
+            /** @enum {string} */
+            kind: "resigned" | "sold_flat" | "incapacity" | "recalled" | "stepped_in" | "elected";
+            /** @description The member's id. */
+            member: string;
+            /** @description The id of its notice on the estate's board. */
+            notice?: string;
+            /** @description The id of the poll that decided it. */
+            poll?: string;
+        };
+        /** @description A one-time link. It cannot be shown again. */
+        TermInvitation: {
+            /** Format: date-time */
+            expires_at: string;
+            /** @description Send it to the person privately, so that nobody else can read it. */
+            link: string;
+        };
+        TermMember: {
+            /** @description The id of the member's account, as long as it has a role in the community. */
+            account?: string;
+            id: string;
+            /** @description The roll no longer has the member, but that may be a correction. Record a sale, or correct the member. */
+            in_doubt: boolean;
+            /** @description Whether a link was made that nobody has used. */
+            invited: boolean;
+            name: string;
+            /** @enum {string} */
+            office: "director" | "deputy" | "member";
+            /** @description The address of the photo that was published for the election. */
+            photo?: string;
+            /** @enum {string} */
+            standing: "sitting" | "alternate" | "left";
+            /** @description Missing if the member was not found on the roll. A sale is then not noticed. */
+            unit?: components["schemas"]["Address"];
+        };
+        TermMemberUpdate: {
+            /** @description The id of the person's account, if they are a chair or a member already. If omitted, it is not changed. */
+            account?: string;
+            name: string;
+            /** @description A flat of this person on the roll. Without it, the flat is looked up by name. */
+            unit?: components["schemas"]["Unit"];
+        };
+        /** @description What is open, and what the law asks next. */
+        TermOutlook: {
+            /** @description Why the committee decides nothing after its term. */
+            after_term: components["schemas"]["Citation"];
+            duties: components["schemas"]["TermDuty"][];
+            /** @description The names of those whose roles a hand-over would end. Missing while no successor can sign in as chair. */
+            leaving?: string[];
+            /** @description Whether the supervisor may invite somebody from outside the committee as chair. */
+            needs_caretaker: boolean;
+            /** @description The id of the alternate who can step in. */
+            next_alternate?: string;
+            /** @description The recalls and elections that are under way. */
+            polls: components["schemas"]["TermPoll"][];
+            /** @description Why only the assembly recalls a member. */
+            recall: components["schemas"]["Citation"];
+            /** @description Why a seat ends by itself. */
+            seat_ends: components["schemas"]["Citation"];
+            /** @description The id of the election whose tie leaves seats open. */
+            tied_poll?: string;
+            /** Format: date */
+            today: string;
+            /** @description Empty seats, without those that wait for a tie to be resolved. */
+            vacancies: number;
+        };
+        TermPoll: {
+            id: string;
+            /** @enum {string} */
+            purpose: "recall" | "by_election" | "renewal";
+            /** @description The ids of the members whose recall it asks. */
+            recalled: string[];
+            title: string;
+        };
+        /** @description The dates and offices of a term. */
+        TermUpdate: {
+            /** @description The ids of the members who are 副主任. */
+            deputies?: string[];
+            /** @description The id of the member who is 主任. */
+            director?: string;
+            /** Format: date */
+            ends_on: string;
+            /**
+             * Format: date
+             * @description It cannot be changed for a committee that was elected here.
+             */
+            starts_on: string;
         };
         /** @description Where a test message goes. */
         TestMessageInput: {
@@ -9780,7 +13205,7 @@ export interface components {
              * @description What is erased. `roll` means the older versions of the roll.
              * @enum {string}
              */
-            kind: "poll" | "roll" | "import" | "claim";
+            kind: "poll" | "list" | "roll" | "import" | "claim" | "issue";
             /** @description The poll's id. */
             poll?: string;
             /** @description The poll's title. */
@@ -10401,6 +13826,293 @@ export interface operations {
             };
         };
     };
+    notices_list_board: {
+        parameters: {
+            query?: {
+                /** @description Only entries of this kind. The notices of polls count as `notice`. */
+                kind?: string;
+                /** @description The `next` value from the previous page. Omit it for the first page. */
+                cursor?: string;
+                /** @description Maximum number of items on the page: 1 to 200, by default 50. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page, newest first */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description The items, in a fixed order. */
+                        items: {
+                            /** @description Whether a later one replaces it. */
+                            corrected: boolean;
+                            digest: string;
+                            /** @description The entry's id. Missing for a poll's notice. */
+                            id?: string;
+                            /** @enum {string} */
+                            kind: "notice" | "rules" | "decision" | "contract" | "fund" | "committee" | "expenses" | "accounts";
+                            /** @description The poll of a notice, once it has a public page. */
+                            poll?: string;
+                            /** Format: date-time */
+                            posted_at: string;
+                            /** @enum {string} */
+                            state: "posted" | "files_taken_down" | "taken_down";
+                            /** @description Empty if the entry was taken down. */
+                            title: string;
+                        }[];
+                        /** @description `cursor` for the next page; missing on the last page. */
+                        next?: string;
+                    };
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    notices_post_entry: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewBoardEntry"];
+            };
+        };
+        responses: {
+            /** @description Posted */
+            201: {
+                headers: {
+                    Location?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BoardEntry"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    notices_show_board_defaults: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description What a new entry can begin from */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BoardDefaults"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    notices_print_stair_poster: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description HTML, one A4 page */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": string;
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    notices_show_entry: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The entry's id. */
+                entry: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The entry */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BoardEntry"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    notices_print_entry: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The entry's id. */
+                entry: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description HTML */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": string;
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    notices_take_entry_down: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The entry's id. */
+                entry: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BoardTakeDown"];
+            };
+        };
+        responses: {
+            /** @description What is left of the entry */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BoardEntry"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     claims_list: {
         parameters: {
             query?: {
@@ -10652,6 +14364,161 @@ export interface operations {
             };
         };
     };
+    staff_list_company_staff: {
+        parameters: {
+            query?: {
+                /** @description The `next` value from the previous page. Omit it for the first page. */
+                cursor?: string;
+                /** @description Maximum number of items on the page: 1 to 200, by default 50. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page, ordered by account */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description The items, in a fixed order. */
+                        items: {
+                            /** @description The account's id. */
+                            account: string;
+                            login: string;
+                            name: string;
+                        }[];
+                        /** @description `cursor` for the next page; missing on the last page. */
+                        next?: string;
+                    };
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    staff_remove_company_staff: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The account's id. */
+                account: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Removed */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    meetings_tick_duty: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The duty's `duty`, as `/api/v1/work` lists it. */
+                duty: string;
+                /** @description The duty's `subject`. */
+                subject: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Ticked */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    meetings_untick_duty: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The duty's `duty`, as `/api/v1/work` lists it. */
+                duty: string;
+                /** @description The duty's `subject`. */
+                subject: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Open again */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     staff_invitations: {
         parameters: {
             query?: {
@@ -10687,7 +14554,7 @@ export interface operations {
                             /** @description The name of the invited person, if given. */
                             name?: string;
                             /** @enum {string} */
-                            role: "chair" | "member" | "supervisor" | "teller" | "canvasser" | "auditor" | "operator";
+                            role: "chair" | "member" | "supervisor" | "teller" | "canvasser" | "auditor" | "property_company" | "operator";
                             /** @enum {string} */
                             state: "open" | "used" | "withdrawn" | "expired";
                         }[];
@@ -10784,6 +14651,1803 @@ export interface operations {
             };
         };
     };
+    issues_list_issues: {
+        parameters: {
+            query?: {
+                /** @description A named list's id, for only the objections to it. */
+                list?: string;
+                /** @description `true` lists only closed issues, `false` only the others. */
+                closed?: boolean;
+                /** @description The `next` value from the previous page. Omit it for the first page. */
+                cursor?: string;
+                /** @description Maximum number of items on the page: 1 to 200, by default 50. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page, newest first */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HandledIssues"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    issues_show_issue: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The issue's number. */
+                issue: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The issue */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HandledIssue"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    issues_assign_issue: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The issue's version, in quotation marks */
+                "If-Match": string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The issue's number. */
+                issue: number;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["IssueAssignment"];
+            };
+        };
+        responses: {
+            /** @description Assigned */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HandledIssue"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    issues_link_issue: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The issue's number. */
+                issue: number;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewIssueLink"];
+            };
+        };
+        responses: {
+            /** @description Linked */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HandledIssue"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    issues_look_at_issue: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The issue's number. */
+                issue: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description What is sealed */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["IssueDetails"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    issues_download_issue_photo: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The issue's number. */
+                issue: number;
+                /** @description The photo's id. */
+                picture: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The photo */
+            200: {
+                headers: {
+                    "Content-Disposition"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/octet-stream": string;
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    issues_reply_to_issue: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The issue's number. */
+                issue: number;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewIssueReply"];
+            };
+        };
+        responses: {
+            /** @description Published */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HandledIssue"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    issues_take_down_issue_reply: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The issue's number. */
+                issue: number;
+                /** @description The reply's place among the issue's replies, from 1. */
+                reply: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Taken down */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_list_lists: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The lists */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NamedLists"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_create_list: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewNamedList"];
+            };
+        };
+        responses: {
+            /** @description The draft */
+            201: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NamedList"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_show_list: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The list */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NamedList"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_update_list: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The version read last, in quotation marks */
+                "If-Match": string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewNamedList"];
+            };
+        };
+        responses: {
+            /** @description Changed */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NamedList"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_delete_list: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Deleted */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_cancel_list: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ListCancellation"];
+            };
+        };
+        responses: {
+            /** @description Cancelled */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NamedList"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_close_list: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Closed */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NamedList"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_list_comments: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The comments */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListComments"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_answer_comment: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+                /** @description The comment's number. */
+                comment: number;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewListCommentAnswer"];
+            };
+        };
+        responses: {
+            /** @description Answered */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListComment"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_list_households: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The voters */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListHouseholds"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_list_lines: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The lines */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListLines"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_enter_line: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewListLine"];
+            };
+        };
+        responses: {
+            /** @description The line is stored */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EnteredListLine"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_show_progress: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The totals */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListTotals"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_publish_list: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Published */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NamedList"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_list_scans: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The scans */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListScans"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_upload_scan: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+            };
+            cookie?: never;
+        };
+        /** @description The PDF or picture */
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description Stored */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListScan"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_download_scan: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+                /** @description The scan's id. */
+                scan: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The file */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/jpeg": string;
+                    "application/pdf": string;
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_show_list_shares: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The flats */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListSharePlan"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_save_list_shares: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewListShares"];
+            };
+        };
+        responses: {
+            /** @description What is published */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PublicListShares"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_print_list_sheet: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+                /** @description The sheet's name. */
+                sheet: "notice" | "form" | "table";
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description HTML */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": string;
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_show_table: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The table */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListTable"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_download_table: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The file */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/csv": string;
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_export_list_table: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A spreadsheet */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    meetings_list_meetings: {
+        parameters: {
+            query?: {
+                /** @description The `next` value from the previous page. Omit it for the first page. */
+                cursor?: string;
+                /** @description Maximum number of items on the page: 1 to 200, by default 50. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page, the latest day first */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description The items, in a fixed order. */
+                        items: {
+                            agenda: string[];
+                            /** Format: date */
+                            day: string;
+                            id: string;
+                            place: string;
+                            /**
+                             * @description `called`: the agenda is posted; `held`: the minutes are entered; `posted`: the resolutions are posted.
+                             * @enum {string}
+                             */
+                            state: "draft" | "called" | "held" | "posted" | "cancelled";
+                            /**
+                             * @description In the estate's time zone.
+                             * @example 19:00
+                             */
+                            time: string;
+                            title: string;
+                        }[];
+                        /** @description `cursor` for the next page; missing on the last page. */
+                        next?: string;
+                    };
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    meetings_create_meeting: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MeetingPlan"];
+            };
+        };
+        responses: {
+            /** @description Drafted */
+            201: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CommitteeMeeting"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    meetings_show_meeting_attendance: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description By member */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MeetingAttendance"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    meetings_show_meeting: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The meeting's id. */
+                meeting: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The meeting */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CommitteeMeeting"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    meetings_update_meeting: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The ETag read last */
+                "If-Match": string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The meeting's id. */
+                meeting: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MeetingPlan"];
+            };
+        };
+        responses: {
+            /** @description Changed */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CommitteeMeeting"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    meetings_discard_meeting: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The meeting's id. */
+                meeting: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Deleted */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    meetings_post_meeting_agenda: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The ETag read last */
+                "If-Match": string;
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The meeting's id. */
+                meeting: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Posted */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CommitteeMeeting"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    meetings_cancel_meeting: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The meeting's id. */
+                meeting: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MeetingCancellation"];
+            };
+        };
+        responses: {
+            /** @description Cancelled */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CommitteeMeeting"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    meetings_print_meeting_minutes: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The meeting's id. */
+                meeting: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A4 pages */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": string;
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    meetings_record_meeting: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The ETag read last */
+                "If-Match": string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The meeting's id. */
+                meeting: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MeetingMinutes"];
+            };
+        };
+        responses: {
+            /** @description Entered */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CommitteeMeeting"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    meetings_post_meeting_resolutions: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The ETag read last */
+                "If-Match": string;
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The meeting's id. */
+                meeting: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Posted */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CommitteeMeeting"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    meetings_add_meeting_scan: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The meeting's id. */
+                meeting: string;
+            };
+            cookie?: never;
+        };
+        /** @description The scan or photo */
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description Kept */
+            201: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CommitteeMeeting"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    meetings_download_meeting_scan: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The meeting's id. */
+                meeting: string;
+                /** @description The scan's id. */
+                file: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The file */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/jpeg": string;
+                    "application/pdf": string;
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    meetings_remove_meeting_scan: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The meeting's id. */
+                meeting: string;
+                /** @description The scan's id. */
+                file: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Deleted */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     messages_list: {
         parameters: {
             query?: {
@@ -10850,7 +16514,7 @@ export interface operations {
                              * @description The message's template, which shows what the message is about.
                              * @enum {string}
                              */
-                            template: "code" | "trial" | "slip_sent" | "slip_voided" | "ballot_received" | "ballot_voided" | "paper_received" | "vote_reminder" | "claim_confirmed" | "claim_rejected" | "nomination_accepted" | "nomination_rejected" | "objection_answered";
+                            template: "code" | "trial" | "slip_sent" | "slip_voided" | "ballot_received" | "ballot_voided" | "paper_received" | "vote_reminder" | "claim_confirmed" | "claim_rejected" | "nomination_accepted" | "nomination_rejected" | "objection_answered" | "line_entered";
                         }[];
                         /** @description The `cursor` for the next page; use it with the same filter and order. Missing on the last page. */
                         next?: string;
@@ -10893,6 +16557,112 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Message"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    petitions_list_petitions: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The petitions */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StaffPetitions"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    petitions_read_petition: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The petition's id. */
+                petition: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The petition */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PetitionDetails"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    petitions_print_petition: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The petition's id. */
+                petition: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description HTML */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": string;
                 };
             };
             /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
@@ -18720,6 +24490,460 @@ export interface operations {
             };
         };
     };
+    terms_list_terms: {
+        parameters: {
+            query?: {
+                /** @description The `next` value from the previous page. Omit it for the first page. */
+                cursor?: string;
+                /** @description Maximum number of items on the page: 1 to 200, by default 50. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page, newest first */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description The items, in a fixed order. */
+                        items: {
+                            /**
+                             * Format: date
+                             * @description The last day.
+                             */
+                            ends_on: string;
+                            /** @description Oldest first. */
+                            events: components["schemas"]["TermEvent"][];
+                            has_ended: boolean;
+                            id: string;
+                            /** @description Members, alternates by rank, and those who have left. */
+                            members: components["schemas"]["TermMember"][];
+                            /** @description The id of the newest notice on the estate's board that lists the members. */
+                            notice?: string;
+                            /**
+                             * Format: int64
+                             * @description Counts the terms that the service knows of. The highest is the current one.
+                             */
+                            number: number;
+                            /** @description Only for the current term. */
+                            outlook?: components["schemas"]["TermOutlook"];
+                            /** @description The id of the election. Missing if the committee was elected elsewhere. */
+                            poll?: string;
+                            /** Format: int32 */
+                            seats: number;
+                            /** Format: date */
+                            starts_on: string;
+                            /**
+                             * Format: int64
+                             * @description The current version. Put it in quotation marks when you send it in `If-Match`.
+                             */
+                            version: number;
+                        }[];
+                        /** @description `cursor` for the next page; missing on the last page. */
+                        next?: string;
+                    };
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    terms_create_term: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewTerm"];
+            };
+        };
+        responses: {
+            /** @description The term */
+            201: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Term"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    terms_update_term: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The ETag read last */
+                "If-Match": string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The term's id. */
+                term: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TermUpdate"];
+            };
+        };
+        responses: {
+            /** @description The term */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Term"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    terms_record_event: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The term's id. */
+                term: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewTermEvent"];
+            };
+        };
+        responses: {
+            /** @description The term */
+            201: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Term"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    terms_withdraw_event: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The term's id. */
+                term: string;
+                /** @description The event's id. */
+                event: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Taken back */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    terms_hand_over: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The term's id. */
+                term: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Handed over */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    terms_invite_member: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The term's id. */
+                term: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewTermInvitation"];
+            };
+        };
+        responses: {
+            /** @description The link */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TermInvitation"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    terms_add_member: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The term's id. */
+                term: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ElectedMember"];
+            };
+        };
+        responses: {
+            /** @description The term */
+            201: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Term"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    terms_update_member: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The term's id. */
+                term: string;
+                /** @description The member's id. */
+                member: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TermMemberUpdate"];
+            };
+        };
+        responses: {
+            /** @description The term */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Term"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    terms_begin_poll: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The term's id. */
+                term: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewTermPoll"];
+            };
+        };
+        responses: {
+            /** @description A draft */
+            201: {
+                headers: {
+                    ETag?: string;
+                    Location?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Poll"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     voting_report: {
         parameters: {
             query?: never;
@@ -19225,6 +25449,356 @@ export interface operations {
             };
         };
     };
+    public_list_estates: {
+        parameters: {
+            query?: {
+                /** @description The `next` value from the previous page. Omit it for the first page. */
+                cursor?: string;
+                /** @description Maximum number of items on the page: 1 to 200, by default 50. */
+                limit?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page, oldest first */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description The items, in a fixed order. */
+                        items: {
+                            address: string;
+                            id: string;
+                            name: string;
+                        }[];
+                        /** @description `cursor` for the next page; missing on the last page. */
+                        next?: string;
+                    };
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    public_show_estate: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The estate */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PublicEstate"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    public_list_public_board: {
+        parameters: {
+            query?: {
+                /** @description Only entries of this kind. The notices of polls count as `notice`. */
+                kind?: string;
+                /** @description The `next` value from the previous page. Omit it for the first page. */
+                cursor?: string;
+                /** @description Maximum number of items on the page: 1 to 200, by default 50. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page, newest first */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description The items, in a fixed order. */
+                        items: {
+                            /** @description Whether a later one replaces it. */
+                            corrected: boolean;
+                            digest: string;
+                            /** @description The entry's id. Missing for a poll's notice. */
+                            id?: string;
+                            /** @enum {string} */
+                            kind: "notice" | "rules" | "decision" | "contract" | "fund" | "committee" | "expenses" | "accounts";
+                            /** @description The poll of a notice, once it has a public page. */
+                            poll?: string;
+                            /** Format: date-time */
+                            posted_at: string;
+                            /** @enum {string} */
+                            state: "posted" | "files_taken_down" | "taken_down";
+                            /** @description Empty if the entry was taken down. */
+                            title: string;
+                        }[];
+                        /** @description `cursor` for the next page; missing on the last page. */
+                        next?: string;
+                    };
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    public_show_public_entry: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The entry's id. */
+                entry: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The entry */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BoardEntry"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    public_download_entry_annex: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A single range of bytes */
+                Range?: string | null;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The entry's id. */
+                entry: string;
+                /** @description SHA-256 of the file, as in the entry. */
+                sha256: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The file */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/jpeg": string;
+                    "application/pdf": string;
+                };
+            };
+            /** @description The requested range */
+            206: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/jpeg": string;
+                    "application/pdf": string;
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    public_download_frozen_entry: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The entry's id. */
+                entry: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Canonical JSON (RFC 8785) */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Record<string, never>;
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    public_print_public_entry: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The entry's id. */
+                entry: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description An HTML page with a print button */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": string;
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    public_list_final_shares: {
+        parameters: {
+            query?: {
+                /** @description The unit's building (楼栋), written in any format. */
+                building?: string;
+                /** @description The unit's stairwell (单元). */
+                stair?: string;
+                /** @description The unit's room number (房号), or its whole address. If omitted, all voters are listed. */
+                room?: string;
+                /** @description The `next` value from the previous page. Omit it for the first page. */
+                cursor?: string;
+                /** @description Maximum number of items on the page: 1 to 200, by default 50. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The entry's id. */
+                entry: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page, by building, stair and room */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Shares"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     claims_submit: {
         parameters: {
             query?: never;
@@ -19251,6 +25825,1315 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ClaimMade"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    petitions_request_initiator_code: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["InitiatorPhone"];
+            };
+        };
+        responses: {
+            /** @description The code's challenge */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PetitionChallenge"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    petitions_create_initiator_pass: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["InitiatorProof"];
+            };
+        };
+        responses: {
+            /** @description The pass */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PetitionPass"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    petitions_list_own_petitions: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The initiator's pass */
+                "Yepiao-Secret": string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The petitions */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnPetitions"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    petitions_show_own_petition: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The initiator's pass */
+                "Yepiao-Secret": string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The petition's id. */
+                petition: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The petition */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PetitionDetails"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    petitions_abandon_petition: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The initiator's pass */
+                "Yepiao-Secret": string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The petition's id. */
+                petition: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Given up */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    petitions_hand_in_petition: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The initiator's pass */
+                "Yepiao-Secret": string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The petition's id. */
+                petition: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Handed in */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    petitions_enter_signature: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The initiator's pass */
+                "Yepiao-Secret": string;
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The petition's id. */
+                petition: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CollectedSignature"];
+            };
+        };
+        responses: {
+            /** @description Whether it is new */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EnteredSignature"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    petitions_strike_signature: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The initiator's pass */
+                "Yepiao-Secret": string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The petition's id. */
+                petition: string;
+                /** @description The signature's id. */
+                signature: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description It no longer counts */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    petitions_print_own_petition: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The initiator's pass */
+                "Yepiao-Secret": string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The petition's id. */
+                petition: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description HTML */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": string;
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    issues_list_public_issues: {
+        parameters: {
+            query?: {
+                /** @description A named list's id, for the objections to it. Without it, the estate's own issues are listed. */
+                list?: string;
+                /** @description The `next` value from the previous page. Omit it for the first page. */
+                cursor?: string;
+                /** @description Maximum number of items on the page: 1 to 200, by default 50. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page, newest first */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PublicIssues"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    issues_raise_issue: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["IssueBody"];
+            };
+        };
+        responses: {
+            /** @description Number and secret */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RaisedIssue"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    issues_show_public_issue: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The issue's number. */
+                issue: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The issue */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PublicIssue"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    issues_add_issue_photo: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The issue's secret */
+                "Yepiao-Secret": string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The issue's number. */
+                issue: number;
+            };
+            cookie?: never;
+        };
+        /** @description The photo */
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description Stored */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_list_public_lists: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The lists */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NamedLists"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_show_public_list: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The list */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NamedList"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_download_list_annex: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A single range of bytes */
+                Range?: string | null;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+                /** @description SHA-256 of the file, as in the list. */
+                sha256: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The file */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/jpeg": string;
+                    "application/pdf": string;
+                };
+            };
+            /** @description The requested range */
+            206: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/jpeg": string;
+                    "application/pdf": string;
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_list_public_comments: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The comments */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListComments"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_show_own_line: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The owner's pass */
+                "Yepiao-Secret": string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description What the list has about the owner */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnList"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_add_own_line: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The owner's pass */
+                "Yepiao-Secret": string;
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewOwnLine"];
+            };
+        };
+        responses: {
+            /** @description What the list has about the owner */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnList"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_show_public_list_shares: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The shares */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PublicListShares"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    public_request_owner_code: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OwnerCodeRequest"];
+            };
+        };
+        responses: {
+            /** @description The code's id and limits */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnerCodeSent"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    public_request_owner_code_again: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OwnerResendRequest"];
+            };
+        };
+        responses: {
+            /** @description The code's id and limits */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnerCodeSent"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    public_create_owner_pass: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OwnerProof"];
+            };
+        };
+        responses: {
+            /** @description The pass */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnerPass"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    petitions_request_opening_code: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Petitioner"];
+            };
+        };
+        responses: {
+            /** @description The code's challenge */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PetitionChallenge"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    petitions_list_public_petitions: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Petitions and thresholds */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PublicPetitions"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    petitions_open_petition: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewPetition"];
+            };
+        };
+        responses: {
+            /** @description The petition's id and the initiator's pass */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OpenedPetition"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    petitions_show_petition: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The petition's id. */
+                petition: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The petition */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Petition"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    petitions_request_signer_code: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The petition's id. */
+                petition: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Petitioner"];
+            };
+        };
+        responses: {
+            /** @description The code's challenge */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PetitionChallenge"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    petitions_create_signer_pass: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The petition's id. */
+                petition: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PetitionerProof"];
+            };
+        };
+        responses: {
+            /** @description The pass */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PetitionPass"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    petitions_print_petition_form: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The petition's id. */
+                petition: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description HTML */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": string;
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    petitions_show_own_signature: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The signer's pass */
+                "Yepiao-Secret": string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The petition's id. */
+                petition: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description What the petition has about the owner */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnSignature"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    petitions_sign_petition: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The signer's pass */
+                "Yepiao-Secret": string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The petition's id. */
+                petition: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description What the petition has about the owner */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnSignature"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    petitions_withdraw_signature: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The signer's pass */
+                "Yepiao-Secret": string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The petition's id. */
+                petition: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description What the petition has about the owner */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnSignature"];
                 };
             };
             /** @description A problem */
@@ -19304,6 +27187,40 @@ export interface operations {
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    public_show_committee: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The committee */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PublicCommittee"];
                 };
             };
             /** @description A problem */

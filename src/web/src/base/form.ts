@@ -50,7 +50,7 @@ export function useForm(within = ''): Form {
           wrong[name.startsWith(within) ? name.slice(within.length) : name] = detail || refused.message;
         }
         // That a code is wrong is said of the whole request; the field for it is the one to correct.
-        if (/^code_(?:wrong|worthless)$/.test(refused.code)) wrong['code'] = refused.message;
+        if (/^code_(?:wrong|worthless)/.test(refused.code)) wrong['code'] = refused.message;
         // What the service has answered is done with; only a lost answer is asked for again.
         if (refused.code !== 'offline') key = '';
         await nextTick();

@@ -28,6 +28,11 @@ export function useDraft<T extends object>(name: string, fresh: T): Draft<T> {
   };
 }
 
+/** Leaves fields for a screen that is opened next, in place of what it had. */
+export function saveDraft(name: string, fields: object): void {
+  remember(PREFIX + name, JSON.stringify(fields));
+}
+
 function parsed(text: string | undefined): object {
   if (text === undefined) return {};
   try {

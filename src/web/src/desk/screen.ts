@@ -3,6 +3,8 @@ import type { Component } from 'vue';
 import type { Said } from '../audit/said.ts';
 
 export type Role = 'chair' | 'member' | 'supervisor' | 'teller' | 'canvasser' | 'auditor' | 'operator';
+/** What an invitation gives. The property company has no role, and so no screen in the menu. */
+export type Grant = Role | 'property_company';
 
 export interface Screen {
   /** Behind `/`, `/c/COMMUNITY/` or `/c/COMMUNITY/p/POLL/`: `roll/import`. The part of a path that begins with `:` becomes a property. */
@@ -15,4 +17,6 @@ export interface Screen {
   readonly below?: string;
   /** Gets the properties `community` and `poll`, if they are in its address: their ids. */
   readonly load: () => Promise<{ default: Component }>;
+  /** The screens whose paths begin with this one's. Their list is loaded when the first of them is opened, so it adds nothing to the first load. */
+  readonly more?: () => Promise<{ SCREENS: readonly Screen[] }>;
 }

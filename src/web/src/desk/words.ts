@@ -2,7 +2,7 @@
 import type { Phase } from '../api/enums.ts';
 import { at, said, type Said } from '../audit/said.ts';
 import { building } from '../base/figures.ts';
-import type { Role } from './screen.ts';
+import type { Grant } from './screen.ts';
 
 export const W = {
   desk: said('工作台', 'Desk'),
@@ -32,13 +32,14 @@ export const listed = (all: readonly Said[]): Said => said(all.map(({ zh }) => z
 /** `监票计票：王小明`. */
 export const labelled = (label: Said, what: Said | string): Said => at(label.zh, label.en, typeof what === 'string' ? said(what, what) : what);
 
-export const ROLES: Readonly<Record<Role, Said>> = {
+export const ROLES: Readonly<Record<Grant, Said>> = {
   chair: said('组长', 'chair'),
   member: said('成员', 'member'),
   supervisor: said('街道社区监督', 'supervisor'),
   teller: said('监票计票', 'teller'),
   canvasser: said('三长（上门）', 'canvasser'),
   auditor: said('审计', 'auditor'),
+  property_company: said('物业', 'property company'),
   operator: said('系统管理员', 'operator'),
 };
 

@@ -13,16 +13,17 @@ import { W } from '../base/words.ts';
 import SignInForm from '../desk/entry/SignInForm.vue';
 import { session } from '../desk/session.ts';
 import { isSameTap } from '../vote/taps.ts';
-import { applyDeeds, groupByStair, type Door, type Note, type Outcome } from './doors.ts';
+import { applyDeeds, groupByStair, judgeDoor, type Door, type Note, type Outcome } from './doors.ts';
 import DoorScreen from './DoorScreen.vue';
 import HomeScreen from './HomeScreen.vue';
+import { applyLines, type DoorLine, type Household } from './households.ts';
 import { keepTap, now, phone, refresh, startPhone, waitingTaps } from './phone.ts';
 import { goBack, goTo, place } from './place.ts';
 import QueuePart from './QueuePart.vue';
 import ScanScreen from './ScanScreen.vue';
 import StairScreen from './StairScreen.vue';
-import type { Round } from './storage.ts';
-import { OUTCOMES, T } from './words.ts';
+import type { ListRound, Round } from './storage.ts';
+import { describeHousehold, OUTCOMES, STATUSES, T, TONES } from './words.ts';
 
 const startFails = ref(false);
 function start(): void {
@@ -32,24 +33,35 @@ function start(): void {
 start();
 watch(() => session.state === 'in', refresh);
 
+/** Nothing if somebody else has signed in, whose doors are on their way. */
+const snapshot = computed(() => (session.me && session.me.id !== phone.snapshot?.account ? undefined : phone.snapshot));
 const rounds = computed((): Round[] => {
-  const { snapshot } = phone;
-  // Somebody else has signed in, whose doors are on their way.
-  if (!snapshot || (session.me && session.me.id !== snapshot.account)) return [];
-  return snapshot.rounds.map((own) => ({
-    ...own,
-    doors: applyDeeds(
-      own.doors,
-      waitingTaps.value.filter(({ poll }) => poll === own.poll),
-      snapshot.account,
-      snapshot.name,
-    ),
-  }));
+  if (!snapshot.value) return [];
+  const { account, name } = snapshot.value;
+  return snapshot.value.rounds.map((own) => {
+    const deeds = waitingTaps.value.flatMap((tap) => ('poll' in tap && tap.poll === own.poll ? [tap] : []));
+    return { ...own, doors: applyDeeds(own.doors, deeds, account, name) };
+  });
 });
+const lists = computed((): ListRound[] =>
+  (snapshot.value?.lists ?? []).map((own) => {
+    const lines = waitingTaps.value.flatMap((tap) => ('list' in tap && tap.list === own.list.id ? [tap.line] : []));
+    return { ...own, households: applyLines(own.households, lines) };
+  }),
+);
 const round = computed(() => rounds.value.find(({ poll }) => poll === place.value.poll));
 const stair = computed(() => groupByStair(round.value?.doors ?? []).find(([first]) => first.number === place.value.stair));
 const door = computed(() => round.value?.doors.find(({ number }) => number === place.value.door));
-const isHome = computed(() => !round.value || !(door.value || stair.value || place.value.scans));
+const listRound = computed(() => lists.value.find(({ list }) => list.id === place.value.list));
+const listStair = computed(() => groupByStair(listRound.value?.households ?? []).find(([first]) => first.voter === place.value.stair));
+const household = computed(() => listRound.value?.households.find(({ voter }) => voter === place.value.door));
+/** Loaded as soon as there is a list, not at the door: a browser without a service worker could not fetch it there. */
+const listDoorScreen = shallowRef<typeof import('./ListDoorScreen.vue').default>();
+watch(lists, async ({ length }) => {
+  if (length > 0) listDoorScreen.value ??= (await import('./ListDoorScreen.vue')).default;
+});
+const isHome = computed(() => !(door.value || stair.value || (round.value && place.value.scans) || listStair.value || household.value));
+const describeDoor = (door: Door) => ({ key: door.number, word: STATUSES[judgeDoor(door)], tone: TONES[judgeDoor(door)] });
 /** With several polls, each has its own button to scan with. */
 const onlyRound = computed(() => {
   const [first, ...others] = rounds.value.filter(({ doors }) => doors.length > 0);
@@ -74,14 +86,22 @@ async function store(act: () => Promise<void>): Promise<void> {
 const record = (round: Round, door: Door, { photo, ...note }: Note): Promise<void> =>
   store(async () => {
     const id = randomKey();
-    await keepTap(round, door, { visit: { ...note, id, number: door.number, at: new Date(now()).toISOString() } }, photo);
+    await keepTap(round.community, door, { poll: round.poll, visit: { ...note, id, number: door.number, at: new Date(now()).toISOString() } }, photo);
     last.value = { round, door, id, outcome: note.outcome };
     await goBack();
   });
 const withdraw = (round: Round, door: Door, id: string): Promise<void> =>
   store(async () => {
-    await keepTap(round, door, { withdraws: id });
+    await keepTap(round.community, door, { poll: round.poll, withdraws: id });
     last.value = undefined;
+  });
+/** A signed line has no undo: the owner signs another. */
+const recordLine = ({ community, list }: ListRound, household: Household, line: Omit<DoorLine, 'id' | 'voter' | 'way'>): Promise<void> =>
+  store(async () => {
+    const at = new Date(now()).toISOString();
+    await keepTap(community, household, { list: list.id, line: { ...line, id: randomKey(), voter: household.voter, way: 'door', at } });
+    last.value = undefined;
+    await goBack();
   });
 
 /** The second half of a double tap would press whatever the next screen has there. */
@@ -112,12 +132,19 @@ function dropSecondTap(event: MouseEvent): void {
         <p v-if="rounds.length > 1" class="panel" lang="zh-CN">{{ round.title }}</p>
         <DoorScreen v-if="door" :key="door.number" :door="door" :photo-rule="round.photoRule" @note="record(round, door, $event)" @withdraw="withdraw(round, door, $event)" />
         <ScanScreen v-else-if="place.scans" :doors="round.doors" />
-        <StairScreen v-else-if="stair" :doors="stair" />
+        <StairScreen v-else-if="stair" :doors="stair" :describe="describeDoor" />
       </template>
-      <HomeScreen v-else :rounds="rounds" :scans="!onlyRound" />
-      <div v-if="storageFails || (last && !door) || onlyRound" class="foot">
+      <template v-else-if="listRound && !isHome">
+        <component :is="listDoorScreen" v-if="household && listDoorScreen" :key="household.voter" :list="listRound.list" :household="household" @signed="recordLine(listRound, household, $event)" />
+        <template v-else-if="listStair">
+          <p class="hint" lang="zh-CN">{{ listRound.list.title }}</p>
+          <StairScreen :doors="listStair" :describe="describeHousehold" />
+        </template>
+      </template>
+      <HomeScreen v-else :rounds="rounds" :lists="lists" :scans="!onlyRound" />
+      <div v-if="storageFails || (last && !door && !listRound) || onlyRound" class="foot">
         <p v-if="storageFails" class="panel bad" role="alert">{{ say(T.noStorage) }}</p>
-        <p v-else-if="last && !door" class="undo" role="status">
+        <p v-else-if="last && !door && !listRound" class="undo" role="status">
           <span><AppIcon class="is-good" :icon="Check" /> {{ say(room(last.door)) }} {{ say(OUTCOMES[last.outcome]) }}</span>
           <button type="button" class="button" @click="withdraw(last.round, last.door, last.id)">{{ say(T.undo) }}</button>
         </p>

@@ -9,14 +9,16 @@ import AppIcon from '../base/parts/AppIcon.vue';
 import FormProblem from '../base/parts/FormProblem.vue';
 import { signOut } from '../desk/session.ts';
 import { nameStair } from '../desk/words.ts';
+import { describeState, PURPOSES } from '../estate/lists/headline.ts';
 import { findLastVisit, groupByStair, judgeDoor, needsCare, type Door } from './doors.ts';
+import { countSilent } from './households.ts';
 import { keepsStorage, needsSafari, opensOffline } from './offline.ts';
 import { phone, refresh } from './phone.ts';
 import { goTo } from './place.ts';
-import { forgetSnapshot, type Round } from './storage.ts';
-import { STATUSES, T, toDeliver, TONES } from './words.ts';
+import { forgetSnapshot, type ListRound, type Round } from './storage.ts';
+import { STATUSES, T, toAsk, toDeliver, TONES } from './words.ts';
 
-defineProps<{ rounds: readonly Round[] /** Whether each round shows its button to scan with. */; scans: boolean }>();
+defineProps<{ rounds: readonly Round[]; lists: readonly ListRound[] /** Whether each round shows its button to scan with. */; scans: boolean }>();
 const appointment = (door: Door): string => findLastVisit(door)?.come_back_at ?? '';
 const listCare = (doors: readonly Door[]): Door[] => doors.filter(needsCare).sort((one, other) => appointment(one).localeCompare(appointment(other)));
 const countWaiting = (doors: readonly Door[]): number => doors.filter(({ state }) => state === 'waiting').length;
@@ -28,7 +30,7 @@ const { problem, send } = useForm();
   <p v-if="needsSafari" class="note warn"><AppIcon :icon="TriangleAlert" />{{ say(T.useSafari) }}</p>
   <p v-if="phone.problem" class="note warn"><AppIcon :icon="WifiOff" />{{ phone.problem.code === 'offline' ? say(T.noSignal) : phone.problem.message }}</p>
   <p v-if="phone.taps.some(({ account }) => account !== phone.snapshot?.account)" class="note warn"><AppIcon :icon="TriangleAlert" />{{ say(T.others) }}</p>
-  <p v-if="rounds.every(({ doors }) => doors.length === 0)" class="card">{{ say(T.none) }}</p>
+  <p v-if="rounds.every(({ doors }) => doors.length === 0) && lists.every(({ households }) => households.length === 0)" class="card">{{ say(T.none) }}</p>
   <section v-for="{ poll, title, extent, doors } in rounds.filter((round) => round.doors.length > 0)" :key="poll">
     <p class="hint" lang="zh-CN">{{ title }}</p>
     <p v-if="extent" class="hint">{{ say(T.extent) }}{{ say(extentSaid(extent)) }}</p>
@@ -50,6 +52,17 @@ const { problem, send } = useForm();
         </button>
       </div>
     </template>
+  </section>
+  <section v-for="{ list, households } in lists.filter((round) => round.households.length > 0)" :key="list.id">
+    <h2 lang="zh-CN">{{ list.title }}</h2>
+    <p class="hint">{{ say(PURPOSES[list.purpose]) }} · {{ say(describeState(list)) }}</p>
+    <div class="card list">
+      <button v-for="stair in groupByStair(households)" :key="stair[0].voter" type="button" class="go" @click="goTo({ list: list.id, stair: stair[0].voter })">
+        <AppIcon :icon="Building2" />
+        <span class="grow"><b>{{ say(nameStair(stair[0])) }}</b> <span class="small" :class="countSilent(stair) > 0 ? 'soft' : 'is-good'">{{ say(toAsk(countSilent(stair))) }}</span></span>
+        <AppIcon :icon="ChevronRight" />
+      </button>
+    </div>
   </section>
   <p class="hint">{{ say(opensOffline ? T.ready : T.keepOpen) }} {{ say(keepsStorage ? T.stored : T.mayBeCleared) }}</p>
   <FormProblem :problem="problem" />

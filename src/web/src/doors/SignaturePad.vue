@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** A signature on the glass, as a path of straight lines: a few kilobytes, and sharp on paper. */
 import { say } from '../base/lang.ts';
+import './pad.css';
 import { T } from './words.ts';
 
 const path = defineModel<string>({ required: true });

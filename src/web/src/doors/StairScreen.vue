@@ -1,19 +1,19 @@
-<script setup lang="ts">
+<script setup lang="ts" generic="T extends Flat">
 /** The doors of a stair, a row for each floor. */
+import type { Said } from '../audit/said.ts';
 import { say } from '../base/lang.ts';
 import { nameStair } from '../desk/words.ts';
-import { groupByFloor, judgeDoor, type Door } from './doors.ts';
+import { groupByFloor, type Flat } from './doors.ts';
 import { goTo } from './place.ts';
-import { STATUSES, TONES } from './words.ts';
 
-defineProps<{ doors: readonly [Door, ...Door[]] }>();
+defineProps<{ doors: readonly [T, ...T[]]; describe: (door: T) => { key: number | string; word: Said; tone: string } }>();
 </script>
 
 <template>
   <h1>{{ say(nameStair(doors[0])) }}</h1>
-  <div v-for="floor in groupByFloor(doors)" :key="floor[0].number" class="floor">
-    <button v-for="door in floor" :key="door.number" type="button" class="door" :class="TONES[judgeDoor(door)]" @click="goTo({ door: door.number })">
-      <b lang="zh-CN">{{ door.room }}</b> {{ say(STATUSES[judgeDoor(door)]) }}
+  <div v-for="floor in groupByFloor(doors)" :key="describe(floor[0]).key" class="floor">
+    <button v-for="door in floor" :key="describe(door).key" type="button" class="door" :class="describe(door).tone" @click="goTo({ door: describe(door).key })">
+      <b lang="zh-CN">{{ door.room }}</b> {{ say(describe(door).word) }}
     </button>
   </div>
 </template>

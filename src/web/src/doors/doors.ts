@@ -3,6 +3,7 @@ import type { Schema } from '../base/asked.ts';
 import type { Deed } from './storage.ts';
 
 export type Door = Schema<'Door'>;
+export type Flat = Pick<Door, 'building' | 'stair' | 'room'>;
 export type Outcome = Schema<'VisitOutcome'>;
 /** What a person says about a visit. */
 export type Note = Omit<Schema<'NewVisit'>, 'id' | 'number' | 'at'>;
@@ -52,12 +53,12 @@ export function judgeDoor(door: Door): Status {
 /** Whether somebody has to see to this door, beyond bringing its slip. */
 export const needsCare = (door: Door): boolean => ['conflict', 'wants_paper', 'wants_help', 'come_back'].includes(judgeDoor(door));
 
-function group(doors: readonly Door[], keyOf: (door: Door) => string): [Door, ...Door[]][] {
-  const groups = new Map<string, [Door, ...Door[]]>();
+function group<T>(doors: readonly T[], keyOf: (door: T) => string): [T, ...T[]][] {
+  const groups = new Map<string, [T, ...T[]]>();
   for (const door of doors) if (!groups.get(keyOf(door))?.push(door)) groups.set(keyOf(door), [door]);
   return [...groups.values()];
 }
 
-export const groupByStair = (doors: readonly Door[]): [Door, ...Door[]][] => group(doors, ({ building, stair }) => `${building}\n${stair}`);
+export const groupByStair = <T extends Flat>(doors: readonly T[]): [T, ...T[]][] => group(doors, ({ building, stair }) => `${building}\n${stair}`);
 /** `1203` is on floor 12. Rooms that name no floor stand together. */
-export const groupByFloor = (doors: readonly Door[]): [Door, ...Door[]][] => group(doors, ({ room }) => /^(\d+)\d\d\D*$/.exec(room)?.[1] ?? '');
+export const groupByFloor = <T extends Flat>(doors: readonly T[]): [T, ...T[]][] => group(doors, ({ room }) => /^(\d+)\d\d\D*$/.exec(room)?.[1] ?? '');

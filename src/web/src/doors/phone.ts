@@ -8,7 +8,9 @@ import { asRefused, type Schema } from '../base/asked.ts';
 import { room } from '../base/figures.ts';
 import { api, read } from '../desk/client.ts';
 import { resume, session } from '../desk/session.ts';
-import { addTap, markTap, readAll, readPhoto, removeTap, saveSnapshot, type Deed, type Round, type Snapshot, type Tap } from './storage.ts';
+import type { NamedList } from '../estate/lists/list.ts';
+import type { Flat } from './doors.ts';
+import { addTap, markTap, readAll, readPhoto, removeTap, saveSnapshot, type ListRound, type Report, type Round, type Snapshot, type Tap } from './storage.ts';
 
 /** Milliseconds until a request is given up, and until the next attempt. */
 const [PATIENCE, PAUSE] = [60_000, 15_000];
@@ -39,7 +41,7 @@ function limit(): { signal: AbortSignal } {
   return { signal: controller.signal };
 }
 
-async function post(tap: Tap): Promise<Schema<'Door'>> {
+async function postDeed(tap: Extract<Tap, { poll: string }>): Promise<Schema<'Door'>> {
   const path = { community: tap.community, poll: tap.poll };
   if ('withdraws' in tap) {
     return read(
@@ -50,6 +52,19 @@ async function post(tap: Tap): Promise<Schema<'Door'>> {
   return read(
     api.POST('/api/v1/communities/{community}/polls/{poll}/visits', { params: { path }, body: { ...tap.visit, ...(photo && { photo }) }, ...limit() }),
   );
+}
+
+/** Sends a tap. Returns what puts the service's answer into a snapshot. */
+async function post(tap: Tap): Promise<(old: Snapshot) => Snapshot> {
+  if ('poll' in tap) {
+    const answer = await postDeed(tap);
+    const update = (round: Round): Round => ({ ...round, doors: round.doors.map((door) => (door.number === answer.number ? answer : door)) });
+    return (old) => ({ ...old, rounds: old.rounds.map((round) => (round.poll === tap.poll ? update(round) : round)) });
+  }
+  const params = { path: { community: tap.community, list: tap.list } };
+  const { household } = await read(api.POST('/api/v1/communities/{community}/lists/{list}/lines', { params, body: tap.line, ...limit() }));
+  const update = (round: ListRound): ListRound => ({ ...round, households: round.households.map((old) => (old.voter === household.voter ? household : old)) });
+  return (old) => ({ ...old, lists: (old.lists ?? []).map((round) => (round.list.id === tap.list ? update(round) : round)) });
 }
 
 /** Whether the service has judged the tap itself. Anything else may pass by itself. */
@@ -71,12 +86,29 @@ async function sendTap(tap: Tap): Promise<void> {
 
 let readAt = 0;
 
+/** The lists of an estate that take lines, each with the service's lead over the phone's clock. */
+async function readLists(community: string): Promise<[ListRound, number][]> {
+  const { items } = await read(api.GET('/api/v1/communities/{community}/lists', { params: { path: { community } }, ...limit() }));
+  const rounds: [ListRound, number][] = [];
+  for (const list of (items as NamedList[]).filter(({ takes_lines }) => takes_lines)) {
+    const params = { path: { community, list: list.id } };
+    const households = await read(api.GET('/api/v1/communities/{community}/lists/{list}/households', { params, ...limit() }));
+    rounds.push([{ community, list, households: households.items }, Date.parse(households.now) - Date.now()]);
+  }
+  return rounds;
+}
+
 async function readRounds({ id, name, login }: Schema<'Me'>): Promise<void> {
   const { communities } = await read(api.GET('/api/v1/work', limit()));
   const rounds: Round[] = [];
+  const lists: ListRound[] = [];
   let skew = 0;
   for (const { community, name: estate, roles, polls } of communities) {
     if (!roles.some((role) => ['chair', 'member', 'teller', 'canvasser'].includes(role))) continue;
+    for (const [round, lead] of roles.some((role) => ['chair', 'member', 'canvasser'].includes(role)) ? await readLists(community) : []) {
+      lists.push(round);
+      skew = lead;
+    }
     for (const { poll, title } of polls.filter(({ state }) => ['announced', 'open', 'closed'].includes(state))) {
       try {
         const list = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/doors', { params: { path: { community, poll } }, ...limit() }));
@@ -88,7 +120,7 @@ async function readRounds({ id, name, login }: Schema<'Me'>): Promise<void> {
       }
     }
   }
-  await saveSnapshot({ account: id, name, login, skew, rounds });
+  await saveSnapshot({ account: id, name, login, skew, rounds, lists });
   readAt = Date.now();
   await reload();
 }
@@ -121,9 +153,9 @@ export function refresh(): void {
 }
 
 /** Keeps a tap. Throws if the phone cannot store it. */
-export async function keepTap({ community, poll }: Round, door: Schema<'Door'>, deed: Deed, photo?: string): Promise<void> {
+export async function keepTap(community: string, door: Flat, report: Report, photo?: string): Promise<void> {
   if (!phone.snapshot) throw new Error('a tap without doors');
-  await addTap({ ...deed, account: phone.snapshot.account, community, poll, flat: room(door).zh }, photo);
+  await addTap({ ...report, account: phone.snapshot.account, community, flat: room(door).zh }, photo);
   await reload();
   void sync();
 }

@@ -3,10 +3,12 @@ import { shallowRef } from 'vue';
 
 interface Place {
   readonly poll?: string;
-  /** The number of the stair's first voter. */
-  readonly stair?: number;
+  readonly list?: string;
+  /** The stair's first voter. */
+  readonly stair?: number | string;
   readonly scans?: true;
-  readonly door?: number;
+  /** A voter: by number in a poll, by key in a list. */
+  readonly door?: number | string;
 }
 
 const current = (): Place => (history.state as Place | null) ?? {};
@@ -14,7 +16,8 @@ export const place = shallowRef(current());
 addEventListener('popstate', () => (place.value = current()));
 
 export function goTo(deeper: Place): void {
-  history.pushState({ ...place.value, ...deeper }, '');
+  // The first screen also stands in for a place that is gone, of which nothing may be carried on.
+  history.pushState(deeper.poll || deeper.list ? deeper : { ...place.value, ...deeper }, '');
   place.value = current();
   scrollTo(0, 0);
 }

@@ -1,6 +1,8 @@
 /** What the phone keeps, also when it is switched off: the doors as the service last told them, and the taps that it has not confirmed. */
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
 import type { Schema } from '../base/asked.ts';
+import type { NamedList } from '../estate/lists/list.ts';
+import type { DoorLine, Household } from './households.ts';
 
 /** The doors of one poll. */
 export interface Round {
@@ -13,6 +15,13 @@ export interface Round {
   readonly doors: readonly Schema<'Door'>[];
 }
 
+/** The doors of one named list. */
+export interface ListRound {
+  readonly community: string;
+  readonly list: NamedList;
+  readonly households: readonly Household[];
+}
+
 export interface Snapshot {
   readonly account: string;
   readonly name: string;
@@ -20,18 +29,22 @@ export interface Snapshot {
   /** Milliseconds by which the service's clock is ahead of the phone's. */
   readonly skew: number;
   readonly rounds: readonly Round[];
+  /** Missing in what an older page stored. */
+  readonly lists?: readonly ListRound[];
 }
 
 /** A visit, or the id of one that is taken back. */
 export type Deed = { readonly visit: Schema<'NewVisit'> } | { readonly withdraws: string };
 
-export type Tap = Deed & {
+/** A deed for a poll, or a line for a named list. */
+export type Report = (Deed & { readonly poll: string }) | { readonly list: string; readonly line: DoorLine };
+
+export type Tap = Report & {
   /** Given by the database, in the order of the taps. */
   readonly key: number;
   /** Only this account sends it. */
   readonly account: string;
   readonly community: string;
-  readonly poll: string;
   /** The flat in words, for when it is no longer among the doors. */
   readonly flat: string;
   /** Why the service did not take it. It stays until a person has read that. */
@@ -93,20 +106,18 @@ export const forgetSnapshot = (): Promise<void> => use((database) => database.cl
 export const markTap = (tap: Tap, refusal: string): Promise<unknown> => use((database) => database.put('taps', { ...tap, refusal }));
 
 /** Resolves when the tap is on the disk. */
-export const addTap = (tap: Deed & Omit<Tap, 'key'>, photo?: string): Promise<unknown> =>
+export const addTap = (tap: Report & Omit<Tap, 'key'>, photo?: string): Promise<unknown> =>
   use((database) => {
     const both = database.transaction(['taps', 'photos'], 'readwrite', { durability: 'strict' });
     const added = both.objectStore('taps').add(tap as Tap);
     return Promise.all([added.then((key) => (photo ? both.objectStore('photos').put(photo, key) : key)), both.done]);
   });
 
-/** Removes a tap. The door that the service answered with takes its place in the same step, so that the phone never shows neither. */
-export const removeTap = ({ key, poll }: Tap, answer?: Schema<'Door'>): Promise<unknown> =>
+/** Removes a tap. `update` puts what the service answered into the snapshot in the same step, so that the phone never shows neither. */
+export const removeTap = ({ key }: Tap, update = (old: Snapshot): Snapshot => old): Promise<unknown> =>
   use((database) => {
     const all = database.transaction(['snapshot', 'taps', 'photos'], 'readwrite');
     const store = all.objectStore('snapshot');
-    const update = (round: Round): Round =>
-      round.poll === poll ? { ...round, doors: round.doors.map((door) => (door.number === answer?.number ? answer : door)) } : round;
-    const updated = store.get('own').then((old) => old && store.put({ ...old, rounds: old.rounds.map(update) }, 'own'));
+    const updated = store.get('own').then((old) => old && store.put(update(old), 'own'));
     return Promise.all([updated, all.objectStore('taps').delete(key), all.objectStore('photos').delete(key), all.done]);
   });

@@ -1,11 +1,12 @@
 import { said, type Said } from '../audit/said.ts';
 import type { Outcome, Status } from './doors.ts';
+import type { Household } from './households.ts';
 
 export const T = {
   heading: said('我的楼栋', 'My stairs'),
   none: said(
-    '现在没有要送的投票通知单。通知单做好、组长给您分了楼栋以后，这里就有了。',
-    'No doors yet. They appear when the slips are made and the chair has given you buildings.',
+    '现在没有要送的投票通知单，也没有要上门问的事。有了任务、组长给您分了楼栋以后，这里就有了。',
+    'No doors yet. They appear when there are slips to bring or questions to ask, and the chair has given you buildings.',
   ),
   back: said('返回', 'Back'),
   extent: said('表决范围：', 'Who decides: '),
@@ -69,6 +70,7 @@ export const T = {
   day: said('哪一天', 'Which day'),
   hour: said('什么时候', 'When'),
   today: said('今天', 'Today'),
+  line: said('签了字的回答', 'A signed entry'),
 } satisfies Record<string, Said>;
 
 export const OUTCOMES: Readonly<Record<Outcome, Said>> = {
@@ -114,3 +116,7 @@ export const HOURS = { 10: said('上午', 'Morning'), 15: said('下午', 'Aftern
 
 export const unsent = (taps: number): Said => said(`${taps} 条存在手机里，待上传`, `${taps} kept in the phone, to be sent`);
 export const toDeliver = (doors: number): Said => (doors === 0 ? said('✓ 没有待送的', '✓ none left') : said(`还有 ${doors} 户`, `${doors} left`));
+export const toAsk = (doors: number): Said => (doors === 0 ? said('✓ 都参加了', '✓ all took part') : said(`还有 ${doors} 户`, `${doors} left`));
+
+const [ANSWERED, SILENT] = [said('✓ 已参加', '✓ Took part'), said('待问', 'To ask')];
+export const describeHousehold = ({ voter, answered }: Household) => ({ key: voter, word: answered ? ANSWERED : SILENT, tone: answered ? 'good' : '' });

@@ -20,9 +20,10 @@ import TourCard from './TourCard.vue';
 import { T } from './words.ts';
 
 const page = (cursor: string | undefined): Promise<Answer<'/api/v1/public/polls'>> => json(`polls?limit=20${cursor ? `&cursor=${cursor}` : ''}`);
+const estates = (cursor: string | undefined): Promise<Answer<'/api/v1/public/communities'>> => json(`communities?limit=30${cursor ? `&cursor=${cursor}` : ''}`);
 /** Polls whose helper somebody asked for. */
 const opened = reactive(new Set<string>());
-const unknown = !/^\/(?:p\/?)?$/.test(location.pathname);
+const unknown = !/^\/(?:[pe]\/?)?$/.test(location.pathname);
 const text = (): string => wordsOf(document.querySelector('main') ?? undefined);
 watch(lang, () => (document.title = `${say(T.service)} · ${say(T.subtitle)}`), { immediate: true });
 
@@ -102,6 +103,21 @@ function enter(event: Event, inDemo: () => Promise<void>): void {
             </ul>
           </template>
           <template #none><p class="panel">{{ say(T.none) }}</p></template>
+        </MoreRows>
+      </section>
+
+      <section id="estates" aria-labelledby="estates-title">
+        <h2 id="estates-title">{{ say(T.estates) }}</h2>
+        <MoreRows :page="estates">
+          <template #default="{ rows }">
+            <div class="columns polls">
+              <a v-for="{ id, name, address } in rows" :key="id" class="card row" :href="`/e/${id}`" lang="zh-CN">
+                <span class="grow"><b>{{ name }}</b> <span class="soft">{{ address }}</span></span>
+                <AppIcon :icon="ChevronRight" class="soft" />
+              </a>
+            </div>
+          </template>
+          <template #none><p class="panel">{{ say(T.noEstate) }}</p></template>
         </MoreRows>
       </section>
     </div>

@@ -24,6 +24,8 @@ export const T = {
   ),
   polls: said('现在公开的表决', 'Votes that are public now'),
   none: said('现在没有公开的表决。', 'No vote is public now.'),
+  estates: said('小区主页：公告、账目、联名、议事', 'Estates: notices, accounts, petitions, issues'),
+  noEstate: said('还没有小区。', 'There is no estate yet.'),
   vote: said('怎样投票', 'How to vote'),
   hasSlip: said('收到了投票通知单', 'I have my slip'),
   slip: said(
@@ -34,7 +36,7 @@ export const T = {
   sent: said('输入短信里的编号', 'Enter its number'),
   noSlip: said('没有通知单，或想用纸质选票', 'No slip, or rather on paper'),
   lost: said('在下面找到您的小区，点进去申请；也可以找楼栋长或居委会。', "Open your estate's vote below and ask there, or ask the chief of your building."),
-  doors: said('上门送通知单：我的楼栋', 'Delivering slips: my stairs'),
+  doors: said('上门送通知单、问意见：我的楼栋', 'Slips and surveys at the doors: my stairs'),
   trustee: said('计票受托人：请打开发给您的链接', 'Trustees: open the link you were given'),
   tour: said('三步走完一次表决', 'A whole vote in three steps'),
   invented: said('小区和业主都是虚构的，投票不算数。', 'Estate and owners are invented.'),

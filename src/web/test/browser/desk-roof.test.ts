@@ -5,6 +5,7 @@ import type { Schema } from '../../src/base/asked.ts';
 import { expectToolToAgree, hasIndependentTool, unzip, verifyRecord } from './bundle.ts';
 import { confirmWarnings, inspect, sitDown } from './desk.ts';
 import { Program } from './program.ts';
+import { Reader, USUAL_PHONE } from './reader.ts';
 import { launch, shoot } from './site.ts';
 import { HELPER, idNumber, OWNERS, Stage } from './stage.ts';
 import { presses, SCAN } from './story.ts';
@@ -181,4 +182,33 @@ it('after the work the final sum is split, but no more than was carried', async 
   await page.getByLabel(/^结算金额/).fill('8,870');
   await presses(page, '打印分摊表');
   expect(await readSheet(page, 'roof-final')).toMatch(/各户结算分摊表[^]*2,324\.00/);
+});
+
+it('the final sum is posted, and the estate’s page leads to each flat’s share and to the proofs', async () => {
+  const { page, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/board/new`);
+  onTestFinished(close);
+  await page.getByLabel('类别').selectOption('fund');
+  await page.getByLabel('标题').fill('屋顶维修结算');
+  await page.getByLabel('哪项维修的结算').selectOption({ index: 1 });
+  await page.getByLabel(/^结算金额/).fill('10000.01');
+  await page.getByText('要重新表决').waitFor();
+  await page.getByLabel(/^结算金额/).fill('8,870');
+  await presses(page, '看一遍再发布');
+  await page.getByRole('button', { name: '发布', exact: true }).click();
+  await page.getByRole('button', { name: '打印公告' }).waitFor();
+
+  await new Reader(browser, program.url).visit(`/p/${stage.poll}`, USUAL_PHONE, async (phone) => {
+    await phone.getByRole('link', { name: /^小区主页/ }).click();
+    await phone.getByRole('link', { name: /^屋顶维修结算/ }).click();
+    await phone.getByLabel('房号').fill('3-1-101');
+    await presses(phone, '查分摊');
+    expect(await phone.locator('.own-share').innerText()).toBe('2,324.00 元');
+    await shoot(phone, 'roof-final-share');
+  });
+  const reader = new Reader(browser, `${program.url}/e/${stage.community}`);
+  await reader.visit('#/votes', USUAL_PHONE, async (phone) => {
+    expect(await phone.locator('.outcomes .tag').innerText()).toBe('通过');
+    expect(await phone.getByRole('link', { name: '自己核对结果' }).getAttribute('href')).toBe(`/verify?poll=${stage.poll}`);
+  });
+  await reader.sound(['#/votes'], 'estate');
 });

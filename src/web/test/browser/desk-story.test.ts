@@ -7,7 +7,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
 import { goTo, openTab, sitDown } from './desk.ts';
-import { programs, startPostgres } from './postgres.ts';
+import { itOn, SPRING } from './engines.ts';
 import { Program, type Person } from './program.ts';
 import { axeViolations, launch } from './site.ts';
 import { FORM, idNumber, type Stage } from './stage.ts';
@@ -34,8 +34,6 @@ const TOWER_ROLL = ['房号,建筑面积,业主姓名,证件号码,手机号', .
 /** So many nominations are typed into the desk's form. */
 const BY_FORM = 3;
 
-/** When it begins: in a year whose holidays are known. */
-const SPRING = ['--test-clock-from', '2026-03-02T01:00:00Z'];
 const TIMEOUT = 900_000;
 
 let browser: Browser;
@@ -428,13 +426,7 @@ it('whoever takes every default is never warned, and has a complete filing (SQLi
   await story.ends();
 });
 
-const bin = programs();
-// With CI set, its absence is a failure.
-it.skipIf(!bin && !process.env['CI'])('ballot, notices and result tell two 王伟 of one tower apart (PostgreSQL)', { timeout: TIMEOUT }, async () => {
-  const cluster = await startPostgres(bin ?? '');
-  onTestFinished(() => cluster.stop());
-  const program = await Program.start(SPRING, cluster.url);
-  onTestFinished(() => program.stop());
+async function electInTower(program: Program): Promise<void> {
   const group = await formGroup(program);
   const { story, chair } = group;
   const place = '小区东门';
@@ -468,4 +460,5 @@ it.skipIf(!bin && !process.env['CI'])('ballot, notices and result tell two 王�
     for (const room of ['101', '102']) expect(text, where).toContain(`王伟（${room}室）`);
   }
   await story.ends();
-});
+}
+itOn('PostgreSQL', 'ballot, notices and result tell two 王伟 of one tower apart', electInTower, { timeout: TIMEOUT });

@@ -372,3 +372,38 @@ it('an owner asks for a reminder, and the chair reminds a stair', async () => {
   await shoot(page, 'desk-reminders');
   expect(clerks.flatMap(({ complaints, outside }) => [...complaints, ...outside])).toEqual([]);
 });
+
+it('a phone that has waited since before there were named lists opens, and sends its tap', async () => {
+  const { page } = track(await takePhone(browser, program, canvasser));
+  await page.context().setOffline(true);
+  const { doors } = await stage.chair.signIn().then(() => stage.chair.ok<{ doors: Schema<'Door'>[] }>('GET', `${stage.path}/doors`));
+  const ids = { community: stage.community, poll: stage.poll };
+  const visit = { id: 'ab'.repeat(16), number: doors[0]?.number, outcome: 'wants_help', at: new Date(await program.now()).toISOString() };
+  // Written out, because the page's own types follow the page.
+  const snapshot = {
+    account: canvasser.id,
+    name: '王小明',
+    login: canvasser.login,
+    skew: 0,
+    rounds: [{ ...ids, title: '首次会议', photoRule: 'never', doors }],
+  };
+  const waiting = { visit, account: canvasser.id, ...ids, flat: '3栋2单元101' };
+  await page.evaluate(
+    async (stored) => {
+      const request = indexedDB.open('yepiao.doors', 1);
+      await new Promise((resolve) => (request.onsuccess = resolve));
+      const both = request.result.transaction(['snapshot', 'taps'], 'readwrite');
+      both.objectStore('snapshot').put(stored.snapshot, 'own');
+      both.objectStore('taps').add(stored.waiting);
+      await new Promise((resolve) => (both.oncomplete = resolve));
+    },
+    { snapshot, waiting },
+  );
+  await page.reload();
+  await waitUntilKept(page, 1);
+  await page.getByRole('button', { name: '3栋2单元101 要人帮忙' }).waitFor();
+  await page.context().setOffline(false);
+  await waitUntilSent(page);
+  const now = await stage.chair.ok<{ doors: Schema<'Door'>[] }>('GET', `${stage.path}/doors`);
+  expect(now.doors[0]?.visits.map(({ id }) => id)).toContain(visit.id);
+});

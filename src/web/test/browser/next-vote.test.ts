@@ -2,7 +2,7 @@
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
-import { confirmWarnings, inspect, sitDown } from './desk.ts';
+import { confirmWarnings, goTo, inspect, sitDown } from './desk.ts';
 import { enterStair, takePhone } from './doors.ts';
 import { Program } from './program.ts';
 import { launch, shoot } from './site.ts';
@@ -165,7 +165,7 @@ it('a second vote begins beside it, is held back by a gap, and saves its rules f
   await button(page, '写好了，定稿').click();
   await page.getByRole('dialog').getByText('这次却不是筹备组召集').waitFor();
   await page.getByRole('dialog').getByRole('button', { name: '关闭' }).click();
-  await page.getByRole('link', { name: '小区事务' }).click();
+  await goTo(page, '小区事务', '以往的表决');
   await page.getByRole('link', { name: '新建表决' }).click();
   await page.locator('.handover').waitFor();
   expect(complaints).toEqual([]);

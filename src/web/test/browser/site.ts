@@ -180,7 +180,7 @@ export async function axeViolations(page: Page): Promise<string[]> {
   return page.evaluate(async () => {
     // A target that happens to be scrolled half under a phone's foot would count as too small. At the page's end the foot covers nothing.
     const scrolled = scrollY;
-    if (document.querySelector('.phone .foot')) scrollTo(0, document.documentElement.scrollHeight);
+    if (document.querySelector('.phone .foot, .tab-bar')) scrollTo(0, document.documentElement.scrollHeight);
     // The same holds for the desk's top bar, which therefore scrolls with the page meanwhile.
     const bar = document.querySelector<HTMLElement>('.topbar');
     bar?.style.setProperty('position', 'static');

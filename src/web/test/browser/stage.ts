@@ -46,6 +46,14 @@ const ITEMS: Json[] = [
   { type: 'matter', subject: 'raising_of_fund', title: '是否续筹维修资金' },
 ];
 
+/** Returns the id of the roll's new version. */
+export async function importRoll(chair: Person, community: string, roll: string): Promise<string> {
+  const imports = `/api/v1/communities/${community}/roll/imports`;
+  const { id } = await chair.ok('POST', imports, { raw: new TextEncoder().encode(roll) });
+  const { version } = await chair.ok('POST', `${imports}/${id}/take`, { body: {}, headers: { 'If-Match': '"1"' } });
+  return version.id;
+}
+
 export class Stage {
   readonly program: Program;
   readonly chair: Person;
@@ -92,11 +100,8 @@ export class Stage {
   }
 
   /** Returns the id of the roll's new version. */
-  async importRoll(roll = ROLL + this.moreFlats): Promise<string> {
-    const imports = `/api/v1/communities/${this.community}/roll/imports`;
-    const { id } = await this.chair.ok('POST', imports, { raw: new TextEncoder().encode(roll) });
-    const { version } = await this.chair.ok('POST', `${imports}/${id}/take`, { body: {}, headers: { 'If-Match': '"1"' } });
-    return version.id;
+  importRoll(roll = ROLL + this.moreFlats): Promise<string> {
+    return importRoll(this.chair, this.community, roll);
   }
 
   async publishRoll(roll?: string): Promise<void> {

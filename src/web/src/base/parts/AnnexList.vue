@@ -13,13 +13,16 @@ import '../styles/annexes.css';
 import AppIcon from './AppIcon.vue';
 
 const {
-  poll,
+  poll = '',
+  base = '',
   annexes = [],
   pending = false,
   erased = false,
 } = defineProps<{
   /** The poll's id. */
-  poll: string;
+  poll?: string;
+  /** In the place of a poll: the address below which the files lie, each under its digest. */
+  base?: string;
   annexes?: readonly Annex[] | undefined;
   /** The meeting is not announced yet, so nobody but the staff can open them. */
   pending?: boolean;
@@ -35,6 +38,7 @@ const T = {
     'If WeChat does not open it, press and hold this address and copy it into the phone’s browser.',
   ),
 };
+const addressOf = (annex: Annex): string => (base ? `${base}/${annex.sha256}` : annexPath(poll, annex));
 const isClosed = computed(() => pending || erased);
 const isWeChat = navigator.userAgent.includes('MicroMessenger');
 const { origin } = location;
@@ -45,7 +49,7 @@ const tapped = ref('');
 <template>
   <ul v-if="annexes.length > 0" class="annexes">
     <li v-for="annex in annexes" :key="annex.sha256">
-      <component :is="isClosed ? 'div' : 'a'" class="annex" v-bind="isClosed ? {} : { href: annexPath(poll, annex), target: '_blank', rel: 'noopener' }" @click="tapped = annex.sha256">
+      <component :is="isClosed ? 'div' : 'a'" class="annex" v-bind="isClosed ? {} : { href: addressOf(annex), target: '_blank', rel: 'noopener' }" @click="tapped = annex.sha256">
         <span class="tile"><AppIcon :icon="FileText" /></span>
         <span class="grow">
           <strong lang="zh-CN">{{ annex.title }}</strong><br />
@@ -54,7 +58,7 @@ const tapped = ref('');
         <AppIcon v-if="!isClosed" :icon="ChevronRight" />
       </component>
       <p v-if="isWeChat && !isClosed && tapped === annex.sha256" class="small soft" role="status">
-        {{ say(T.inWeChat) }} <span class="annex-address">{{ origin + annexPath(poll, annex) }}</span>
+        {{ say(T.inWeChat) }} <span class="annex-address">{{ origin + addressOf(annex) }}</span>
       </p>
     </li>
   </ul>

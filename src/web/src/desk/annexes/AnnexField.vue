@@ -14,12 +14,15 @@ import { MAX_TITLE, saveAnnex, uploadAnnex } from './annexes.ts';
 const {
   label = '',
   hint = '',
+  warning = '',
   wrong,
 } = defineProps<{
   /** Whose annexes they are; 附件 if it is left out. */
   label?: string;
   /** What belongs here. */
   hint?: string;
+  /** When the files become public, if not with the announcement of a meeting. */
+  warning?: string;
   /** What the service found wrong, by the pointer below the owner of the list: `annexes`, `annexes/0/title`. */
   wrong: (field: string) => string | undefined;
 }>();
@@ -94,7 +97,7 @@ const faultOf = (index: number): string | undefined => ['/title', '/sha256', '/b
         <button type="button" class="small-button" :aria-label="`${say(T.remove)} ${annex.title}`" @click="remove(annex)">{{ say(T.remove) }}</button>
       </p>
     </div>
-    <p v-if="annexes?.length" class="panel warn small">{{ say(T.published) }}</p>
+    <p v-if="annexes?.length" class="panel warn small">{{ warning || say(T.published) }}</p>
     <p>
       <!-- No `accept`: a Word file that the dialog hides cannot get its advice. -->
       <label class="small-button file">+ {{ say(T.add) }}<input ref="picker" type="file" multiple @click="sending && $event.preventDefault()" @change="attach($event.target as HTMLInputElement)" /></label>

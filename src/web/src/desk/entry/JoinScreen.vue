@@ -12,7 +12,7 @@ import ProblemNote from '../../base/parts/ProblemNote.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { W as SHARED } from '../../base/words.ts';
 import { api, read } from '../client.ts';
-import { session, signIn } from '../session.ts';
+import { learnWhoIAm, session, signIn } from '../session.ts';
 import { ROLES } from '../words.ts';
 import type { Role } from '../screen.ts';
 import PasswordField from './PasswordField.vue';
@@ -80,6 +80,7 @@ const accept = (): Promise<void> =>
 const join = (): Promise<void> =>
   send(async () => {
     await read(api.POST('/api/v1/invitations/join', { body: { secret } }));
+    await learnWhoIAm();
     emit('done');
   });
 

@@ -10,19 +10,32 @@ import { api, read } from '../client.ts';
 import { usePlace } from '../work.ts';
 import './extent.css';
 import { choose, findNamedBuildings, groupByBuilding, isChosen, needsWholeEstate, weigh, type Stair } from './extent.ts';
-import { T } from './words.ts';
+import { T as USUAL } from './words.ts';
 
-const { questions, wrong } = defineProps<{
+const {
+  questions,
+  wrong,
+  words = {},
+  beginsWithPart = false,
+} = defineProps<{
   questions: readonly { readonly subject: string; readonly title: string }[];
   /** What the service found wrong, by the field's pointer without its first slash. */
   wrong: Readonly<Record<string, string>>;
+  /** In place of those for a poll. */
+  words?: Partial<typeof USUAL>;
+  /** Whether somebody has to choose the whole estate on purpose. */
+  beginsWithPart?: boolean;
+  /** Of a named list, which has no secrecy to lose. */
+  isNamed?: boolean;
 }>();
+defineSlots<{ /** Below the warning that too few owners have no secrecy. */ few?(): unknown }>();
+const T = { ...USUAL, ...words };
 const extent = defineModel<readonly Part[]>({ required: true });
 const id = useId();
 const community = usePlace().community.value?.community ?? '';
 const asked = ask(() => read(api.GET('/api/v1/communities/{community}/roll/stairs', { params: { path: { community } } })));
 
-const isPart = ref(extent.value.length > 0);
+const isPart = ref(beginsWithPart || extent.value.length > 0);
 watch(extent, () => (isPart.value ||= extent.value.length > 0));
 watch(isPart, () => {
   if (!isPart.value) extent.value = [];
@@ -70,7 +83,10 @@ watchPostEffect(() => partButton.value?.setCustomValidity(isPart.value && extent
       <div role="status">
         <p v-if="extent.length > 0"><strong>{{ say(T.named(extent)) }}</strong> {{ say(T.weight(chosen)) }}</p>
         <p v-else-if="buildings.length > 0">{{ say(T.none) }}</p>
-        <p v-if="chosen.people > 0 && chosen.people < value.few_voters" class="panel warn">{{ say(T.few(value.few_voters)) }}</p>
+        <div v-if="!isNamed && chosen.people > 0 && chosen.people < value.few_voters" class="panel warn">
+          <p>{{ say(T.few(value.few_voters)) }}</p>
+          <slot name="few" />
+        </div>
         <p v-if="isForAll" class="panel bad">{{ say(T.wholeOnly) }}</p>
       </div>
     </AskedPart>

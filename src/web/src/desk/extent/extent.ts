@@ -29,7 +29,8 @@ export function choose(stairs: readonly Stair[], extent: readonly Part[], change
 }
 
 /** These bind every owner, so no part decides them alone. */
-export const needsWholeEstate = (subject: string): boolean => ['committee', 'property_company', 'rules_of_procedure', 'management_rules'].includes(subject);
+export const needsWholeEstate = (subject: string): boolean =>
+  ['committee', 'recall', 'property_company', 'rules_of_procedure', 'management_rules'].includes(subject);
 
 /** A number before one of the usual words for a building. */
 const NUMBERED = /([0-9a-z]+)\s*(?:[\u680b\u5e62\u5ea7#]|\u53f7\u697c)/gi;

@@ -19,7 +19,10 @@ const { community } = defineProps<{ community: Schema<'CommunityWork'> }>();
 const size = useEstateSize(() => community);
 const router = useRouter();
 const estates = computed(() =>
-  (work.value?.communities ?? []).map((estate) => ({ ...estate, waiting: countTasks([...estate.tasks, ...estate.polls.flatMap(({ tasks }) => tasks)]) })),
+  (work.value?.communities ?? []).map((estate) => ({
+    ...estate,
+    waiting: countTasks([...estate.tasks, ...estate.polls.flatMap(({ tasks }) => tasks)]) + (estate.duties?.length ?? 0),
+  })),
 );
 const elsewhere = computed(() => {
   const others = estates.value.filter((estate) => estate.community !== community.community);

@@ -4,7 +4,7 @@ import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { linkTo } from '../link.ts';
 import type { Role, Screen } from '../screen.ts';
-import { SCREENS } from '../screens.ts';
+import { ESTATE_TABS, SCREENS } from '../screens.ts';
 import { PLACES } from '../today/words.ts';
 import { W } from '../words.ts';
 
@@ -45,7 +45,7 @@ export const ENTRIES: readonly Entry[] = [
     tabs: ['count', 'result', 'filing'],
     opens: { tab: 'result', states: ['counted', 'published', 'final', 'filed'] },
   },
-  { name: said('小区事务', 'Estate'), icon: Building2, group: ALWAYS, tabs: ['filed'] },
+  { name: said('小区事务', 'Estate'), icon: Building2, group: ALWAYS, tabs: [...ESTATE_TABS, 'filed'] },
   {
     name: said('人员与设置', 'Staff and settings'),
     icon: Settings,

@@ -7,7 +7,18 @@ import { money } from '../../base/money.ts';
 import TextField from '../../base/parts/TextField.vue';
 import { readAmount, writeAmount } from './amount.ts';
 
-const { label, wrong = '', hint = '' } = defineProps<{ label: string; wrong?: string | undefined; hint?: string }>();
+const {
+  label,
+  wrong = '',
+  hint = '',
+  balance = false,
+} = defineProps<{
+  label: string;
+  wrong?: string | undefined;
+  hint?: string;
+  /** A figure of accounts: it has to be given, and may be 0. */
+  balance?: boolean;
+}>();
 const amount = defineModel<number | null>({ required: true });
 
 const EXAMPLE = said('例：12,000 或 1.2万', 'For example: 12,000');
@@ -19,7 +30,10 @@ const FAULTS = {
 };
 
 const text = ref(writeAmount(amount.value));
-const reading = computed(() => readAmount(text.value));
+const reading = computed(() => {
+  const read = readAmount(text.value);
+  return balance && 'fault' in read && read.fault === 'zero' ? { fen: 0 } : read;
+});
 const fen = computed(() => ('fen' in reading.value ? reading.value.fen : null));
 const complaint = computed(() => ('fault' in reading.value ? say(FAULTS[reading.value.fault]) : ''));
 const understood = computed(() => (fen.value === null ? say(EXAMPLE) : `= ${say(money(fen.value))}`));
@@ -33,5 +47,5 @@ watchPostEffect(() => (field.value?.$el as HTMLElement | undefined)?.querySelect
 </script>
 
 <template>
-  <TextField ref="field" v-model="text" :label="label" :hint="`${understood}\u2003${hint}`.trim()" :wrong="complaint || wrong" :most="40" optional />
+  <TextField ref="field" v-model="text" :label="label" :hint="`${understood}\u2003${hint}`.trim()" :wrong="complaint || wrong" :most="40" :optional="!balance" />
 </template>

@@ -26,7 +26,7 @@ import { O } from './offer-words.ts';
 import { lacksOffers, MIN_OFFERS } from './offers.ts';
 import OffersPart from './OffersPart.vue';
 import { summaryOf } from './rules.ts';
-import { COMMITTEE, majorityOf, SUBJECTS } from './subjects.ts';
+import { majorityOf, subjectOf, SUBJECTS } from './subjects.ts';
 import { seatsSaid, T } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
@@ -90,7 +90,7 @@ async function done(): Promise<void> {
                 <div v-if="item.offers.length < MIN_OFFERS && changeable" class="panel warn">{{ say(O.tooFew) }}</div>
                 <OffersPart v-if="item.offers.length > 0" :columns="item.columns" :offers="item.offers" />
               </template>
-              <p v-else>{{ say(majorityOf(item.type === 'committee' ? COMMITTEE : item.subject)) }}</p>
+              <p v-else>{{ say(majorityOf(subjectOf(item))) }}</p>
               <div v-if="lacksText(item) && changeable" class="panel warn">{{ say(T.document) }}</div>
               <details v-if="item.text">
                 <summary>{{ say(T.whole) }}</summary>

@@ -2,6 +2,7 @@
 /** Begins a poll: a first assembly with one click, a later vote from a template or with questions of one's own. */
 import { computed, ref, watch } from 'vue';
 import { useRouter } from 'vue-router';
+import { said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
 import type { Convener } from '../../base/conveners.ts';
 import { moment } from '../../base/figures.ts';
@@ -12,6 +13,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import { serviceNow } from '../../base/service.ts';
 import { api, read } from '../client.ts';
 import { useDraft } from '../draft.ts';
+import { takeLead } from '../issues/lead.ts';
 import { linkTo } from '../link.ts';
 import { readHandover } from '../next-vote/handover.ts';
 import HandoverCard from '../next-vote/HandoverCard.vue';
@@ -35,8 +37,14 @@ const first = computed(() => firstAssembly(estate.value));
 const history = ask(async () => {
   const polls = await listPolls(community);
   const last = polls.filter(({ state }) => state !== 'draft' && state !== 'cancelled').pop()?.id;
-  // An estate that has filed a vote has had its first assembly.
-  return { hasFiled: polls.some(({ state }) => state === 'filed'), last, handover: last ? await readHandover(community, last) : undefined };
+  const hasCommittee = (await read(api.GET('/api/v1/communities/{community}/terms', { params: { path: { community } } }))).items.length > 0;
+  // An estate that has filed a vote, or has a committee, has had its first assembly.
+  return {
+    hasFiled: hasCommittee || polls.some(({ state }) => state === 'filed'),
+    hasCommittee,
+    last,
+    handover: last ? await readHandover(community, last) : undefined,
+  };
 });
 
 interface Own extends PollText {
@@ -55,7 +63,17 @@ watch([template, () => own.fields.begun], () => window.scrollTo(0, 0));
 
 const titleFor = (matter: Template['name']): string => nameVote(estate.value, moment(serviceNow()).zh.slice(0, 4), matter).zh;
 function begin(usual: Convener, text: Partial<PollText> = {}): void {
-  Object.assign(own.fields, { convener: history.value?.handover?.convener ?? usual }, text, { begun: true });
+  Object.assign(own.fields, { convener: history.value?.handover?.convener ?? (history.value?.hasCommittee ? 'owners_committee' : usual) }, text, {
+    begun: true,
+  });
+}
+
+const lead = takeLead('poll');
+if (lead) {
+  const questions = [...own.fields.questions, { ...newQuestion('other_major', own.fields.questions), title: lead.title }];
+  // What somebody has begun to write here stays, and the issue becomes one more question.
+  if (own.fields.begun) own.fields.questions = questions;
+  else begin('owners_committee', { title: titleFor(said(lead.title, lead.title)), questions: questions.slice(-1) });
 }
 
 function electAgain(): void {
@@ -82,6 +100,7 @@ const create = (text: PollText): Promise<void> =>
         : api.POST('/api/v1/communities/{community}/polls', { params: { path: { community }, header }, body }),
     );
     own.clear();
+    await lead?.link(made.id);
     await loadWork();
     await router.replace(linkTo('items', community, made.id));
     tell(T.created);

@@ -5,6 +5,7 @@ import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
 import AnnexField from '../annexes/AnnexField.vue';
 import ExtentPicker from '../extent/ExtentPicker.vue';
+import SignedVoteOffer from '../lists/SignedVoteOffer.vue';
 import ConvenerField from '../next-vote/ConvenerField.vue';
 import './items.css';
 import { O } from './offer-words.ts';
@@ -66,7 +67,9 @@ function add(subject: string, create = newQuestion): void {
     <TextField v-model="fields.title" :label="say(T.title)" :hint="say(T.titleHint)" :wrong="wrong['title']" />
     <ConvenerField v-model="fields.convener" />
     <TextField v-model="fields.text" :label="say(T.text)" :lines="2" :most="200000" :wrong="wrong['text']" optional />
-    <ExtentPicker v-if="!isRunOff" v-model="fields.extent" :questions="fields.questions" :wrong="wrong" />
+    <ExtentPicker v-if="!isRunOff" v-model="fields.extent" :questions="fields.questions" :wrong="wrong">
+      <template #few><SignedVoteOffer :poll="fields" /></template>
+    </ExtentPicker>
     <AnnexField v-if="!isRunOff" v-model="fields.annexes" :label="say(T.pollAnnexes)" :hint="say(T.pollAnnexesHint)" :wrong="(field) => wrong[field]" />
   </section>
 

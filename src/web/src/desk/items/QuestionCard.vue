@@ -14,7 +14,7 @@ import rulesOfProcedure from './models/rules_of_procedure.txt?raw';
 import { amountHint, O } from './offer-words.ts';
 import OffersForm from './OffersForm.vue';
 import type { Question } from './questions.ts';
-import { COMMITTEE, majorityOf, SUBJECTS } from './subjects.ts';
+import { COMMITTEE, majorityOf, RECALL, RECALL_ANNEXES, RECALL_GROUNDS, RECALL_NAME, SUBJECTS } from './subjects.ts';
 import { T } from './words.ts';
 
 const { number, wrong, seats, alternates } = defineProps<{
@@ -31,6 +31,7 @@ const question = defineModel<Question>({ required: true });
 const id = useId();
 const subject = computed(() => SUBJECTS[question.value.subject]);
 const elects = computed(() => question.value.subject === COMMITTEE);
+const recalls = computed(() => question.value.subject === RECALL);
 const isChoice = computed(() => question.value.kind === 'choice');
 const example = computed(() => (isChoice.value ? O.example : subject.value?.example));
 const kinds = computed(
@@ -64,10 +65,13 @@ const alternateChoices = computed(() => withOwn(upTo(alternates(question.value.s
 
 <template>
   <fieldset class="card question">
-    <legend>{{ number }}. {{ subject ? say(subject.name) : question.subject }}</legend>
+    <legend>{{ number }}. {{ recalls ? say(RECALL_NAME) : subject ? say(subject.name) : question.subject }}</legend>
     <p class="soft">{{ say(isChoice ? choiceRuleSaid(subject?.special ? 'special' : 'ordinary', false) : majorityOf(question.subject)) }}</p>
-    <ChoiceField v-if="!elects && (isChoice || !subject?.document)" v-model="question.kind" class="inline" :label="say(O.kind)" :choices="kinds" />
-    <TextField v-model="question.title" :label="say(T.question)" :hint="example ? say(example) : ''" :wrong="wrong('title')" />
+    <ChoiceField v-if="!elects && !recalls && (isChoice || !subject?.document)" v-model="question.kind" class="inline" :label="say(O.kind)" :choices="kinds" />
+    <!-- The title says whose recall it is. -->
+    <h3 v-if="recalls" lang="zh-CN">{{ question.title }}</h3>
+    <p v-if="recalls && wrong('subject')" class="complaint">{{ wrong('subject') }}</p>
+    <TextField v-if="!recalls" v-model="question.title" :label="say(T.question)" :hint="example ? say(example) : ''" :wrong="wrong('title')" />
     <div v-if="elects" class="numbers">
       <div class="field">
         <label :for="`${id}-scope`">{{ say(T.scope) }}</label>
@@ -92,14 +96,14 @@ const alternateChoices = computed(() => withOwn(upTo(alternates(question.value.s
       </div>
     </div>
     <OffersForm v-else-if="isChoice" v-model="question.comparison" :subject="question.subject" :wrong="wrong" />
-    <AmountField v-else-if="!subject?.document || question.amount !== null" v-model="question.amount" :label="say(O.amount)" :hint="say(amountHint(question.subject))" :wrong="wrong('amount')" />
-    <TextField v-model="question.text" :class="{ document: subject?.document }" :label="say(subject?.document ? T.fullDocument : T.full)" :hint="say(T.fullHint)" :lines="lines" :most="200000" :wrong="wrong('text')" optional />
+    <AmountField v-else-if="!recalls && (!subject?.document || question.amount !== null)" v-model="question.amount" :label="say(O.amount)" :hint="say(amountHint(question.subject))" :wrong="wrong('amount')" />
+    <TextField v-model="question.text" :class="{ document: subject?.document }" :label="say(recalls ? RECALL_GROUNDS : subject?.document ? T.fullDocument : T.full)" :hint="say(T.fullHint)" :lines="lines" :most="200000" :wrong="wrong('text')" optional />
     <p v-if="gaps.length > 0" class="panel warn">{{ say(gapsSaid(gaps)) }}</p>
     <p v-if="model">
       <button v-if="!question.text.trim()" type="button" class="small-button" @click="question.text = model">{{ say(T.useModel) }}</button>
       <small class="soft">{{ ' ' }}{{ say(T.modelNote) }}</small>
     </p>
-    <AnnexField v-if="!elects" v-model="question.annexes" :hint="say(isChoice ? O.commonAnnexes : T.itemAnnexesHint)" :wrong="wrong" />
+    <AnnexField v-if="!elects" v-model="question.annexes" :hint="say(recalls ? RECALL_ANNEXES : isChoice ? O.commonAnnexes : T.itemAnnexesHint)" :wrong="wrong" />
     <slot />
   </fieldset>
 </template>

@@ -6,12 +6,12 @@ import type { Annex } from '../../base/annex.ts';
 import type { Part } from '../../base/extent.ts';
 import { O } from './offer-words.ts';
 import { newComparison, offersBody, padOffers, trimAnnexes, type Comparison } from './offers.ts';
-import { COMMITTEE, SUBJECTS } from './subjects.ts';
+import { COMMITTEE, RECALL, subjectOf, SUBJECTS } from './subjects.ts';
 
 export interface Question {
   /** Stays the same while questions change places. */
   readonly key: number;
-  /** A key of `SUBJECTS`. */
+  /** A key of `SUBJECTS`, or `RECALL`. */
   readonly subject: string;
   title: string;
   text: string;
@@ -64,7 +64,7 @@ export function firstAssembly(estate: string): PollText {
 export function textOf(poll: Schema<'Poll'>): PollText {
   const questions = poll.items.map((item, index): Question => {
     const { title, text } = item;
-    const question = { ...newQuestion(item.type === 'committee' ? COMMITTEE : item.subject, []), key: index + 1, title, text };
+    const question = { ...newQuestion(subjectOf(item), []), key: index + 1, title, text };
     if (item.type === 'committee') return { ...question, scope: item.scope, seats: item.seats, alternates: item.alternates };
     const annexes = item.annexes ?? [];
     if (item.type === 'matter') return { ...question, annexes, amount: item.amount ?? null };
@@ -77,7 +77,7 @@ export function textOf(poll: Schema<'Poll'>): PollText {
 function itemOf({ subject, kind, amount, comparison, scope, seats, alternates, ...question }: Question): Schema<'NewItem'> {
   const words = { title: question.title.trim(), text: question.text.trim() };
   if (subject === COMMITTEE) return { type: 'committee', ...words, scope, seats, alternates };
-  const common = { ...words, subject, annexes: trimAnnexes(question.annexes) };
+  const common = { ...words, subject: subject === RECALL ? COMMITTEE : subject, annexes: trimAnnexes(question.annexes) };
   if (kind === 'matter') return { type: 'matter', ...common, ...(amount !== null && { amount }) };
   return { type: 'choice', ...common, columns: comparison.columns.map((column) => column.trim()), offers: offersBody(comparison.offers) };
 }

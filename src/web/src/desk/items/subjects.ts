@@ -14,6 +14,18 @@ export interface Subject {
 }
 
 export const COMMITTEE = 'committee';
+/** A recall 罢免 in a form. The service has it as a matter whose subject is the committee; it begins from the term, so no form offers it. */
+export const RECALL = 'recall';
+export const RECALL_GROUNDS = said('罢免的理由', 'Grounds');
+export const RECALL_ANNEXES = said(
+  '请附上本人的申辩。业主在选票上这一项里就能打开。',
+  'Attach the member’s defence. Owners open it from this question on the ballot.',
+);
+export const RECALL_NAME = said('罢免业主委员会委员', "Recall a member of the owners' committee");
+
+/** The subject under which a form has an item. */
+export const subjectOf = (item: { readonly type: string; readonly subject?: string }): string =>
+  item.subject === COMMITTEE ? RECALL : (item.subject ?? COMMITTEE);
 
 export const SUBJECTS: Readonly<Record<string, Subject>> = {
   [COMMITTEE]: {

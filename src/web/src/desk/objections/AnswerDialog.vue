@@ -11,7 +11,6 @@ import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { ABOUT, DECISIONS as NAMES, W } from '../../public/objections/words.ts';
-import { day } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { linkTo } from '../link.ts';
@@ -19,6 +18,7 @@ import DialogFrame from '../parts/DialogFrame.vue';
 import { readWhole } from '../whole.ts';
 import { labelled, W as DESK } from '../words.ts';
 import { DECISIONS, faults, parseNumbers, toAnswer, written, type Objection } from './answer.ts';
+import StatementPart from './StatementPart.vue';
 import { FOLLOWS, T } from './words.ts';
 
 const { community, poll, objection, answers } = defineProps<{
@@ -83,9 +83,7 @@ const publish = (): Promise<void> =>
 <template>
   <DialogFrame :heading="heading" @close="$emit('close')">
     <AskedPart v-slot="{ value }" :asked="looked">
-      <p><span lang="zh-CN">{{ value.name }} · {{ value.room }}</span> · {{ say(T.reach) }} <span lang="zh-CN">{{ value.contact }}</span> · <span class="soft">{{ say(day(objection.at)) }}</span></p>
-      <h3>{{ say(T.text) }}</h3>
-      <p class="panel text" lang="zh-CN">{{ value.text }}</p>
+      <StatementPart :statement="value" :at="objection.at" />
       <p v-if="answers && objection.about === 'roll'"><RouterLink :to="linkTo(`roll/${encodeURIComponent(value.room)}`, community)">{{ say(T.flat) }}</RouterLink></p>
     </AskedPart>
     <div v-if="overtaken && current.answer" class="panel warn" role="status">

@@ -5,21 +5,22 @@ import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
-import TextField from '../../base/parts/TextField.vue';
+import { emptyStatement, trimStatement } from '../../public/objections/statement.ts';
+import StatementFields from '../../public/objections/StatementFields.vue';
 import { ABOUT } from '../../public/objections/words.ts';
 import { api, read } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import { W } from '../words.ts';
-import { T } from './words.ts';
+import { ON_PAPER, T } from './words.ts';
 
 const { poll } = defineProps<{ poll: string }>();
 const emit = defineEmits<{ close: []; done: [number: number] }>();
-const fields = reactive({ about: '', text: '', name: '', room: '', contact: '' });
+const fields = reactive({ about: '', ...emptyStatement() });
 const { sending, problem, wrong, key, send } = useForm();
 
 const submit = (): Promise<void> =>
   send(async () => {
-    const body = { about: fields.about, text: fields.text.trim(), name: fields.name.trim(), room: fields.room.trim(), contact: fields.contact.trim() };
+    const body = { about: fields.about, ...trimStatement(fields) };
     const { number } = await read(api.POST('/api/v1/public/polls/{poll}/objections', { params: { path: { poll } }, headers: key(body), body }));
     emit('done', number);
   });
@@ -29,10 +30,7 @@ const submit = (): Promise<void> =>
   <DialogFrame :heading="say(T.enter)" :hint="say(T.enterHint)" @close="$emit('close')">
     <form novalidate @submit.prevent="submit">
       <ChoiceField v-model="fields.about" :label="say(T.enterAbout)" :choices="Object.entries(ABOUT).map(([value, name]) => ({ value, name: say(name) }))" :wrong="wrong['about'] ?? ''" />
-      <TextField v-model="fields.text" :label="say(T.enterText)" :lines="5" :most="2000" :wrong="wrong['text']" />
-      <TextField v-model="fields.name" :label="say(T.enterName)" :most="40" :wrong="wrong['name']" />
-      <TextField v-model="fields.room" :label="say(T.enterRoom)" :most="60" :wrong="wrong['room']" />
-      <TextField v-model="fields.contact" :label="say(T.enterContact)" :most="100" :wrong="wrong['contact']" />
+      <StatementFields :model-value="fields" :words="ON_PAPER" :wrong="wrong" />
       <FormProblem :problem="problem" />
       <div class="actions">
         <button type="submit" class="button main" :disabled="sending">{{ say(T.enterSave) }}</button>

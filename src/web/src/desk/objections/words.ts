@@ -8,10 +8,6 @@ export const T = {
   enter: said('录入书面异议', 'Enter a written objection'),
   enterHint: said('请在收到当天录入：提出时间按录入的时间算。原件请存档。', 'Enter it on the day it arrives: it counts from then. Keep the original.'),
   enterAbout: said('对什么有异议', 'What it is about'),
-  enterText: said('异议内容（照原文录入）', 'The objection, word for word'),
-  enterName: said('提出人姓名', 'Name of the objector'),
-  enterRoom: said('房号', 'Flat'),
-  enterContact: said('联系电话（没有留就写“无”）', 'Phone (write “none” if there is none)'),
   enterSave: said('记下异议', 'Record the objection'),
   entered: said('已记下，请把编号写在异议书上，并告诉提出人', 'recorded; write the number on the form and tell the objector'),
   holds: said(
@@ -87,6 +83,14 @@ export const T = {
     'A colleague has just answered or changed this one. What you wrote is still below; published now is:',
   ),
 } satisfies Record<string, Said>;
+
+/** The fields of what somebody handed in on paper. */
+export const ON_PAPER = {
+  text: said('异议内容（照原文录入）', 'The objection, word for word'),
+  name: said('提出人姓名', 'Name of the objector'),
+  room: said('房号', 'Flat'),
+  contact: said('联系电话（没有留就写“无”）', 'Phone (write “none” if there is none)'),
+};
 
 /** What has to follow if an objection is upheld, by what it is about. */
 export const FOLLOWS: Readonly<Partial<Record<ObjectionTopic, Said>>> = {

@@ -15,6 +15,7 @@ export const MESSAGES: Readonly<Record<MessageTopic, Said>> = {
   claim_rejected: said('业主登记没有通过', 'Registration rejected'),
   nomination_accepted: said('报名通过审查', 'Nomination accepted'),
   nomination_rejected: said('报名没有通过审查', 'Nomination rejected'),
+  line_entered: said('已代业主登记', 'Line entered for an owner'),
   objection_answered: said('异议已答复', 'Objection answered'),
 };
 

@@ -12,7 +12,7 @@ import { W as SHARED } from '../../base/words.ts';
 import { api, read } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import LinkCard from '../parts/LinkCard.vue';
-import type { Role } from '../screen.ts';
+import type { Grant } from '../screen.ts';
 import { ROLES, W } from '../words.ts';
 import BuildingTicks from './BuildingTicks.vue';
 import { invitationWords } from './invitation-words.ts';
@@ -24,12 +24,12 @@ const { community, place, roles, buildings, staff } = defineProps<{
   /** The estate's name. */
   place: string;
   /** What the person who invites can give. */
-  roles: readonly Role[];
+  roles: readonly Grant[];
   buildings: readonly Schema<'Building'>[];
   staff: readonly Colleague[];
 }>();
 const emit = defineEmits<{ close: []; made: [] }>();
-const role = ref<Role | ''>(roles.length === 1 ? (roles[0] ?? '') : '');
+const role = ref<Grant | ''>(roles.length === 1 ? (roles[0] ?? '') : '');
 const ticked = ref<readonly string[]>([]);
 const property = ref(false);
 const typed = ref('');
@@ -64,7 +64,7 @@ function make(): Promise<void> {
   return makeLeft();
 }
 const lacking = computed(() => said(`还没有链接：${left.value.join('、')}`, `No link yet for: ${left.value.join(', ')}`));
-const job = (own: Role): string => (own === 'operator' ? '' : say(JOBS[own]));
+const job = (own: Grant): string => (own === 'operator' ? '' : say(JOBS[own]));
 </script>
 
 <template>
@@ -96,7 +96,7 @@ const job = (own: Role): string => (own === 'operator' ? '' : say(JOBS[own]));
       <TextField v-model="typed" :label="say(T.names)" :hint="say(T.namesHint)" :lines="3" :most="2000" optional :wrong="wrong['name']" />
       <p v-if="role === 'canvasser' && names.length > 1" class="hint">{{ say(T.whereLater) }}</p>
       <BuildingTicks v-else-if="role === 'canvasser' && buildings.length > 0" v-model="ticked" :label="say(T.where)" :hint="say(T.whereHint)" :buildings="buildings" :others="staff" />
-      <label class="tick"><input v-model="property" type="checkbox" />{{ say(T.isProperty) }}</label>
+      <label v-if="role !== 'property_company'" class="tick"><input v-model="property" type="checkbox" />{{ say(T.isProperty) }}</label>
       <div class="actions">
         <button type="submit" class="button main" :disabled="sending">{{ say(T.make) }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>

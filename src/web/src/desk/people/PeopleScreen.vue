@@ -20,7 +20,7 @@ import { ROLES } from '../words.ts';
 import AssignDialog from './AssignDialog.vue';
 import InviteDialog from './InviteDialog.vue';
 import PersonDialog from './PersonDialog.vue';
-import { becomeChair, buildingsInWords, grantable, readInvitations, readStaff, unassigned, type Colleague, type Invitation } from './staff.ts';
+import { becomeChair, buildingsInWords, grantable, readCompany, readInvitations, readStaff, unassigned, type Colleague, type Invitation } from './staff.ts';
 import { JOBS, T } from './words.ts';
 import './people.css';
 
@@ -31,15 +31,16 @@ const has = (...roles: readonly Role[]): boolean => roles.some((role) => own.val
 const mayGrant = computed(() => grantable(own.value));
 
 const asked = ask(async () => {
-  const [staff, invitations, buildings] = await Promise.all([
+  const [staff, company, invitations, buildings] = await Promise.all([
     readStaff(community),
+    readCompany(community),
     mayGrant.value.length > 0 ? readInvitations(community) : [],
     // Operators and auditors see no units.
     has('chair', 'member', 'supervisor', 'teller')
       ? read(api.GET('/api/v1/communities/{community}/roll/buildings', { params: { path: { community } } }))
       : { items: [] },
   ]);
-  return { staff, open: invitations.filter((one) => one.state === 'open'), buildings: buildings.items };
+  return { staff: [...staff, ...company], open: invitations.filter((one) => one.state === 'open'), buildings: buildings.items };
 });
 const left = computed(() => (asked.value ? unassigned(asked.value.buildings, asked.value.staff) : []));
 

@@ -10,7 +10,7 @@ import DialogFrame from '../parts/DialogFrame.vue';
 import LinkCard from '../parts/LinkCard.vue';
 import { tell } from '../told.ts';
 import { labelled, ROLES } from '../words.ts';
-import type { Role } from '../screen.ts';
+import type { Grant } from '../screen.ts';
 import { resetWords } from './invitation-words.ts';
 import type { Colleague } from './staff.ts';
 import { T } from './words.ts';
@@ -23,7 +23,7 @@ const { community, held, contact, mayTake } = defineProps<{
   /** Whether the phone number may be seen. */
   contact: boolean;
   /** The roles that can be taken away. */
-  mayTake: readonly Role[];
+  mayTake: readonly Grant[];
 }>();
 const emit = defineEmits<{ close: []; done: [] }>();
 const person = held[0];
@@ -49,9 +49,11 @@ const reset = (): Promise<void> =>
 
 const remove = ({ account, name, role, version }: Colleague): Promise<void> =>
   send(async () => {
-    const params = { path: { community, account, role }, header: { 'If-Match': `"${version}"` } };
-    await read(api.DELETE('/api/v1/communities/{community}/staff/{account}/roles/{role}', { params }));
-    const office = ROLES[role as Role];
+    const header = { 'If-Match': `"${version}"` };
+    if (role === 'property_company')
+      await read(api.DELETE('/api/v1/communities/{community}/company-staff/{account}', { params: { path: { community, account } } }));
+    else await read(api.DELETE('/api/v1/communities/{community}/staff/{account}/roles/{role}', { params: { path: { community, account, role }, header } }));
+    const office = ROLES[role];
     tell(said(`${name}不再是${office.zh}`, `${name} is no longer ${office.en}`));
     emit('done');
   });
@@ -65,7 +67,7 @@ const remove = ({ account, name, role, version }: Colleague): Promise<void> =>
     </LinkCard>
     <template v-else>
       <p>{{ say(labelled(T.login, person.login)) }}</p>
-      <template v-if="contact">
+      <template v-if="contact && person.role !== 'property_company'">
         <h3>{{ say(T.phone) }}</h3>
         <p v-if="phone === null">{{ say(T.noPhone) }}</p>
         <p v-else-if="phone"><a :href="`tel:${phone}`">{{ phone }}</a></p>

@@ -1,11 +1,11 @@
 /** The messages that go with one-time links. */
 import { said, type Said } from '../../audit/said.ts';
-import type { Role } from '../screen.ts';
+import type { Grant } from '../screen.ts';
 import { ROLES } from '../words.ts';
 
 const greeting = (name: string): Said => (name ? said(`${name}，您好！`, `Hello ${name}!`) : said('您好！', 'Hello!'));
 
-export const invitationWords = (place: string, role: Role, link: string, name: string): Said =>
+export const invitationWords = (place: string, role: Grant, link: string, name: string): Said =>
   said(
     `${greeting(name).zh}请您加入“${place}”的业主大会工作，身份是：${ROLES[role].zh}。\n请用手机或电脑的浏览器打开下面的链接，设一个登录名和密码：\n${link}\n链接只能用一次，请不要转发。`,
     `${greeting(name).en} Please join the work for the owners’ assembly of “${place}” as ${ROLES[role].en}.\nOpen this link in a browser and choose a login and a password:\n${link}\nIt works once. Please do not pass it on.`,

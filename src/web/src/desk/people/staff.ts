@@ -2,19 +2,27 @@
 import type { Said } from '../../audit/said.ts';
 import type { RowOf, Schema } from '../../base/asked.ts';
 import { api, read, readVersion } from '../client.ts';
-import type { Role } from '../screen.ts';
+import type { Grant, Role } from '../screen.ts';
 import { learnWhoIAm } from '../session.ts';
 import { readWhole } from '../whole.ts';
 import { listed, nameBuilding } from '../words.ts';
 
 /** A role of somebody. Whoever has several is there several times. */
-export type Colleague = RowOf<'/api/v1/communities/{community}/staff'>;
+export type Colleague = Omit<RowOf<'/api/v1/communities/{community}/staff'>, 'role'> & { readonly role: Exclude<Grant, 'operator'> };
 export type Invitation = RowOf<'/api/v1/communities/{community}/invitations'>;
 
 export const readStaff = (community: string): Promise<Colleague[]> =>
   readWhole((cursor) =>
     read(api.GET('/api/v1/communities/{community}/staff', { params: { path: { community }, query: { limit: 200, ...(cursor && { cursor }) } } })),
   );
+
+/** The property company's accounts, shaped like the staff. */
+export async function readCompany(community: string): Promise<Colleague[]> {
+  const accounts = await readWhole((cursor) =>
+    read(api.GET('/api/v1/communities/{community}/company-staff', { params: { path: { community }, query: { limit: 200, ...(cursor && { cursor }) } } })),
+  );
+  return accounts.map((account) => ({ ...account, role: 'property_company', buildings: [], property_staff: false, version: 1 }));
+}
 
 export const readInvitations = (community: string): Promise<Invitation[]> =>
   readWhole((cursor) =>
@@ -29,9 +37,9 @@ export async function becomeChair(community: string, header: Readonly<Record<str
 }
 
 /** The roles that somebody can give and take away. Operators appoint those who answer for the estate, the chair appoints everybody else. */
-export function grantable(own: readonly Role[]): readonly Role[] {
-  if (own.includes('operator')) return own.includes('chair') ? ['chair', 'supervisor', 'member', 'teller', 'canvasser', 'auditor'] : ['chair', 'supervisor'];
-  return own.includes('chair') ? ['member', 'teller', 'canvasser', 'auditor'] : [];
+export function grantable(own: readonly Role[]): readonly Grant[] {
+  const byOperator = own.includes('operator') ? (['chair', 'supervisor'] as const) : [];
+  return own.includes('chair') ? [...byOperator, 'member', 'teller', 'canvasser', 'auditor', 'property_company'] : byOperator;
 }
 
 /** A building's name as on the roll, where people also write `3号楼`. */

@@ -1,8 +1,8 @@
 import { said, type Said } from '../../audit/said.ts';
-import type { Role } from '../screen.ts';
+import type { Grant } from '../screen.ts';
 
 /** What each role does, in a sentence. */
-export const JOBS: Readonly<Record<Exclude<Role, 'operator'>, Said>> = {
+export const JOBS: Readonly<Record<Exclude<Grant, 'operator'>, Said>> = {
   chair: said('主持表决，公布每一步，安排人员。', 'Leads the vote, takes each step, and appoints the others.'),
   member: said('一起准备：核对名册、审查报名、答复异议。', 'Helps to prepare: checks the roll, reviews nominations, answers objections.'),
   supervisor: said(
@@ -12,6 +12,7 @@ export const JOBS: Readonly<Record<Exclude<Role, 'operator'>, Said>> = {
   teller: said('发纸质选票、收票、计票；至少要两个人。', 'Hands out, takes in and counts paper ballots; there have to be two at least.'),
   canvasser: said('网格长、楼栋长或单元长。上门送投票通知单，只看得到自己的楼栋。', 'Brings slips to the doors, and sees only their own buildings.'),
   auditor: said('事后检查，看不到个人信息。', 'Checks afterwards, and sees no personal data.'),
+  property_company: said('只看得到议事厅里交给物业的问题，并且答复；看不到名册。', 'Sees and answers only the issues assigned to it; sees no roll.'),
 };
 
 export const T = {

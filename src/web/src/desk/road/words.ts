@@ -76,6 +76,7 @@ export const PERIODS: Readonly<Record<string, Said>> = {
   notice: said('会议公告期', 'The notice of the meeting'),
   vote_window: said('投票期', 'The days of the voting'),
   result_comment: said('结果公示期', 'The publication of the result'),
+  renewal: said('换届期（其间不表决重大事项）', 'The renewal of the committee, in which no major matter is voted on'),
 };
 
 export const T = {

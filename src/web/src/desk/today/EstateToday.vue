@@ -25,11 +25,14 @@ const tasks = computed(() =>
     estate.tasks.filter((task) => !isFirstStep(task)),
     [],
     serviceNow(),
+    estate.duties,
   ),
 );
 </script>
 
 <template>
+  <!-- What is due by a day goes before a vote that nobody has begun. -->
+  <TaskCard v-if="estate.duties" :tasks="tasks" />
   <template v-if="next?.button">
     <NextFrame :heading="say(next.name)" :when="estate.group_until && say(groupUntil(dayNamed(estate.group_until)))">
       <p v-for="hint in next.hints" :key="hint.en">{{ say(hint) }}</p>
@@ -42,6 +45,6 @@ const tasks = computed(() =>
   </template>
   <p v-else-if="estate.roles.length === 0" class="empty">{{ say(T.onlyOperator) }}</p>
   <LastPoll v-else :key="estate.community" :community="estate.community" :roles="rolesIn(estate)" />
-  <TaskCard v-if="tasks.length > 0" :tasks="tasks" />
+  <TaskCard v-if="tasks.length > 0 && !estate.duties" :tasks="tasks" />
   <DatesCard v-if="estate.plan" :milestones="listPlanned(estate.plan).milestones" />
 </template>

@@ -49,7 +49,7 @@ const verdict = computed(() => {
   return counted && verdictOf(counted.result.certified.items.map((item) => outcomeOf(item, counted.lot)));
 });
 const tasks = computed(() => {
-  const [others, progress] = [listTasks(estate.community, estate.tasks, [poll], serviceNow()), asked.value?.progress];
+  const [others, progress] = [listTasks(estate.community, estate.tasks, [poll], serviceNow(), estate.duties), asked.value?.progress];
   return progress ? addWarnings(others, progress.poll, progress.road.warnings, serviceNow()) : others;
 });
 </script>

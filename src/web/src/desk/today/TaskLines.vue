@@ -4,6 +4,7 @@ import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { labelled } from '../words.ts';
 import type { TaskLine } from './tasks.ts';
+import TickButton from './TickButton.vue';
 import './today.css';
 
 defineProps<{ tasks: readonly TaskLine[] }>();
@@ -19,6 +20,7 @@ defineProps<{ tasks: readonly TaskLine[] }>();
       </div>
       <span v-if="task.due" class="tag" :class="task.tone">{{ say(task.due) }}</span>
       <RouterLink v-if="task.button" class="small-button" :to="task.button.to" :aria-label="say(labelled(task.button.name, task.name))">{{ say(task.button.name) }}</RouterLink>
+      <TickButton v-if="task.tick" :path="task.tick" :name="task.name" />
     </li>
   </ul>
 </template>

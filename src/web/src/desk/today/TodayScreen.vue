@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** 今天: the chosen estate and poll at a glance, and below them what waits elsewhere. */
-import { computed } from 'vue';
+import { computed, defineAsyncComponent } from 'vue';
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import { serviceNow } from '../../base/service.ts';
@@ -17,6 +17,8 @@ import TaskLines from './TaskLines.vue';
 import { listTasks } from './tasks.ts';
 import { T, WEEKDAYS } from './words.ts';
 
+const CompanyIssues = defineAsyncComponent(() => import('../issues/CompanyIssues.vue'));
+
 const { community: estate, poll } = usePlace();
 const date = computed(() => {
   const today = dayAt(serviceNow());
@@ -27,8 +29,8 @@ const date = computed(() => {
 /** The other estates and polls in which something waits. */
 const elsewhere = computed(() =>
   (work.value?.communities ?? [])
-    .flatMap(({ community, name, tasks, polls }) => [
-      { id: community, name, tasks: listTasks(community, tasks, [], serviceNow()) },
+    .flatMap(({ community, name, tasks, duties, polls }) => [
+      { id: community, name, tasks: listTasks(community, tasks, [], serviceNow(), duties) },
       ...polls.map((other) => ({ id: other.poll, name: `${name} · ${other.title}`, tasks: listTasks(community, [], [other], serviceNow()) })),
     ])
     .filter(({ id, tasks }) => tasks.length > 0 && id !== estate.value?.community && id !== poll.value?.poll),
@@ -48,7 +50,8 @@ const elsewhere = computed(() =>
     <p>{{ say(T.noEstateHint) }}</p>
     <template #buttons><RouterLink class="button main" :to="linkTo('new')">{{ say(T.newCommunity) }}</RouterLink></template>
   </NextFrame>
-  <p v-else class="empty">{{ say(T.noRole) }}</p>
+  <p v-else-if="!session.me?.company_of" class="empty">{{ say(T.noRole) }}</p>
+  <CompanyIssues v-if="session.me?.company_of" />
   <section v-if="elsewhere.length > 0" class="card task-card">
     <header><h2>{{ say(T.elsewhere) }}</h2></header>
     <template v-for="{ id, name, tasks } in elsewhere" :key="id">

@@ -19,6 +19,7 @@ import type { Schema } from '../../base/asked.ts';
 import { day, moment } from '../calendar.ts';
 import { linkTo } from '../link.ts';
 import { dayAt } from '../road/dates.ts';
+import { listDuties } from './duties.ts';
 import { listUndone, PLACES, TASK_HINTS, TASKS, T } from './words.ts';
 
 export interface TaskLine {
@@ -31,6 +32,8 @@ export interface TaskLine {
   readonly tone?: 'bad' | 'warn' | 'good' | undefined;
   /** Missing for what is done. */
   readonly button?: { readonly name: Said; readonly to: string } | undefined;
+  /** The duty that somebody can mark as done. */
+  readonly tick?: { readonly community: string; readonly duty: string; readonly subject: string } | undefined;
 }
 
 const ICONS: Readonly<Record<string, IconNode>> = {
@@ -39,6 +42,10 @@ const ICONS: Readonly<Record<string, IconNode>> = {
   roll_missing: FileSpreadsheet,
   imports: FileSpreadsheet,
   claims: UserRound,
+  issues_overdue: CircleAlert,
+  issues_new: MessageSquareText,
+  issues_open: MessageSquareText,
+  list_comments: MessageSquareText,
   failed_messages: MessageSquareWarning,
   objections: MessageSquareText,
   nominations: UserRound,
@@ -60,12 +67,12 @@ const ICONS: Readonly<Record<string, IconNode>> = {
 const LONG_WAIT = 2;
 
 function urgencyOf({ kind, oldest, due }: Schema<'Task'>, poll: Schema<'PollWork'> | undefined, now: number): Pick<TaskLine, 'due' | 'tone'> {
-  if (kind === 'restored' || kind === 'log_waits') return { tone: 'bad' };
+  if (kind === 'restored' || kind === 'log_waits' || kind === 'issues_overdue') return { tone: 'bad' };
   if (kind === 'opening_blocked') return { due: T.beforeVoting, tone: 'warn' };
   if (kind === 'deliveries' && poll?.state === 'open') return { due: T.votingHasBegun, tone: 'warn' };
   if (kind === 'deliveries') return { due: T.beforeVoting };
   if (due) return { due: day(due), tone: 'warn' };
-  if (!oldest || kind === 'erasure_held') return {};
+  if (!oldest || kind === 'erasure_held' || kind === 'issues_open') return {};
   const days = dayAt(now) - dayAt(oldest);
   if (days <= 0) return { due: T.sinceToday };
   if (days > 99) return { due: said(`${day(oldest).zh}起`, `since ${day(oldest).en}`), tone: 'warn' };
@@ -88,11 +95,18 @@ export function lineOf(task: Schema<'Task'>, community: string, poll: Schema<'Po
   };
 }
 
-/** The tasks of a community itself, and those of these polls. */
-export function listTasks(community: string, tasks: readonly Schema<'Task'>[], polls: readonly Schema<'PollWork'>[], now: number): TaskLine[] {
+/** The tasks of a community itself, those of these polls, and its duties. */
+export function listTasks(
+  community: string,
+  tasks: readonly Schema<'Task'>[],
+  polls: readonly Schema<'PollWork'>[],
+  now: number,
+  duties: readonly Schema<'OpenDuty'>[] = [],
+): TaskLine[] {
   const lines = [
     ...polls.flatMap((poll) => poll.tasks.flatMap((task) => lineOf(task, community, poll, now) ?? [])),
     ...tasks.flatMap((task) => lineOf(task, community, undefined, now) ?? []),
+    ...listDuties(community, duties, now),
   ];
-  return [...lines.filter(({ tone }) => tone), ...lines.filter(({ tone }) => !tone)];
+  return (['bad', 'warn', 'good', undefined] as const).flatMap((tone) => lines.filter((line) => line.tone === tone));
 }

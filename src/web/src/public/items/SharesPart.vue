@@ -14,8 +14,13 @@ import PrivacyNote from '../../base/parts/PrivacyNote.vue';
 import '../../base/styles/cost.css';
 import UnitFields from '../parts/UnitFields.vue';
 import { unitComplaints } from '../parts/unit.ts';
-import { path } from '../poll.ts';
 
+const { source, final = false } = defineProps<{
+  /** The path of the table. */
+  source: string;
+  /** Whether it splits what the work finally cost. */
+  final?: boolean;
+}>();
 const unit = ref({ building: '', stair: '', room: '' });
 const found = shallowRef<Answer<'/api/v1/public/polls/{poll}/shares'>>();
 const isOutside = ref(false);
@@ -34,7 +39,7 @@ const find = (): Promise<unknown> =>
     forget();
     const { building, stair, room: number } = unit.value;
     try {
-      found.value = await json(path(`shares${query({ building: building.trim(), stair: stair.trim(), room: number.trim() })}`));
+      found.value = await json(`${source}${query({ building: building.trim(), stair: stair.trim(), room: number.trim() })}`);
     } catch (reason) {
       const refused = asRefused(reason);
       if (refused.code !== 'outside_extent') throw refused;
@@ -47,6 +52,7 @@ const find = (): Promise<unknown> =>
 
 const T = {
   title: said('查我家预计分摊多少', 'Look up a flat’s estimated share'),
+  finalTitle: said('查我家分摊多少', 'Look up a flat’s share'),
   item: (number: number) => said(`第 ${String(number)} 项：`, `Item ${String(number)}: `),
   find: said('查分摊', 'Look up'),
   none: said(
@@ -61,7 +67,7 @@ const T = {
 
 <template>
   <form class="card" aria-labelledby="shares" @submit.prevent="find">
-    <h2 id="shares">{{ say(T.title) }}</h2>
+    <h2 id="shares">{{ say(final ? T.finalTitle : T.title) }}</h2>
     <UnitFields v-model:building="unit.building" v-model:stair="unit.stair" v-model:room="unit.room" :wrong="unitComplaints(wrong)" />
     <FormProblem :problem="problem" />
     <button class="button">{{ say(T.find) }}</button>

@@ -9,8 +9,8 @@ import type { Form } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import PrivacyNote from '../../base/parts/PrivacyNote.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import CodeField from '../parts/CodeField.vue';
 import type { Answers } from './answers.ts';
-import CodeField from './CodeField.vue';
 import FormFields from './FormFields.vue';
 import StepHeading from './StepHeading.vue';
 import { W } from './words.ts';
@@ -69,7 +69,7 @@ const submit = (): Promise<void> =>
   </form>
   <form v-else class="task" @submit.prevent="submit">
     <StepHeading :step="2" :name="W.prove" />
-    <CodeField v-model="code" :sent-at="sentAt" :wrong="form.wrong['code'] ?? ''" @again="form.send(sendCode)" />
+    <CodeField v-model="code" :sent-at="sentAt" :wrong="form.wrong['code'] ?? ''" @again="form.send(sendCode)">{{ say(W.codeSent) }}</CodeField>
     <FormProblem :problem="form.problem.value" />
     <div class="foot two">
       <button type="button" class="button" @click="show('form')">{{ say(W.previous) }}</button>

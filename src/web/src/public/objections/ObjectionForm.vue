@@ -10,11 +10,12 @@ import type { Schema } from '../../base/asked.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
-import TextField from '../../base/parts/TextField.vue';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { linkTo } from '../place.ts';
 import { path, type Poll } from '../poll.ts';
 import { objectable } from '../states.ts';
+import { emptyStatement, trimStatement } from './statement.ts';
+import StatementFields from './StatementFields.vue';
 import { ABOUT, W } from './words.ts';
 
 const { poll, about: asked } = defineProps<{ poll: Poll; about: string }>();
@@ -22,14 +23,14 @@ type About = ReturnType<typeof objectable>[number];
 const choices = computed(() => objectable(poll).map((value) => ({ value, name: say(ABOUT[value] ?? W.aboutWhat) })));
 
 const about = ref<About | ''>(objectable(poll).find((own) => own === asked) ?? '');
-const [name, room, contact, text] = [ref(''), ref(''), ref(''), ref('')];
-const forget = keepDraft('objection', reactive({ name, room, contact, text }));
+const statement = reactive(emptyStatement());
+const forget = keepDraft('objection', statement);
 const number = ref<number>();
 const { sending, problem, wrong, key, send } = useForm();
 
 const submit = (): Promise<void> =>
   send(async () => {
-    const body: Schema<'NewObjection'> = { about: about.value, name: name.value.trim(), room: room.value.trim(), contact: contact.value.trim(), text: text.value.trim() };
+    const body: Schema<'NewObjection'> = { about: about.value, ...trimStatement(statement) };
     const taken = await json<Schema<'ObjectionTaken'>>(path('objections'), { body, headers: key(body) });
     forget();
     number.value = taken.number;
@@ -46,10 +47,7 @@ const submit = (): Promise<void> =>
   </div>
   <form v-else class="task" @submit.prevent="submit">
     <ChoiceField v-model="about" :label="say(W.aboutWhat)" :choices="choices" :wrong="wrong['about'] ?? ''" />
-    <TextField v-model="text" :label="say(W.text)" :hint="say(W.textHint)" :lines="6" :most="2000" :wrong="wrong['text'] ?? ''" />
-    <TextField v-model="name" :label="say(W.name)" :hint="say(W.nameHint)" :most="40" autocomplete="name" :wrong="wrong['name'] ?? ''" />
-    <TextField v-model="room" :label="say(W.room)" :hint="say(W.roomHint)" :most="60" :wrong="wrong['room'] ?? ''" />
-    <TextField v-model="contact" :label="say(W.contact)" :hint="say(W.contactHint)" :most="100" type="tel" inputmode="tel" autocomplete="tel" :wrong="wrong['contact'] ?? ''" />
+    <StatementFields :model-value="statement" :words="W" :wrong="wrong" is-own />
     <PrivacyNote />
     <FormProblem :problem="problem" />
     <div class="foot"><button type="submit" class="button main" :disabled="sending">{{ say(sending ? W.sending : W.send) }}</button></div>

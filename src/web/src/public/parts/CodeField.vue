@@ -1,10 +1,16 @@
 <script setup lang="ts">
-/** The code that came by SMS, and another one after a minute. */
+/** The code that came by SMS, and another one after a minute. The slot says where it went. */
 import { onBeforeUnmount, ref, watch } from 'vue';
+import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import SenderNote from '../../base/parts/SenderNote.vue';
 import TextField from '../../base/parts/TextField.vue';
-import { W } from './words.ts';
+
+const W = {
+  code: said('短信里的六位数字', 'The six digits in the message'),
+  again: said('没收到，再发一次', 'It did not come: send another'),
+  againWait: said('一分钟以后可以再发一次', 'Another can be sent after a minute'),
+};
 
 /** `sentAt`: when the last code was sent, by the phone's clock. */
 const { wrong, sentAt } = defineProps<{ wrong: string; sentAt: number }>();
@@ -27,7 +33,7 @@ watch(() => wrong, () => wrong && (code.value = ''));
 </script>
 
 <template>
-  <p class="card small" role="status">{{ say(W.codeSent) }}</p>
+  <p class="card small" role="status"><slot /></p>
   <SenderNote />
   <TextField v-model="code" :label="say(W.code)" :most="6" inputmode="numeric" autocomplete="one-time-code" :wrong="wrong" />
   <button v-if="ready" type="button" class="quiet" @click="$emit('again')">{{ say(W.again) }}</button>

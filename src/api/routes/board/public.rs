@@ -1,0 +1,191 @@
+//! The estate's page and its board, for everybody. Every estate has one; a rehearsal has none.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::api::download::send_annex;
+use crate::api::print::board::render_entry;
+use crate::api::routes::board::views::{BoardEntry, BoardLine, BoardQuery, EntryPath, LastAccounts};
+use crate::api::views::rolls::{VotersFilter, VotersQuery};
+use crate::api::views::shares::Shares;
+use crate::api::{
+    Answer, Call, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes, reply, to_rfc3339,
+};
+use crate::assembly::course::Phase;
+use crate::flows::{Error, board, communities, polls, rolls};
+use crate::store::Millis;
+use crate::store::community::Community;
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_estates, show_estate, list_public_board, show_public_entry, download_frozen_entry);
+    add_routes!(router, print_public_entry, list_final_shares, download_entry_annex);
+}
+
+/// Path parameters of an entry's annex.
+#[derive(Deserialize, utoipa::IntoParams)]
+struct EntryAnnexPath {
+    /// The community's id.
+    community: String,
+    /// The entry's id.
+    entry: String,
+    /// SHA-256 of the file, as in the entry.
+    sha256: String,
+}
+
+/// An estate in the list of all.
+#[derive(Serialize, ToSchema)]
+struct EstateInList {
+    id: String,
+    name: String,
+    address: String,
+}
+
+/// What the first screen of an estate's page says.
+#[derive(Serialize, ToSchema)]
+struct PublicEstate {
+    id: String,
+    name: String,
+    address: String,
+    /// The number of owners on the newest roll. Missing without a roll.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    owners: Option<u64>,
+    /// The number of buildings on the newest roll. Missing without a roll.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    buildings: Option<usize>,
+    /// Its public polls, newest first.
+    polls: Vec<EstatePoll>,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    last_accounts: Option<LastAccounts>,
+}
+
+/// A public poll of an estate.
+#[derive(Serialize, ToSchema)]
+struct EstatePoll {
+    id: String,
+    /// The title, followed by the extent if the poll has one.
+    title: String,
+    state: Phase,
+    /// The end of the voting, once it is announced.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    closes: Option<String>,
+}
+
+/// List the estates of this service.
+///
+/// An owner finds the estate's page here even if its committee has published nothing.
+#[utoipa::path(get, path = "/api/v1/public/communities",
+    tag = "public", security(()), params(PageQuery),
+    responses((status = 200, description = "A page, oldest first", body = inline(Page<EstateInList>))))]
+fn list_estates(call: Call, page: QueryParams<PageQuery>) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let to_view = |Community { id, name, address, .. }| EstateInList { id, name, address };
+        let page = Page::new(communities::public_page(ctx, &after, limit)?, limit, |estate| [estate.id.clone()], to_view);
+        Ok(reply::with_one_minute_cache(reply::json(200, &page)?))
+    })
+}
+
+/// Get an estate with its public polls and its last accounts.
+#[utoipa::path(get, path = "/api/v1/public/communities/{community}",
+    tag = "public", security(()), params(CommunityPath),
+    responses((status = 200, description = "The estate", body = PublicEstate)))]
+fn show_estate(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let Community { id, name, address, .. } = communities::load_public(ctx, &path.community)?;
+        let (owners, buildings) = communities::count_owners_and_buildings(ctx, &id)?.unzip();
+        let to_view = |poll: &polls::Poll| EstatePoll {
+            id: poll.row.id.clone(),
+            title: poll.title_with_extent(),
+            state: poll.phase(),
+            closes: poll.course.ends().map(to_rfc3339),
+        };
+        let polls = polls::public_page(ctx, &id, (Millis::MIN, ""), i64::MAX)?.iter().rev().map(to_view).collect();
+        let last_accounts = LastAccounts::find(ctx, &id)?;
+        reply::json(200, &PublicEstate { id, name, address, owners, buildings, polls, last_accounts })
+    })
+}
+
+/// List what hangs on an estate's board, with the frozen notices of its polls.
+#[utoipa::path(get, path = "/api/v1/public/communities/{community}/board",
+    tag = "public", security(()), params(CommunityPath, BoardQuery),
+    responses((status = 200, description = "A page, newest first", body = inline(Page<BoardLine>))))]
+fn list_public_board(call: Call, path: PathParams<CommunityPath>, query: QueryParams<BoardQuery>) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let community = communities::load_public(ctx, &path.community)?;
+        reply::json(200, &query.load_page(ctx, &community.id)?)
+    })
+}
+
+/// Get an entry of an estate's board.
+#[utoipa::path(get, path = "/api/v1/public/communities/{community}/board/{entry}",
+    tag = "public", security(()), params(EntryPath),
+    responses((status = 200, description = "The entry", body = BoardEntry)))]
+fn show_public_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let community = communities::load_public(ctx, &path.community)?;
+        let entry = board::load(ctx, &community.id, &path.entry)?;
+        reply::json(200, &BoardEntry::new(ctx, entry)?)
+    })
+}
+
+/// Download the exact bytes of an entry.
+///
+/// Its digest is computed from these bytes.
+#[utoipa::path(get, path = "/api/v1/public/communities/{community}/board/{entry}/frozen",
+    tag = "public", security(()), params(EntryPath),
+    responses((status = 200, description = "Canonical JSON (RFC 8785)", body = Object)))]
+fn download_frozen_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let community = communities::load_public(ctx, &path.community)?;
+        Ok(reply::raw(board::load_frozen(ctx, &community.id, &path.entry)?))
+    })
+}
+
+/// Get an entry as A4 pages to print, with the shares of a final sum.
+#[utoipa::path(get, path = "/api/v1/public/communities/{community}/board/{entry}/print",
+    tag = "public", security(()), params(EntryPath),
+    responses((status = 200, description = "An HTML page with a print button", body = String, content_type = "text/html")))]
+fn print_public_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
+    let service = call.shared_service();
+    call.query_anonymous(move |ctx| {
+        let community = communities::load_public(ctx, &path.community)?;
+        let entry = board::load(ctx, &community.id, &path.entry)?;
+        let (html, policy) = render_entry(ctx, &service, &community, &entry)?.to_html_with_policy();
+        Ok(reply::with_header(reply::with_html_headers(reply::raw(html), policy), "X-Robots-Tag", "noindex".into()))
+    })
+}
+
+/// List each unit's share of the final sum that an entry posts.
+///
+/// The list has no names. Once the poll is erased, the answer is `410`.
+#[utoipa::path(get, path = "/api/v1/public/communities/{community}/board/{entry}/shares",
+    tag = "public", security(()), params(EntryPath, VotersQuery),
+    responses((status = 200, description = "A page, by building, stair and room", body = Shares)))]
+fn list_final_shares(call: Call, path: PathParams<EntryPath>, query: QueryParams<VotersQuery>) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let VotersFilter { limit, after_number, unit } = query.parse()?;
+        let community = communities::load_public(ctx, &path.community)?;
+        let content = board::load(ctx, &community.id, &path.entry)?.content;
+        let (_, table) = board::load_shares(ctx, &content.and_then(|content| content.settlement).ok_or(Error::NotFound)?)?;
+        let unit = unit.map(|unit| rolls::normalize_address(ctx, &community.id, &unit)).transpose()?;
+        let view = Shares::new(&table, unit.as_ref(), usize::try_from(after_number).unwrap_or(usize::MAX), limit);
+        Ok(reply::with_header(reply::json(200, &view)?, "X-Robots-Tag", "noindex, nofollow, noarchive".into()))
+    })
+}
+
+/// Open an annex of an entry.
+#[utoipa::path(get, path = "/api/v1/public/communities/{community}/board/{entry}/annexes/{sha256}",
+    tag = "public", security(()),
+    params(EntryAnnexPath, ("Range" = Option<String>, Header, description = "A single range of bytes")),
+    responses((status = 200, description = "The file", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
+        headers(("ETag" = String))),
+        (status = 206, description = "The requested range", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
+        headers(("ETag" = String)))))]
+async fn download_entry_annex(call: Call, path: PathParams<EntryAnnexPath>) -> Answer {
+    let pending = call.query_anonymous_value(move |ctx| {
+        let community = communities::load_public(ctx, &path.community)?;
+        Ok(board::find_annex(ctx, &community.id, &path.entry, &path.sha256)?)
+    });
+    let (title, file) = pending.await?;
+    send_annex(&call, &title, file).await
+}

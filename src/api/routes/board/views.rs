@@ -1,0 +1,251 @@
+//! The JSON forms of the board.
+
+use jiff::civil::Date;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::api::views::agenda::{Annex, convert_all};
+use crate::api::{Page, PageQuery, Result, parse_cursor_key, to_rfc3339};
+use crate::assembly::board::{Accounts, Content, EntryKind, Settlement};
+use crate::assembly::notice::Window;
+use crate::flows::board::feed::{self, Line, Source};
+use crate::flows::board::{self, Entry};
+use crate::flows::{Context, Error, fields};
+use crate::store::Millis;
+use crate::store::board::EntryState;
+
+/// Path parameters of an entry.
+#[derive(Deserialize, utoipa::IntoParams)]
+pub(super) struct EntryPath {
+    /// The community's id.
+    pub(super) community: String,
+    /// The entry's id.
+    pub(super) entry: String,
+}
+
+/// Which lines of the board are wanted.
+#[derive(Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+pub(super) struct BoardQuery {
+    /// Only entries of this kind. The notices of polls count as `notice`.
+    kind: Option<String>,
+    /// The `next` value from the previous page. Omit it for the first page.
+    #[param(max_length = 4000)]
+    cursor: Option<String>,
+    /// Maximum number of items on the page: 1 to 200, by default 50.
+    #[param(value_type = Option<i64>, minimum = 1, maximum = 200)]
+    limit: Option<String>,
+}
+
+impl BoardQuery {
+    pub(super) fn load_page(&self, ctx: &mut Context<'_>, community: &str) -> Result<Page<BoardLine>> {
+        let page = PageQuery::new(self.cursor.clone(), self.limit.clone());
+        let (limit, [at, tie]) = (page.fetch_limit()?, page.after_key()?);
+        let kind = self.kind.as_deref().map(|word| fields::parse_enum("kind", word)).transpose().map_err(Error::from)?;
+        let before = (parse_cursor_key(&at, Millis::MAX)?, tie);
+        let lines = feed::page(ctx, community, kind, &before, usize::try_from(limit).unwrap_or(0))?;
+        Ok(Page::new(lines, limit, |line| [line.key.0.to_string(), line.key.1.clone()], BoardLine::from))
+    }
+}
+
+/// An entry of the board, or a frozen notice of one of the estate's polls.
+#[derive(Serialize, ToSchema)]
+pub(super) struct BoardLine {
+    /// The entry's id. Missing for a poll's notice.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    id: Option<String>,
+    /// The poll of a notice, once it has a public page.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    poll: Option<String>,
+    kind: EntryKind,
+    state: EntryState,
+    /// Empty if the entry was taken down.
+    title: String,
+    digest: String,
+    #[schema(format = DateTime)]
+    posted_at: String,
+    /// Whether a later one replaces it.
+    corrected: bool,
+}
+
+impl From<Line> for BoardLine {
+    fn from(Line { key: (at, _), title, is_corrected, source }: Line) -> Self {
+        let (id, poll, kind, state, digest) = match source {
+            Source::Entry(row) => (Some(row.id), None, row.kind, row.state, row.digest),
+            Source::Notice { digest, poll } => (None, poll, EntryKind::Notice, EntryState::Posted, digest),
+        };
+        Self { id, poll, kind, state, title, digest, posted_at: to_rfc3339(at), corrected: is_corrected }
+    }
+}
+
+/// Local days, both counted in.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct BoardPeriod {
+    #[schema(format = Date, example = "2027-01-01")]
+    from: String,
+    #[schema(format = Date, example = "2027-03-31")]
+    until: String,
+}
+
+impl From<Window> for BoardPeriod {
+    fn from(Window { from, until }: Window) -> Self {
+        Self { from: from.to_string(), until: until.to_string() }
+    }
+}
+
+impl BoardPeriod {
+    pub(super) fn parse(&self) -> Result<Window, Error> {
+        let parse_day = |pointer: &str, text: &str| {
+            let day = text.parse::<Date>().ok().filter(|day| (1980..=2200).contains(&day.year()));
+            day.ok_or_else(|| {
+                Error::field(pointer, "not_a_day", ["请填完整的日期，如 2027-03-31", "Give a whole date, such as 2027-03-31"])
+            })
+        };
+        Ok(Window { from: parse_day("/period/from", &self.from)?, until: parse_day("/period/until", &self.until)? })
+    }
+}
+
+/// The accounts of 公共收益 for one period, in fen: `opening` + `income` − `spent` = `closing`.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct BoardAccounts {
+    opening: u64,
+    income: u64,
+    spent: u64,
+    closing: u64,
+}
+
+impl From<Accounts> for BoardAccounts {
+    fn from(Accounts { opening, income, spent, closing }: Accounts) -> Self {
+        Self { opening, income, spent, closing }
+    }
+}
+
+impl From<BoardAccounts> for Accounts {
+    fn from(BoardAccounts { opening, income, spent, closing }: BoardAccounts) -> Self {
+        Self { opening, income, spent, closing }
+    }
+}
+
+/// The accounts of the latest period.
+#[derive(Serialize, ToSchema)]
+pub(super) struct LastAccounts {
+    /// The id of their entry.
+    entry: String,
+    period: BoardPeriod,
+    accounts: BoardAccounts,
+}
+
+impl LastAccounts {
+    pub(super) fn find(ctx: &mut Context<'_>, community: &str) -> Result<Option<Self>, Error> {
+        let last = board::find_last_accounts(ctx, community)?;
+        Ok(last.map(|(entry, (period, accounts))| Self { entry, period: period.into(), accounts: accounts.into() }))
+    }
+}
+
+/// What a work that the owners voted for finally cost. Amounts are in fen.
+#[derive(Serialize, ToSchema)]
+struct BoardSettlement {
+    poll: String,
+    /// The position of the question, from 0.
+    item: u16,
+    /// The matter's title or the offer's name.
+    name: String,
+    voted_sum: u64,
+    final_sum: u64,
+}
+
+impl From<Settlement> for BoardSettlement {
+    fn from(Settlement { poll, item, name, voted_sum, final_sum }: Settlement) -> Self {
+        Self { poll, item, name, voted_sum, final_sum }
+    }
+}
+
+/// What an entry says.
+#[derive(Serialize, ToSchema)]
+struct BoardContent {
+    title: String,
+    /// A paragraph on each line.
+    text: String,
+    signature: String,
+    /// The day of posting as it is printed.
+    date: String,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    period: Option<BoardPeriod>,
+    /// Empty once the files are taken down.
+    annexes: Vec<Annex>,
+    /// Digests of what the entry reports on.
+    names: Vec<String>,
+    /// Where the estate's page shows more, without `#/`.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    link: Option<String>,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    accounts: Option<BoardAccounts>,
+    /// The closing balance of the period before, if that was corrected or posted later and differs from `opening`.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    previous_closing: Option<u64>,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    settlement: Option<BoardSettlement>,
+}
+
+impl BoardContent {
+    fn new(ctx: &mut Context<'_>, content: Content, state: EntryState) -> Result<Self, Error> {
+        Ok(Self {
+            previous_closing: board::find_other_opening(ctx, &content)?,
+            annexes: if state == EntryState::Posted { convert_all(&content.annexes) } else { Vec::new() },
+            names: content.names.iter().map(ToString::to_string).collect(),
+            title: content.title,
+            text: content.text,
+            signature: content.signature,
+            date: content.date,
+            period: content.period.map(Into::into),
+            link: content.link,
+            accounts: content.accounts.map(Into::into),
+            settlement: content.settlement.map(Into::into),
+        })
+    }
+}
+
+/// An entry of the estate's board (公告栏).
+#[derive(Serialize, ToSchema)]
+pub(super) struct BoardEntry {
+    id: String,
+    /// From 1 in each estate, without gaps.
+    number: i64,
+    kind: EntryKind,
+    state: EntryState,
+    /// SHA-256 of the frozen entry.
+    digest: String,
+    #[schema(format = DateTime)]
+    posted_at: String,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    taken_down_at: Option<String>,
+    /// The id of the entry that this one replaces.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    corrects: Option<String>,
+    /// The id of the entry that replaces this one.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    corrected_by: Option<String>,
+    /// Missing if the entry was taken down.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    content: Option<BoardContent>,
+}
+
+impl BoardEntry {
+    pub(super) fn new(ctx: &mut Context<'_>, Entry { row, content, corrected_by }: Entry) -> Result<Self, Error> {
+        Ok(Self {
+            content: content.map(|content| BoardContent::new(ctx, content, row.state)).transpose()?,
+            id: row.id,
+            number: row.number,
+            kind: row.kind,
+            state: row.state,
+            digest: row.digest,
+            posted_at: to_rfc3339(row.posted_at),
+            taken_down_at: row.taken_down_at.map(to_rfc3339),
+            corrects: row.corrects,
+            corrected_by,
+        })
+    }
+}

@@ -1,0 +1,132 @@
+//! Comments on a draft, and their answers.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::api::views::agenda::convert_all;
+use crate::api::views::lists::ListPath;
+use crate::api::{Answer, Body, Call, PathParams, PendingAnswer, Router, add_routes, reply, to_rfc3339};
+use crate::flows::lists::comments::{self, AnswerInput, Comment};
+use crate::flows::{Right, access, lists};
+
+/// A comment on a draft, without the owner's name.
+#[derive(Serialize, ToSchema)]
+pub(super) struct ListComment {
+    /// From 1, in the order of arrival.
+    number: i64,
+    /// The paragraph, from 1. Missing if the comment is on the whole draft.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    paragraph: Option<i64>,
+    /// For the staff and the author: the owner's words. For the public: the published text.
+    text: String,
+    #[schema(format = DateTime)]
+    at: String,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    answer: Option<ListCommentAnswer>,
+}
+
+/// The public answer to a comment.
+#[derive(Serialize, ToSchema)]
+struct ListCommentAnswer {
+    /// 采纳.
+    adopted: bool,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    reason: Option<String>,
+    /// The comment as it is published.
+    text: String,
+    #[schema(format = DateTime)]
+    at: String,
+}
+
+impl From<Comment> for ListComment {
+    fn from(Comment { row, text, answer }: Comment) -> Self {
+        let answer = answer.map(|comments::Answer { is_adopted, reason, text, at }| ListCommentAnswer {
+            adopted: is_adopted,
+            reason,
+            text,
+            at: to_rfc3339(at),
+        });
+        Self { number: row.number, paragraph: row.paragraph, text, at: to_rfc3339(row.created_at), answer }
+    }
+}
+
+/// Comments in the order of arrival.
+#[derive(Serialize, ToSchema)]
+struct ListComments {
+    /// How many were received, answered or not.
+    received: usize,
+    items: Vec<ListComment>,
+}
+
+/// The answer to a comment, as entered.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewListCommentAnswer {
+    /// 采纳.
+    adopted: bool,
+    /// Needed unless the comment is adopted.
+    #[serde(default)]
+    #[schema(max_length = 1000)]
+    reason: String,
+    /// Published in the place of the owner's words. Use it if they say who wrote them, or name somebody.
+    #[serde(default)]
+    #[schema(max_length = 1000)]
+    summary: String,
+}
+
+/// Path parameters of a comment.
+#[derive(Deserialize, utoipa::IntoParams)]
+struct CommentPath {
+    /// The community's id.
+    community: String,
+    /// The list's id.
+    list: String,
+    /// The comment's number.
+    comment: i64,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_comments, answer_comment, list_public_comments);
+}
+
+/// Read all comments on a draft.
+///
+/// It is recorded in the audit log.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/comments",
+    tag = "lists", params(ListPath), responses((status = 200, description = "The comments", body = ListComments)))]
+async fn list_comments(call: Call, path: PathParams<ListPath>) -> Answer {
+    let pending = call.write_signed_in_value(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
+        let list = lists::load(ctx, &access, &path.list)?;
+        let comments = comments::read(ctx, &access, &list)?;
+        reply::json(200, &ListComments { received: comments.len(), items: convert_all(comments) })
+    });
+    Ok(reply::send(pending.await?))
+}
+
+/// Answer a comment, and publish both.
+///
+/// This is possible after the list is closed too. A second answer replaces the first.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/lists/{list}/comments/{comment}/answer",
+    tag = "lists", params(CommentPath), request_body = NewListCommentAnswer,
+    responses((status = 200, description = "Answered", body = ListComment)))]
+fn answer_comment(call: Call, path: PathParams<CommentPath>, body: Body<NewListCommentAnswer>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::AnswerObjections)?;
+        let list = lists::lock(ctx, &access, &path.list)?;
+        let NewListCommentAnswer { adopted, reason, summary } = body.read()?;
+        let input = AnswerInput { is_adopted: adopted, reason, summary };
+        reply::json(200, &ListComment::from(comments::answer(ctx, &access, &list, path.comment, &input)?))
+    })
+}
+
+/// List the answered comments on a draft.
+#[utoipa::path(get, path = "/api/v1/public/communities/{community}/lists/{list}/comments",
+    tag = "lists", security(()), params(ListPath), responses((status = 200, description = "The comments", body = ListComments)))]
+fn list_public_comments(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let list = lists::load_public(ctx, &path.community, &path.list)?;
+        let (received, comments) = comments::list_published(ctx, &list)?;
+        reply::json(200, &ListComments { received, items: convert_all(comments) })
+    })
+}

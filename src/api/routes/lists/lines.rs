@@ -1,0 +1,344 @@
+//! The lines of a list as the staff enter and read them, and the scans that belong to them.
+
+use actix_web::web::{Bytes, Payload};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::api::clock::parse_time_field;
+use crate::api::uploads::Uploader;
+use crate::api::views::agenda::convert_all;
+use crate::api::views::lists::ListPath;
+use crate::api::views::rolls::Address;
+use crate::api::{Answer, Body, Call, PathParams, PendingAnswer, Router, add_routes, reply, to_rfc3339};
+use crate::assembly::list::{Status, Way};
+use crate::flows::lists::entry::{self, Entered, Household};
+use crate::flows::lists::lines::{self, Evidence, LineContent, LineDetails, NewLine, Remark, ReviewedLine, Statement};
+use crate::flows::lists::{self, scans};
+use crate::flows::{Refusal, Right, access, files};
+use crate::store::Millis;
+use crate::store::file::{File, StoredMediaType};
+
+/// An owner's own words.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct ListRemark {
+    /// The paragraph of a draft, from 1. Missing for the whole text.
+    #[cfg_attr(true, serde(default, skip_serializing_if = "Option::is_none"), schema(nullable = false, minimum = 1))]
+    paragraph: Option<u32>,
+    #[schema(max_length = 1000)]
+    text: String,
+}
+
+impl From<ListRemark> for Remark {
+    fn from(ListRemark { paragraph, text }: ListRemark) -> Self {
+        Self { paragraph, text }
+    }
+}
+
+impl From<Remark> for ListRemark {
+    fn from(Remark { paragraph, text }: Remark) -> Self {
+        Self { paragraph, text }
+    }
+}
+
+/// A line that the staff enter for an owner.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewListLine {
+    /// A random id that the client generates.
+    #[schema(pattern = "^[0-9a-f]{32}$")]
+    id: String,
+    /// The voter's key, from the list of households.
+    #[schema(max_length = 100)]
+    voter: String,
+    /// Anything but `phone`.
+    way: Way,
+    /// For each question the position of the chosen option, from 0, or `null`.
+    #[serde(default)]
+    answers: Vec<Option<usize>>,
+    #[schema(nullable = false)]
+    comment: Option<ListRemark>,
+    /// The owner takes back what they said.
+    #[serde(default)]
+    withdraw: bool,
+    /// When the owner signed. It decides which of a voter's lines is the last. The default, and the latest time, is now.
+    #[schema(format = DateTime, max_length = 40, nullable = false)]
+    at: Option<String>,
+    /// Needed at the `door`: the signature from the touch screen, as an SVG path in a 600 × 300 box.
+    #[schema(max_length = 16000, pattern = "^M[ML0-9 ]*$", nullable = false, example = "M20 150L580 160")]
+    signature: Option<String>,
+    /// Needed for `paper` and `mandate`: the id of the scan.
+    #[schema(max_length = 64, nullable = false)]
+    scan: Option<String>,
+    /// Needed for `mandate`: the name of who signed for the owner.
+    #[schema(max_length = 40, nullable = false)]
+    agent: Option<String>,
+}
+
+impl NewListLine {
+    /// Returns the voter's key and the line.
+    fn parse(self, now: Millis) -> Result<(String, NewLine), Refusal> {
+        let Self { id, voter, way, answers, comment, withdraw, at, signature, scan, agent } = self;
+        let at = at.map_or(Ok(now), |at| parse_time_field("at", &at))?;
+        let statement = Statement { answers, comment: comment.map(Remark::from), is_withdrawal: withdraw };
+        Ok((voter, NewLine { id, way, at, statement, evidence: Evidence { signature, scan, agent }, entered_by: None }))
+    }
+}
+
+/// A voter of a list. It says whether they answered, but not what.
+#[derive(Serialize, ToSchema)]
+struct ListHousehold {
+    /// The voter's key. It stays the same when other flats of the roll change.
+    voter: String,
+    /// The building of the first of `units`.
+    building: String,
+    stair: String,
+    room: String,
+    /// The voter's flats inside the extent. A canvasser gets only those in their buildings.
+    units: Vec<Address>,
+    /// Masked name.
+    name: String,
+    /// In 0.01 m².
+    area: u64,
+    /// Whether the roll has a mobile number of the voter.
+    has_phone: bool,
+    answered: bool,
+    /// How the line that counts came.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    way: Option<Way>,
+    /// When it was signed.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    at: Option<String>,
+}
+
+impl From<Household> for ListHousehold {
+    fn from(Household { key, units, masked_name, area, has_phone, answered }: Household) -> Self {
+        let first = units.first().cloned().map(|unit| (unit.building, unit.stair, unit.room));
+        let (building, stair, room) = first.unwrap_or_default();
+        let (way, at) = answered.map(|(way, at)| (way, to_rfc3339(at))).unzip();
+        let (units, answered) = (convert_all(units), answered.is_some());
+        Self { voter: key, building, stair, room, units, name: masked_name, area, has_phone, answered, way, at }
+    }
+}
+
+/// The voters of a list, in the order of the roll.
+#[derive(Serialize, ToSchema)]
+struct ListHouseholds {
+    /// The service's time, by which a phone can correct its clock.
+    #[schema(format = DateTime)]
+    now: String,
+    items: Vec<ListHousehold>,
+}
+
+/// What became of a line that was entered.
+#[derive(Serialize, ToSchema)]
+struct EnteredListLine {
+    /// The id that the client sent.
+    id: String,
+    /// False if the owner has a later line, which stands.
+    counts: bool,
+    /// Whether this request queued an SMS to the owner.
+    told: bool,
+    household: ListHousehold,
+}
+
+/// A line with the owner's name.
+#[derive(Serialize, ToSchema)]
+struct ListLine {
+    id: String,
+    /// The voter's key.
+    voter: String,
+    /// The voter's flats when the line arrived.
+    units: Vec<Address>,
+    name: String,
+    /// In 0.01 m².
+    area: u64,
+    /// For each question the position of the chosen option, or `null`. Empty in a withdrawal.
+    answers: Vec<Option<usize>>,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    comment: Option<ListRemark>,
+    way: Way,
+    /// When the owner signed.
+    #[schema(format = DateTime)]
+    at: String,
+    /// When the line arrived.
+    #[schema(format = DateTime)]
+    recorded_at: String,
+    /// `replaced`: the voter has a later line. `lapsed`: the signer is no longer on the roll.
+    status: Status,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    signature: Option<String>,
+    /// The id of the scan.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    scan: Option<String>,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    agent: Option<String>,
+    /// The name of the member of the staff who entered it.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    entered_by: Option<String>,
+}
+
+impl From<LineDetails> for ListLine {
+    fn from(LineDetails { line, voter_key, evidence, enterer }: LineDetails) -> Self {
+        let ReviewedLine { row, content: LineContent { units, names, area, way, statement }, status, .. } = line;
+        let Evidence { signature, scan, agent } = evidence;
+        Self {
+            id: row.id,
+            voter: voter_key,
+            units: convert_all(units),
+            name: names.join("、"),
+            area,
+            answers: statement.answers,
+            comment: statement.comment.map(ListRemark::from),
+            way,
+            at: to_rfc3339(row.signed_at),
+            recorded_at: to_rfc3339(row.recorded_at),
+            status,
+            signature,
+            scan,
+            agent,
+            entered_by: enterer,
+        }
+    }
+}
+
+/// All lines of a list, in the order of arrival.
+#[derive(Serialize, ToSchema)]
+struct ListLines {
+    items: Vec<ListLine>,
+}
+
+/// A scan of a signed sheet or of a mandate.
+#[derive(Serialize, ToSchema)]
+struct ListScan {
+    id: String,
+    media: StoredMediaType,
+    bytes: i64,
+    #[schema(format = DateTime)]
+    created_at: String,
+}
+
+impl From<File> for ListScan {
+    fn from(file: File) -> Self {
+        Self { id: file.id, media: file.media, bytes: file.bytes, created_at: to_rfc3339(file.created_at) }
+    }
+}
+
+/// The scans of a list, oldest first.
+#[derive(Serialize, ToSchema)]
+struct ListScans {
+    items: Vec<ListScan>,
+}
+
+/// Path parameters of a scan.
+#[derive(Deserialize, utoipa::IntoParams)]
+struct ScanPath {
+    /// The community's id.
+    community: String,
+    /// The list's id.
+    list: String,
+    /// The scan's id.
+    scan: String,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_households, enter_line, list_lines, upload_scan, list_scans, download_scan);
+}
+
+/// List the voters of a named list.
+///
+/// All come at once, so that a phone can keep them for doors without a signal. Canvassers get only their own buildings.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/households",
+    tag = "lists", params(ListPath), responses((status = 200, description = "The voters", body = ListHouseholds)))]
+fn list_households(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::LookAtOwners)?;
+        let list = lists::load(ctx, &access, &path.list)?;
+        reply::json(
+            200,
+            &ListHouseholds { now: to_rfc3339(ctx.now), items: convert_all(entry::list_households(ctx, &access, &list)?) },
+        )
+    })
+}
+
+/// Enter a line for an owner.
+///
+/// Sending the same `id` again has no effect. What was signed before `closes_at` is taken until the list is closed, and never
+/// replaces a line that was signed later. Canvassers may do this only in their own buildings.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/lists/{list}/lines",
+    tag = "lists", params(ListPath), request_body = NewListLine,
+    responses((status = 200, description = "The line is stored", body = EnteredListLine)))]
+fn enter_line(call: Call, path: PathParams<ListPath>, body: Body<NewListLine>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::EnterLines)?;
+        let list = lists::lock(ctx, &access, &path.list)?;
+        let (voter, new) = body.read()?.parse(ctx.now)?;
+        let id = new.id.clone();
+        let Entered { counts, is_told, household } = entry::enter(ctx, &access, &list, &voter, new)?;
+        reply::json(200, &EnteredListLine { id, counts, told: is_told, household: household.into() })
+    })
+}
+
+/// Read the lines of a list, with names and signatures.
+///
+/// It is recorded in the audit log.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/lines",
+    tag = "lists", params(ListPath), responses((status = 200, description = "The lines", body = ListLines)))]
+async fn list_lines(call: Call, path: PathParams<ListPath>) -> Answer {
+    let pending = call.write_signed_in_value(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
+        let list = lists::load(ctx, &access, &path.list)?;
+        reply::json(200, &ListLines { items: convert_all(lines::read(ctx, &access, &list)?) })
+    });
+    Ok(reply::send(pending.await?))
+}
+
+/// Upload the scan of a signed sheet or of a mandate.
+///
+/// Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. Lines then name it by its id. A list can have 500.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/lists/{list}/scans",
+    tag = "lists", params(ListPath),
+    request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The PDF or picture"),
+    responses((status = 201, description = "Stored", body = ListScan)))]
+async fn upload_scan(call: Call, path: PathParams<ListPath>, payload: Payload) -> Answer {
+    let (community, id) = (path.community.clone(), path.list.clone());
+    let checked = call.query_signed_in_value(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &community, Right::EnterLines)?;
+        Ok(lists::load(ctx, &access, &id).map(drop)?)
+    });
+    checked.await?;
+    let upload = call.receive_upload(payload, files::Kind::ListScan, Uploader::Staff).await?;
+    call.write_signed_in(Bytes::from(upload.digest()), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::EnterLines)?;
+        let list = lists::lock(ctx, &access, &path.list)?;
+        reply::json(201, &ListScan::from(scans::upload(ctx, &access, &list, &upload)?))
+    })
+    .await
+}
+
+/// List the scans of a list.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/scans",
+    tag = "lists", params(ListPath), responses((status = 200, description = "The scans", body = ListScans)))]
+fn list_scans(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
+        let list = lists::load(ctx, &access, &path.list)?;
+        reply::json(200, &ListScans { items: convert_all(scans::list(ctx, &list)?) })
+    })
+}
+
+/// Download a scan.
+///
+/// It is recorded in the audit log.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/scans/{scan}",
+    tag = "lists", params(ScanPath),
+    responses((status = 200, description = "The file", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")))))]
+async fn download_scan(call: Call, path: PathParams<ScanPath>) -> Answer {
+    let pending = call.write_signed_in_value(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
+        let list = lists::load(ctx, &access, &path.list)?;
+        Ok(scans::read(ctx, &access, &list, &path.scan)?)
+    });
+    let (file, bytes) = pending.await?;
+    Ok(reply::file(file.media.as_str(), &format!("scan.{}", file.media.extension()), &bytes))
+}

@@ -1,0 +1,89 @@
+//! What is printed of a named list, and its table as a spreadsheet.
+
+use serde::Deserialize;
+use utoipa::ToSchema;
+
+use crate::api::list::XLSX_MEDIA_TYPE;
+use crate::api::print::lists::{ListSheets, TableData};
+use crate::api::service::Service;
+use crate::api::views::lists::ListPath;
+use crate::api::{Answer, Call, PathParams, Result, Router, add_routes, reply};
+use crate::flows::lists::{self, NamedList, table};
+use crate::flows::{CommunityAccess, Context, Right, access, write_error};
+
+/// Path parameters of a sheet of a list.
+#[derive(Deserialize, utoipa::IntoParams)]
+struct ListSheetPath {
+    /// The community's id.
+    community: String,
+    /// The list's id.
+    list: String,
+    /// The sheet's name.
+    #[param(inline)]
+    sheet: ListSheetName,
+}
+
+/// The notice with its QR code, the form for one home, or the table to hand in.
+#[derive(Clone, Copy, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+enum ListSheetName {
+    Notice,
+    Form,
+    Table,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, print_list_sheet, export_list_table);
+}
+
+fn read_table(ctx: &mut Context<'_>, access: &CommunityAccess, list: &NamedList) -> Result<TableData> {
+    let rows = table::read(ctx, access, list)?.rows;
+    Ok(TableData::load(ctx, list, rows)?)
+}
+
+fn render(ctx: &mut Context<'_>, service: &Service, access: &CommunityAccess, path: &ListSheetPath) -> Result<String> {
+    let list = lists::load(ctx, access, &path.list)?;
+    let sheets = ListSheets::new(ctx, service, &list)?;
+    let document = match path.sheet {
+        ListSheetName::Notice => sheets.render_notice(),
+        ListSheetName::Form => sheets.render_form()?,
+        ListSheetName::Table => sheets.render_table(&read_table(ctx, access, &list)?),
+    };
+    Ok(document.to_html())
+}
+
+/// Get a sheet of a published list as a printable page.
+///
+/// The `notice` of a closed list has its totals. The `form` exists until the list is closed, the `table` from then on. The table
+/// has names, so the audit log records each access.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/sheets/{sheet}",
+    tag = "lists", params(ListSheetPath),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
+async fn print_list_sheet(call: Call, path: PathParams<ListSheetPath>) -> Answer {
+    let right = if matches!(path.sheet, ListSheetName::Table) { Right::SeeLines } else { Right::See };
+    let service = call.shared_service();
+    let pending = call.write_signed_in_value(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, right)?;
+        render(ctx, &service, &access, &path)
+    });
+    let html = pending.await?;
+    call.to_response(Ok(reply::page(&html)))
+}
+
+/// Download the table of a closed list as `.xlsx`.
+///
+/// It is recorded in the audit log.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/table.xlsx",
+    tag = "lists", params(ListPath),
+    responses((status = 200, description = "A spreadsheet", body = Vec<u8>,
+        content_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet")))]
+async fn export_list_table(call: Call, path: PathParams<ListPath>) -> Answer {
+    let service = call.shared_service();
+    let pending = call.write_signed_in_value(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
+        let list = lists::load(ctx, &access, &path.list)?;
+        let data = read_table(ctx, &access, &list)?;
+        Ok(ListSheets::new(ctx, &service, &list)?.build_workbook(&data).map_err(write_error)?)
+    });
+    Ok(reply::file(XLSX_MEDIA_TYPE, "table.xlsx", &pending.await?))
+}

@@ -1,0 +1,235 @@
+//! A meeting of the committee as JSON.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::api::views::law::Citation;
+use crate::api::{Failure, reply};
+use crate::assembly::duties::{Duty, Event, Law};
+use crate::assembly::meeting::{Absence, Attendee, Minutes, Needed, Resolution, Verdict, words};
+use crate::flows::idempotency::Reply;
+use crate::flows::meetings::{self, Meeting, Setting, minutes};
+use crate::flows::{CommunityAccess, Context, terms};
+use crate::store::file::StoredMediaType;
+use crate::store::meeting::MeetingState;
+
+/// A meeting of the owners' committee, as lists have it.
+#[derive(Serialize, ToSchema)]
+pub(super) struct MeetingSummary {
+    id: String,
+    title: String,
+    /// `called`: the agenda is posted; `held`: the minutes are entered; `posted`: the resolutions are posted.
+    state: MeetingState,
+    #[schema(format = Date)]
+    day: String,
+    /// In the estate's time zone.
+    #[schema(example = "19:00")]
+    time: String,
+    place: String,
+    agenda: Vec<String>,
+}
+
+impl From<&Meeting> for MeetingSummary {
+    fn from(meeting: &Meeting) -> Self {
+        Self {
+            id: meeting.row.id.clone(),
+            title: words::title(meeting.day),
+            state: meeting.row.state,
+            day: meeting.day.to_string(),
+            time: meeting.plan.time.clone(),
+            place: meeting.plan.place.clone(),
+            agenda: meeting.plan.agenda.clone(),
+        }
+    }
+}
+
+/// A meeting of the owners' committee.
+#[derive(Serialize, ToSchema)]
+pub(super) struct CommitteeMeeting {
+    #[serde(flatten)]
+    summary: MeetingSummary,
+    /// The same as the `ETag`.
+    version: i64,
+    /// Today in the estate's time zone.
+    #[schema(format = Date)]
+    today: String,
+    seats: usize,
+    /// Who has a seat on the day of the meeting.
+    members: Vec<MeetingMember>,
+    /// Whether so few are left that a new committee has to be elected.
+    has_too_few: bool,
+    needed: MeetingNumbers,
+    /// Who else came 列席.
+    guests: String,
+    resolutions: Vec<MeetingResolution>,
+    /// Of the signed minutes.
+    scans: Vec<MeetingScan>,
+    /// What has to be done before and after it, whether it is done or not.
+    deadlines: Vec<MeetingDeadline>,
+    /// The text that the next step puts on the board: the agenda of a draft, the resolutions of a meeting that was held.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    next_notice: Option<String>,
+    /// When the agenda was posted.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = Date, nullable = false))]
+    called_on: Option<String>,
+    /// The id of the board's entry with the agenda.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    agenda_entry: Option<String>,
+    /// The id of the board's entry with the resolutions or the cancellation.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    notice_entry: Option<String>,
+}
+
+#[derive(Serialize, ToSchema)]
+struct MeetingMember {
+    id: String,
+    name: String,
+    /// In Chinese.
+    office: String,
+    /// `false` until the minutes are entered.
+    present: bool,
+}
+
+/// How many members have to come, and how many have to agree.
+#[derive(Serialize, ToSchema)]
+struct MeetingNumbers {
+    present: usize,
+    agreed: usize,
+    /// How many would have to agree if empty seats counted.
+    agreed_of_seats: usize,
+    quorum_law: Citation,
+    majority_law: Citation,
+}
+
+#[derive(Serialize, ToSchema)]
+struct MeetingResolution {
+    text: String,
+    /// Ids of members.
+    agreed: Vec<String>,
+    /// `passed_with_seats_empty`: passed by the members who are left, but not if empty seats count.
+    verdict: Verdict,
+}
+
+#[derive(Serialize, ToSchema)]
+struct MeetingScan {
+    id: String,
+    media: StoredMediaType,
+}
+
+#[derive(Serialize, ToSchema)]
+struct MeetingDeadline {
+    duty: Duty,
+    /// The last day.
+    #[schema(format = Date)]
+    due: String,
+    law: Citation,
+}
+
+/// How the members of the newest committee have attended its meetings in the last twelve months.
+#[derive(Serialize, ToSchema)]
+pub(super) struct MeetingAttendance {
+    /// Missing if the estate has no committee.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    term_has_ended: Option<bool>,
+    members: Vec<MemberAbsence>,
+    /// Where the limit of absences comes from.
+    law: Citation,
+    /// How many days before a meeting its agenda is posted.
+    notice_days: i32,
+}
+
+#[derive(Serialize, ToSchema)]
+struct MemberAbsence {
+    id: String,
+    name: String,
+    /// Those held while the member had a seat.
+    meetings: usize,
+    missed: usize,
+    /// Whether that is as many as the law names as a ground for a recall.
+    reaches_limit: bool,
+}
+
+impl MeetingAttendance {
+    pub(super) fn new(setting: &Setting, term_has_ended: Option<bool>, absences: Vec<(Attendee, Absence)>) -> Self {
+        let limit = &setting.law.absence;
+        let to_view = |(Attendee { id, name, .. }, absence): (Attendee, Absence)| MemberAbsence {
+            id,
+            name,
+            meetings: absence.meetings,
+            missed: absence.missed,
+            reaches_limit: absence.reaches(limit.value),
+        };
+        let due = setting.law.due(Duty::PostAgenda, setting.today);
+        let notice_days = due.and_then(|due| due.until(setting.today).ok()).map_or(0, |span| span.get_days());
+        Self { term_has_ended, members: absences.into_iter().map(to_view).collect(), law: Citation::new(limit), notice_days }
+    }
+}
+
+fn list_deadlines(law: &Law, meeting: &Meeting) -> Vec<MeetingDeadline> {
+    let rows = law.duties_of(Event::Meeting);
+    rows.filter_map(|(duty, row)| {
+        Some(MeetingDeadline { duty, due: law.due(duty, meeting.day)?.to_string(), law: Citation::new(row) })
+    })
+    .collect()
+}
+
+pub(super) fn reply_with_meeting(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    status: u16,
+    meeting: &Meeting,
+) -> Result<Reply, Failure> {
+    let Setting { today, law } = meetings::load_setting(ctx, access)?;
+    let minutes = match &meeting.minutes {
+        Some(minutes) => minutes.clone(),
+        None => {
+            let term = terms::load(ctx, access.community(), &meeting.row.term_id)?.term;
+            let (members, seats) = (meetings::list_members(&term, meeting.day), usize::from(term.seats));
+            Minutes {
+                seats,
+                needed: Needed::new(law, members.len(), seats),
+                members,
+                guests: String::new(),
+                resolutions: Vec::new(),
+            }
+        }
+    };
+    let to_member = |member: &Attendee| MeetingMember {
+        id: member.id.clone(),
+        name: member.name.clone(),
+        office: member.office.clone(),
+        present: member.is_present,
+    };
+    let to_resolution = |resolution: &Resolution| MeetingResolution {
+        text: resolution.text.clone(),
+        agreed: resolution.agreed.clone(),
+        verdict: minutes.decide(resolution),
+    };
+    let Needed { present, agreed, agreed_of_seats } = minutes.needed;
+    let (quorum_law, majority_law) = (Citation::new(&law.quorum), Citation::new(&law.majority));
+    let view = CommitteeMeeting {
+        summary: meeting.into(),
+        version: meeting.row.version,
+        today: today.to_string(),
+        seats: minutes.seats,
+        members: minutes.members.iter().map(to_member).collect(),
+        has_too_few: law.has_too_few(minutes.members.len(), minutes.seats),
+        needed: MeetingNumbers { present, agreed, agreed_of_seats, quorum_law, majority_law },
+        guests: minutes.guests.clone(),
+        resolutions: minutes.resolutions.iter().map(to_resolution).collect(),
+        scans: minutes::list_scans(ctx, meeting)?
+            .into_iter()
+            .map(|file| MeetingScan { id: file.id, media: file.media })
+            .collect(),
+        deadlines: list_deadlines(law, meeting),
+        next_notice: match meeting.row.state {
+            MeetingState::Draft => Some(words::announce(meeting.day, &meeting.plan)),
+            MeetingState::Held => Some(words::report(meeting.day, &meeting.plan, &minutes)),
+            MeetingState::Called | MeetingState::Posted | MeetingState::Cancelled => None,
+        },
+        called_on: meeting.called_on.map(|day| day.to_string()),
+        agenda_entry: meeting.row.agenda_entry.clone(),
+        notice_entry: meeting.row.notice_entry.clone(),
+    };
+    Ok(reply::with_version(reply::json(status, &view)?, meeting.row.version))
+}

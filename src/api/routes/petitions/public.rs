@@ -1,0 +1,334 @@
+//! Owners open a petition, sign it and withdraw.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use zeroize::Zeroizing;
+
+use crate::api::limits::Submission;
+use crate::api::print::petitions::render_form;
+use crate::api::routes::petitions::PetitionPath;
+use crate::api::routes::petitions::views::{PetitionChallenge, PetitionPass, PetitionThreshold, PetitionView, Reader};
+use crate::api::views::agenda::convert_all;
+use crate::api::views::rolls::{Address, Unit};
+use crate::api::{Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, reply, to_rfc3339};
+use crate::assembly::list::Way;
+use crate::assembly::petition::PetitionKind;
+use crate::election::weight::Weight;
+use crate::flows::nominations::ClaimedIdentity;
+use crate::flows::petitions::opening::{self, NewPetition};
+use crate::flows::petitions::proof::Claimant;
+use crate::flows::petitions::signing::{self, Signer};
+use crate::flows::petitions::{self, Petition, signatures};
+use crate::flows::{Context, Result, communities, fields, law, rolls};
+use crate::store::TextEnum as _;
+
+/// Who somebody says they are.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct Petitioner {
+    unit: Unit,
+    /// The name as written on the roll.
+    #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
+    name: Zeroizing<String>,
+    /// Where there is no roll: the mobile number to which the code goes.
+    #[schema(value_type = Option<String>, nullable = false, max_length = 20)]
+    phone: Option<Zeroizing<String>>,
+    /// Where there is no roll: the area that the person owns, in 0.01 m².
+    #[schema(nullable = false)]
+    area: Option<u64>,
+}
+
+impl From<Petitioner> for Claimant {
+    fn from(Petitioner { unit, name, phone, area }: Petitioner) -> Self {
+        Self { identity: ClaimedIdentity { unit: unit.into(), name }, phone, area }
+    }
+}
+
+/// An owner with the code that they received.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct PetitionerProof {
+    owner: Petitioner,
+    #[schema(value_type = String, max_length = 100)]
+    challenge: Zeroizing<String>,
+    /// The six-digit code from the SMS.
+    #[schema(value_type = String, max_length = 20)]
+    code: Zeroizing<String>,
+}
+
+/// All owners of an estate without a roll, as the initiator knows them.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct StatedOwners {
+    people: u64,
+    /// In 0.01 m².
+    area: u64,
+}
+
+/// A new petition, and who opens it.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = NewPetition)]
+struct PetitionRequest {
+    /// `meeting` 临时会议, `recall` 罢免 or `first_meeting` 首次业主大会.
+    #[schema(example = "meeting")]
+    kind: String,
+    /// What the assembly is to decide, and why. Only a first assembly needs none.
+    #[serde(default)]
+    #[schema(max_length = 1000)]
+    text: String,
+    #[schema(nullable = false)]
+    entitled: Option<StatedOwners>,
+    owner: Petitioner,
+    #[schema(value_type = String, max_length = 100)]
+    challenge: Zeroizing<String>,
+    /// The six-digit code from the SMS.
+    #[schema(value_type = String, max_length = 20)]
+    code: Zeroizing<String>,
+}
+
+/// A petition that was just opened.
+#[derive(Serialize, ToSchema)]
+struct OpenedPetition {
+    id: String,
+    /// The initiator's pass.
+    pass: PetitionPass,
+}
+
+/// What a kind of petition needs in this estate now.
+#[derive(Serialize, ToSchema)]
+struct PetitionTerms {
+    kind: PetitionKind,
+    threshold: PetitionThreshold,
+}
+
+/// The petitions of an estate, as everybody sees them.
+#[derive(Serialize, ToSchema)]
+struct PublicPetitions {
+    /// Those that were handed in and rest on a roll, newest first.
+    items: Vec<PetitionView>,
+    kinds: Vec<PetitionTerms>,
+    /// Whether the estate has a roll. If not, an initiator states the totals, and signers their phones and areas.
+    has_roll: bool,
+    /// For how many days a petition can be signed and handed in.
+    open_days: u16,
+}
+
+/// What a petition has about one owner.
+#[derive(Serialize, ToSchema)]
+struct OwnSignature {
+    signed: bool,
+    /// The last signature or withdrawal.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    line: Option<OwnSignatureLine>,
+}
+
+/// An owner's last line in a petition.
+#[derive(Serialize, ToSchema)]
+struct OwnSignatureLine {
+    units: Vec<Address>,
+    /// In 0.01 m².
+    area: u64,
+    /// Anything but `phone` was entered by the initiator.
+    way: Way,
+    #[schema(format = DateTime)]
+    at: String,
+}
+
+impl OwnSignature {
+    fn load(ctx: &mut Context<'_>, petition: &Petition, signer: &Signer) -> Result<Self> {
+        let last = signing::find_own_line(ctx, petition, signer)?;
+        let signed = last.as_ref().is_some_and(signatures::is_signature);
+        let line = last.map(|line| OwnSignatureLine {
+            units: convert_all(line.content.units),
+            area: line.content.area,
+            way: line.content.way,
+            at: to_rfc3339(line.row.signed_at),
+        });
+        Ok(Self { signed, line })
+    }
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(
+        router,
+        list_public_petitions,
+        request_opening_code,
+        open_petition,
+        show_petition,
+        print_petition_form,
+        request_signer_code,
+        create_signer_pass,
+        show_own_signature,
+        sign_petition,
+        withdraw_signature
+    );
+}
+
+/// List the petitions that were handed in, and what a new one needs.
+#[utoipa::path(get, path = "/api/v1/public/communities/{community}/petitions",
+    tag = "petitions", security(()), params(CommunityPath),
+    responses((status = 200, description = "Petitions and thresholds", body = PublicPetitions)))]
+fn list_public_petitions(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let law = law::of_community(&communities::load_public(ctx, &path.community)?)?;
+        let entitled = rolls::latest(ctx, &path.community)?.map(|version| version.total()).transpose()?;
+        let to_terms =
+            |&kind: &PetitionKind| PetitionTerms { kind, threshold: PetitionThreshold::new(kind.threshold(law), entitled) };
+        let kinds = PetitionKind::ALL.iter().map(to_terms).collect();
+        let listed = petitions::list_public(ctx, &path.community)?;
+        let items = PetitionView::list(ctx, &listed, Reader::Anybody)?;
+        reply::json(200, &PublicPetitions { items, kinds, has_roll: entitled.is_some(), open_days: opening::OPEN_DAYS })
+    })
+}
+
+/// Request the SMS code with which a petition is opened.
+///
+/// The reply does not reveal whether a code was sent, and the staff do not see the message.
+#[utoipa::path(post, path = "/api/v1/public/communities/{community}/petition-code",
+    tag = "petitions", security(()), params(CommunityPath), request_body = Petitioner,
+    responses((status = 202, description = "The code's challenge", body = PetitionChallenge)))]
+async fn request_opening_code(call: Call, path: PathParams<CommunityPath>, body: Body<Petitioner>) -> Answer {
+    call.check_attempt_limit()?;
+    call.write_anonymous(body.raw_bytes(), move |ctx| {
+        let challenge = opening::send_code(ctx, &path.community, &body.read()?.into())?;
+        Ok(Ok(reply::json(202, &PetitionChallenge { challenge })?))
+    })
+    .await
+}
+
+/// Open a petition, as an owner.
+///
+/// It needs nobody's consent, and the initiator is its first signer. It keeps the roll, the phones and the threshold of this moment.
+#[utoipa::path(post, path = "/api/v1/public/communities/{community}/petitions",
+    tag = "petitions", security(()), params(CommunityPath), request_body = PetitionRequest,
+    responses((status = 201, description = "The petition's id and the initiator's pass", body = OpenedPetition)))]
+async fn open_petition(call: Call, path: PathParams<CommunityPath>, body: Body<PetitionRequest>) -> Answer {
+    call.check_attempt_limit()?;
+    let submitter = call.count_submission(Submission::Petition);
+    call.write_anonymous(body.raw_bytes(), move |ctx| {
+        let PetitionRequest { kind, text, entitled, owner, challenge, code } = body.read()?;
+        let entitled = entitled.map(|StatedOwners { people, area }| Weight { people, area });
+        let new = NewPetition { kind: fields::parse_enum("kind", &kind)?, text, entitled };
+        match opening::open(ctx, &path.community, (&owner.into(), submitter), (&challenge, &code), &new)? {
+            Ok((petition, initiator)) => {
+                let pass = initiator.write_pass(ctx, &path.community)?.into();
+                Ok(Ok(reply::json(201, &OpenedPetition { id: petition.row.id, pass })?))
+            }
+            Err(refusal) => Ok(Err(refusal)),
+        }
+    })
+    .await
+}
+
+/// Get a petition.
+///
+/// Until it is handed in, it is listed nowhere, so only those who were given its link find it.
+#[utoipa::path(get, path = "/api/v1/public/communities/{community}/petitions/{petition}",
+    tag = "petitions", security(()), params(PetitionPath), responses((status = 200, description = "The petition", body = PetitionView)))]
+fn show_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let petition = petitions::load(ctx, &path.community, &path.petition)?;
+        reply::json(200, &PetitionView::new(ctx, &petition, Reader::Anybody)?)
+    })
+}
+
+/// Get a petition as a printable page, with its QR code and empty lines to sign on.
+#[utoipa::path(get, path = "/api/v1/public/communities/{community}/petitions/{petition}/sheet",
+    tag = "petitions", security(()), params(PetitionPath),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
+fn print_petition_form(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
+    let service = call.shared_service();
+    call.query_anonymous(move |ctx| {
+        let petition = petitions::load(ctx, &path.community, &path.petition)?;
+        let (html, policy) = render_form(ctx, service.web_origin(), &petition)?.to_html_with_policy();
+        Ok(reply::with_header(reply::with_html_headers(reply::raw(html), policy), "X-Robots-Tag", "noindex".into()))
+    })
+}
+
+/// Request an SMS code, to sign a petition or to look at one's signature.
+///
+/// The code goes to the phone that the roll had when the petition began. The reply does not reveal whether a code was sent, and the
+/// staff do not see the message.
+#[utoipa::path(post, path = "/api/v1/public/communities/{community}/petitions/{petition}/code",
+    tag = "petitions", security(()), params(PetitionPath), request_body = Petitioner,
+    responses((status = 202, description = "The code's challenge", body = PetitionChallenge)))]
+async fn request_signer_code(call: Call, path: PathParams<PetitionPath>, body: Body<Petitioner>) -> Answer {
+    call.check_attempt_limit()?;
+    call.write_anonymous(body.raw_bytes(), move |ctx| {
+        let claimant = Claimant::from(body.read()?);
+        let petition = petitions::load(ctx, &path.community, &path.petition)?;
+        let challenge = signing::send_code(ctx, &petition, &claimant)?;
+        Ok(Ok(reply::json(202, &PetitionChallenge { challenge })?))
+    })
+    .await
+}
+
+/// Exchange the SMS code for a signer's pass.
+///
+/// The pass is valid for an hour, for this petition alone.
+#[utoipa::path(post, path = "/api/v1/public/communities/{community}/petitions/{petition}/pass",
+    tag = "petitions", security(()), params(PetitionPath), request_body = PetitionerProof,
+    responses((status = 201, description = "The pass", body = PetitionPass)))]
+async fn create_signer_pass(call: Call, path: PathParams<PetitionPath>, body: Body<PetitionerProof>) -> Answer {
+    call.check_attempt_limit()?;
+    call.write_anonymous(body.raw_bytes(), move |ctx| {
+        let PetitionerProof { owner, challenge, code } = body.read()?;
+        let petition = petitions::load(ctx, &path.community, &path.petition)?;
+        match signing::issue_pass(ctx, &petition, &owner.into(), (&challenge, &code))? {
+            Ok(pass) => Ok(Ok(reply::json(201, &PetitionPass::from(pass))?)),
+            Err(refusal) => Ok(Err(refusal)),
+        }
+    })
+    .await
+}
+
+fn load_for_signer(ctx: &mut Context<'_>, path: &PetitionPath, pass: &str) -> Result<(Petition, Signer)> {
+    let petition = petitions::load(ctx, &path.community, &path.petition)?;
+    let signer = signing::authenticate(ctx, &petition, pass)?;
+    Ok((petition, signer))
+}
+
+/// Get one's own signature.
+#[utoipa::path(get, path = "/api/v1/public/communities/{community}/petitions/{petition}/signature",
+    tag = "petitions", security(()), params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The signer's pass")),
+    responses((status = 200, description = "What the petition has about the owner", body = OwnSignature)))]
+fn show_own_signature(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
+    let pass = call.secret();
+    call.query_anonymous(move |ctx| {
+        let (petition, signer) = load_for_signer(ctx, &path, &pass)?;
+        reply::json(200, &OwnSignature::load(ctx, &petition, &signer)?)
+    })
+}
+
+/// Sign a petition.
+///
+/// The initiator and the supervisors can read the signature with flat and name. Signing again changes nothing.
+#[utoipa::path(put, path = "/api/v1/public/communities/{community}/petitions/{petition}/signature",
+    tag = "petitions", security(()), params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The signer's pass")),
+    responses((status = 200, description = "What the petition has about the owner", body = OwnSignature)))]
+async fn sign_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
+    let pass = call.secret();
+    let signed = call.write_anonymous_value(move |ctx| {
+        let (mut petition, signer) = load_for_signer(ctx, &path, &pass)?;
+        signing::sign(ctx, &mut petition, &signer)?;
+        reply::json(200, &OwnSignature::load(ctx, &petition, &signer)?)
+    });
+    Ok(reply::send(signed.await?))
+}
+
+/// Withdraw one's signature.
+///
+/// This is possible until the petition is handed in, also for a signature that the initiator entered.
+#[utoipa::path(delete, path = "/api/v1/public/communities/{community}/petitions/{petition}/signature",
+    tag = "petitions", security(()), params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The signer's pass")),
+    responses((status = 200, description = "What the petition has about the owner", body = OwnSignature)))]
+async fn withdraw_signature(call: Call, path: PathParams<PetitionPath>) -> Answer {
+    let pass = call.secret();
+    let withdrawn = call.write_anonymous_value(move |ctx| {
+        let (mut petition, signer) = load_for_signer(ctx, &path, &pass)?;
+        signing::withdraw(ctx, &mut petition, &signer)?;
+        reply::json(200, &OwnSignature::load(ctx, &petition, &signer)?)
+    });
+    Ok(reply::send(withdrawn.await?))
+}

@@ -1,0 +1,65 @@
+//! Petitions at the desk. There is no route with which the staff change one.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::api::print::petitions::render_table;
+use crate::api::routes::petitions::PetitionPath;
+use crate::api::routes::petitions::views::{PetitionDetails, PetitionView, Reader};
+use crate::api::{Answer, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, reply};
+use crate::flows::petitions::supervision;
+use crate::flows::{Right, access};
+
+/// The petitions that the caller may know of.
+#[derive(Serialize, ToSchema)]
+struct StaffPetitions {
+    /// Newest first.
+    items: Vec<PetitionView>,
+    /// Whether the caller is a supervisor who is not on the committee.
+    may_read_names: bool,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_petitions, read_petition, print_petition);
+}
+
+/// List petitions.
+///
+/// Supervisors get all. The chair and the members get only those that were handed in.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/petitions",
+    tag = "petitions", params(CommunityPath), responses((status = 200, description = "The petitions", body = StaffPetitions)))]
+fn list_petitions(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeePetitions)?;
+        let (petitions, may_read_names) = (supervision::list(ctx, &access)?, supervision::may_read_names(&access));
+        let reader = if may_read_names { Reader::Supervisor } else { Reader::Anybody };
+        reply::json(200, &StaffPetitions { items: PetitionView::list(ctx, &petitions, reader)?, may_read_names })
+    })
+}
+
+/// Get a petition with its names, as a supervisor.
+///
+/// The initiator is shown who read them. The audit log has no entry, because the chair reads it.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/petitions/{petition}",
+    tag = "petitions", params(PetitionPath), responses((status = 200, description = "The petition", body = PetitionDetails)))]
+async fn read_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
+    let details = call.write_signed_in_value(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeePetitioners)?;
+        let petition = supervision::load_for_reading(ctx, &access, &path.petition)?;
+        reply::json(200, &PetitionDetails::new(ctx, &petition, Reader::Supervisor)?)
+    });
+    Ok(reply::send(details.await?))
+}
+
+/// Get the signatures of a petition as a printable page, as a supervisor.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/petitions/{petition}/table",
+    tag = "petitions", params(PetitionPath),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
+async fn print_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
+    let page = call.write_signed_in_value(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeePetitioners)?;
+        let petition = supervision::load_for_reading(ctx, &access, &path.petition)?;
+        Ok(reply::page(&render_table(ctx, &petition, true)?.to_html()))
+    });
+    Ok(reply::send(page.await?))
+}

@@ -1,0 +1,396 @@
+//! The committee's term (任期): its members and offices, their changes, the hand-over, and the polls that follow.
+
+mod public;
+mod views;
+
+use jiff::civil::Date;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use views::Term;
+
+use crate::api::body::{Body, LARGE_BODY_LIMIT};
+use crate::api::views::agenda::{Annex, convert_all};
+use crate::api::views::polls::{Poll, poll_reply};
+use crate::api::views::rolls::Unit;
+use crate::api::{
+    Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result, Router, add_routes,
+    parse_cursor_key, reply, to_rfc3339,
+};
+use crate::assembly::term::{EventKind, Office};
+use crate::flows::access::{self, Caller, CommunityAccess};
+use crate::flows::idempotency::Reply;
+use crate::flows::terms::{self, NewMember, NextPoll, PollPurpose, StoredTerm};
+use crate::flows::{Context, Error, Refusal, Right};
+
+/// Path parameters of a term.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct TermPath {
+    /// The community's id.
+    community: String,
+    /// The term's id.
+    term: String,
+}
+
+/// Path parameters of a member of the committee.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct MemberPath {
+    /// The community's id.
+    community: String,
+    /// The term's id.
+    term: String,
+    /// The member's id.
+    member: String,
+}
+
+/// Path parameters of an event.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct EventPath {
+    /// The community's id.
+    community: String,
+    /// The term's id.
+    term: String,
+    /// The event's id.
+    event: String,
+}
+
+/// A committee that was elected elsewhere.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewTerm {
+    #[schema(format = Date, example = "2025-05-31")]
+    starts_on: String,
+    /// The last day.
+    #[schema(format = Date, example = "2030-05-31")]
+    ends_on: String,
+    #[schema(minimum = 1, maximum = 25)]
+    seats: u16,
+    #[schema(min_items = 1, max_items = 25)]
+    members: Vec<NewTermMember>,
+    /// By rank.
+    #[serde(default)]
+    #[schema(max_items = 25)]
+    alternates: Vec<NewTermMember>,
+}
+
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewTermMember {
+    #[schema(min_length = 1, max_length = 40)]
+    name: String,
+    /// A flat of this person on the roll. Without it, the flat is looked up by name.
+    #[schema(nullable = false)]
+    unit: Option<Unit>,
+    /// An alternate has none.
+    #[schema(nullable = false)]
+    office: Option<Office>,
+}
+
+/// The dates and offices of a term.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct TermUpdate {
+    /// It cannot be changed for a committee that was elected here.
+    #[schema(format = Date)]
+    starts_on: String,
+    #[schema(format = Date)]
+    ends_on: String,
+    /// The id of the member who is 主任.
+    #[schema(nullable = false)]
+    director: Option<String>,
+    /// The ids of the members who are 副主任.
+    #[serde(default)]
+    deputies: Vec<String>,
+}
+
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct TermMemberUpdate {
+    #[schema(min_length = 1, max_length = 40)]
+    name: String,
+    /// A flat of this person on the roll. Without it, the flat is looked up by name.
+    #[schema(nullable = false)]
+    unit: Option<Unit>,
+    /// The id of the person's account, if they are a chair or a member already. If omitted, it is not changed.
+    #[schema(nullable = false)]
+    account: Option<String>,
+}
+
+/// The winner of a by-election that was held elsewhere.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct ElectedMember {
+    #[schema(min_length = 1, max_length = 40)]
+    name: String,
+    /// A flat of this person on the roll. Without it, the flat is looked up by name.
+    #[schema(nullable = false)]
+    unit: Option<Unit>,
+    /// By default today.
+    #[schema(format = Date, nullable = false)]
+    day: Option<String>,
+}
+
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewTermEvent {
+    /// `recalled` and `elected` are for decisions that the assembly took elsewhere.
+    kind: EventKind,
+    /// The id of a member or an alternate.
+    member: String,
+    /// By default today.
+    #[schema(format = Date, nullable = false)]
+    day: Option<String>,
+}
+
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewTermInvitation {
+    /// The id of a sitting member. Without it, the supervisor invites a caretaker.
+    #[schema(nullable = false)]
+    member: Option<String>,
+}
+
+/// A one-time link. It cannot be shown again.
+#[derive(Serialize, ToSchema)]
+struct TermInvitation {
+    /// Send it to the person privately, so that nobody else can read it.
+    link: String,
+    #[schema(format = DateTime)]
+    expires_at: String,
+}
+
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewTermPoll {
+    purpose: PollPurpose,
+    /// For a recall: one entry for each member.
+    #[serde(default)]
+    #[schema(max_items = 25)]
+    recalls: Vec<NewRecall>,
+}
+
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewRecall {
+    /// The id of a sitting member.
+    member: String,
+    /// The text of the matter. It can be written in the draft.
+    #[serde(default)]
+    #[schema(max_length = 200_000)]
+    grounds: String,
+    /// The member's defence, and other documents.
+    #[serde(default)]
+    annexes: Vec<Annex>,
+}
+
+impl From<NewTermMember> for NewMember {
+    fn from(NewTermMember { name, unit, office }: NewTermMember) -> Self {
+        Self { name, unit: unit.map(Into::into), office: office.unwrap_or_default() }
+    }
+}
+
+impl From<NewRecall> for terms::Recall {
+    fn from(NewRecall { member, grounds, annexes }: NewRecall) -> Self {
+        Self { member, grounds, annexes: convert_all(annexes) }
+    }
+}
+
+fn parse_day(field: &str, text: &str) -> Result<Date, Error> {
+    let messages = ["请填写日期，如 2027-05-31", "Give a date such as 2027-05-31"];
+    let day = text.parse::<Date>().ok().filter(|day| day.year() >= 1900);
+    day.ok_or_else(|| Error::field(format!("/{field}"), "not_a_date", messages))
+}
+
+fn term_reply(ctx: &mut Context<'_>, status: u16, stored: &StoredTerm) -> Result<Reply> {
+    Ok(reply::with_version(reply::json(status, &Term::load(ctx, stored, true)?)?, stored.version))
+}
+
+fn lock_term(ctx: &mut Context<'_>, caller: &Caller, community: &str, id: &str) -> Result<(CommunityAccess, StoredTerm)> {
+    let access = access::authorize(ctx, caller, community, Right::KeepTerm)?;
+    let stored = terms::lock(ctx, &access, id)?;
+    Ok((access, stored))
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(
+        router,
+        list_terms,
+        create_term,
+        update_term,
+        add_member,
+        update_member,
+        record_event,
+        withdraw_event,
+        invite_member,
+        hand_over,
+        begin_poll
+    );
+    public::routes(router);
+}
+
+/// List the terms of the estate's committees.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/terms",
+    tag = "terms", params(CommunityPath, PageQuery),
+    responses((status = 200, description = "A page, newest first", body = inline(Page<Term>))))]
+fn list_terms(call: Call, path: PathParams<CommunityPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeeTerm)?;
+        let (limit, [before]) = (page.fetch_limit()?, page.after_key()?);
+        let current = terms::find_current(ctx, access.community())?.map(|stored| stored.number);
+        let mut views = Vec::new();
+        for stored in terms::page(ctx, access.community(), parse_cursor_key(&before, i64::MAX)?, limit)? {
+            views.push(Term::load(ctx, &stored, current == Some(stored.number))?);
+        }
+        reply::json(200, &Page::new(views, limit, |term| [term.number().to_string()], |term| term))
+    })
+}
+
+/// Enter a committee that was elected elsewhere.
+///
+/// It becomes the current one, and its members are posted on the estate's board. An election on this service creates its term by
+/// itself when it becomes final. Only the chair and the supervisor may change terms.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/terms",
+    tag = "terms", params(CommunityPath), request_body = NewTerm,
+    responses((status = 201, description = "The term", body = Term, headers(("ETag" = String)))))]
+fn create_term(call: Call, path: PathParams<CommunityPath>, body: Body<NewTerm>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::KeepTerm)?;
+        let NewTerm { starts_on, ends_on, seats, members, alternates } = body.read()?;
+        let (starts_on, ends_on) = (parse_day("starts_on", &starts_on)?, parse_day("ends_on", &ends_on)?);
+        let new =
+            terms::NewTerm { starts_on, ends_on, seats, members: convert_all(members), alternates: convert_all(alternates) };
+        let stored = terms::create(ctx, &access, &new)?;
+        term_reply(ctx, 201, &stored)
+    })
+}
+
+/// Set the dates and the offices.
+///
+/// A change is posted on the estate's board. A director who has an account becomes the chair.
+#[utoipa::path(put, path = "/api/v1/communities/{community}/terms/{term}",
+    tag = "terms", params(TermPath, ("If-Match" = String, Header, description = "The ETag read last")), request_body = TermUpdate,
+    responses((status = 200, description = "The term", body = Term, headers(("ETag" = String)))))]
+fn update_term(call: Call, path: PathParams<TermPath>, body: Body<TermUpdate>) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let (access, mut stored) = lock_term(ctx, caller, &path.community, &path.term)?;
+        if stored.version != version? {
+            return Err(Error::from(Refusal::Stale).into());
+        }
+        let TermUpdate { starts_on, ends_on, director, deputies } = body.read()?;
+        let (starts_on, ends_on) = (parse_day("starts_on", &starts_on)?, parse_day("ends_on", &ends_on)?);
+        terms::update(ctx, &access, &mut stored, &terms::TermUpdate { starts_on, ends_on, director, deputies })?;
+        term_reply(ctx, 200, &stored)
+    })
+}
+
+/// Seat the winner of a by-election that was held elsewhere.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/terms/{term}/members",
+    tag = "terms", params(TermPath), request_body = ElectedMember,
+    responses((status = 201, description = "The term", body = Term, headers(("ETag" = String)))))]
+fn add_member(call: Call, path: PathParams<TermPath>, body: Body<ElectedMember>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let (access, mut stored) = lock_term(ctx, caller, &path.community, &path.term)?;
+        let ElectedMember { name, unit, day } = body.read()?;
+        let day = day.map(|day| parse_day("day", &day)).transpose()?;
+        terms::add_member(ctx, &access, &mut stored, &NewTermMember { name, unit, office: None }.into(), day)?;
+        term_reply(ctx, 201, &stored)
+    })
+}
+
+/// Correct a member's name or flat, or name their account.
+///
+/// This also ends a doubt about whether the member is still an owner.
+#[utoipa::path(put, path = "/api/v1/communities/{community}/terms/{term}/members/{member}",
+    tag = "terms", params(MemberPath), request_body = TermMemberUpdate,
+    responses((status = 200, description = "The term", body = Term, headers(("ETag" = String)))))]
+fn update_member(call: Call, path: PathParams<MemberPath>, body: Body<TermMemberUpdate>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let (access, mut stored) = lock_term(ctx, caller, &path.community, &path.term)?;
+        let TermMemberUpdate { name, unit, account } = body.read()?;
+        let new = NewMember::from(NewTermMember { name, unit, office: None });
+        terms::update_member(ctx, &access, &mut stored, (&path.member, account.as_deref()), &new)?;
+        term_reply(ctx, 200, &stored)
+    })
+}
+
+/// Record that a member has left, or that an alternate has stepped in.
+///
+/// The change is posted on the estate's board. A member who leaves loses the role of chair or member at once.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/terms/{term}/events",
+    tag = "terms", params(TermPath), request_body = NewTermEvent,
+    responses((status = 201, description = "The term", body = Term, headers(("ETag" = String)))))]
+fn record_event(call: Call, path: PathParams<TermPath>, body: Body<NewTermEvent>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let (access, mut stored) = lock_term(ctx, caller, &path.community, &path.term)?;
+        let NewTermEvent { kind, member, day } = body.read()?;
+        let day = day.map(|day| parse_day("day", &day)).transpose()?;
+        terms::record_event(ctx, &access, &mut stored, (kind, &member), day)?;
+        term_reply(ctx, 201, &stored)
+    })
+}
+
+/// Take back an event that was recorded by mistake.
+///
+/// A correction is posted. What a poll decided cannot be taken back.
+#[utoipa::path(delete, path = "/api/v1/communities/{community}/terms/{term}/events/{event}",
+    tag = "terms", params(EventPath), responses((status = 204, description = "Taken back")))]
+fn withdraw_event(call: Call, path: PathParams<EventPath>) -> PendingAnswer {
+    call.write_signed_in(NO_BODY, move |ctx, caller| {
+        let (access, mut stored) = lock_term(ctx, caller, &path.community, &path.term)?;
+        terms::withdraw_event(ctx, &access, &mut stored, &path.event)?;
+        Ok(reply::no_content())
+    })
+}
+
+/// Invite a member to the desk, or a caretaker.
+///
+/// The director's link grants the role `chair`, the others' `member`. These links stay valid after the hand-over. A caretaker
+/// becomes chair, and can be invited only while `outlook.needs_caretaker` is true.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/terms/{term}/invitations",
+    tag = "terms", params(TermPath), request_body = NewTermInvitation,
+    responses((status = 201, description = "The link", body = TermInvitation)))]
+fn invite_member(call: Call, path: PathParams<TermPath>, body: Body<NewTermInvitation>) -> PendingAnswer {
+    let service = call.shared_service();
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let (access, mut stored) = lock_term(ctx, caller, &path.community, &path.term)?;
+        let invitation = terms::invite_member(ctx, &access, &mut stored, body.read()?.member.as_deref())?;
+        let link = service.invitation_link(&invitation.secret).to_string();
+        reply::json(201, &TermInvitation { link, expires_at: to_rfc3339(invitation.expires_at) })
+    })
+}
+
+/// Hand over (交接).
+///
+/// Ends the roles `chair` and `member` of everybody who is not on the committee; after the term, of everybody but the caretaker.
+/// It is refused until one of those who stay is a chair.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/terms/{term}/hand-over",
+    tag = "terms", params(TermPath), responses((status = 204, description = "Handed over")))]
+fn hand_over(call: Call, path: PathParams<TermPath>) -> PendingAnswer {
+    call.write_signed_in(NO_BODY, move |ctx, caller| {
+        let (access, mut stored) = lock_term(ctx, caller, &path.community, &path.term)?;
+        terms::hand_over(ctx, &access, &mut stored)?;
+        Ok(reply::no_content())
+    })
+}
+
+/// Create the draft of a recall (罢免), a by-election (补选) or the election of the next committee (换届).
+///
+/// It takes over the arrangements of the estate's last poll. Only the chair and members may do this.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/terms/{term}/polls",
+    tag = "terms", params(TermPath), request_body = NewTermPoll,
+    responses((status = 201, description = "A draft", body = Poll, headers(("Location" = String), ("ETag" = String)))))]
+fn begin_poll(call: Call, path: PathParams<TermPath>, body: Body<NewTermPoll, LARGE_BODY_LIMIT>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let stored = terms::lock(ctx, &access, &path.term)?;
+        let NewTermPoll { purpose, recalls } = body.read()?;
+        let next = match purpose {
+            PollPurpose::Recall => NextPoll::Recall(convert_all(recalls)),
+            PollPurpose::ByElection => NextPoll::ByElection,
+            PollPurpose::Renewal => NextPoll::Renewal,
+        };
+        let poll = terms::begin_poll(ctx, &access, &stored, next)?;
+        let location = format!("/api/v1/communities/{}/polls/{}", path.community, poll.row.id);
+        Ok(reply::with_header(poll_reply(201, &poll)?, "Location", location))
+    })
+}

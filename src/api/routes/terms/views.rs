@@ -1,0 +1,211 @@
+//! The JSON forms of a term, for the staff.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::api::Result;
+use crate::api::views::law::Citation;
+use crate::api::views::rolls::Address;
+use crate::assembly::duties::Duty;
+use crate::assembly::term::{Event, EventKind, Member, Office, Standing};
+use crate::flows::terms::{self, PollPurpose, RunningPoll, StoredTerm};
+use crate::flows::{Context, Error};
+use crate::store::membership;
+
+/// The term of a committee (一届业主委员会).
+#[derive(Serialize, ToSchema)]
+pub(super) struct Term {
+    id: String,
+    /// The current version. Put it in quotation marks when you send it in `If-Match`.
+    version: i64,
+    /// Counts the terms that the service knows of. The highest is the current one.
+    number: i64,
+    #[schema(format = Date)]
+    starts_on: String,
+    /// The last day.
+    #[schema(format = Date)]
+    ends_on: String,
+    has_ended: bool,
+    seats: u16,
+    /// The id of the election. Missing if the committee was elected elsewhere.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    poll: Option<String>,
+    /// The id of the newest notice on the estate's board that lists the members.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    notice: Option<String>,
+    /// Members, alternates by rank, and those who have left.
+    members: Vec<TermMember>,
+    /// Oldest first.
+    events: Vec<TermEvent>,
+    /// Only for the current term.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    outlook: Option<TermOutlook>,
+}
+
+#[derive(Serialize, ToSchema)]
+struct TermMember {
+    id: String,
+    name: String,
+    office: Office,
+    standing: Standing,
+    /// Missing if the member was not found on the roll. A sale is then not noticed.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    unit: Option<Address>,
+    /// The roll no longer has the member, but that may be a correction. Record a sale, or correct the member.
+    in_doubt: bool,
+    /// The address of the photo that was published for the election.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    photo: Option<String>,
+    /// The id of the member's account, as long as it has a role in the community.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    account: Option<String>,
+    /// Whether a link was made that nobody has used.
+    invited: bool,
+}
+
+/// A change of the members.
+#[derive(Serialize, ToSchema)]
+struct TermEvent {
+    id: String,
+    kind: EventKind,
+    /// The member's id.
+    member: String,
+    #[schema(format = Date)]
+    day: String,
+    /// The id of the poll that decided it.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    poll: Option<String>,
+    /// The id of its notice on the estate's board.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    notice: Option<String>,
+}
+
+/// What is open, and what the law asks next.
+#[derive(Serialize, ToSchema)]
+struct TermOutlook {
+    #[schema(format = Date)]
+    today: String,
+    duties: Vec<TermDuty>,
+    /// Empty seats, without those that wait for a tie to be resolved.
+    vacancies: usize,
+    /// The id of the election whose tie leaves seats open.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    tied_poll: Option<String>,
+    /// The id of the alternate who can step in.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    next_alternate: Option<String>,
+    /// The recalls and elections that are under way.
+    polls: Vec<TermPoll>,
+    /// The names of those whose roles a hand-over would end. Missing while no successor can sign in as chair.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    leaving: Option<Vec<String>>,
+    /// Whether the supervisor may invite somebody from outside the committee as chair.
+    needs_caretaker: bool,
+    /// Why a seat ends by itself.
+    seat_ends: Citation,
+    /// Why only the assembly recalls a member.
+    recall: Citation,
+    /// Why the committee decides nothing after its term.
+    after_term: Citation,
+}
+
+#[derive(Serialize, ToSchema)]
+struct TermDuty {
+    #[schema(schema_with = crate::api::enums::words::<Duty>)]
+    duty: Duty,
+    #[schema(format = Date)]
+    due: String,
+    /// The id of the event that it follows from. Such a duty stays in the list when it is done.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    event: Option<String>,
+    /// The name of the member concerned.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    member: Option<String>,
+    citation: Citation,
+}
+
+#[derive(Serialize, ToSchema)]
+struct TermPoll {
+    id: String,
+    title: String,
+    purpose: PollPurpose,
+    /// The ids of the members whose recall it asks.
+    recalled: Vec<String>,
+}
+
+pub(super) fn photo_address(member: &Member) -> Option<String> {
+    let candidacy = member.candidacy.as_ref()?;
+    Some(format!("/api/v1/public/polls/{}/candidates/photos/{}", candidacy.poll, candidacy.photo.as_ref()?))
+}
+
+impl TermMember {
+    fn load(ctx: &mut Context<'_>, community: &str, member: &Member) -> Result<Self, Error> {
+        let account = match &member.account {
+            Some(account) => membership::list_in_community(ctx.conn, community, account)?.pop().map(|held| held.account_id),
+            None => None,
+        };
+        Ok(Self {
+            id: member.id.clone(),
+            name: member.name.clone(),
+            office: member.office,
+            standing: member.standing(),
+            unit: member.holding.as_ref().map(|holding| holding.unit.clone().into()),
+            in_doubt: member.is_in_doubt(),
+            photo: photo_address(member),
+            account,
+            invited: member.invitation.is_some(),
+        })
+    }
+}
+
+impl TermOutlook {
+    fn load(ctx: &mut Context<'_>, stored: &StoredTerm) -> Result<Self, Error> {
+        let (law, today) = terms::load_law_and_today(ctx, &stored.community)?;
+        let duties = terms::list_duties(ctx, stored)?.into_iter().filter_map(|open| {
+            let (due, citation) = (law.due(open.duty, open.since)?.to_string(), Citation::new(law.duty(open.duty)?));
+            Some(TermDuty { duty: open.duty, due, event: open.event, member: open.member, citation })
+        });
+        let to_poll = |RunningPoll { id, title, purpose, recalled, .. }| TermPoll { id, title, purpose, recalled };
+        Ok(Self {
+            today: today.to_string(),
+            duties: duties.collect(),
+            vacancies: stored.term.count_vacancies(),
+            tied_poll: stored.term.tied_seats.as_ref().map(|tied| tied.poll.clone()),
+            next_alternate: stored.term.next_alternate().map(|member| member.id.clone()),
+            polls: terms::list_running_polls(ctx, stored)?.into_iter().map(to_poll).collect(),
+            leaving: terms::list_leaving_staff(ctx, stored)?.map(|staff| staff.into_iter().map(|row| row.name).collect()),
+            needs_caretaker: terms::needs_caretaker(ctx, stored)?,
+            seat_ends: Citation::new(&law.seat_ends),
+            recall: Citation::new(&law.recall),
+            after_term: Citation::new(&law.after_term),
+        })
+    }
+}
+
+impl Term {
+    pub(super) fn load(ctx: &mut Context<'_>, stored: &StoredTerm, is_current: bool) -> Result<Self> {
+        let (term, (_, today)) = (&stored.term, terms::load_law_and_today(ctx, &stored.community)?);
+        let to_event =
+            |Event { id, kind, member, day, poll, notice }| TermEvent { id, kind, member, day: day.to_string(), poll, notice };
+        let members = term.members.iter().map(|member| TermMember::load(ctx, &stored.community, member));
+        let members = members.collect::<Result<_, Error>>()?;
+        Ok(Self {
+            id: stored.id.clone(),
+            version: stored.version,
+            number: stored.number,
+            starts_on: term.starts_on.to_string(),
+            ends_on: term.ends_on.to_string(),
+            has_ended: !is_current || term.has_ended(today),
+            seats: term.seats,
+            poll: term.poll.clone(),
+            notice: term.notice.clone(),
+            members,
+            events: term.events.iter().cloned().map(to_event).collect(),
+            outlook: if is_current { Some(TermOutlook::load(ctx, stored)?) } else { None },
+        })
+    }
+
+    pub(super) const fn number(&self) -> i64 {
+        self.number
+    }
+}

@@ -1,0 +1,22 @@
+//! Where a period or a threshold comes from.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::election::rules::{Basis, Ruled};
+
+/// The source of a value.
+#[derive(Serialize, ToSchema)]
+pub(in crate::api) struct Citation {
+    /// `L`: read in the statute; `S`: from a secondary source; `A`: a default of this program, not law.
+    #[schema(value_type = String)]
+    basis: Basis,
+    /// The statute and its article, or a sentence that says that this is a default.
+    source: String,
+}
+
+impl Citation {
+    pub(in crate::api) fn new<T>(rule: &Ruled<T>) -> Self {
+        Self { basis: rule.basis, source: rule.source.clone() }
+    }
+}

@@ -1,0 +1,76 @@
+//! Shares of a cost by weights that the owners agreed on (民法典 283), as is usual for a lift: the higher the floor, the more.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use crate::election::roll::{UnitAddress, shares};
+
+/// Weights are in hundredths, because agreements often use factors such as 1.15.
+const ONE_PART: u64 = 100;
+
+/// A flat that pays.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Payer {
+    pub(crate) unit: UnitAddress,
+    pub(crate) weight: u64,
+}
+
+/// What a paying flat on one floor pays, in fen.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct FloorShare {
+    /// `None` stands for all flats whose numbers name no floor.
+    pub(crate) floor: Option<u16>,
+    pub(crate) least: u64,
+    pub(crate) most: u64,
+}
+
+/// The floor in a room number of the usual form: 5 of `501室`, 12 of `1203`.
+pub(crate) fn find_floor(room: &str) -> Option<u16> {
+    let digits = room.split(|character: char| !character.is_ascii_digit()).next()?;
+    let number: u16 = digits.parse().ok().filter(|_| digits.len() <= 4)?;
+    Some(number.div_euclid(100)).filter(|floor| *floor > 0)
+}
+
+/// A weight to begin with: nothing on the ground floor, and one part more on each floor above it.
+pub(crate) fn suggest_weight(room: &str) -> u64 {
+    find_floor(room).map_or(0, |floor| u64::from(floor.saturating_sub(1)).saturating_mul(ONE_PART))
+}
+
+/// Each payer's share in fen, in the order given.
+pub(crate) fn split(amount: u64, payers: &[Payer]) -> Vec<u64> {
+    shares(amount, &payers.iter().map(|payer| (&payer.unit, payer.weight)).collect::<Vec<_>>())
+}
+
+/// The shares in the form that is published. A list of flats would tell the neighbours who agreed.
+pub(crate) fn group_by_floor(amount: u64, payers: &[Payer]) -> Vec<FloorShare> {
+    let mut floors: BTreeMap<Option<u16>, FloorShare> = BTreeMap::new();
+    for (payer, share) in payers.iter().zip(split(amount, payers)) {
+        let floor = find_floor(&payer.unit.room);
+        let range = floors.entry(floor).or_insert(FloorShare { floor, least: share, most: share });
+        (range.least, range.most) = (range.least.min(share), range.most.max(share));
+    }
+    floors.into_values().collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_usual_room_number_names_a_floor() {
+        let floors = ["101", "501室", "1203", "0302", "12", "001", "B101", "-101", "30201", ""].map(find_floor);
+        assert_eq!(floors, [Some(1), Some(5), Some(12), Some(3), None, None, None, None, None, None]);
+    }
+
+    #[test]
+    fn higher_floors_pay_more_and_no_fen_is_lost() {
+        let payers = ["201", "202", "301", "401"].map(|room| Payer {
+            unit: UnitAddress { building: "3".into(), stair: "1".into(), room: room.into() },
+            weight: suggest_weight(room),
+        });
+        assert_eq!(split(1_004, &payers), [144, 143, 287, 430]);
+        let floors = group_by_floor(1_004, &payers).into_iter().map(|share| (share.floor, share.least, share.most));
+        assert_eq!(floors.collect::<Vec<_>>(), [(Some(2), 143, 144), (Some(3), 287, 287), (Some(4), 430, 430)]);
+    }
+}

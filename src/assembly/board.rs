@@ -1,0 +1,252 @@
+//! An entry on the estate's board 公告栏: a frozen notice with a kind, a period and files.
+
+use jiff::civil::Date;
+use serde::{Deserialize, Serialize};
+
+use crate::assembly::fund::Yuan;
+use crate::assembly::notice::draft::spoken;
+use crate::assembly::notice::{Kind, Notice, Part, PartText, Window};
+use crate::crypto::hash::Digest;
+use crate::election::package::Annex;
+
+/// The largest figure in accounts, in fen: ten thousand million yuan. A browser holds sums of such figures exactly.
+const MAX_FIGURE: u64 = 1_000_000_000_000;
+
+/// What an entry is about.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum EntryKind {
+    /// 通知.
+    Notice,
+    /// 管理规约 and 议事规则.
+    Rules,
+    /// A decision of the owners.
+    Decision,
+    /// 合同.
+    Contract,
+    /// The use of the fund 维修资金, also in an emergency.
+    Fund,
+    /// The committee's members, agendas and resolutions.
+    Committee,
+    /// What the committee's work cost.
+    Expenses,
+    /// The accounts of 公共收益.
+    Accounts,
+}
+
+/// An entry as it is frozen, in canonical JSON (RFC 8785). Its digest is printed on it.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Content {
+    /// Version of this form: 1.
+    pub(crate) version: u32,
+    pub(crate) community: String,
+    pub(crate) number: u32,
+    pub(crate) kind: EntryKind,
+    pub(crate) title: String,
+    pub(crate) text: String,
+    pub(crate) signature: String,
+    /// The day of posting as it is printed.
+    pub(crate) date: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) period: Option<Window>,
+    pub(crate) annexes: Vec<Annex>,
+    /// Digests of what the entry reports on.
+    pub(crate) names: Vec<Digest>,
+    /// Where the estate's page shows more, without `#/`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) link: Option<String>,
+    /// The number of the entry that this one replaces.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) corrects: Option<u32>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) accounts: Option<Accounts>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) settlement: Option<Settlement>,
+}
+
+/// What a work that the owners voted for finally cost. Amounts are in fen.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Settlement {
+    pub(crate) poll: String,
+    /// The position of the question, from 0.
+    pub(crate) item: u16,
+    /// The matter's title or the offer's name.
+    pub(crate) name: String,
+    pub(crate) voted_sum: u64,
+    pub(crate) final_sum: u64,
+}
+
+/// The four figures of one period of 公共收益, in fen.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Accounts {
+    pub(crate) opening: u64,
+    pub(crate) income: u64,
+    pub(crate) spent: u64,
+    pub(crate) closing: u64,
+}
+
+/// Why accounts cannot be posted.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum AccountsFault {
+    TooLarge,
+    /// More was spent than the opening balance and the income, which add up to this.
+    Overspent(u64),
+    /// The other three figures give this closing balance.
+    Closing(u64),
+    /// The period before closed with this balance.
+    Opening(u64),
+    /// Accounts were posted for this period, which shares a day with the new one.
+    Overlap(Window),
+    /// The period before ended on this day, and the new one does not begin on the next.
+    Gap(Date),
+    NotOver,
+}
+
+impl Accounts {
+    /// Checks that the figures add up, and that they continue the accounts that are `posted`.
+    pub(crate) fn check(self, period: Window, posted: &[(Window, Self)], today: Date) -> Result<(), AccountsFault> {
+        if [self.opening, self.income, self.spent, self.closing].iter().any(|figure| *figure > MAX_FIGURE) {
+            return Err(AccountsFault::TooLarge);
+        }
+        if period.until > today {
+            return Err(AccountsFault::NotOver);
+        }
+        if let Some((other, _)) = posted.iter().find(|(other, _)| other.from <= period.until && period.from <= other.until) {
+            return Err(AccountsFault::Overlap(*other));
+        }
+        if let Some((before, accounts)) = find_previous(posted, period) {
+            if before.until.tomorrow().ok() != Some(period.from) {
+                return Err(AccountsFault::Gap(before.until));
+            }
+            if accounts.closing != self.opening {
+                return Err(AccountsFault::Opening(accounts.closing));
+            }
+        }
+        let available = self.opening.saturating_add(self.income);
+        let closing = available.checked_sub(self.spent).ok_or(AccountsFault::Overspent(available))?;
+        if closing == self.closing { Ok(()) } else { Err(AccountsFault::Closing(closing)) }
+    }
+}
+
+/// The last accounts that end before a period begins.
+pub(crate) fn find_previous(posted: &[(Window, Accounts)], period: Window) -> Option<(Window, Accounts)> {
+    posted.iter().copied().filter(|(other, _)| other.until < period.from).max_by_key(|(other, _)| other.until)
+}
+
+impl AccountsFault {
+    /// The JSON pointer of the field to change.
+    pub(crate) const fn pointer(self) -> &'static str {
+        match self {
+            Self::TooLarge => "/accounts",
+            Self::Overspent(_) => "/accounts/spent",
+            Self::Closing(_) => "/accounts/closing",
+            Self::Opening(_) => "/accounts/opening",
+            Self::Overlap(_) | Self::Gap(_) => "/period/from",
+            Self::NotOver => "/period/until",
+        }
+    }
+
+    /// Chinese and English.
+    pub(crate) fn words(self) -> [String; 2] {
+        match self {
+            Self::TooLarge => ["金额太大，请核对位数".into(), "A figure is too large; count its digits".into()],
+            Self::Overspent(available) => [
+                format!("支出比期初余额加收入（{} 元）还多，请核对", Yuan(available)),
+                format!("More was spent than the opening balance and the income ({} yuan); check the figures", Yuan(available)),
+            ],
+            Self::Closing(closing) => [
+                format!("四个数对不上：期初余额加收入减支出是 {} 元，请核对", Yuan(closing)),
+                format!("The figures do not add up: opening balance + income − spent is {} yuan", Yuan(closing)),
+            ],
+            Self::Opening(closing) => [
+                format!("期初余额要等于上一期的期末余额 {} 元。上一期有错的，请先更正上一期", Yuan(closing)),
+                format!(
+                    "The opening balance is the last closing balance, {} yuan. If that is wrong, correct it first",
+                    Yuan(closing)
+                ),
+            ],
+            Self::Overlap(Window { from, until }) => [
+                format!("{}至{}的账目已经公示过。要改，请更正那一份", spoken(from), spoken(until)),
+                format!("The accounts from {from} to {until} are posted already. To change them, correct that entry"),
+            ],
+            Self::Gap(until) => [
+                format!("上一期到{}为止，这一期要从第二天开始", spoken(until)),
+                format!("The last period ended on {until}; this one begins on the next day"),
+            ],
+            Self::NotOver => {
+                ["这一期还没有结束，截止日期不能晚于今天".into(), "The period is not over; it ends today at the latest".into()]
+            }
+        }
+    }
+}
+
+impl Content {
+    /// The entry in the form in which notices are printed.
+    pub(crate) fn to_notice(&self) -> Notice {
+        let mut lines = Vec::new();
+        lines.extend(self.corrects.map(|number| format!("本公告更正第 {number} 号公告，以本公告为准。")));
+        lines.extend(self.period.map(|Window { from, until }| format!("期间：{}至{}。", spoken(from), spoken(until))));
+        if let Some(Accounts { opening, income, spent, closing }) = self.accounts {
+            let figures = [("期初余额", opening), ("本期收入", income), ("本期支出", spent), ("期末余额", closing)];
+            lines.extend(figures.map(|(name, figure)| format!("{name}：{} 元", Yuan(figure))));
+        }
+        if let Some(Settlement { name, voted_sum, final_sum, .. }) = &self.settlement {
+            lines.push(format!("“{name}”表决通过 {} 元，结算 {} 元。各户的分摊见所附的表。", Yuan(*voted_sum), Yuan(*final_sum)));
+        }
+        lines.push(self.text.clone());
+        let titles: Vec<&str> = self.annexes.iter().map(|annex| annex.title.as_str()).collect();
+        let parts = [
+            (Part::Title, self.title.clone()),
+            (Part::Salutation, "全体业主：".into()),
+            (Part::Matter, lines.join("\n")),
+            (Part::Annexes, titles.join("；")),
+            (Part::Signature, self.signature.clone()),
+            (Part::Date, self.date.clone()),
+        ];
+        Notice {
+            version: 1,
+            poll: String::new(),
+            // The kind whose text is printed without numbered headings.
+            kind: Kind::Correction,
+            window: self.period,
+            parts: parts.into_iter().map(|(part, text)| PartText { part, text }).collect(),
+            names: self.names.clone(),
+            corrects: None,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use jiff::civil::date;
+
+    use super::*;
+
+    const FIRST: Accounts = Accounts { opening: 1_200_000, income: 850_000, spent: 430_000, closing: 1_620_000 };
+    const SPRING: Window = Window { from: date(2027, 1, 1), until: date(2027, 3, 31) };
+    const SUMMER: Window = Window { from: date(2027, 4, 1), until: date(2027, 6, 30) };
+
+    #[test]
+    fn the_four_figures_add_up_to_the_fen() {
+        let check = |accounts: Accounts| accounts.check(SPRING, &[], SPRING.until);
+        assert_eq!(check(FIRST), Ok(()));
+        assert_eq!(check(Accounts { closing: 1_620_001, ..FIRST }), Err(AccountsFault::Closing(1_620_000)));
+        assert_eq!(check(Accounts { spent: 2_050_000, closing: 0, ..FIRST }), Ok(()));
+        assert_eq!(check(Accounts { spent: 2_050_001, closing: 0, ..FIRST }), Err(AccountsFault::Overspent(2_050_000)));
+        assert_eq!(check(Accounts { income: u64::MAX, ..FIRST }), Err(AccountsFault::TooLarge));
+        assert_eq!(FIRST.check(SPRING, &[], date(2027, 3, 30)), Err(AccountsFault::NotOver));
+    }
+
+    #[test]
+    fn the_closing_balance_opens_the_next_period() {
+        let next = Accounts { opening: 1_620_000, income: 0, spent: 20_000, closing: 1_600_000 };
+        let check = |accounts: Accounts, from| accounts.check(Window { from, ..SUMMER }, &[(SPRING, FIRST)], SUMMER.until);
+        assert_eq!(check(next, SUMMER.from), Ok(()));
+        assert_eq!(check(FIRST, SUMMER.from), Err(AccountsFault::Opening(1_620_000)));
+        assert_eq!(check(next, SPRING.until), Err(AccountsFault::Overlap(SPRING)));
+        assert_eq!(check(next, date(2027, 4, 2)), Err(AccountsFault::Gap(SPRING.until)));
+    }
+}

@@ -1,0 +1,110 @@
+//! What the law of a place asks between two polls: thresholds of petitions, the committee's term and meetings, and one table of
+//! duties with their periods.
+//!
+//! The values have the form of a rule set's (value, basis, source), but a file of their own: a rule set enters the record, and its
+//! readers refuse unknown keys. These only steer screens and reminders. A place without a value has the national one, and where
+//! national law is silent too, a default of ours, whose source says so and cites no article.
+
+mod shares;
+mod table;
+
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+use jiff::civil::Date;
+use serde::Deserialize;
+pub(crate) use shares::{Fraction, Measure, Threshold};
+pub(crate) use table::{Deadline, Duty, Event, Offset, list_ended_periods};
+
+use crate::election::rules::Ruled;
+
+const NATIONAL: &str = include_str!("national.toml");
+
+/// The id of each rule set, and the values in which its place differs.
+const PLACES: [(&str, &str); 9] = [
+    ("national", ""),
+    ("beijing", include_str!("places/beijing.toml")),
+    ("chongqing", include_str!("places/chongqing.toml")),
+    ("henan-zhengzhou", include_str!("places/henan-zhengzhou.toml")),
+    ("jilin-changchun", include_str!("places/jilin-changchun.toml")),
+    ("shaanxi-xian", include_str!("places/shaanxi-xian.toml")),
+    ("shandong", include_str!("places/shandong.toml")),
+    ("shanghai", include_str!("places/shanghai.toml")),
+    ("tianjin", include_str!("places/tianjin.toml")),
+];
+
+static LAWS: LazyLock<BTreeMap<&str, Law>> =
+    LazyLock::new(|| PLACES.into_iter().filter_map(|(id, differences)| Some((id, parse_law(differences).ok()?))).collect());
+
+/// The values of one place. `national.toml` says what each means.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Law {
+    pub(crate) first_meeting_petition: Ruled<Threshold>,
+    pub(crate) meeting_petition: Ruled<Threshold>,
+    pub(crate) recall_petition: Ruled<Threshold>,
+    pub(crate) term_years: Ruled<Years>,
+    pub(crate) too_few: Ruled<Fraction>,
+    pub(crate) members_notice_days: Ruled<u16>,
+    pub(crate) alternate_notice_days: Ruled<u16>,
+    pub(crate) seat_ends: Ruled<bool>,
+    pub(crate) recall: Ruled<bool>,
+    pub(crate) after_term: Ruled<bool>,
+    pub(crate) renewal_pause: Ruled<bool>,
+    pub(crate) quorum: Ruled<Fraction>,
+    pub(crate) majority: Ruled<Fraction>,
+    pub(crate) absence: Ruled<Fraction>,
+    pub(crate) accounts_months: Ruled<u8>,
+    duties: BTreeMap<Duty, Ruled<Deadline>>,
+}
+
+/// The shortest and the longest term.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Years {
+    pub(crate) min: u8,
+    pub(crate) max: u8,
+}
+
+impl Law {
+    /// The row of a duty. `None` if the place has no such duty.
+    pub(crate) fn duty(&self, duty: Duty) -> Option<&Ruled<Deadline>> {
+        self.duties.get(&duty)
+    }
+
+    /// The rows of the duties that an event brings.
+    pub(crate) fn duties_of(&self, event: Event) -> impl Iterator<Item = (Duty, &Ruled<Deadline>)> {
+        self.duties.iter().filter(move |(_, row)| row.value.event == event).map(|(duty, row)| (*duty, row))
+    }
+
+    /// The last day for a duty whose event is on `day`.
+    pub(crate) fn due(&self, duty: Duty, day: Date) -> Option<Date> {
+        self.duty(duty)?.value.offset.add_to(day)
+    }
+
+    /// Whether so few members are left that a new committee has to be elected.
+    pub(crate) fn has_too_few(&self, members: usize, seats: usize) -> bool {
+        !self.too_few.value.is_reached(members, seats)
+    }
+}
+
+/// The law of the place with this rule set.
+pub(crate) fn find_law(place: &str) -> Option<&'static Law> {
+    LAWS.get(place)
+}
+
+fn parse_law(differences: &str) -> Result<Law, toml::de::Error> {
+    let mut values: toml::Table = NATIONAL.parse()?;
+    for (key, value) in differences.parse::<toml::Table>()? {
+        match (values.get_mut(&key), value) {
+            (Some(toml::Value::Table(rows)), toml::Value::Table(changed)) if key == "duties" => rows.extend(changed),
+            (_, value) => {
+                values.insert(key, value);
+            }
+        }
+    }
+    values.try_into()
+}

@@ -1,0 +1,136 @@
+//! Named lists 签名册: what they ask, when they are open, and how their lines are counted.
+//!
+//! A list is not secret. It has no keys and no record, and rests on the service's word and on the signatures.
+
+mod count;
+pub(crate) mod result;
+pub(crate) mod table;
+
+#[cfg(test)]
+mod tests;
+
+pub(crate) use count::{Line, QuestionTotals, Signer, Status, Totals, count, decide, rank};
+use jiff::Span;
+use jiff::civil::Date;
+use serde::{Deserialize, Serialize};
+
+use crate::assembly::convener::Convener;
+use crate::election::outcome::Subject;
+use crate::election::package::{Annex, Part};
+use crate::election::rules::{CalendarFault, DayUnit, Rules};
+
+/// No run of holidays and weekends is longer than this.
+const LONGEST_REST_DAYS: i64 = 10;
+
+/// What a list is for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Purpose {
+    /// 意见调查: has totals, and decides nothing.
+    Opinion,
+    /// 草案意见: comments on the paragraphs of a draft.
+    Comments,
+    /// 联名: owners sign a demand.
+    Petition,
+    /// 记名表决: decides a matter by the majorities of 民法典 278.
+    SignedVote,
+}
+
+/// Where a list stands.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum State {
+    Draft,
+    /// The text is public and frozen, and the notice period runs.
+    Published,
+    /// From the opening until somebody closes the list, so that papers can be entered after the last day.
+    Open,
+    Closed,
+    Cancelled,
+}
+
+/// How a line came.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Way {
+    /// The owner entered a code that was sent to the phone on the roll.
+    Phone,
+    /// The owner signed on a canvasser's screen.
+    Door,
+    /// The owner signed a sheet.
+    Paper,
+    /// Somebody signed with the owner's written mandate.
+    Mandate,
+}
+
+impl Way {
+    /// Its name in a table.
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::Phone => "手机",
+            Self::Door => "上门",
+            Self::Paper => "纸质",
+            Self::Mandate => "委托",
+        }
+    }
+}
+
+/// A question with fixed answers, of which an owner chooses one.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Question {
+    pub(crate) text: String,
+    pub(crate) options: Vec<String>,
+}
+
+/// What is frozen when a list is published.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Content {
+    pub(crate) title: String,
+    pub(crate) text: String,
+    /// Empty for the whole estate.
+    pub(crate) extent: Vec<Part>,
+    pub(crate) annexes: Vec<Annex>,
+    pub(crate) questions: Vec<Question>,
+    /// What a signed vote decides. Other lists have none.
+    pub(crate) subject: Option<Subject>,
+    pub(crate) convener: Convener,
+    /// For how many whole days owners can answer.
+    pub(crate) days: u16,
+}
+
+impl Content {
+    /// The paragraphs of the text. Comments number them from 1.
+    pub(crate) fn paragraphs(&self) -> impl Iterator<Item = &str> {
+        self.text.lines().map(str::trim).filter(|line| !line.is_empty())
+    }
+}
+
+/// When a list that is published at `now` opens, and the first instant at which an owner is too late. A signed vote is a meeting in
+/// writing, so it waits for the notice period (物业管理条例 14).
+pub(crate) fn schedule(rules: &Rules, purpose: Purpose, days: u16, now: i64) -> Result<(i64, i64), CalendarFault> {
+    let calendar = &rules.calendar.value;
+    let today = calendar.date_at(now)?;
+    let (opens_at, day_before) = if purpose == Purpose::SignedVote {
+        let last_day = find_last_notice_day(rules, today)?;
+        (calendar.end_of(last_day)?, last_day)
+    } else {
+        (now, today)
+    };
+    Ok((opens_at, calendar.end_of(add_days(day_before, days.into())?)?))
+}
+
+/// In a year whose holidays are unknown, the notice hangs so long that no holiday could make the period longer.
+fn find_last_notice_day(rules: &Rules, today: Date) -> Result<Date, CalendarFault> {
+    let period = rules.notice_days.value;
+    match rules.calendar.value.last_day(today, period) {
+        Err(CalendarFault::NoTable(_)) => {
+            let days = i64::from(period.count).saturating_mul(if period.unit == DayUnit::Days { 1 } else { 2 });
+            add_days(today, days.saturating_add(LONGEST_REST_DAYS))
+        }
+        last_day => last_day,
+    }
+}
+
+fn add_days(day: Date, days: i64) -> Result<Date, CalendarFault> {
+    Span::new().try_days(days).and_then(|span| day.checked_add(span)).ok().ok_or(CalendarFault::OutOfRange)
+}

@@ -1,0 +1,56 @@
+//! The words in which the result of a list is posted. They have totals and no names.
+
+use super::{Content, Purpose, Totals};
+use crate::assembly::extent::shorten_label;
+use crate::election::outcome::{Majority, MatterVerdict};
+use crate::election::weight::{SquareMetres, Weight};
+
+/// The title and the text of a closed list's entry on the estate's board.
+pub(crate) fn write_result(purpose: Purpose, content: &Content, totals: &Totals) -> (String, String) {
+    let name = match purpose {
+        Purpose::Opinion => "意见调查",
+        Purpose::Comments => "草案意见",
+        Purpose::Petition => "联名",
+        Purpose::SignedVote => "记名表决",
+    };
+    let extent = if content.extent.is_empty() { "全小区".to_owned() } else { shorten_label(&content.extent) };
+    let (entitled, answered, silent) = (spell(totals.entitled), spell(totals.answered), spell(totals.silent));
+    let mut lines = vec![format!("这次{name}已经结束。{extent}共有业主 {entitled}；答复的 {answered}；没有答复的 {silent}。")];
+    for (question, sums) in content.questions.iter().zip(&totals.questions) {
+        let options = question.options.iter().zip(&sums.options).map(|(option, sum)| format!("“{option}” {}", spell(*sum)));
+        let skipped = (sums.skipped.people > 0).then(|| format!("没有选的 {}", spell(sums.skipped)));
+        lines.push(format!("“{}”：{}。", question.text, options.chain(skipped).collect::<Vec<_>>().join("；")));
+    }
+    if totals.lapsed > 0 {
+        lines.push(format!("另有 {} 人答复以后不再是名册上的业主，没有计入。", totals.lapsed));
+    }
+    match content.subject.zip(totals.verdict) {
+        Some((subject, verdict)) => lines.push(write_verdict(subject.majority(), verdict)),
+        None => lines.push("这不是表决，不产生决定。".to_owned()),
+    }
+    if purpose == Purpose::Comments {
+        lines.push("意见答复以后，和答复一起在小区页面上公布，不写姓名。".to_owned());
+    }
+    (format!("{name}结果：{}", content.title), lines.join("\n"))
+}
+
+fn spell(weight: Weight) -> String {
+    format!("{} 人、{} 平方米", weight.people, SquareMetres(weight.area))
+}
+
+fn write_verdict(majority: Majority, verdict: MatterVerdict) -> String {
+    let needed = match majority {
+        Majority::Ordinary => "过半数",
+        Majority::Special => "四分之三以上",
+    };
+    let outcome = match verdict {
+        MatterVerdict::Carried => "表决通过",
+        MatterVerdict::Rejected => "表决未通过",
+        MatterVerdict::NoDecision => "未形成有效决定",
+        MatterVerdict::TooFewTookPart => "未达参与比例，未形成有效决定",
+    };
+    format!(
+        "按《民法典》第 278 条，人数和面积都要有三分之二以上参与，其中{needed}同意。结果：{outcome}。\n\
+         异议另行处理，不因表决而消除；要办的审批手续仍然要办。"
+    )
+}

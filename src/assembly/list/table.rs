@@ -1,0 +1,57 @@
+//! The table that is handed in, and the file whose digest is published.
+
+use jiff::civil::Date;
+use serde::{Deserialize, Serialize};
+
+use super::{Question, Way};
+use crate::election::package::Part;
+use crate::election::roll::UnitAddress;
+use crate::election::weight::SquareMetres;
+
+/// A voter whose line counts.
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) struct TableRow {
+    pub(crate) units: Vec<UnitAddress>,
+    /// The names of all right holders.
+    pub(crate) name: String,
+    pub(crate) area: u64,
+    pub(crate) answers: Vec<Option<usize>>,
+    /// When the owner signed.
+    pub(crate) at: i64,
+    pub(crate) way: Way,
+}
+
+/// `3栋1单元101`.
+pub(crate) fn label_unit(unit: &UnitAddress) -> String {
+    format!("{}{}", Part { building: unit.building.clone(), stair: Some(unit.stair.clone()) }.label(), unit.room)
+}
+
+/// Writes the table as CSV that Excel opens. Each row comes with its local date. Without `salt`, the neighbours of a small stair
+/// could try all answers against the published digest.
+pub(crate) fn write_csv(title: &str, questions: &[Question], rows: &[(&TableRow, Date)], salt: &str) -> String {
+    let mut head = vec!["房号", "姓名", "面积（平方米）"];
+    head.extend(questions.iter().map(|question| question.text.as_str()));
+    head.extend(["日期", "方式"]);
+    let mut text = format!("\u{feff}{}{}", write_line(&[title]), write_line(&head));
+    for (row, date) in rows {
+        let units: Vec<String> = row.units.iter().map(label_unit).collect();
+        let (units, area, date) = (units.join("、"), SquareMetres(row.area).to_string(), date.to_string());
+        let mut cells = vec![units.as_str(), row.name.as_str(), area.as_str()];
+        for (question, answer) in questions.iter().zip(&row.answers) {
+            cells.push(answer.and_then(|option| question.options.get(option)).map_or("", String::as_str));
+        }
+        cells.extend([date.as_str(), row.way.name()]);
+        text.push_str(&write_line(&cells));
+    }
+    text.push_str(&write_line(&["随机数（使别人不能从校验码猜出内容）", salt]));
+    text
+}
+
+fn write_line(cells: &[&str]) -> String {
+    let quote = |cell: &&str| {
+        // A spreadsheet would run such a cell as a formula.
+        let guard = if cell.starts_with(['=', '+', '-', '@']) { "'" } else { "" };
+        format!("\"{guard}{}\"", cell.replace('"', "\"\""))
+    };
+    format!("{}\r\n", cells.iter().map(quote).collect::<Vec<_>>().join(","))
+}

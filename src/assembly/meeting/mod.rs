@@ -1,0 +1,123 @@
+//! A meeting of the owners' committee: whether enough came, and what it has resolved.
+//!
+//! Both are counted against all members, not those present. Nobody can send a proxy, so only who came can agree. A resolution has
+//! no [`Subject`](crate::election::outcome::Subject), because the committee may not decide the assembly's matters.
+
+pub(crate) mod words;
+
+#[cfg(test)]
+mod tests;
+
+use serde::{Deserialize, Serialize};
+
+use crate::assembly::duties::{Fraction, Law};
+
+/// What is announced before a meeting, apart from its day.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Plan {
+    /// Such as `19:00`.
+    pub(crate) time: String,
+    pub(crate) place: String,
+    pub(crate) agenda: Vec<String>,
+}
+
+/// A member on the day of a meeting.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Attendee {
+    pub(crate) id: String,
+    pub(crate) name: String,
+    /// As papers say it: 主任.
+    pub(crate) office: String,
+    pub(crate) is_present: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Resolution {
+    pub(crate) text: String,
+    /// Ids of members who were present, each once.
+    pub(crate) agreed: Vec<String>,
+}
+
+/// How many members a meeting needs.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Needed {
+    pub(crate) present: usize,
+    pub(crate) agreed: usize,
+    /// How many would have to agree if empty seats counted. No text that was read says whether they do.
+    pub(crate) agreed_of_seats: usize,
+}
+
+impl Needed {
+    pub(crate) fn new(law: &Law, members: usize, seats: usize) -> Self {
+        Self {
+            present: law.quorum.value.least_of(members).max(1),
+            agreed: law.majority.value.least_of(members).max(1),
+            agreed_of_seats: law.majority.value.least_of(seats.max(members)).max(1),
+        }
+    }
+}
+
+/// What a meeting has done. It keeps the members and the numbers of its day, so that neither a later change of the committee nor
+/// of the law changes a verdict.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Minutes {
+    pub(crate) seats: usize,
+    pub(crate) members: Vec<Attendee>,
+    pub(crate) needed: Needed,
+    /// Who else came 列席. May be empty.
+    pub(crate) guests: String,
+    pub(crate) resolutions: Vec<Resolution>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Verdict {
+    Passed,
+    /// Passed by the members who are left, but not if empty seats count.
+    PassedWithSeatsEmpty,
+    NotPassed,
+    TooFewPresent,
+}
+
+impl Minutes {
+    pub(crate) fn count_present(&self) -> usize {
+        self.members.iter().filter(|member| member.is_present).count()
+    }
+
+    pub(crate) fn is_quorate(&self) -> bool {
+        self.count_present() >= self.needed.present
+    }
+
+    pub(crate) fn decide(&self, resolution: &Resolution) -> Verdict {
+        match resolution.agreed.len() {
+            _ if !self.is_quorate() => Verdict::TooFewPresent,
+            agreed if agreed < self.needed.agreed => Verdict::NotPassed,
+            agreed if agreed < self.needed.agreed_of_seats => Verdict::PassedWithSeatsEmpty,
+            _ => Verdict::Passed,
+        }
+    }
+
+    pub(crate) fn has_passed_any(&self) -> bool {
+        self.resolutions
+            .iter()
+            .any(|resolution| matches!(self.decide(resolution), Verdict::Passed | Verdict::PassedWithSeatsEmpty))
+    }
+}
+
+/// How often a member stayed away from the meetings that were held while they had a seat.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Absence {
+    pub(crate) missed: usize,
+    pub(crate) meetings: usize,
+}
+
+impl Absence {
+    pub(crate) fn count(member: &str, meetings: &[Minutes]) -> Self {
+        let seats = meetings.iter().flat_map(|minutes| &minutes.members).filter(|attendee| attendee.id == member);
+        Self { missed: seats.clone().filter(|attendee| !attendee.is_present).count(), meetings: seats.count() }
+    }
+
+    pub(crate) fn reaches(self, limit: Fraction) -> bool {
+        self.missed > 0 && limit.is_reached(self.missed, self.meetings)
+    }
+}

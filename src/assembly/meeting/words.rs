@@ -1,0 +1,80 @@
+//! What the notices and the minutes of a meeting say. A notice has a paragraph on each line.
+
+use jiff::civil::Date;
+
+use crate::assembly::meeting::{Attendee, Minutes, Plan, Resolution, Verdict};
+use crate::assembly::notice::draft::spoken;
+
+pub(crate) const LIMIT_OF_POWERS: &str = "业主委员会只在职责范围内作决定。选聘和解聘物业、使用和筹集维修资金、改建重建、改变共有部分的用途或者用它经营、\
+    制定和修改议事规则和管理规约、选举和更换委员，只能由业主共同决定（《民法典》第 278 条）。";
+
+pub(crate) fn title(day: Date) -> String {
+    format!("{}业主委员会会议", spoken(day))
+}
+
+pub(crate) fn announce(day: Date, plan: &Plan) -> String {
+    let mut lines = vec![format!("业主委员会定于{} {} 在{}召开会议，议程如下：", spoken(day), plan.time, plan.place)];
+    lines.extend(number_agenda(plan));
+    lines.push("业主对议程有意见和建议的，请在会前向业主委员会提出。".to_owned());
+    lines.join("\n")
+}
+
+pub(crate) fn number_agenda(plan: &Plan) -> Vec<String> {
+    (1_usize..).zip(&plan.agenda).map(|(number, item)| format!("{number}. {item}")).collect()
+}
+
+pub(crate) fn call_off(day: Date, plan: &Plan, reason: &str) -> String {
+    format!("原定于{} {} 在{}召开的业主委员会会议取消。\n原因：{reason}", spoken(day), plan.time, plan.place)
+}
+
+/// The notice of what a meeting has resolved.
+pub(crate) fn report(day: Date, plan: &Plan, minutes: &Minutes) -> String {
+    let mut lines = vec![format!("业主委员会于{}在{}召开会议。{}", spoken(day), plan.place, describe_attendance(minutes))];
+    lines.push(format!("出席：{}。", list_names(minutes, |member| member.is_present)));
+    if minutes.count_present() < minutes.members.len() {
+        lines.push(format!("缺席：{}。", list_names(minutes, |member| !member.is_present)));
+    }
+    for (number, resolution) in (1_usize..).zip(&minutes.resolutions) {
+        lines.push(format!("{number}. {}", resolution.text));
+        lines.push(format!("表决结果：{}", describe_verdict(minutes, resolution)));
+    }
+    if !minutes.has_passed_any() {
+        lines.push("本次会议没有作出决定。".to_owned());
+    }
+    lines.push("业主可以向业主委员会查阅会议记录。".to_owned());
+    lines.join("\n")
+}
+
+pub(crate) fn describe_attendance(minutes: &Minutes) -> String {
+    let (members, present, needed) = (minutes.members.len(), minutes.count_present(), minutes.needed);
+    let all = if members < minutes.seats {
+        format!("业主委员会设 {} 个席位，现有委员 {members} 人", minutes.seats)
+    } else {
+        format!("全体委员 {members} 人")
+    };
+    if minutes.is_quorate() {
+        format!("{all}，出席 {present} 人，达到开会所需的 {} 人；一项决定须有 {} 人同意。", needed.present, needed.agreed)
+    } else {
+        format!("{all}，出席 {present} 人，不足开会所需的 {} 人，不能作出决定。", needed.present)
+    }
+}
+
+pub(crate) fn describe_verdict(minutes: &Minutes, resolution: &Resolution) -> String {
+    let (agreed, needed) = (resolution.agreed.len(), minutes.needed);
+    match minutes.decide(resolution) {
+        Verdict::Passed => format!("{agreed} 人同意，通过。"),
+        Verdict::PassedWithSeatsEmpty => format!(
+            "{agreed} 人同意，按现有委员 {} 人计算通过；如按 {} 个席位计算，须有 {} 人同意。",
+            minutes.members.len(),
+            minutes.seats,
+            needed.agreed_of_seats
+        ),
+        Verdict::NotPassed => format!("{agreed} 人同意，不足 {} 人，未通过。", needed.agreed),
+        Verdict::TooFewPresent => "出席人数不足，未通过。".to_owned(),
+    }
+}
+
+pub(crate) fn list_names(minutes: &Minutes, is_meant: impl Fn(&Attendee) -> bool) -> String {
+    let names: Vec<&str> = minutes.members.iter().filter(|member| is_meant(member)).map(|member| member.name.as_str()).collect();
+    if names.is_empty() { "无".to_owned() } else { names.join("、") }
+}

@@ -1,0 +1,64 @@
+//! What the law asks of a term next.
+
+use jiff::civil::Date;
+
+use crate::assembly::duties::{Duty, Law};
+use crate::assembly::term::{Event, Term};
+
+/// A duty that has arisen.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct TermDuty {
+    pub(crate) duty: Duty,
+    /// The day from which its period is counted.
+    pub(crate) since: Date,
+    /// The id of its event, if the term cannot show whether the duty is done.
+    pub(crate) event: Option<String>,
+    /// The name of the member concerned.
+    pub(crate) member: Option<String>,
+}
+
+impl Term {
+    /// Whether so few members are left that a whole committee has to be elected.
+    pub(crate) fn has_too_few(&self, law: &Law) -> bool {
+        let seats = usize::from(self.seats);
+        law.has_too_few(seats.saturating_sub(self.count_vacancies()), seats)
+    }
+
+    /// Whether the election of the next committee (换届) is due.
+    pub(crate) fn is_renewal_due(&self, law: &Law, today: Date) -> bool {
+        law.due(Duty::BeginRenewal, self.ends_on).is_some_and(|due| due <= today)
+    }
+
+    /// The open duties: first those of the term as it stands, then those of each event.
+    pub(crate) fn list_duties(&self, law: &Law, today: Date) -> Vec<TermDuty> {
+        let mut open = Vec::new();
+        if !self.has_ended(today) {
+            let departures = self.events.iter().filter(|event| self.ends_seat(event));
+            let changed_on = departures.map(|event| event.day).max().unwrap_or(self.starts_on);
+            open.extend(self.director().is_none().then_some((Duty::FirstMeeting, changed_on)));
+            let known_since = self.recorded_on.unwrap_or(self.starts_on).max(self.starts_on);
+            open.extend(self.handed_over_on.is_none().then_some((Duty::HandOver, known_since)));
+            if self.has_too_few(law) {
+                open.push((Duty::ElectAnew, changed_on));
+            } else if self.count_vacancies() > 0 {
+                open.push((Duty::FillSeat, changed_on));
+            }
+        }
+        open.push((Duty::BeginRenewal, self.ends_on));
+        let of_term = open.into_iter().map(|(duty, since)| TermDuty { duty, since, event: None, member: None });
+        of_term.chain(self.events.iter().flat_map(|event| self.list_event_duties(event))).collect()
+    }
+
+    /// An alternate who leaves frees no seat.
+    fn ends_seat(&self, event: &Event) -> bool {
+        event.kind.is_departure() && self.find_member(&event.member).is_some_and(|member| member.seated_on.is_some())
+    }
+
+    fn list_event_duties(&self, event: &Event) -> Vec<TermDuty> {
+        let duties: &[Duty] = if self.ends_seat(event) { &[Duty::ReturnPapers, Duty::FileChange] } else { &[Duty::FileChange] };
+        let member = self.find_member(&event.member).map(|member| member.name.clone());
+        let to_duty =
+            |duty: &Duty| TermDuty { duty: *duty, since: event.day, event: Some(event.id.clone()), member: member.clone() };
+        duties.iter().map(to_duty).collect()
+    }
+}

@@ -1,0 +1,100 @@
+//! What an estate does between polls: accounts, a survey, an issue, and a committee's term.
+
+use jiff::ToSpan as _;
+use jiff::civil::Date;
+use serde_json::json;
+
+use super::people::{NEIGHBOUR, Person, number, text};
+use super::road::{found_estate, import_roll};
+use super::roll::FILE;
+use super::stage::{Stage, day};
+use crate::cli::Unusable;
+
+/// The detailed accounts, as a scan.
+const ACCOUNTS: &[u8] = include_bytes!("accounts.png");
+
+/// Fills the page of the estate that votes. It has no committee yet, so its preparatory group signs.
+pub(super) fn fill_page(stage: &Stage<'_>) -> Result<(), Unusable> {
+    post_all(stage, stage.chair()?, &stage.community, "preparatory_group")
+}
+
+/// Founds a small estate next door. It elected its committee a year ago, which the estate of a first election cannot show.
+pub(super) fn found_neighbour(stage: &Stage<'_>, password: &str) -> Result<(), Unusable> {
+    let community = found_estate(stage, "南湖示范小区", "吉林省长春市朝阳区南湖大路")?;
+    let invitation = stage.operator()?.post(&format!("{community}/invitations"), &json!({ "role": NEIGHBOUR.role }))?;
+    let director = Person::join(stage.client, &NEIGHBOUR, password, &text(&invitation, "link"))?;
+    let members =
+        [(NEIGHBOUR.name, "director"), ("许国庆", "deputy"), ("曹丽华", "member"), ("邓小军", "member"), ("彭玉兰", "member")];
+    // The flats of one stair of the other roll that have a single owner, the first five with other owners.
+    let mut roll = String::from("楼栋,单元,房号,专有面积,权利人姓名,证件号码\n");
+    let mut names = members.iter().map(|(name, _)| *name);
+    for line in FILE.lines().filter(|line| line.starts_with("1,1,")) {
+        let cells: Vec<&str> = line.split(',').collect();
+        if let [building, stair, room, _, area, _, _, name, "居民身份证", id, _, "", ..] = cells.as_slice() {
+            roll.push_str(&[*building, *stair, *room, *area, names.next().unwrap_or(*name), *id].join(","));
+            roll.push('\n');
+        }
+    }
+    import_roll(stage, &director, &community, &roll)?;
+    let starts_on = today(stage)?.saturating_sub(1.year());
+    let term = json!({
+        "starts_on": starts_on.to_string(), "ends_on": starts_on.saturating_add(5.years()).to_string(), "seats": members.len(),
+        "members": members.map(|(name, office)| json!({ "name": name, "office": office })),
+    });
+    director.post(&format!("{community}/terms"), &term)?;
+    post_all(stage, &director, &community, "owners_committee")?;
+    stage.tell(
+        "小区主页上有了账目、一次意见调查和一件办结的事；隔壁的南湖示范小区已经有业委会",
+        "the estate's page has accounts, a survey and an answered issue; the Nanhu estate next door has a committee already",
+    )
+}
+
+fn today(stage: &Stage<'_>) -> Result<Date, Unusable> {
+    Ok(day(stage.now()?).parse().unwrap_or_default())
+}
+
+fn post_all(stage: &Stage<'_>, chair: &Person<'_>, community: &str, signer: &str) -> Result<(), Unusable> {
+    post_accounts(stage, chair, community, signer)?;
+    open_survey(chair, community, signer)?;
+    answer_issue(stage, chair, community)
+}
+
+fn post_accounts(stage: &Stage<'_>, chair: &Person<'_>, community: &str, signer: &str) -> Result<(), Unusable> {
+    let upload = chair.ask("POST", &format!("{community}/annexes"), "", Some(("application/octet-stream", ACCOUNTS)))?;
+    let (file, year) = (stage.client.json(&upload)?, today(stage)?.year().saturating_sub(1));
+    let entry = json!({
+        "kind": "accounts", "title": format!("{year}年公共收益"), "signer": signer, "text": "账目由物业公司提供，单据可以到物业办公室查阅。",
+        "period": { "from": format!("{year}-01-01"), "until": format!("{year}-12-31") },
+        "accounts": { "opening": 1_200_000, "income": 850_000, "spent": 430_000, "closing": 1_620_000 },
+        "annexes": [{ "title": "收支明细", "sha256": text(&file, "sha256"), "bytes": number(&file, "bytes") }],
+    });
+    chair.post(&format!("{community}/board"), &entry)?;
+    Ok(())
+}
+
+/// It is still open when the tour has come to the result.
+fn open_survey(chair: &Person<'_>, community: &str, convener: &str) -> Result<(), Unusable> {
+    let survey = json!({
+        "purpose": "opinion", "title": "电动车充电棚建在哪里", "convener": convener, "days": 30,
+        "text": "不少业主反映电动车没有地方充电。动工以前，先听听大家的意见。",
+        "questions": [{ "text": "您希望建在哪里？", "options": ["北门旁的空地", "地库入口东侧", "都可以", "不用建"] }],
+    });
+    let id = text(&chair.post(&format!("{community}/lists"), &survey)?, "id");
+    chair.ask("POST", &format!("{community}/lists/{id}/publish"), "", None)?;
+    Ok(())
+}
+
+fn answer_issue(stage: &Stage<'_>, chair: &Person<'_>, community: &str) -> Result<(), Unusable> {
+    let issue = json!({ "name": "江昌", "room": "1栋1单元202", "contact": "0431-00000002", "text": "北门的路灯一个星期不亮了，晚上看不清台阶。" });
+    let raised = stage.client.post(&format!("{}/issues", community.replace("v1/", "v1/public/")), &issue, None)?;
+    let path = format!("{community}/issues/{}", number(&raised, "number"));
+    let (_, etag) = chair.get(&path)?;
+    chair.send(
+        "PUT",
+        &format!("{path}/assignment"),
+        &etag,
+        &json!({ "summary": "北门路灯不亮", "party": "property_company" }),
+    )?;
+    chair.post(&format!("{path}/replies"), &json!({ "text": "灯具已经换好，夜里试过了。", "closes": true }))?;
+    Ok(())
+}

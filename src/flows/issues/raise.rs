@@ -1,0 +1,106 @@
+//! What a visitor does: raises an issue or objects to a list, and adds photos.
+
+use zeroize::Zeroizing;
+
+use crate::assembly::duties::Duty;
+use crate::flows::audit::{self, Action};
+use crate::flows::files::{self, Kind, Owner, SanitisedFile};
+use crate::flows::issues::{Detail, Handling, find_public, links, locations, open_statement};
+use crate::flows::statement::{DUPLICATE_CHECK_LIMIT, MAX_UNANSWERED, Statement};
+use crate::flows::submission_limits::Submitter;
+use crate::flows::{Context, Error, Fault, Refusal, Result, communities, fields, law, retention, token};
+use crate::store::issue::{self, Issue, IssueState, Scope};
+use crate::store::{TextEnum as _, community};
+
+/// Maximum total size of the photos of one community's issues that are not taken up yet: several hundred photos.
+const MAX_WAITING_BYTES: i64 = 256 << 20;
+
+pub(crate) struct IssueInput {
+    /// The named list that this objects to.
+    pub(crate) list: Option<String>,
+    pub(crate) statement: Statement,
+    /// What the property company may see, as words of [`Detail`].
+    pub(crate) shares: Vec<String>,
+}
+
+/// Raises an issue. Returns its number and the secret for adding photos. An exact duplicate of one that is not taken up yet gets
+/// the existing number.
+pub(crate) fn submit(
+    ctx: &mut Context<'_>,
+    community_id: &str,
+    input: &IssueInput,
+    submitter: Submitter,
+) -> Result<(i64, Zeroizing<String>)> {
+    let community = communities::load_public(ctx, community_id)?;
+    community::lock(ctx.conn, community_id)?;
+    let statement = input.statement.validate()?;
+    let agreed: Vec<Detail> = input.shares.iter().map(|word| fields::parse_enum("shares", word)).collect::<Result<_, _>>()?;
+    let shares = Detail::ALL.iter().copied().filter(|detail| agreed.contains(detail)).collect();
+    let handling = Handling { shares, ..Handling::default() }.to_json()?;
+    if let Some(list) = &input.list {
+        links::check_objectable(ctx, community_id, list)?;
+    }
+    let (masked_name, secret) = (statement.masked_name(), token::generate(ctx.rng));
+    let secret_digest = token::sha256_hex(&secret);
+    for earlier in issue::newest_waiting(ctx.conn, community_id, &masked_name, DUPLICATE_CHECK_LIMIT)? {
+        if earlier.list_id == input.list && earlier.handling == handling && open_statement(ctx, &earlier)? == statement {
+            issue::set_secret_digest(ctx.conn, &earlier.id, &secret_digest)?;
+            return Ok((earlier.number, secret));
+        }
+    }
+    // Each list has its own limit, so that a flood of issues cannot keep an objection out.
+    let scope = input.list.as_deref().map_or(Scope::Estate, Scope::List);
+    if !submitter.may_submit(issue::backlog(ctx.conn, community_id, scope, IssueState::New)?.0, MAX_UNANSWERED) {
+        return Err(Refusal::TooManyIssues.into());
+    }
+    let today = communities::local_date(&community, ctx.now)?;
+    let due = law::of_community(&community)?.due(Duty::AnswerIssue, today).ok_or(Fault::Impossible("no period for issues"))?;
+    let id = ctx.new_id();
+    let [person, text] = statement.seal(ctx, locations(&id))?;
+    let row = Issue {
+        id,
+        community_id: community.id,
+        list_id: input.list.clone(),
+        number: issue::next_number(ctx.conn, community_id)?,
+        version: 1,
+        at: ctx.now,
+        masked_name,
+        person,
+        text,
+        secret_digest,
+        state: IssueState::New,
+        party: None,
+        due: due.to_string(),
+        summary: None,
+        handling,
+        erase_at: Some(retention::issue_erasure_time(ctx.now)),
+    };
+    issue::add(ctx.conn, &row)?;
+    audit::record(ctx, community_id, None, Action::IssueRaised, &row.id, &[("number", row.number.into())])?;
+    Ok((row.number, secret))
+}
+
+/// Returns the issue to which the holder of this secret may still add photos. A wrong secret is answered like an unknown number.
+pub(crate) fn find_for_photo(ctx: &mut Context<'_>, community: &str, number: i64, secret: &str) -> Result<Issue> {
+    let row = find_public(ctx, community, number)?;
+    if row.secret_digest != token::sha256_hex(secret) {
+        return Err(Error::NotFound);
+    }
+    if row.state == IssueState::Closed { Err(Refusal::IssueClosed.into()) } else { Ok(row) }
+}
+
+/// Adds a photo, unless the issue already has the same one.
+pub(crate) fn add_photo(ctx: &mut Context<'_>, community: &str, number: i64, secret: &str, photo: &SanitisedFile) -> Result<()> {
+    community::lock(ctx.conn, community)?;
+    let row = find_for_photo(ctx, community, number, secret)?;
+    let (owner, digest) = (Owner(Kind::Issue, &row.id), photo.digest());
+    if files::list(ctx, owner)?.iter().any(|file| file.digest == digest) {
+        return Ok(());
+    }
+    let size = i64::try_from(photo.content().len())?;
+    if issue::waiting_photo_sizes(ctx.conn, community)?.into_iter().fold(size, i64::saturating_add) > MAX_WAITING_BYTES {
+        return Err(Refusal::IssuePhotosFull.into());
+    }
+    files::save(ctx, community, owner, photo, None)?;
+    Ok(())
+}

@@ -1,0 +1,268 @@
+//! Appends lines to a list, and reads them against a roll.
+
+use std::collections::HashMap;
+
+use serde::{Deserialize, Serialize};
+
+use crate::assembly::list::{self, Line, Purpose, Signer, Status, Totals, Way};
+use crate::election::roll::UnitAddress;
+use crate::flows::audit::Action;
+use crate::flows::lists::voters::{Electorate, ListVoter};
+use crate::flows::lists::{NamedList, steps, trace};
+use crate::flows::{CommunityAccess, Context, FieldFault, Refusal, Result, ResultExt as _, StorageLocation, fields};
+use crate::store::named_list::{self, CommentRow, LineRow};
+use crate::store::{Millis, account};
+
+const LINE_COLUMN: &str = "list_lines.content";
+const EVIDENCE_COLUMN: &str = "list_lines.evidence";
+const MAX_COMMENT_LEN: usize = 1_000;
+/// How many lines an owner can add to one list, and how many the staff can for them. Neither uses up the other's.
+const MAX_LINES: usize = 30;
+
+/// An owner's own words.
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) struct Remark {
+    /// The paragraph of a draft, from 1. `None` for the whole text.
+    pub(crate) paragraph: Option<u32>,
+    pub(crate) text: String,
+}
+
+/// What an owner says in a line.
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub(crate) struct Statement {
+    /// The position of the chosen option for each question.
+    pub(crate) answers: Vec<Option<usize>>,
+    pub(crate) comment: Option<Remark>,
+    pub(crate) is_withdrawal: bool,
+}
+
+/// What shows that a line which somebody entered is the owner's.
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct Evidence {
+    /// As drawn on the screen: an SVG path in a 600 × 300 box.
+    pub(crate) signature: Option<String>,
+    /// The id of the scan of the sheet or the mandate.
+    pub(crate) scan: Option<String>,
+    /// The name of who signed for the owner.
+    pub(crate) agent: Option<String>,
+}
+
+/// A line to be appended.
+pub(crate) struct NewLine {
+    /// 32 hexadecimal digits that the sender drew.
+    pub(crate) id: String,
+    pub(crate) way: Way,
+    /// When the owner signed.
+    pub(crate) at: Millis,
+    pub(crate) statement: Statement,
+    pub(crate) evidence: Evidence,
+    /// The account that entered it.
+    pub(crate) entered_by: Option<String>,
+}
+
+/// The sealed part of a line. It names the voter as the roll did then, so that it can be read after a sale.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct LineContent {
+    pub(crate) units: Vec<UnitAddress>,
+    pub(crate) names: Vec<String>,
+    pub(crate) area: u64,
+    pub(crate) way: Way,
+    pub(crate) statement: Statement,
+}
+
+/// A line with what became of it.
+pub(crate) struct ReviewedLine {
+    pub(crate) row: LineRow,
+    pub(crate) content: LineContent,
+    /// The signer's position in the electorate. `None` if they are no longer in it.
+    pub(crate) voter: Option<usize>,
+    pub(crate) status: Status,
+}
+
+impl ReviewedLine {
+    fn to_line(&self) -> Line<'_> {
+        let statement = &self.content.statement;
+        Line {
+            signer: self.voter.map_or(Signer::Gone(&self.row.voter), Signer::Voter),
+            signed_at: self.row.signed_at,
+            number: self.row.number,
+            answers: (!statement.is_withdrawal).then_some(statement.answers.as_slice()),
+        }
+    }
+
+    /// Whether it is the last word of its voter.
+    pub(crate) fn is_last(&self) -> bool {
+        self.status != Status::Replaced
+    }
+}
+
+/// The stored id of a line, and whether it was stored just now.
+pub(crate) struct Appended {
+    pub(crate) id: String,
+    pub(crate) is_new: bool,
+}
+
+/// Appends a line to a locked list. A line that is there already changes nothing, also after the list has ended.
+pub(crate) fn append(ctx: &mut Context<'_>, list: &NamedList, voter: &ListVoter, new: NewLine) -> Result<Appended> {
+    let NewLine { id, way, at, statement, evidence, entered_by } = new;
+    if id.len() != 32 || !id.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f')) {
+        return Err(Refusal::Field { field: "id", reason: FieldFault::Characters }.into());
+    }
+    let list_id = &list.row.id;
+    let id = ctx.vault.keyed_digest("list_line", &[list_id, &voter.key, &id]);
+    if named_list::has_line(ctx.conn, &id)? {
+        return Ok(Appended { id, is_new: false });
+    }
+    steps::check_is_open(list, ctx.now)?;
+    let signed_at = at.min(ctx.now).max(list.row.opens_at.unwrap_or(Millis::MIN));
+    if !list.takes_lines(signed_at) {
+        return Err(Refusal::ListEnded.into());
+    }
+    let statement = validate(list, statement)?;
+    let enterers = named_list::list_enterers(ctx.conn, list_id, &voter.key)?;
+    if enterers.iter().filter(|enterer| enterer.is_some() == entered_by.is_some()).count() >= MAX_LINES {
+        return Err(Refusal::TooManyLines.into());
+    }
+    let number = named_list::count_lines(ctx.conn, list_id)?.saturating_add(1);
+    if list.row.purpose == Purpose::Comments {
+        let comment = CommentRow {
+            id: id.clone(),
+            list_id: list_id.clone(),
+            community_id: list.row.community_id.clone(),
+            number,
+            paragraph: statement.comment.as_ref().and_then(|comment| comment.paragraph).map(i64::from),
+            created_at: ctx.now,
+            answer: None,
+        };
+        named_list::add_comment(ctx.conn, &comment)?;
+    }
+    let content = LineContent { units: voter.units.clone(), names: voter.names.clone(), area: voter.area, way, statement };
+    let content = ctx.vault.seal_json(ctx.rng, StorageLocation(LINE_COLUMN, &id), &content)?;
+    let evidence = ctx.vault.seal_json(ctx.rng, StorageLocation(EVIDENCE_COLUMN, &id), &evidence)?;
+    let (list_id, voter, recorded_at) = (list_id.clone(), voter.key.clone(), ctx.now);
+    let row = LineRow { id, list_id, number, voter, content, entered_by, signed_at, recorded_at };
+    named_list::add_line(ctx.conn, &row, &evidence)?;
+    Ok(Appended { id: row.id, is_new: true })
+}
+
+fn validate(list: &NamedList, Statement { mut answers, comment, is_withdrawal }: Statement) -> Result<Statement> {
+    let (purpose, questions) = (list.row.purpose, &list.content.questions);
+    if is_withdrawal {
+        if purpose == Purpose::Comments {
+            let messages = ["提过的意见不能撤回，可以再补充一条", "A comment cannot be withdrawn; add another one"];
+            return Err(fields::invalid_field("withdraw", "unknown", messages));
+        }
+        return Ok(Statement { is_withdrawal, ..Statement::default() });
+    }
+    let is_unknown = |(index, answer): (usize, &Option<usize>)| {
+        questions.get(index).is_none_or(|question| answer.is_some_and(|option| option >= question.options.len()))
+    };
+    if answers.iter().enumerate().any(is_unknown) {
+        return Err(Refusal::Field { field: "answers", reason: FieldFault::Unknown }.into());
+    }
+    answers.resize(questions.len(), None);
+    let comment = match comment.filter(|comment| !fields::is_blank(&comment.text)) {
+        Some(Remark { paragraph, text }) => {
+            let paragraphs = if purpose == Purpose::Comments { list.content.paragraphs().count() } else { 0 };
+            if paragraph.is_some_and(|number| !usize::try_from(number).is_ok_and(|number| (1..=paragraphs).contains(&number))) {
+                return Err(Refusal::Field { field: "comment/paragraph", reason: FieldFault::Unknown }.into());
+            }
+            Some(Remark { paragraph, text: fields::text("comment/text", &text, MAX_COMMENT_LEN)? })
+        }
+        None => None,
+    };
+    let has_answer = answers.iter().any(Option::is_some);
+    let is_empty = match purpose {
+        Purpose::Comments if comment.is_none() => {
+            return Err(Refusal::Field { field: "comment/text", reason: FieldFault::Empty }.into());
+        }
+        Purpose::Comments | Purpose::Petition => false,
+        Purpose::Opinion => !has_answer && comment.is_none(),
+        Purpose::SignedVote => !has_answer,
+    };
+    if is_empty {
+        return Err(fields::invalid_field("answers", "empty", ["还没有选，请选一项", "Nothing is chosen; choose an answer"]));
+    }
+    Ok(Statement { answers, comment, is_withdrawal })
+}
+
+pub(super) fn open_content(ctx: &Context<'_>, row: &LineRow) -> Result<LineContent> {
+    Ok(ctx.vault.open_json(StorageLocation(LINE_COLUMN, &row.id), &row.content)?)
+}
+
+/// Reads all lines of a list, in the order of arrival. The caller has checked who may see them.
+pub(crate) fn review(ctx: &mut Context<'_>, list: &NamedList, electorate: &Electorate) -> Result<Vec<ReviewedLine>> {
+    let mut lines = Vec::new();
+    for row in named_list::lines(ctx.conn, &list.row.id)? {
+        let content = open_content(ctx, &row)?;
+        let voter = electorate.find_signer(&row.voter, &content.units, &content.names);
+        lines.push(ReviewedLine { row, content, voter, status: Status::Replaced });
+    }
+    let statuses = list::rank(&lines.iter().map(ReviewedLine::to_line).collect::<Vec<_>>());
+    for (line, status) in lines.iter_mut().zip(statuses) {
+        line.status = status;
+    }
+    Ok(lines)
+}
+
+/// The totals of reviewed lines, without a verdict.
+pub(crate) fn count(list: &NamedList, electorate: &Electorate, lines: &[ReviewedLine]) -> Result<Totals> {
+    let areas: Vec<u64> = electorate.voters.iter().map(|voter| voter.area).collect();
+    let lines: Vec<Line<'_>> = lines.iter().map(ReviewedLine::to_line).collect();
+    Ok(list::count(&list.content.questions, &areas, &lines).or_fault("a roll that is too large to count")?)
+}
+
+/// The totals as they stand, without a verdict.
+pub(crate) fn count_progress(ctx: &mut Context<'_>, list: &NamedList) -> Result<Totals> {
+    if let Some(totals) = &list.figures.totals {
+        return Ok(Totals { verdict: None, ..totals.clone() });
+    }
+    let electorate = Electorate::for_list(ctx, list)?;
+    let reviewed = review(ctx, list, &electorate)?;
+    count(list, &electorate, &reviewed)
+}
+
+/// The evidence of each line, by the line's id. The caller has checked who may see it.
+pub(crate) fn load_evidence(ctx: &mut Context<'_>, list: &NamedList) -> Result<HashMap<String, Evidence>> {
+    let mut evidence_by_line = HashMap::new();
+    for (id, sealed) in named_list::list_evidence(ctx.conn, &list.row.id)? {
+        let evidence = ctx.vault.open_json(StorageLocation(EVIDENCE_COLUMN, &id), &sealed)?;
+        evidence_by_line.insert(id, evidence);
+    }
+    Ok(evidence_by_line)
+}
+
+/// A line as the staff read it.
+pub(crate) struct LineDetails {
+    pub(crate) line: ReviewedLine,
+    /// The key that the voter has now.
+    pub(crate) voter_key: String,
+    pub(crate) evidence: Evidence,
+    /// The name of who entered it.
+    pub(crate) enterer: Option<String>,
+}
+
+/// Returns all lines with names and evidence, and logs who read them.
+pub(crate) fn read(ctx: &mut Context<'_>, access: &CommunityAccess, list: &NamedList) -> Result<Vec<LineDetails>> {
+    let electorate = Electorate::for_list(ctx, list)?;
+    let lines = review(ctx, list, &electorate)?;
+    let mut accounts: Vec<&str> = lines.iter().filter_map(|line| line.row.entered_by.as_deref()).collect();
+    accounts.sort_unstable();
+    accounts.dedup();
+    let names: HashMap<String, String> = account::names(ctx.conn, &accounts)?.into_iter().collect();
+    let mut evidence_by_line = load_evidence(ctx, list)?;
+    let mut details = Vec::new();
+    for mut line in lines {
+        // A comment does not replace an earlier one.
+        if list.row.purpose == Purpose::Comments {
+            line.status = if line.voter.is_some() { Status::Counts } else { Status::Lapsed };
+        }
+        let evidence = evidence_by_line.remove(&line.row.id).unwrap_or_default();
+        let voter_key =
+            line.voter.and_then(|voter| electorate.voters.get(voter)).map_or(&line.row.voter, |voter| &voter.key).clone();
+        let enterer = line.row.entered_by.as_ref().and_then(|account| names.get(account)).cloned();
+        details.push(LineDetails { line, voter_key, evidence, enterer });
+    }
+    trace::record(ctx, access, list, Action::LookedAtLines, &[("what", "lines".into())])?;
+    Ok(details)
+}

@@ -1,0 +1,142 @@
+//! Before a meeting: its draft, the agenda on the board, and calling it off.
+
+use jiff::civil::{Date, Time};
+
+use crate::assembly::board::EntryKind;
+use crate::assembly::meeting::{Plan, words};
+use crate::assembly::notice::draft::spoken;
+use crate::assembly::term::Term;
+use crate::flows::audit::{self, Action};
+use crate::flows::board::{self, NewEntry};
+use crate::flows::fields::{self, invalid_field};
+use crate::flows::meetings::{Meeting, PLAN_COLUMN, load_setting, lock, save};
+use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, column, terms};
+use crate::store::community;
+use crate::store::meeting::{self, MeetingRow, MeetingState};
+
+pub(super) const MAX_ITEMS: usize = 20;
+/// More than one a week for five years.
+const MAX_MEETINGS_PER_TERM: usize = 300;
+/// In characters.
+const MAX_ITEM_LEN: usize = 200;
+const MAX_PLACE_LEN: usize = 100;
+const MAX_REASON_LEN: usize = 200;
+
+/// A meeting as somebody has typed it.
+pub(crate) struct PlanInput {
+    pub(crate) day: String,
+    pub(crate) time: String,
+    pub(crate) place: String,
+    pub(crate) agenda: Vec<String>,
+}
+
+/// Moves the refusal of a text to where that text stands in a list.
+pub(super) fn point_at(pointer: String, refusal: Refusal) -> Error {
+    match refusal {
+        Refusal::Field { reason, .. } => Error::field(pointer, reason.code(), reason.messages()),
+        other => other.into(),
+    }
+}
+
+fn check_plan(input: &PlanInput, term: &Term) -> Result<(Date, Plan)> {
+    let Ok(day) = input.day.parse::<Date>() else {
+        return Err(invalid_field("day", "unknown", ["请填写日期，例如 2027-03-01", "Enter a day such as 2027-03-01"]));
+    };
+    if day < term.starts_on || day > term.ends_on {
+        let messages = [
+            format!("会议要在本届任期内召开：{}至{}", spoken(term.starts_on), spoken(term.ends_on)),
+            format!("A meeting lies within the term, from {} to {}", term.starts_on, term.ends_on),
+        ];
+        return Err(Error::field("/day", "outside_term", messages));
+    }
+    let Ok(time) = input.time.parse::<Time>() else {
+        return Err(invalid_field("time", "unknown", ["请填写几点开会，例如 19:00", "Enter a time such as 19:00"]));
+    };
+    let place = fields::line("place", &input.place, MAX_PLACE_LEN)?;
+    if !(1..=MAX_ITEMS).contains(&input.agenda.len()) {
+        let messages = [format!("请写 1 到 {MAX_ITEMS} 项议程"), format!("An agenda has 1 to {MAX_ITEMS} items")];
+        return Err(Error::field("/agenda", if input.agenda.is_empty() { "empty" } else { "too_long" }, messages));
+    }
+    let mut agenda = Vec::new();
+    for (index, item) in input.agenda.iter().enumerate() {
+        agenda.push(fields::line("agenda", item, MAX_ITEM_LEN).map_err(|refusal| point_at(format!("/agenda/{index}"), refusal))?);
+    }
+    Ok((day, Plan { time: format!("{:02}:{:02}", time.hour(), time.minute()), place, agenda }))
+}
+
+/// Creates a draft. Its day may be past, for a meeting that was held without this program.
+pub(crate) fn create(ctx: &mut Context<'_>, access: &CommunityAccess, input: &PlanInput) -> Result<Meeting> {
+    community::lock(ctx.conn, access.community())?;
+    let stored = terms::require_current(ctx, access.community())?;
+    let (day, plan) = check_plan(input, &stored.term)?;
+    if meeting::list_days(ctx.conn, access.community(), &stored.id)?.len() >= MAX_MEETINGS_PER_TERM {
+        return Err(Refusal::MeetingsFull.into());
+    }
+    let row = MeetingRow {
+        id: ctx.new_id(),
+        community_id: access.community().to_owned(),
+        term_id: stored.id,
+        version: 1,
+        state: MeetingState::Draft,
+        day: day.to_string(),
+        plan: column::to_json(PLAN_COLUMN, &plan)?,
+        minutes: None,
+        called_on: None,
+        agenda_entry: None,
+        notice_entry: None,
+        created_at: ctx.now,
+    };
+    meeting::add(ctx.conn, &row)?;
+    audit::record_in_community(ctx, access, Action::MeetingDrafted, &row.id, &[])?;
+    Ok(Meeting { row, day, called_on: None, plan, minutes: None })
+}
+
+pub(crate) fn update(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+    version: i64,
+    input: &PlanInput,
+) -> Result<Meeting> {
+    let meeting = lock(ctx, access, id, Some(version), &[MeetingState::Draft])?;
+    let stored = terms::load(ctx, access.community(), &meeting.row.term_id)?;
+    let (day, plan) = check_plan(input, &stored.term)?;
+    save(ctx, access, Meeting { day, plan, ..meeting }, Action::MeetingDrafted)
+}
+
+/// Deletes a meeting of which nothing was posted or signed.
+pub(crate) fn discard(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<()> {
+    let meeting = lock(ctx, access, id, None, &[MeetingState::Draft, MeetingState::Held])?;
+    if meeting.called_on.is_some() {
+        return Err(Refusal::MeetingState.into());
+    }
+    super::minutes::check_unsigned(ctx, &meeting)?;
+    meeting::remove(ctx.conn, id)?;
+    audit::record_in_community(ctx, access, Action::MeetingDiscarded, id, &[])
+}
+
+/// Puts the agenda on the board. Less notice than the law asks is not refused, because some meetings are urgent: the minutes
+/// name the day of posting.
+pub(crate) fn post_agenda(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, version: i64) -> Result<Meeting> {
+    let mut meeting = lock(ctx, access, id, Some(version), &[MeetingState::Draft])?;
+    let today = load_setting(ctx, access)?.today;
+    if meeting.day < today {
+        return Err(Refusal::MeetingPast.into());
+    }
+    let (title, text) = (format!("{}通知", words::title(meeting.day)), words::announce(meeting.day, &meeting.plan));
+    let entry = board::post_by_staff(ctx, access, NewEntry::new(EntryKind::Committee, title, text))?;
+    (meeting.row.state, meeting.row.agenda_entry, meeting.called_on) = (MeetingState::Called, Some(entry.row.id), Some(today));
+    save(ctx, access, meeting, Action::MeetingCalled)
+}
+
+/// Calls a meeting off, with an entry that replaces its agenda on the board.
+pub(crate) fn cancel(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, reason: &str) -> Result<Meeting> {
+    let mut meeting = lock(ctx, access, id, None, &[MeetingState::Called])?;
+    let reason = fields::line("reason", reason, MAX_REASON_LEN)?;
+    let (title, text) = (format!("{}取消", words::title(meeting.day)), words::call_off(meeting.day, &meeting.plan, &reason));
+    let agenda = meeting.row.agenda_entry.as_deref().map(|entry| board::load(ctx, access.community(), entry)).transpose()?;
+    let corrects = agenda.filter(|entry| entry.corrected_by.is_none()).map(|entry| entry.row.id);
+    let entry = board::post_by_staff(ctx, access, NewEntry { corrects, ..NewEntry::new(EntryKind::Committee, title, text) })?;
+    (meeting.row.state, meeting.row.notice_entry) = (MeetingState::Cancelled, Some(entry.row.id));
+    save(ctx, access, meeting, Action::MeetingCancelled)
+}

@@ -1,0 +1,241 @@
+//! Applies final polls to the terms: an election begins one or fills seats, and a recall that is carried ends a seat.
+//!
+//! Each poll is applied once. Those that became final before the service knew of terms are found like any other.
+
+use jiff::civil::Date;
+use serde::Deserialize;
+
+use crate::assembly::term::{Candidacy, Event, EventKind, Member, Standing, Term, TiedSeats, add_years};
+use crate::election::outcome::{CommitteeVerdict, MatterVerdict};
+use crate::election::package::{AgendaItem, Scope};
+use crate::flows::audit::{self, Action};
+use crate::flows::polls::{self, Poll};
+use crate::flows::terms::events::{apply_event, new_event};
+use crate::flows::terms::guards::list_recalls;
+use crate::flows::terms::{StoredTerm, insert, load_law_and_day, lock_current, sales};
+use crate::flows::ties::{self, Tie};
+use crate::flows::{Context, Error, Fault, Result, ResultExt as _, counting, nominations};
+use crate::store::{community, poll_step, roll, term};
+
+/// An election by the rule set's reading. Candidates are positions in the published list.
+#[derive(Deserialize)]
+struct Ranking {
+    verdict: CommitteeVerdict,
+    elected: Vec<usize>,
+    alternates: Vec<usize>,
+    ties: Vec<Tie>,
+}
+
+#[derive(Deserialize)]
+struct NamedOption {
+    name: String,
+}
+
+/// The communities that have a final poll to apply.
+pub(crate) fn list_behind(ctx: &mut Context<'_>) -> Result<Vec<String>> {
+    let mut communities: Vec<String> =
+        term::list_unapplied_polls(ctx.conn)?.into_iter().map(|(community, _)| community).collect();
+    communities.sort();
+    communities.dedup();
+    Ok(communities)
+}
+
+/// Applies the community's final polls that have not been applied, oldest first.
+pub(crate) fn apply_final_polls(ctx: &mut Context<'_>, community: &str) -> Result<()> {
+    if !list_behind(ctx)?.iter().any(|behind| behind == community) {
+        return Ok(());
+    }
+    community::lock(ctx.conn, community)?;
+    for (_, id) in term::list_unapplied_polls(ctx.conn)?.into_iter().filter(|(owner, _)| owner == community) {
+        let poll = polls::load_as_system(ctx, &id)?;
+        // A re-vote can become final before the election whose tie it resolves.
+        if let Some(tied) = &poll.revote_of
+            && !term::is_applied(ctx.conn, tied)?
+        {
+            continue;
+        }
+        apply_poll(ctx, &poll)?;
+        term::mark_applied(ctx.conn, &id)?;
+    }
+    Ok(())
+}
+
+/// Seats those whom a lot has chosen, if the election was applied before the lot was drawn.
+pub(crate) fn apply_lot(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
+    if !term::is_applied(ctx.conn, poll)? {
+        return Ok(());
+    }
+    let poll = polls::load_as_system(ctx, poll)?;
+    let Some(mut stored) = lock_current(ctx, &poll.row.community_id)? else { return Ok(()) };
+    let is_of_poll = |member: &Member| member.candidacy.as_ref().is_some_and(|candidacy| candidacy.poll == poll.row.id);
+    let awaits_lot = stored.term.tied_seats.as_ref().is_some_and(|tied| tied.poll == poll.row.id);
+    let (_, today) = super::load_law_and_today(ctx, &stored.community)?;
+    if (awaits_lot || stored.term.members.iter().any(is_of_poll))
+        && !stored.term.has_ended(today)
+        && let Some((ranking, names)) = load_ranking(ctx, &poll)?
+    {
+        seat_winners(ctx, &mut stored, &poll, (&ranking, &names), Some(today))?;
+        stored.save(ctx)?;
+    }
+    Ok(())
+}
+
+fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
+    let (id, community) = (poll.row.id.as_str(), poll.row.community_id.as_str());
+    let final_at = poll_step::ended_at(ctx.conn, id)?.ok_or(Fault::Impossible("a final poll without its step"))?;
+    let (law, day) = load_law_and_day(ctx, community, final_at)?;
+    let mut current = lock_current(ctx, community)?;
+    let is_running = |stored: &&mut StoredTerm| stored.term.starts_on <= day && !stored.term.has_ended(day);
+    if let Some(stored) = current.as_mut().filter(is_running) {
+        apply_recalls(ctx, stored, poll, day)?;
+    }
+    let (Some(election), Some((ranking, names))) = (poll.election(), load_ranking(ctx, poll)?) else { return Ok(()) };
+    let has_winners = !matches!(ranking.verdict, CommitteeVerdict::TooFewTookPart | CommitteeVerdict::TooFewElected);
+    if election.scope == Scope::Whole && has_winners {
+        let ends_on = add_years(day, law.term_years.value.max).ok_or(Fault::Impossible("a term beyond the calendar"))?;
+        let mut stored = insert(ctx, community, current, Term::new(day, ends_on, election.seats, Some(id.to_owned())))?;
+        audit::record(ctx, community, None, Action::TermBegun, &stored.id, &[("poll", id.into())])?;
+        seat_winners(ctx, &mut stored, poll, (&ranking, &names), None)?;
+        stored.save(ctx)?;
+    } else if let Some(stored) = current.as_mut().filter(is_running).filter(|_| election.scope == Scope::Vacancies) {
+        // A re-vote that fails leaves an ordinary vacancy.
+        stored.term.tied_seats = None;
+        if has_winners {
+            seat_winners(ctx, stored, poll, (&ranking, &names), Some(day))?;
+        }
+        stored.save(ctx)?;
+    }
+    Ok(())
+}
+
+fn read_result<T: serde::de::DeserializeOwned>(payload: &serde_json::Value, pointer: &str) -> Result<T> {
+    let value = payload.pointer(pointer).ok_or(Fault::Impossible("a certificate without one of its items"))?;
+    Ok(serde_json::from_value(value.clone()).or_corrupt("results.certificate")?)
+}
+
+fn apply_recalls(ctx: &mut Context<'_>, stored: &mut StoredTerm, poll: &Poll, day: Date) -> Result<()> {
+    for (index, title) in list_recalls(&poll.items) {
+        let payload = counting::certified_result(ctx, &poll.row.id)?.payload;
+        let verdict: MatterVerdict = read_result(&payload, &format!("/items/{index}/readings/by_rule/verdict"))?;
+        let member = stored.term.sitting().find(|member| member.recall_title() == title).map(|member| member.id.clone());
+        if let Some(member) = member.filter(|_| verdict == MatterVerdict::Carried) {
+            let event = Event { poll: Some(poll.row.id.clone()), ..new_event(ctx, EventKind::Recalled, &member, day) };
+            apply_event(ctx, stored, None, &event)?;
+            stored.save(ctx)?;
+        }
+    }
+    Ok(())
+}
+
+/// The result of the poll's election with the ties that a lot has resolved, and the candidates' names as on the ballot.
+fn load_ranking(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<(Ranking, Vec<String>)>> {
+    let Some(index) = poll.items.iter().position(|item| matches!(item, AgendaItem::Committee(_))) else { return Ok(None) };
+    let payload = counting::certified_result(ctx, &poll.row.id)?.payload;
+    let mut ranking: Ranking = read_result(&payload, &format!("/items/{index}/readings/by_rule"))?;
+    let options: Vec<NamedOption> = read_result(&payload, &format!("/items/{index}/options"))?;
+    let names: Vec<String> = options.into_iter().map(|option| option.name).collect();
+    let drawn = match ties::get_tie_draw(ctx, &poll.row.id) {
+        Ok(draw) => draw.outcome,
+        Err(Error::NotFound) => None,
+        Err(error) => return Err(error),
+    };
+    if let Some((_, results)) = drawn {
+        let find = |drawn: &[String]| drawn.iter().filter_map(|name| names.iter().position(|known| known == name)).collect();
+        for (tie, result) in std::mem::take(&mut ranking.ties).into_iter().zip(results) {
+            ranking.resolve(&tie, find(&result.seats), find(&result.alternates));
+        }
+    }
+    Ok(Some((ranking, names)))
+}
+
+impl Ranking {
+    fn resolve(&mut self, tie: &Tie, seated: Vec<usize>, alternates: Vec<usize>) {
+        // Who tied for a seat ranks before all other alternates. Who tied for the last places ranks behind them.
+        let listed_at = self.alternates.iter().position(|candidate| tie.candidates.contains(candidate));
+        let rank = if tie.seats > 0 { 0 } else { listed_at.unwrap_or(self.alternates.len()) };
+        self.alternates.retain(|candidate| !tie.candidates.contains(candidate));
+        let behind = self.alternates.split_off(rank.min(self.alternates.len()));
+        self.alternates.extend(alternates.into_iter().chain(behind));
+        self.elected.extend(seated);
+    }
+}
+
+/// Adds the winners whom the term does not have yet. `day` is `None` for those with whom it begins, whose election is notice enough.
+fn seat_winners(
+    ctx: &mut Context<'_>,
+    stored: &mut StoredTerm,
+    poll: &Poll,
+    (ranking, names): (&Ranking, &[String]),
+    day: Option<Date>,
+) -> Result<()> {
+    let tied_count = ranking.ties.iter().map(|tie| tie.seats).fold(0, u16::saturating_add);
+    stored.term.tied_seats = (tied_count > 0).then(|| TiedSeats { poll: poll.row.id.clone(), count: tied_count });
+    let mut ranked = Vec::new();
+    for position in ranking.elected.iter().chain(&ranking.alternates) {
+        let name = names.get(*position).ok_or(Fault::Impossible("a winner who was no candidate"))?;
+        ranked.push(take_or_build_member(ctx, stored, poll, *position, name)?);
+    }
+    let winners: Vec<String> = ranked.iter().take(ranking.elected.len()).map(|member| member.id.clone()).collect();
+    // The alternates of a by-election come after the earlier ones. Those of a re-vote have tied for a seat, so they come before.
+    let is_by_election = poll.revote_of.is_none() && stored.term.poll.as_ref() != Some(&poll.row.id);
+    let members = &mut stored.term.members;
+    let first_alternate = members.iter().position(|member| member.seated_on.is_none());
+    let behind = members.split_off(first_alternate.filter(|_| !is_by_election).unwrap_or(members.len()));
+    members.extend(ranked.into_iter().chain(behind));
+    for id in winners {
+        // A winner whose seat was filled in the meantime stays an alternate.
+        let has_vacancy = stored.term.count_vacancies() > 0;
+        let starts_on = stored.term.starts_on;
+        let waiting = stored.term.find_member_mut(&id).filter(|member| has_vacancy && member.standing() == Standing::Alternate);
+        match (waiting, day) {
+            (None, _) => {}
+            (Some(member), None) => member.seated_on = Some(starts_on),
+            (Some(_), Some(day)) => {
+                let day = stored.term.events.iter().map(|event| event.day).fold(day, Date::max);
+                let event = Event { poll: Some(poll.row.id.clone()), ..new_event(ctx, EventKind::Elected, &id, day) };
+                apply_event(ctx, stored, None, &event)?;
+            }
+        }
+    }
+    // Somebody may have sold since the poll's roll was frozen.
+    sales::end_sold_seats(ctx, stored)
+}
+
+/// Removes the candidate from the term's list and returns them, or builds them if they are not there.
+fn take_or_build_member(
+    ctx: &mut Context<'_>,
+    stored: &mut StoredTerm,
+    poll: &Poll,
+    position: usize,
+    name: &str,
+) -> Result<Member> {
+    let candidate = poll.election().and_then(|election| election.candidates.get(position));
+    let photo = candidate.and_then(|candidate| candidate.photo).map(|digest| digest.to_string());
+    let candidacy = Some(Candidacy { poll: poll.row.id.clone(), position, photo });
+    let version = match &poll.row.roll_version_id {
+        Some(version) => roll::by_id(ctx.conn, &stored.community, version)?,
+        None => None,
+    };
+    let form = nominations::find_published_form(ctx, poll, position)?;
+    let holding = match (&version, &form) {
+        (Some(version), Some(form)) => sales::find_holding(ctx, (&stored.community, version.number), &form.unit, &form.name)?,
+        _ => None,
+    };
+    let is_same_person = |member: &Member| match (&member.holding, &holding) {
+        _ if member.candidacy == candidacy => true,
+        _ if member.left_on.is_some() => false,
+        (Some(old), Some(new)) if old.holder.identity.is_some() => old.holder.identity == new.holder.identity,
+        (Some(old), Some(new)) => old.holder.name == new.holder.name && old.unit == new.unit,
+        _ => member.name == name,
+    };
+    if let Some(index) = stored.term.members.iter().position(is_same_person) {
+        return Ok(Member { candidacy, ..stored.term.members.remove(index) });
+    }
+    // A recall finds its member by name, so a namesake from another ballot is told apart by the flat.
+    let has_namesake = stored.term.members.iter().any(|member| member.left_on.is_none() && member.name == name);
+    let name = match &form {
+        Some(form) if has_namesake => format!("{name}（{}）", form.unit.building),
+        _ => name.to_owned(),
+    };
+    Ok(Member { id: ctx.new_id(), name, candidacy, holding, ..Member::default() })
+}

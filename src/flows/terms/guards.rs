@@ -1,0 +1,109 @@
+//! What a term forbids in a poll.
+
+use crate::assembly::convener::Convener;
+use crate::assembly::term::Member;
+use crate::election::outcome::Subject;
+use crate::election::package::{AgendaItem, PackageProblem};
+use crate::flows::polls::Poll;
+use crate::flows::terms::{PollPurpose, StoredTerm, find_current, list_running_polls, load_law_and_today};
+use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, fields};
+
+/// Maximum length of a public reason, in characters.
+const MAX_REASON_LEN: usize = 1_000;
+
+/// The position and title of each matter that is a recall (罢免).
+pub(super) fn list_recalls(items: &[AgendaItem]) -> Vec<(usize, &str)> {
+    let mut recalls = Vec::new();
+    for (index, item) in items.iter().enumerate() {
+        if let AgendaItem::Matter(matter) = item
+            && matter.subject == Subject::Committee
+        {
+            recalls.push((index, matter.title.as_str()));
+        }
+    }
+    recalls
+}
+
+/// Refuses a matter about the committee, unless it is the recall of one sitting member.
+pub(crate) fn check_recall_matters(ctx: &mut Context<'_>, community: &str, items: &[AgendaItem]) -> Result<()> {
+    let recalls = list_recalls(items);
+    let Some((first, _)) = recalls.first() else { return Ok(()) };
+    let problem = PackageProblem::CommitteeAsMatter;
+    let Some(stored) = find_current(ctx, community)? else {
+        return Err(Error::field(format!("/items/{first}/subject"), problem.code(), problem.words()));
+    };
+    let mut titles: Vec<String> = stored.term.sitting().map(Member::recall_title).collect();
+    for (index, title) in recalls {
+        let Some(position) = titles.iter().position(|known| known == title) else {
+            let messages = [
+                "罢免要对一位在任委员单列一项，标题是“是否罢免某某的业主委员会委员职务”；已经离任的，请删去这一项。选举业委会要用选举事项",
+                "A recall is one matter for one sitting member, titled “是否罢免…的业主委员会委员职务”; remove it if the member has left. An election needs an item of its own",
+            ];
+            return Err(Error::field(format!("/items/{index}/subject"), problem.code(), messages));
+        };
+        titles.swap_remove(position);
+    }
+    Ok(())
+}
+
+/// Refuses an account whose own recall this poll asks.
+pub(crate) fn check_not_recalled(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<()> {
+    let recalls = list_recalls(&poll.items);
+    if recalls.is_empty() {
+        return Ok(());
+    }
+    let Some(stored) = find_current(ctx, &poll.row.community_id)? else { return Ok(()) };
+    let mut own = stored.term.members.iter().filter(|member| member.account.as_deref() == Some(account));
+    let is_concerned = own.any(|member| recalls.iter().any(|(_, title)| *title == member.recall_title()));
+    if is_concerned && !poll.has_ended() { Err(Refusal::OwnRecall.into()) } else { Ok(()) }
+}
+
+pub(super) fn is_being_recalled(ctx: &mut Context<'_>, stored: &StoredTerm, member: &Member) -> Result<bool> {
+    Ok(list_running_polls(ctx, stored)?.iter().any(|poll| poll.recalled.contains(&member.id)))
+}
+
+/// Refuses a member whose recall is being voted on, who could otherwise remove those who run it.
+pub(super) fn check_no_own_recall(ctx: &mut Context<'_>, access: &CommunityAccess, stored: &StoredTerm) -> Result<()> {
+    match stored.term.sitting().find(|member| member.account.as_ref() == Some(&access.caller().account)) {
+        Some(member) if is_being_recalled(ctx, stored, member)? => Err(Refusal::OwnRecall.into()),
+        _ => Ok(()),
+    }
+}
+
+/// Refuses a poll that the committee would convene after its term.
+pub(crate) fn check_convener(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
+    if poll.origin.convener != Convener::OwnersCommittee {
+        return Ok(());
+    }
+    match super::require_current(ctx, &poll.row.community_id) {
+        Ok(_) | Err(Error::Refused(Refusal::NoTerm)) => Ok(()),
+        Err(error) => Err(error),
+    }
+}
+
+/// Where the law allows no major matters during 换届, the outgoing side needs a public reason to announce one. Returns that reason
+/// as it is published.
+pub(crate) fn check_renewal_pause(ctx: &mut Context<'_>, poll: &Poll, reason: Option<&str>) -> Result<Option<String>> {
+    let is_outgoing_side = matches!(poll.origin.convener, Convener::OwnersCommittee | Convener::RenewalGroup);
+    if !is_outgoing_side || poll.items.iter().all(|item| item.subject() == Subject::Committee) {
+        return Ok(None);
+    }
+    let (law, today) = load_law_and_today(ctx, &poll.row.community_id)?;
+    let Some(stored) = find_current(ctx, &poll.row.community_id)?.filter(|_| law.renewal_pause.value) else { return Ok(None) };
+    let is_electing =
+        list_running_polls(ctx, &stored)?.iter().any(|other| other.is_public && other.purpose == PollPurpose::Renewal);
+    if !is_electing && !stored.term.is_renewal_due(law, today) {
+        return Ok(None);
+    }
+    let Some(reason) = reason else {
+        let source = &law.renewal_pause.source;
+        let messages = [
+            format!("业委会换届期间，不应召开会议表决物业公司等重大事项（{source}）。确实不能等的，要写明理由，理由会公开。"),
+            format!(
+                "No major matter should be voted on during the committee's renewal ({source}). If it cannot wait, give a reason, which becomes public."
+            ),
+        ];
+        return Err(Error::field("/override_reasons/renewal", "reason_missing", messages));
+    };
+    Ok(Some(format!("换届期间表决重大事项：{}", fields::text("override_reasons/renewal", reason, MAX_REASON_LEN)?)))
+}

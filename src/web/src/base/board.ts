@@ -1,0 +1,39 @@
+/** The estate's board, in the words that the desk and the estate's page share. */
+import { said, type Said } from '../audit/said.ts';
+import type { RowOf, Schema } from './asked.ts';
+import { dayNamed } from './figures.ts';
+
+export type Entry = Schema<'BoardEntry'>;
+export type Line = RowOf<'/api/v1/public/communities/{community}/board'>;
+export type Kind = Entry['kind'];
+export type Accounts = Schema<'BoardAccounts'>;
+
+export const KINDS: Readonly<Record<Kind, Said>> = {
+  notice: said('通知', 'Notice'),
+  decision: said('业主的决定', 'Owners’ decision'),
+  committee: said('业委会', 'Committee'),
+  rules: said('规约和议事规则', 'Rules'),
+  contract: said('合同', 'Contract'),
+  fund: said('维修资金', 'Repair fund'),
+  accounts: said('公共收益', 'Common income'),
+  expenses: said('业委会经费', 'Committee’s expenses'),
+};
+
+/** In the order of the sum. */
+export const FIGURES: readonly (readonly [keyof Accounts, Said])[] = [
+  ['opening', said('期初余额', 'Opening balance')],
+  ['income', said('本期收入', 'Income')],
+  ['spent', said('本期支出', 'Spent')],
+  ['closing', said('期末余额', 'Closing balance')],
+];
+
+export const TAKEN_DOWN = said('已撤下的公告', 'An entry that was taken down');
+export const CORRECTED = said('已有更正', 'Corrected');
+
+export function describePeriod({ from, until }: Schema<'BoardPeriod'>): Said {
+  const [first, last] = [dayNamed(from), dayNamed(until)];
+  return said(`${first.zh}至${last.zh}`, `${first.en} to ${last.en}`);
+}
+
+/** The address of a line that is a poll's notice. Before the poll has a page, the notice stands alone. */
+export const noticeAddress = ({ poll, digest }: Line): string => (poll ? `/p/${poll}#/notices/${digest}` : `/api/v1/public/notices/${digest}/print`);

@@ -1,0 +1,50 @@
+<script setup lang="ts">
+/** How far a petition is from its threshold, by each count that the reader may see. */
+import { computed } from 'vue';
+import { said, type Said } from '../../audit/said.ts';
+import { area, people, shortPercent } from '../figures.ts';
+import { say } from '../lang.ts';
+import { describeDue, describeNeed, type Petition } from '../petition.ts';
+import ShareMeter from './ShareMeter.vue';
+
+const { petition } = defineProps<{ petition: Petition }>();
+const T = {
+  people: said('人数', 'People'),
+  area: said('面积', 'Area'),
+  enough: said('已够', 'enough'),
+  notCounted: said('不看这一项', 'does not count here'),
+  stated: said(
+    '未核对：发起时小区还没有业主名册，总数、姓名和面积都是各人自己填的。',
+    'Not checked: the estate had no roll when this began, so totals, names and areas are as people stated them.',
+  ),
+};
+
+function describeGap(part: number, needed: number | undefined, format: (value: number) => Said): Said {
+  if (needed === undefined) return T.notCounted;
+  return part >= needed ? T.enough : said(`还差 ${format(needed - part).zh}`, `${format(needed - part).en} short`);
+}
+
+const sides = computed(() => {
+  const { signers, signed, entitled, threshold } = petition;
+  const all = [
+    { name: T.people, part: signers, whole: entitled.people, needed: threshold.people, format: people },
+    { name: T.area, part: signed?.area, whole: entitled.area, needed: threshold.area, format: area },
+  ];
+  return all.flatMap(({ part, ...side }) => (part === undefined ? [] : [{ ...side, part, gap: describeGap(part, side.needed, side.format) }]));
+});
+const need = computed(() => {
+  const { zh, en } = describeNeed(petition.threshold);
+  const [heads, floor] = [people(petition.entitled.people), area(petition.entitled.area)];
+  return said(`全体业主 ${heads.zh}、${floor.zh}。${zh}。`, `All owners: ${heads.en}, ${floor.en}. ${en}.`);
+});
+</script>
+
+<template>
+  <div v-for="{ name, part, whole, needed, format, gap } in sides" :key="name.en">
+    <p>{{ say(name) }} <b>{{ say(format(part)) }}</b> <span class="soft small">{{ shortPercent(part, whole) }}</span> · <span class="keep">{{ say(gap) }}</span></p>
+    <ShareMeter :part="part" :whole="needed === undefined ? whole : Math.max(part, 1.25 * needed)" :needed="needed" :pale="needed === undefined" />
+  </div>
+  <p class="small">{{ say(need) }} <span class="soft" lang="zh-CN">{{ petition.threshold.citation.source }}</span></p>
+  <p v-if="!petition.has_roll" class="panel warn small">{{ say(T.stated) }}</p>
+  <p v-if="petition.due"><b>{{ say(describeDue(petition, petition.due.day)) }}</b> <span class="soft small" lang="zh-CN">{{ petition.due.citation.source }}</span></p>
+</template>

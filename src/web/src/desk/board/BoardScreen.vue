@@ -1,0 +1,58 @@
+<script setup lang="ts">
+/** 公告栏: the code for the stairs, and all that is posted. */
+import { computed } from 'vue';
+import type { Page } from '../../base/asked.ts';
+import { CORRECTED, KINDS, noticeAddress, TAKEN_DOWN, type Line } from '../../base/board.ts';
+import { say } from '../../base/lang.ts';
+import MoreRows from '../../base/parts/MoreRows.vue';
+import { day } from '../calendar.ts';
+import { api, read } from '../client.ts';
+import { linkTo } from '../link.ts';
+import CopyButton from '../parts/CopyButton.vue';
+import PageActions from '../parts/PageActions.vue';
+import { isInGroup, usePlace } from '../work.ts';
+import PrintButton from './PrintButton.vue';
+import { T } from './words.ts';
+
+const { community } = defineProps<{ community: string }>();
+const place = usePlace();
+const isRehearsal = computed(() => place.community.value?.rehearsal_of !== undefined);
+const address = `${location.origin}/e/${community}`;
+const page = (cursor: string | undefined): Promise<Page<Line>> =>
+  read(api.GET('/api/v1/communities/{community}/board', { params: { path: { community }, query: cursor ? { cursor } : {} } }));
+</script>
+
+<template>
+  <h1 class="unseen">{{ say(T.board) }}</h1>
+  <PageActions v-if="isInGroup(place.community.value)">
+    <RouterLink class="button main" :to="linkTo('board/new', community)">{{ say(T.write) }}</RouterLink>
+  </PageActions>
+  <section class="card">
+    <h2>{{ say(T.page) }}</h2>
+    <p>{{ say(isRehearsal ? T.noPage : T.pageWhat) }}</p>
+    <div v-if="!isRehearsal" class="actions">
+      <PrintButton :path="`/api/v1/communities/${community}/board/poster`" :name="say(T.poster)" />
+      <a class="button" :href="address" target="_blank" rel="noopener">{{ say(T.openPage) }}</a>
+      <CopyButton class="button" :text="address">{{ say(T.copyPage) }}</CopyButton>
+    </div>
+  </section>
+  <section class="card">
+    <h2>{{ say(T.posted) }}</h2>
+    <MoreRows :page="page">
+      <template #default="{ rows }">
+        <ul class="list">
+          <li v-for="line in rows" :key="line.digest">
+            <div class="grow">
+              <RouterLink v-if="line.id" :to="linkTo(`board/${line.id}`, community)">{{ line.title || say(TAKEN_DOWN) }}</RouterLink>
+              <a v-else :href="noticeAddress(line)" target="_blank" rel="noopener" lang="zh-CN">{{ line.title }}</a>
+              <p>{{ say(line.id ? KINDS[line.kind] : T.ofPoll) }} · {{ say(day(line.posted_at)) }}</p>
+            </div>
+            <span v-if="line.state === 'files_taken_down'" class="tag">{{ say(T.filesDown) }}</span>
+            <span v-if="line.corrected" class="tag warn">{{ say(CORRECTED) }}</span>
+          </li>
+        </ul>
+      </template>
+      <template #none><p class="soft">{{ say(T.none) }}</p></template>
+    </MoreRows>
+  </section>
+</template>

@@ -1,0 +1,29 @@
+<script setup lang="ts">
+/** Fetches a sheet of the board and shows it for printing. */
+import { nextTick, shallowRef, useTemplateRef } from 'vue';
+import { useForm } from '../../base/form.ts';
+import { download } from '../client.ts';
+import SheetView from '../parts/SheetView.vue';
+
+const { path, main = false } = defineProps<{ path: string; name: string; main?: boolean }>();
+const button = useTemplateRef<HTMLElement>('button');
+const html = shallowRef<string>();
+const { sending, problem, send } = useForm();
+
+const show = (): Promise<void> =>
+  send(async () => {
+    html.value = await (await download(path)).text();
+  });
+async function close(): Promise<void> {
+  html.value = undefined;
+  // Nothing can take the focus while the sheet hides the page.
+  await nextTick();
+  button.value?.focus();
+}
+</script>
+
+<template>
+  <button ref="button" type="button" class="button" :class="{ main }" :disabled="sending" @click="show">{{ name }}</button>
+  <span v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</span>
+  <SheetView v-if="html" :html="html" :name="name" @close="close" />
+</template>

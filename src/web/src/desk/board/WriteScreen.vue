@@ -1,0 +1,28 @@
+<script setup lang="ts">
+/** Loads what a new entry or a correction begins from. */
+import { ask } from '../../base/asked.ts';
+import { say } from '../../base/lang.ts';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import { api, read } from '../client.ts';
+import EntryForm from './EntryForm.vue';
+import { T } from './words.ts';
+
+const { community, id = '' } = defineProps<{
+  community: string;
+  /** The entry to correct. */
+  id?: string;
+}>();
+const asked = ask(() =>
+  Promise.all([
+    read(api.GET('/api/v1/communities/{community}/board/defaults', { params: { path: { community } } })),
+    id ? read(api.GET('/api/v1/communities/{community}/board/{entry}', { params: { path: { community, entry: id } } })) : undefined,
+  ]),
+);
+</script>
+
+<template>
+  <h1>{{ say(id ? T.correct : T.write) }}</h1>
+  <AskedPart v-slot="{ value: [defaults, corrected] }" :asked="asked">
+    <EntryForm :community="community" :defaults="defaults" :corrected="corrected" />
+  </AskedPart>
+</template>

@@ -1,0 +1,104 @@
+import { said, type Said } from '../../audit/said.ts';
+import type { Kind } from '../../base/board.ts';
+
+export const T = {
+  board: said('公告栏', 'Board'),
+  write: said('发公告', 'Post a notice'),
+  page: said('小区主页和楼道二维码', 'The estate’s page, and its code for the stairs'),
+  pageWhat: said(
+    '每个楼道贴一张，长期有效。业主扫码就能看公告和账目、回答意见调查、联名、提问题。',
+    'Hang one in each stair; it stays valid. Owners scan it to read notices and accounts, answer surveys, sign petitions and raise issues.',
+  ),
+  noPage: said('彩排的小区没有主页，这里发的公告只有工作人员看得到。', 'A rehearsal has no page; only the staff see what is posted here.'),
+  poster: said('打印楼道二维码', 'Print the code for the stairs'),
+  openPage: said('打开小区主页', 'Open the estate’s page'),
+  copyPage: said('复制网址', 'Copy its address'),
+  posted: said('已发的公告', 'What is posted'),
+  none: said(
+    '还没有公告。通知、合同、公共收益的账目、维修的结算，都在这里发。',
+    'Nothing yet. Notices, contracts, accounts and the final sums of repairs are posted here.',
+  ),
+  ofPoll: said('表决的公告', 'A poll’s notice'),
+  filesDown: said('附件已撤下', 'Files taken down'),
+
+  kind: said('类别', 'Kind'),
+  title: said('标题', 'Title'),
+  text: said('正文', 'Text'),
+  textHint: said(
+    '称呼、落款和日期会自动加上。有附件或金额的，正文可以不写。',
+    'Greeting, signature and date are added. With files or figures the text may be empty.',
+  ),
+  from: said('开始日期', 'First day'),
+  until: said('截止日期', 'Last day'),
+  periodOptional: said(
+    '这份公告说的是哪段时间，如合同的期限。没有就不填。',
+    'The time that it is about, such as a contract’s term. Leave it empty if there is none.',
+  ),
+  work: said('哪项维修的结算', 'Final sum of which work'),
+  noWork: said('不是结算（如紧急使用）', 'None (such as emergency use)'),
+  noWorks: said(
+    '表决通过、结果生效的维修，完工后可以在这里公示结算和各户分摊。现在还没有。',
+    'Once a repair is carried and the result is final, its final sum and each flat’s share are posted here. There is none yet.',
+  ),
+  finalSum: said('结算金额（元）', 'Final sum (yuan)'),
+  aboveVote: said('超过了表决通过的金额。超出的，要重新表决。', 'This is more than was carried; more needs a new vote.'),
+  signer: said('落款', 'Signed by'),
+  details: said('收支明细', 'The detailed accounts'),
+  filesPublic: said(
+    '发布后任何人都能打开附件。PDF 按原样公开，包括批注和作者信息；请先下载查看，确认没有身份证号、手机号、银行账号等个人信息。',
+    'Once it is posted, anybody can open the files. A PDF is published as it is, with its comments and author: download it first, and see that it has no ID numbers, phone numbers, bank accounts or other personal data.',
+  ),
+  correcting: (number: number): Said =>
+    said(
+      `更正第 ${String(number)} 号公告。原来的公告留在公告栏上，并注明已有更正。`,
+      `This corrects no. ${String(number)}, which stays on the board and is marked as corrected.`,
+    ),
+  preview: said('看一遍再发布', 'Read it before posting'),
+  forever: said(
+    '发布后所有人都能看到，不能修改，只能再发一份更正。',
+    'Once posted, everybody can read it. It cannot be edited, only corrected by another entry.',
+  ),
+  post: said('发布', 'Post it'),
+  back: said('回去修改', 'Go back'),
+  cancel: said('取消', 'Cancel'),
+  done: said('已发布到小区主页。请打印、盖章，贴到小区的公告栏。', 'It is on the estate’s page. Print it, stamp it and hang it up.'),
+
+  print: said('打印公告', 'Print the notice'),
+  onPage: said('在小区主页上看', 'See it on the estate’s page'),
+  correct: said('发更正', 'Post a correction'),
+  toCorrection: said('这份公告已有更正，看更正后的', 'This entry is corrected: see the correction'),
+  otherOpening: ({ zh, en }: Said): Said =>
+    said(
+      `上一期现在的期末余额是 ${zh}，和这一期的期初余额不一致。请给这一期也发更正。`,
+      `The period before now closes with ${en}, which differs from this opening balance. Correct this entry too.`,
+    ),
+  mistake: said('误登了个人信息', 'It holds personal data'),
+  takeDownWhat: said(
+    '撤下不能恢复。公告栏上会留下编号、类别和日期，并注明因含有个人信息撤下。只是写错了的，请发更正。',
+    'This cannot be undone. The board keeps its number, kind and day, and says that it was taken down for personal data. If it is only wrong, post a correction.',
+  ),
+  takeDownAfter: said(
+    '贴出去的纸请自己收回；别人已经下载的收不回来。撤下后，可以用“发更正”重发。',
+    'Take the paper off the wall yourself; what others have downloaded stays with them. Afterwards you can post it again as a correction.',
+  ),
+  onlyFiles: said('只撤下附件', 'Take down only the files'),
+  whole: said('撤下整份公告', 'Take down the whole entry'),
+};
+
+/** What belongs under each kind. */
+export const EXAMPLES: Readonly<Record<Kind, Said>> = {
+  notice: said('停水停电、活动、施工等日常通知。', 'Everyday news, such as works or events.'),
+  decision: said(
+    '在别处作出的业主大会决定。在业票表决的，结果会自己出现在小区主页上。',
+    'Decisions that the owners made elsewhere. Results of polls here appear by themselves.',
+  ),
+  committee: said('业委会的工作报告、联系方式等。', 'The committee’s reports, or how to reach it.'),
+  rules: said('已经通过的管理规约、议事规则。', 'Rules that the owners have adopted.'),
+  contract: said('物业服务合同、维修合同、广告和场地合同。', 'Contracts for management, repairs, advertising or space.'),
+  fund: said('维修的结算和各户分摊，或者不经表决的紧急使用。', 'A repair’s final sum and shares, or an emergency use without a vote.'),
+  accounts: said(
+    '填四个数，附上收支明细。期初余额加收入减支出，要等于期末余额。',
+    'Four figures and the detailed accounts. Opening balance + income − spent is the closing balance.',
+  ),
+  expenses: said('业委会工作经费的收支。', 'What the committee’s work cost.'),
+};

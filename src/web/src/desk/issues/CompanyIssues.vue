@@ -1,0 +1,14 @@
+<script setup lang="ts">
+/** All that the property company has at the desk: the issues assigned to it, for each estate that it serves. */
+import { say } from '../../base/lang.ts';
+import { session } from '../session.ts';
+import IssueQueue from './IssueQueue.vue';
+import { T } from './words.ts';
+</script>
+
+<template>
+  <section v-for="{ community, name } in session.me?.company_of" :key="community" class="card">
+    <header><h2>{{ say(T.companyHeading) }}</h2><p lang="zh-CN">{{ name }}</p></header>
+    <IssueQueue :community="community" is-company />
+  </section>
+</template>

@@ -1,0 +1,48 @@
+<script setup lang="ts">
+/** Enters an issue or an objection for somebody who came in person or wrote on paper. It takes the owners' own way. */
+import { reactive, ref } from 'vue';
+import { said } from '../../audit/said.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import { nameNumber, type Detail } from '../../estate/issues/issue.ts';
+import ShareTicks from '../../estate/issues/ShareTicks.vue';
+import { emptyStatement, trimStatement } from '../../public/objections/statement.ts';
+import StatementFields from '../../public/objections/StatementFields.vue';
+import { api, read } from '../client.ts';
+import { ON_PAPER, T as OBJECTION } from '../objections/words.ts';
+import DialogFrame from '../parts/DialogFrame.vue';
+import { tell } from '../told.ts';
+import { W } from '../words.ts';
+import { loadWork } from '../work.ts';
+import { T } from './words.ts';
+
+const { community, list = '' } = defineProps<{ community: string; list?: string }>();
+const emit = defineEmits<{ close: []; done: [] }>();
+const statement = reactive(emptyStatement());
+const shares = ref<Detail[]>([]);
+const { sending, problem, wrong, key, send } = useForm();
+
+const submit = (): Promise<void> =>
+  send(async () => {
+    const body = { ...trimStatement(statement), shares: shares.value, ...(list && { list }) };
+    const { number } = await read(api.POST('/api/v1/public/communities/{community}/issues', { params: { path: { community } }, headers: key(body), body }));
+    emit('done');
+    tell(said(`${nameNumber(number).zh}：${T.entered.zh}`, `${nameNumber(number).en}: ${T.entered.en}`));
+    await loadWork();
+  });
+</script>
+
+<template>
+  <DialogFrame :heading="say(list ? OBJECTION.enter : T.enter)" @close="$emit('close')">
+    <form novalidate @submit.prevent="submit">
+      <StatementFields :model-value="statement" :words="list ? ON_PAPER : { ...ON_PAPER, text: T.enterText }" :wrong="wrong" />
+      <ShareTicks v-if="!list" v-model="shares" />
+      <FormProblem :problem="problem" />
+      <div class="actions">
+        <button type="submit" class="button main" :disabled="sending">{{ say(T.enterSave) }}</button>
+        <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
+      </div>
+    </form>
+  </DialogFrame>
+</template>

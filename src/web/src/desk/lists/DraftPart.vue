@@ -1,0 +1,52 @@
+<script setup lang="ts">
+/** The preview of a list that is not published, with the button that publishes it. */
+import { computed, ref } from 'vue';
+import { useRouter } from 'vue-router';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import { api } from '../client.ts';
+import { linkTo } from '../link.ts';
+import { findGaps } from '../next-vote/leftovers.ts';
+import ReasonDialog from '../roll/ReasonDialog.vue';
+import { tell } from '../told.ts';
+import type { ListPath, NamedList } from './list.ts';
+import ListContent from './ListContent.vue';
+import { T } from './words.ts';
+
+const { path, list, onChanged } = defineProps<{ path: ListPath; list: NamedList; mayAct: boolean; onChanged: () => Promise<void> }>();
+const router = useRouter();
+const hasGaps = computed(() => findGaps(list.text).length > 0);
+const isRemoving = ref(false);
+const { sending, problem, key, send } = useForm();
+
+const publish = (): Promise<void> =>
+  send(async () => {
+    await api.POST('/api/v1/communities/{community}/lists/{list}/publish', { params: { path }, headers: key(path) });
+    await onChanged();
+    tell(T.published);
+    window.scrollTo(0, 0);
+  });
+async function remove(): Promise<void> {
+  await api.DELETE('/api/v1/communities/{community}/lists/{list}', { params: { path } });
+  await router.replace(linkTo('lists', path.community));
+}
+</script>
+
+<template>
+  <section class="card">
+    <h2>{{ say(T.preview) }}</h2>
+    <ListContent :community="path.community" :list="list" />
+    <p>{{ say(T.notSecret) }}</p>
+  </section>
+  <template v-if="mayAct">
+    <FormProblem :problem="problem" />
+    <p class="panel warn">{{ say(hasGaps ? T.gapsLeft : T.frozen) }}</p>
+    <div class="actions">
+      <button type="button" class="button main" :disabled="sending || hasGaps" @click="publish">{{ say(T.publish) }}</button>
+      <RouterLink class="button" :to="linkTo(`lists/${list.id}/edit`, path.community)">{{ say(T.edit) }}</RouterLink>
+      <button type="button" class="button" @click="isRemoving = true">{{ say(T.remove) }}</button>
+    </div>
+  </template>
+  <ReasonDialog v-if="isRemoving" :heading="T.remove" :note="T.removeNote" :reasons="[{ value: 'unwanted', name: T.remove }]" :name="T.remove" :act="remove" @close="isRemoving = false" />
+</template>

@@ -1,0 +1,118 @@
+<script setup lang="ts">
+/** Writes a new list, or changes one that is not published. Both lead to its preview. */
+import { computed, useId } from 'vue';
+import { useRouter } from 'vue-router';
+import { ask } from '../../base/asked.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import TextField from '../../base/parts/TextField.vue';
+import AnnexField from '../annexes/AnnexField.vue';
+import { api, read } from '../client.ts';
+import { useDraft } from '../draft.ts';
+import { needsWholeEstate } from '../extent/extent.ts';
+import ExtentPicker from '../extent/ExtentPicker.vue';
+import { takeLead } from '../issues/lead.ts';
+import { majorityOf, SUBJECTS } from '../items/subjects.ts';
+import { linkTo } from '../link.ts';
+import ConvenerField from '../next-vote/ConvenerField.vue';
+import { findGaps } from '../next-vote/leftovers.ts';
+import { W } from '../words.ts';
+import { askAbout, bodyOf, emptyList, nameDraft, newQuestion, textOf } from './form.ts';
+import { readList } from './list.ts';
+import TemplateButtons from './TemplateButtons.vue';
+import { EXTENT_WORDS, PURPOSES, T } from './words.ts';
+
+const { community, list = '' } = defineProps<{ community: string; list?: string }>();
+const MAX_QUESTIONS = 10;
+const router = useRouter();
+const id = useId();
+const { fields, clear } = useDraft(list ? `list/${list}` : nameDraft(community), emptyList());
+const lead = list ? undefined : takeLead('list');
+if (lead) Object.assign(fields, emptyList(), askAbout(lead.title));
+
+/** The version that is edited, and who signs unless somebody chooses another. */
+const start = ask(async () => {
+  if (list) {
+    const stored = await readList({ community, list });
+    if (!fields.purpose) Object.assign(fields, textOf(stored));
+    return { version: stored.version, convener: stored.convener };
+  }
+  const terms = await read(api.GET('/api/v1/communities/{community}/terms', { params: { path: { community } } }));
+  return { version: 0, convener: terms.items.some((term) => !term.has_ended) ? ('owners_committee' as const) : ('preparatory_group' as const) };
+});
+const convener = computed({ get: () => fields.convener || (start.value?.convener ?? 'preparatory_group'), set: (chosen) => (fields.convener = chosen) });
+const subjects = Object.entries(SUBJECTS).filter(([subject]) => !needsWholeEstate(subject));
+const isVote = computed(() => fields.purpose === 'signed_vote');
+const gaps = computed(() => findGaps(fields.text));
+
+const { sending, problem, wrong, key, send } = useForm();
+const findFault = (prefix: string): string | undefined => Object.entries(wrong).find(([field]) => field.startsWith(prefix))?.[1];
+const save = (): Promise<void> =>
+  send(async () => {
+    const body = bodyOf({ ...fields, convener: convener.value });
+    const header = { 'If-Match': `"${start.value?.version}"` };
+    const saved = await read(
+      list
+        ? api.PUT('/api/v1/communities/{community}/lists/{list}', { params: { path: { community, list }, header }, body })
+        : api.POST('/api/v1/communities/{community}/lists', { params: { path: { community } }, headers: key(body), body }),
+    );
+    await lead?.link(saved.id);
+    await router.replace(linkTo(`lists/${saved.id}`, community));
+    clear();
+  });
+async function leave(): Promise<void> {
+  await router.push(linkTo(list ? `lists/${list}` : 'lists', community));
+  clear();
+}
+</script>
+
+<template>
+  <h1>{{ say(fields.purpose ? PURPOSES[fields.purpose] : T.heading) }}</h1>
+  <AskedPart :asked="start">
+    <TemplateButtons v-if="!fields.purpose" @pick="Object.assign(fields, $event)" />
+    <form v-else @submit.prevent="save">
+      <FormProblem :problem="problem" />
+      <section class="card">
+        <TextField v-model="fields.title" :label="say(T.title)" :most="100" :wrong="wrong['title']" />
+        <TextField v-if="fields.purpose === 'comments'" v-model="fields.text" :label="say(T.draftText)" :hint="say(T.draftHint)" :lines="14" :most="30000" :wrong="wrong['text']" />
+        <TextField v-else v-model="fields.text" :label="say(T.text)" :lines="isVote ? 6 : 3" :most="30000" :wrong="wrong['text']" :optional="!isVote" />
+        <div v-if="gaps.length > 0" class="panel">
+          <p>{{ say(T.gapsHint) }}</p>
+          <TextField v-for="gap in gaps" :key="gap" lang="zh-CN" :model-value="fields.values[gap] ?? ''" :label="gap" @update:model-value="fields.values[gap] = $event" />
+        </div>
+        <div v-if="isVote" class="field">
+          <label :for="`${id}-subject`">{{ say(T.subject) }}</label>
+          <p class="hint">{{ say(majorityOf(fields.subject)) }}</p>
+          <select :id="`${id}-subject`" v-model="fields.subject">
+            <option v-for="[value, { name }] in subjects" :key="value" :value="value">{{ say(name) }}</option>
+          </select>
+        </div>
+      </section>
+      <template v-if="fields.purpose === 'opinion'">
+        <section v-for="(question, index) in fields.questions" :key="index" class="card">
+          <TextField v-model="question.text" :label="say(T.question(index + 1))" :wrong="wrong[`questions/${index}/text`]" />
+          <TextField v-model="question.options" :label="say(T.options(index + 1))" :hint="say(T.optionsHint)" :lines="Math.max(3, question.options.split('\n').length)" :most="2000" :wrong="findFault(`questions/${index}/options`)" />
+          <button v-if="fields.questions.length > 1" type="button" class="small-button" @click="fields.questions.splice(index, 1)">{{ say(T.removeQuestion(index + 1)) }}</button>
+        </section>
+        <p v-if="fields.questions.length < MAX_QUESTIONS"><button type="button" class="button" @click="fields.questions.push(newQuestion())">+ {{ say(T.addQuestion) }}</button></p>
+      </template>
+      <section class="card">
+        <ExtentPicker v-model="fields.extent" :questions="[]" :wrong="wrong" :words="EXTENT_WORDS" :begins-with-part="isVote && !list" is-named />
+        <div class="field moment" :class="{ wrong: wrong['days'] }">
+          <label :for="`${id}-days`">{{ say(T.days) }}</label>
+          <p v-if="isVote" class="hint">{{ say(T.daysHint) }}</p>
+          <input :id="`${id}-days`" v-model.number="fields.days" type="number" min="1" max="90" required />
+          <p v-if="wrong['days']" class="complaint">✗ {{ wrong['days'] }}</p>
+        </div>
+        <ConvenerField v-model="convener" :label="say(T.convener)" />
+        <AnnexField v-model="fields.annexes" :warning="say(T.annexWarning)" :wrong="(field) => wrong[field]" />
+      </section>
+      <div class="actions kept">
+        <button type="submit" class="button main" :disabled="sending">{{ say(T.toPreview) }}</button>
+        <button type="button" class="button" @click="leave">{{ say(W.cancel) }}</button>
+      </div>
+    </form>
+  </AskedPart>
+</template>

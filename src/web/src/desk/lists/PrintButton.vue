@@ -1,0 +1,29 @@
+<script setup lang="ts">
+/** Fetches one of a list's sheets and shows it for printing. */
+import { nextTick, shallowRef, useTemplateRef } from 'vue';
+import { useForm } from '../../base/form.ts';
+import { api, read } from '../client.ts';
+import SheetView from '../parts/SheetView.vue';
+import type { ListPath } from './list.ts';
+
+const { path, sheet } = defineProps<{ path: ListPath; sheet: 'notice' | 'form' | 'table'; label: string; title: string }>();
+const button = useTemplateRef<HTMLElement>('button');
+const html = shallowRef<string>();
+const { sending, problem, send } = useForm();
+const show = (): Promise<void> =>
+  send(async () => {
+    html.value = await read(api.GET('/api/v1/communities/{community}/lists/{list}/sheets/{sheet}', { params: { path: { ...path, sheet } }, parseAs: 'text' }));
+  });
+async function close(): Promise<void> {
+  html.value = undefined;
+  // Nothing can take the focus while the sheet hides the page.
+  await nextTick();
+  button.value?.focus();
+}
+</script>
+
+<template>
+  <button ref="button" type="button" class="button" :disabled="sending" @click="show">{{ label }}</button>
+  <span v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</span>
+  <SheetView v-if="html" :html="html" :name="title" @close="close" />
+</template>

@@ -1,0 +1,39 @@
+<script setup lang="ts">
+/** A closed list: its totals, the verdict if it is a vote, and the table to hand in. */
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import { download } from '../client.ts';
+import { saveBytes, saveSheet } from '../file.ts';
+import { majorityOf } from '../items/subjects.ts';
+import { COLON } from '../words.ts';
+import { addressOf, type ListPath, type NamedList, type Totals } from './list.ts';
+import PrintButton from './PrintButton.vue';
+import TotalsTable from './TotalsTable.vue';
+import VerdictLine from './VerdictLine.vue';
+import { T } from './words.ts';
+
+const { path, list } = defineProps<{ path: ListPath; list: NamedList; totals: Totals }>();
+const { sending, problem, send } = useForm();
+const save = (): Promise<void> => send(() => saveSheet(addressOf(path, 'table.xlsx'), `${list.title} ${say(T.table)}`));
+const saveSource = (): Promise<void> => send(async () => saveBytes(await download(addressOf(path, 'table.csv')), `${list.title}.csv`));
+</script>
+
+<template>
+  <section class="card">
+    <h2>{{ say(T.result) }}</h2>
+    <template v-if="totals.verdict && list.subject">
+      <VerdictLine :path="path" :verdict="totals.verdict" />
+      <p>{{ say(T.quorum) }} {{ say(majorityOf(list.subject)) }}</p>
+      <p v-if="totals.verdict === 'carried' && list.subject === 'rebuilding'" class="panel warn">{{ say(T.noPermit) }}</p>
+    </template>
+    <p v-else><strong>{{ say(T.noDecision) }}</strong></p>
+    <div class="actions">
+      <PrintButton :path="path" sheet="table" :label="say(T.printTable)" :title="`${list.title} ${say(T.table)}`" />
+      <button type="button" class="button" :disabled="sending" @click="save">{{ say(T.saveTable) }}</button>
+    </div>
+    <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
+    <p>{{ say(T.tableHint) }}</p>
+    <TotalsTable :list="list" :totals="totals" />
+    <p class="soft small list-digest">{{ say(T.digest) }}{{ say(COLON) }}<code>{{ list.digest?.slice(0, 32).replace(/.{8}(?!$)/g, '$& ') }}</code> <button type="button" class="small-button" :disabled="sending" @click="saveSource">{{ say(T.saveSource) }}</button></p>
+  </section>
+</template>

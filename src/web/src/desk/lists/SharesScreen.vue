@@ -1,0 +1,98 @@
+<script setup lang="ts">
+/** Splits the cost of a signed vote by weights, among the flats that pay. */
+import { computed, ref } from 'vue';
+import { ask, type Answer } from '../../base/asked.ts';
+import { room } from '../../base/figures.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import { money } from '../../base/money.ts';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import { shares } from '../../base/shares.ts';
+import { api, read } from '../client.ts';
+import AmountField from '../items/AmountField.vue';
+import { linkTo } from '../link.ts';
+import { tell } from '../told.ts';
+import { isInGroup, usePlace } from '../work.ts';
+import { readList } from './list.ts';
+import './lists.css';
+import { T } from './words.ts';
+
+/** `parts` is the weight as it is typed; the service counts in hundredths of it. */
+type Flat = Answer<'/api/v1/communities/{community}/lists/{list}/shares'>['flats'][number] & { parts: number | '' };
+
+const { community, id } = defineProps<{ community: string; id: string }>();
+const path = { community, list: id };
+const place = usePlace();
+const amount = ref<number | null>(null);
+const flats = ref<Flat[]>([]);
+const asked = ask(async () => {
+  const [list, plan] = await Promise.all([readList(path), read(api.GET('/api/v1/communities/{community}/lists/{list}/shares', { params: { path } }))]);
+  amount.value = plan.published?.amount ?? null;
+  flats.value = plan.flats.map((flat) => ({ ...flat, parts: flat.weight / 100 }));
+  return { list, isAgreed: plan.published?.agreed === true };
+});
+
+const weigh = ({ pays, parts }: Flat): number => (pays ? Math.max(0, Math.round(Number(parts) * 100)) : 0);
+const amounts = computed(() => shares(amount.value ?? 0, flats.value.map(weigh)) ?? []);
+const floors = computed(() => [...new Set(flats.value.flatMap(({ floor }) => floor ?? []))].sort((one, other) => one - other));
+/** Empty if the flats of a floor differ. */
+function findFloorParts(floor: number): Flat['parts'] {
+  const [first = '', ...others] = new Set(flats.value.filter((flat) => flat.floor === floor).map(({ parts }) => parts));
+  return others.length === 0 ? first : '';
+}
+function setFloorParts(floor: number, { valueAsNumber: parts }: HTMLInputElement): void {
+  for (const flat of flats.value) if (flat.floor === floor) flat.parts = Number.isNaN(parts) ? '' : parts;
+}
+
+const { sending, problem, wrong, key, send } = useForm();
+const save = (): Promise<void> =>
+  send(async () => {
+    const body = { amount: amount.value ?? 0, payers: flats.value.filter((flat) => weigh(flat) > 0).map((flat) => ({ unit: flat.unit, weight: weigh(flat) })) };
+    await api.POST('/api/v1/communities/{community}/lists/{list}/shares', { params: { path }, headers: key(body), body });
+    await asked.again();
+    tell(T.sharesSaved);
+    window.scrollTo(0, 0);
+  });
+</script>
+
+<template>
+  <p class="back"><RouterLink :to="linkTo(`lists/${id}`, community)" lang="zh-CN">← {{ asked.value?.list.title ?? say(T.heading) }}</RouterLink></p>
+  <h1>{{ say(T.shares) }}</h1>
+  <AskedPart v-slot="{ value: { list, isAgreed } }" :asked="asked">
+    <p v-if="list.state === 'cancelled' || (list.totals && list.totals.verdict !== 'carried')" class="panel">{{ say(T.notCarried) }}</p>
+    <form v-else @submit.prevent="save">
+      <p v-if="!isAgreed" class="panel warn">{{ say(list.totals ? T.confirm : T.estimate) }}</p>
+      <FormProblem :problem="problem" />
+      <section class="card">
+        <AmountField v-model="amount" :label="say(T.amount)" :hint="say(T.amountHint)" :wrong="wrong['amount']" />
+        <fieldset v-if="floors.length > 0" class="field">
+          <legend>{{ say(T.byFloor) }}</legend>
+          <p class="hint">{{ say(T.byFloorHint) }}</p>
+          <div class="list-floors">
+            <label v-for="floor in floors" :key="floor">{{ say(T.floor(floor)) }}<input type="number" min="0" max="10000" step="0.01" :value="findFloorParts(floor)" @change="setFloorParts(floor, $event.target as HTMLInputElement)" /></label>
+          </div>
+        </fieldset>
+      </section>
+      <div class="scroll">
+        <table class="list">
+          <thead>
+            <tr><th>{{ say(T.pays) }}</th><th>{{ say(T.weight) }}</th><th class="number">{{ say(T.share) }}</th></tr>
+          </thead>
+          <tbody>
+            <tr v-for="(flat, index) in flats" :key="index">
+              <td><label class="tick"><input v-model="flat.pays" type="checkbox" /><span>{{ say(room(flat.unit)) }} <small v-if="flat.in_favour === false">{{ say(T.notInFavour) }}</small></span></label></td>
+              <td><input v-if="flat.pays" v-model.number="flat.parts" class="list-weight" type="number" min="0" max="10000" step="0.01" required :aria-label="`${say(room(flat.unit))} ${say(T.weight)}`" /></td>
+              <td class="number">{{ say(money(amounts[index] ?? 0)) }}</td>
+            </tr>
+            <tr class="sum"><td colspan="2">{{ say(T.sum) }}</td><td class="number">{{ say(money(amounts.reduce((sum, share) => sum + share, 0))) }}</td></tr>
+          </tbody>
+        </table>
+      </div>
+      <div v-if="isInGroup(place.community.value)" class="actions kept">
+        <button type="submit" class="button main" :disabled="sending">{{ say(T.saveShares) }}</button>
+        <span class="soft">{{ say(T.sharesPublic) }}</span>
+      </div>
+    </form>
+  </AskedPart>
+</template>

@@ -1,0 +1,36 @@
+<script setup lang="ts">
+/** Turns a poll whose extent is too small for secrecy into a signed vote. A signed vote has one matter, so each gets its button. */
+import { computed } from 'vue';
+import { useRouter } from 'vue-router';
+import { say } from '../../base/lang.ts';
+import { saveDraft } from '../draft.ts';
+import { needsWholeEstate } from '../extent/extent.ts';
+import type { PollText, Question } from '../items/questions.ts';
+import { linkTo } from '../link.ts';
+import { COLON } from '../words.ts';
+import { usePlace } from '../work.ts';
+import { fromPoll, nameDraft } from './form.ts';
+import { T } from './words.ts';
+
+const { poll } = defineProps<{ poll: PollText }>();
+const router = useRouter();
+const place = usePlace();
+const matters = computed(() =>
+  poll.questions.length === 0 ? [undefined] : poll.questions.filter(({ kind, subject }) => kind === 'matter' && !needsWholeEstate(subject)),
+);
+
+function carryOver(matter: Question | undefined): void {
+  const community = place.community.value?.community ?? '';
+  saveDraft(nameDraft(community), fromPoll(poll, matter));
+  void router.push(linkTo('lists/new', community));
+}
+</script>
+
+<template>
+  <template v-if="matters.length > 0">
+    <p>{{ say(T.toSignedHint) }}</p>
+    <button v-for="matter in matters" :key="matter?.key ?? 0" type="button" class="button" @click="carryOver(matter)">
+      {{ say(T.toSigned) }}<template v-if="matters.length > 1">{{ say(COLON) }}<span lang="zh-CN">{{ matter?.title }}</span></template>
+    </button>
+  </template>
+</template>

@@ -1,0 +1,35 @@
+<script setup lang="ts">
+/** The verdict of a signed vote and, apart from it, its objections: 表决通过；异议 1 件，未解决. */
+import { computed, watch } from 'vue';
+import { said, type Said } from '../../audit/said.ts';
+import { ask } from '../../base/asked.ts';
+import { say } from '../../base/lang.ts';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import { countObjections } from '../../estate/issues/issue.ts';
+import { api, read } from '../client.ts';
+import { work } from '../work.ts';
+import type { ListPath, Totals } from './list.ts';
+
+type Verdict = NonNullable<Totals['verdict']>;
+
+const { path, verdict } = defineProps<{ path: ListPath; verdict: Verdict }>();
+const VERDICTS: Readonly<Record<Verdict, Said>> = {
+  carried: said('表决通过', 'The vote has passed'),
+  rejected: said('表决未通过', 'The vote has failed'),
+  no_decision: said('未形成有效决定', 'No decision'),
+  too_few_took_part: said('未达参与比例，未形成有效决定', 'Too few took part, so nothing is decided'),
+};
+const asked = ask(() =>
+  read(api.GET('/api/v1/communities/{community}/issues', { params: { path: { community: path.community }, query: { list: path.list } } })),
+);
+// What waits is read again whenever somebody has answered an objection.
+watch(work, () => asked.again());
+const sentence = computed(() => {
+  const [outcome, objections] = [VERDICTS[verdict], asked.value && countObjections(asked.value.count)];
+  return objections ? said(`${outcome.zh}；${objections.zh}`, `${outcome.en}; ${objections.en}`) : outcome;
+});
+</script>
+
+<template>
+  <AskedPart :asked="asked"><p class="list-verdict">{{ say(sentence) }}</p></AskedPart>
+</template>

@@ -1,0 +1,21 @@
+<script setup lang="ts">
+/** What only a signed vote has: objections, and the way to the shares of its cost. */
+import { say } from '../../base/lang.ts';
+import ListObjections from '../issues/ListObjections.vue';
+import { linkTo } from '../link.ts';
+import type { ListPath, NamedList } from './list.ts';
+import { T } from './words.ts';
+
+defineProps<{ path: ListPath; list: NamedList }>();
+</script>
+
+<template>
+  <template v-if="list.purpose === 'signed_vote'">
+    <ListObjections :community="path.community" :list="path.list" />
+    <section v-if="!list.totals || list.totals.verdict === 'carried'" class="card">
+      <h2>{{ say(T.shares) }}</h2>
+      <p>{{ say(T.sharesHint) }}</p>
+      <RouterLink class="button" :to="linkTo(`lists/${path.list}/shares`, path.community)">{{ say(T.toShares) }}</RouterLink>
+    </section>
+  </template>
+</template>

@@ -1,0 +1,141 @@
+/** A named list as its form has it, and the templates to begin with. */
+import { said, type Said } from '../../audit/said.ts';
+import type { Annex } from '../../base/annex.ts';
+import type { Convener } from '../../base/conveners.ts';
+import type { Part } from '../../base/extent.ts';
+import { money } from '../../base/money.ts';
+import { trimAnnexes } from '../items/offers.ts';
+import type { PollText, Question } from '../items/questions.ts';
+import { findGaps, GAP_START } from '../next-vote/leftovers.ts';
+import lift from './lift.txt?raw';
+import type { NamedList } from './list.ts';
+
+export interface ListText {
+  /** Empty until a template is chosen. */
+  purpose: NamedList['purpose'] | '';
+  title: string;
+  text: string;
+  /** What was typed for the gaps of the text, by their names. */
+  values: Record<string, string>;
+  extent: readonly Part[];
+  annexes: readonly Annex[];
+  /** Of a survey. Each option is a line. */
+  questions: { text: string; options: string }[];
+  /** Of a signed vote. */
+  subject: NonNullable<NamedList['subject']>;
+  /** Empty until the estate's usual one is known. */
+  convener: Convener | '';
+  days: number;
+}
+
+export const emptyList = (): ListText => ({
+  purpose: '',
+  title: '',
+  text: '',
+  values: {},
+  extent: [],
+  annexes: [],
+  questions: [],
+  subject: 'rebuilding',
+  convener: '',
+  days: 7,
+});
+
+/** The name under which the tab keeps a list that is not saved yet. */
+export const nameDraft = (community: string): string => `list/new/${community}`;
+
+const toQuestion = (text: Said, options: Said): ListText['questions'][number] => ({ text: text.zh, options: options.zh.split('|').join('\n') });
+
+export const newQuestion = (): ListText['questions'][number] => toQuestion(said('', ''), said('赞成|不赞成|无所谓', 'For|Against|No matter'));
+
+interface Template {
+  readonly name: Said;
+  readonly use: Said;
+  readonly fill: () => Partial<ListText>;
+}
+
+export const TEMPLATES = {
+  opinion: {
+    name: said('意见调查', 'Survey'),
+    use: said('先问问大家怎么想。不是表决，不产生决定', 'Ask what owners think. It is no vote and decides nothing'),
+    fill: () => ({
+      purpose: 'opinion',
+      title: said('小区事务意见调查', 'Survey on the estate').zh,
+      text: said('为了把小区的事办好，想先听听您的想法。请花一分钟回答下面的问题。', 'We would like to hear what you think. It takes a minute.').zh,
+      questions: [
+        toQuestion(said('您对小区现在的管理和服务满意吗？', 'Are you content with how the estate is run?'), said('满意|一般|不满意', 'Yes|So-so|No')),
+        toQuestion(
+          said('您最希望先解决哪件事？', 'What should be dealt with first?'),
+          said('停车|电梯|卫生和绿化|治安和门禁|房屋维修|其他', 'Parking|Lifts|Cleaning and gardens|Safety|Repairs|Other'),
+        ),
+      ],
+    }),
+  },
+  comments: {
+    name: said('草案意见', 'Comments on a draft'),
+    use: said('贴上草案，业主按段提意见，逐条答复', 'Paste a draft; owners comment by paragraph, and each is answered'),
+    fill: () => ({ purpose: 'comments', days: 15 }),
+  },
+  lift: {
+    name: said('加装电梯', 'Adding a lift'),
+    use: said('一个单元记名表决，不用钥匙和通知单', 'A signed vote of one stair, without keys or slips'),
+    fill: () => ({ purpose: 'signed_vote', title: said('是否同意加装电梯', 'Whether to add a lift').zh, text: lift.trim(), days: 15 }),
+  },
+  signed_vote: {
+    name: said('其他记名表决', 'Another signed vote'),
+    use: said('一栋楼或一个单元自己的事，例如修屋顶', 'What one building or stair decides alone, such as its roof'),
+    fill: () => ({ purpose: 'signed_vote', subject: 'use_of_fund', days: 15 }),
+  },
+} satisfies Record<string, Template>;
+
+/** A survey with one question, on a matter that an owner raised. */
+export function askAbout(title: string): Partial<ListText> {
+  const question = toQuestion(said('您认为这件事要不要办？', 'Should this be dealt with?'), said('要尽快办|可以缓一缓|不用办', 'Soon|Later|Not at all'));
+  return { ...TEMPLATES.opinion.fill(), title, questions: [question] };
+}
+
+/** A matter of a poll as a signed vote, with all that owners would have read about it. */
+export function fromPoll(poll: PollText, matter: Question | undefined): ListText {
+  const amount = matter?.amount ? said(`金额：${money(matter.amount).zh}。`, `Amount: ${money(matter.amount).en}.`).zh : '';
+  const annexes = [...poll.annexes, ...(matter?.annexes ?? [])];
+  return {
+    ...emptyList(),
+    ...TEMPLATES.signed_vote.fill(),
+    ...(matter && { subject: matter.subject as ListText['subject'] }),
+    title: matter?.title || poll.title,
+    text: [poll.text, matter?.text, amount].filter(Boolean).join('\n'),
+    extent: poll.extent,
+    annexes: annexes.filter(({ sha256 }, index) => annexes.findIndex((other) => other.sha256 === sha256) === index),
+    convener: poll.convener,
+  };
+}
+
+export function textOf({ purpose, title, text, extent, annexes, questions, subject, convener, days }: NamedList): ListText {
+  const typed = questions.map((question) => ({ text: question.text, options: question.options.join('\n') }));
+  return { ...emptyList(), purpose, title, text, extent, annexes, questions: typed, ...(subject && { subject }), convener, days };
+}
+
+/** A gap for which nothing was typed stays. */
+export function fillGaps(text: string, values: ListText['values']): string {
+  const fill = (filled: string, name: string): string => {
+    const [gap, value] = [`${GAP_START}${name}\u3011`, values[name]?.trim()];
+    return value ? filled.split(gap).join(value) : filled;
+  };
+  return findGaps(text).reduce(fill, text);
+}
+
+const toOptions = (lines: string): string[] => lines.split('\n').flatMap((line) => line.trim() || []);
+
+export function bodyOf({ purpose, title, text, values, extent, annexes, questions, subject, convener, days }: ListText) {
+  return {
+    purpose: purpose || 'opinion',
+    title: title.trim(),
+    text: fillGaps(text, values).trim(),
+    extent: [...extent],
+    annexes: trimAnnexes(annexes),
+    days,
+    ...(convener && { convener }),
+    ...(purpose === 'opinion' && { questions: questions.map((question) => ({ text: question.text.trim(), options: toOptions(question.options) })) }),
+    ...(purpose === 'signed_vote' && { subject }),
+  };
+}

@@ -1,0 +1,18 @@
+/** A named list 签名册 as the service tells it. */
+import type { Answer, RowOf } from '../../base/asked.ts';
+import { api, read } from '../client.ts';
+
+export type NamedList = Answer<'/api/v1/communities/{community}/lists/{list}'>;
+export type Totals = Answer<'/api/v1/communities/{community}/lists/{list}/progress'>;
+export type Household = RowOf<'/api/v1/communities/{community}/lists/{list}/households'>;
+
+/** The parameters of a list's routes. */
+export interface ListPath {
+  readonly community: string;
+  readonly list: string;
+}
+
+export const readList = (path: ListPath): Promise<NamedList> => read(api.GET('/api/v1/communities/{community}/lists/{list}', { params: { path } }));
+
+/** For files, which the typed client does not fetch. */
+export const addressOf = ({ community, list }: ListPath, rest: string): string => `/api/v1/communities/${community}/lists/${list}/${rest}`;

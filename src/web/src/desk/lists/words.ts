@@ -1,0 +1,252 @@
+import { said, type Said } from '../../audit/said.ts';
+import { extentSaid, type Part } from '../../base/extent.ts';
+import { count } from '../../base/figures.ts';
+import { deadline, moment } from '../calendar.ts';
+import type { Household, NamedList } from './list.ts';
+
+export const PURPOSES: Readonly<Record<NamedList['purpose'], Said>> = {
+  opinion: said('意见调查', 'Survey'),
+  comments: said('草案意见', 'Comments on a draft'),
+  petition: said('联名', 'Petition'),
+  signed_vote: said('记名表决', 'Signed vote'),
+};
+
+const STATES: Readonly<Record<NamedList['state'], Said>> = {
+  draft: said('还没有发布', 'not published'),
+  published: said('公示中', 'on notice'),
+  open: said('进行中', 'running'),
+  closed: said('已结束', 'closed'),
+  cancelled: said('已取消', 'cancelled'),
+};
+const OVERDUE = said('已截止，等您结束', 'time is up: close it');
+
+export const nameState = ({ state, takes_lines: takesLines }: NamedList): Said => (state === 'open' && !takesLines ? OVERDUE : STATES[state]);
+
+export const WAYS: Readonly<Record<NonNullable<Household['way']>, Said>> = {
+  phone: said('手机', 'by phone'),
+  door: said('上门', 'at the door'),
+  paper: said('纸质', 'on paper'),
+  mandate: said('委托', 'by mandate'),
+};
+
+export const nameExtent = (extent: readonly Part[]): Said => (extent.length > 0 ? extentSaid(extent) : said('全小区', 'The whole estate'));
+
+/** A list can be closed before its time is up. */
+export function namePeriod({ opens_at: from, closes_at: closes, ended_at: ended = closes, state }: NamedList): Said {
+  const until = deadline(state === 'closed' && Date.parse(ended) < Date.parse(closes) ? ended : closes);
+  return said(`${moment(from).zh} 至 ${until.zh}`, `${moment(from).en} to ${until.en}`);
+}
+
+export const T = {
+  heading: said('意见与签名', 'Asking owners'),
+  begin: said('要问业主什么？', 'What do you want to ask?'),
+  notSecret: said(
+    '这里办的都是记名的，不保密：组长、成员和街道社区监督人看得到每户填了什么，对外只公布合计。',
+    'All of these are by name and not secret: chair, members and supervisors see what each home answered. Only totals are published.',
+  ),
+  noDecision: said('不是表决，不产生决定。', 'It is no vote and decides nothing.'),
+  newPoll: said('新建表决', 'New vote'),
+  none: said('还没有办过。', 'There are none yet.'),
+  all: said('办过的和正在办的', 'Running and past'),
+  back: said('全部签名册', 'All named lists'),
+  title: said('标题', 'Title'),
+  kind: said('类别', 'Kind'),
+  extent: said('范围', 'Who is asked'),
+  state: said('状态', 'State'),
+  period: said('时间', 'When'),
+  convener: said('由谁署名', 'In whose name'),
+
+  text: said('说明', 'Text'),
+  draftText: said('草案全文', 'The whole draft'),
+  draftHint: said('从 Word 或微信里复制，贴在这里。每一行算一段，系统自动编号。', 'Paste it from Word or WeChat. Each line becomes a numbered paragraph.'),
+  gapsHint: said('下面几项会填进说明里。', 'These go into the text.'),
+  subject: said('属于哪类事项', 'Kind of matter'),
+  question: (number: number): Said => said(`第 ${number} 题`, `Question ${number}`),
+  options: (number: number): Said => said(`第 ${number} 题的选项`, `Options of question ${number}`),
+  optionsHint: said('一行一个，2 到 9 个。业主选其中一个。', 'One to a line, from 2 to 9. Owners choose one.'),
+  addQuestion: said('再加一题', 'Add a question'),
+  removeQuestion: (number: number): Said => said(`删去第 ${number} 题`, `Remove question ${number}`),
+  days: said('给业主几天填写', 'Days for owners to answer'),
+  daysHint: said('记名表决要先公示，公示期满才开始。下一步会显示具体日期。', 'A signed vote is on notice first. The next step shows the dates.'),
+  toPreview: said('下一步：预览', 'Next: preview'),
+  annexWarning: said(
+    '发布以后，任何人都能打开附件，不能再更换或撤下。请先下载查看，确认没有身份证号、手机号等个人信息。',
+    'Once the list is published, anybody can open the annexes, and they cannot be changed or withdrawn. Download them first, and see that they have no personal data.',
+  ),
+  toSigned: said('改为记名表决', 'Make it a signed vote'),
+  toSignedHint: said(
+    '人少的时候，不如直接记名表决：不用钥匙和通知单，写好的内容和范围会带过去。',
+    'With so few, a signed vote is simpler: it needs no keys or slips, and takes over text and extent.',
+  ),
+
+  preview: said('业主会看到的内容', 'What owners will read'),
+  content: said('全文和附件', 'Text and annexes'),
+  frozen: said(
+    '发布以后，内容、范围和时间都不能再改，任何人扫码都能看到。',
+    'Once it is published, anybody can read it, and text, extent and dates are fixed.',
+  ),
+  gapsLeft: said('说明里还有没填的空，请先点“修改”。', 'The text still has gaps. Edit it first.'),
+  publish: said('发布', 'Publish'),
+  published: said('已发布。请把链接发到业主群，把公告贴到楼门口。', 'Published. Send the link to the owners’ group, and hang the notice at the doors.'),
+  edit: said('修改', 'Edit'),
+  remove: said('删除', 'Delete'),
+  removeNote: said('这份还没有发布。删除以后不能恢复。', 'It was not published. What is deleted cannot be brought back.'),
+
+  spread: said('通知业主', 'Tell the owners'),
+  spreadHint: said('系统不会自动通知业主。三长打开上门页面，就能看到这一份。', 'The service tells nobody by itself. Canvassers find the list on their page.'),
+  rehearsal: said('彩排没有公开页，这个链接业主打不开。', 'A rehearsal has no public page, so owners cannot open this link.'),
+  message: said('发到业主群的话', 'The message for the owners’ group'),
+  copy: said('复制，发到微信群', 'Copy for WeChat'),
+  code: said('业主填写页面的二维码', 'Code of the owners’ page'),
+  look: said('打开业主的页面', 'Open the owners’ page'),
+  printNotice: said('打印公告', 'Print the notice'),
+  printForm: said('打印纸质签名表', 'Print the paper form'),
+  printTable: said('打印汇总表', 'Print the table to hand in'),
+  saveTable: said('汇总表存为 Excel', 'Save the table for Excel'),
+  saveSource: said('下载原始数据', 'Download the file it is made from'),
+  table: said('汇总表', 'table to hand in'),
+  tableHint: said(
+    '汇总表上有姓名和每户的回答，只交给受理的部门，不要张贴，不要发到群里。',
+    'The table has names and answers. Hand it to the office; never hang it up or send it to a group.',
+  ),
+  digest: said('签名册校验码', 'Digest of the table'),
+
+  progress: said('进展', 'Progress'),
+  result: said('结果', 'Result'),
+  opensLater: ({ opens_at: at }: NamedList): Said =>
+    said(`正在公示，${moment(at).zh} 自动开始，之前不能签字。`, `It is on notice, and opens by itself on ${moment(at).en}. Nobody signs before.`),
+  progressHint: said('结束以前，这些数字只有工作人员看得到，请不要外传。', 'Until the list is closed only the staff see these figures. Do not pass them on.'),
+  answer: said('回答', 'Answer'),
+  people: said('人数', 'People'),
+  area: said('面积', 'Area'),
+  answered: said('已填写', 'Answered'),
+  silent: said('没有填写', 'Silent'),
+  skipped: said('这一题没答', 'Skipped this one'),
+  ofAll: (people: number, area: Said): Said =>
+    said(`百分比按范围内全部 ${count(people)} 人、${area.zh} 计算。`, `Percentages are of all ${count(people)} people and ${area.en} that are asked.`),
+  lapsed: (lines: number): Said => said(`另有 ${lines} 条因房屋过户或名册更正而失效。`, `${lines} more have lapsed, after a sale or a correction of the roll.`),
+  quorum: said('人数、面积都要有三分之二以上参加，表决才有效。', 'Two thirds have to take part, by people and by area.'),
+  noPermit: said(
+    '表决结果和异议是两件事。通过不等于可以开工，还要按本地的规定处理异议、办理手续。',
+    'The verdict and the objections are two things. A passed vote is no permit: objections and the local procedure remain.',
+  ),
+
+  close: said('结束并公布合计', 'Close and publish the totals'),
+  closeNote: said(
+    '结束以后不能再填写，也不能补录。请先录完纸质签名表，并请三长联网上传。合计会对外公布。',
+    'Afterwards nothing can be answered or entered. Enter all paper forms first, and have the canvassers send what they hold. The totals become public.',
+  ),
+  closeLater: said('到截止时间，或者每户都填写以后，才能结束。', 'It can be closed when its time is up, or when every home has answered.'),
+  closed: said('已结束，合计已经公布。', 'Closed; the totals are public.'),
+  cancel: said('取消这一份', 'Cancel this list'),
+  cancelNote: said('取消以后不能恢复，已经填写的都不作数。', 'It cannot be undone, and no answer counts.'),
+  cancelReason: said('取消的原因（会公布）', 'Why (it is published)'),
+  cancelled: said('取消的原因', 'Why it was cancelled'),
+
+  households: said('各户情况', 'Homes'),
+  lines: said('每户填了什么', 'What each home answered'),
+  linesHint: said('查看会记入操作记录', 'Each look is logged'),
+  flat: said('房号', 'Flat'),
+  name: said('姓名', 'Name'),
+  everybody: said('全部', 'All'),
+  noPhone: said('名册上没有手机号，请上门或用纸质签名表', 'No phone on the roll: visit, or use a paper form'),
+  evidence: said('方式和时间', 'How and when'),
+  scan: said('扫描件', 'Scan'),
+  signature: said('签名', 'Signature'),
+  agent: said('代理人', 'Agent'),
+  enteredBy: said('录入人', 'Entered by'),
+  paragraph: (number: number | undefined): Said =>
+    number === undefined ? said('整份草案', 'The whole draft') : said(`第 ${number} 段`, `Paragraph ${number}`),
+
+  enter: said('录入纸质签名表', 'Enter paper forms'),
+  enterHint: said('照着纸上写的录入。一户填过几次的，以签字最晚的为准。', 'Enter what the paper says. Of a home’s several answers the one signed last counts.'),
+  enterFlat: said('例：101 或 3-1-101', 'For example: 101 or 3-1-101'),
+  which: said('是哪一户', 'Which home'),
+  noFlat: said('范围内没有这个房号。', 'No such flat is asked.'),
+  manyFlats: said('符合的太多，请连楼栋、单元一起写。', 'Too many fit. Add building and stair.'),
+  again: said('这一户已经填写过。', 'This home has answered before.'),
+  withdraws: said('这张纸写的是撤回', 'This paper withdraws an answer'),
+  comment: said('业主写的意见', 'What the owner wrote'),
+  about: said('针对哪一段', 'On which paragraph'),
+  signedOn: said('签字日期', 'Signed on'),
+  agentField: said('代理人姓名（本人签的不用填）', 'Name of the agent (leave empty if the owner signed)'),
+  agentHint: said('代签的，扫描件里要有委托书。', 'If an agent signed, the scan has to include the mandate.'),
+  scanField: said('照片或扫描件', 'Photo or scan'),
+  scanHint: said('要看得清签名。许多张扫成一个 PDF 的，选一次就行。', 'The signature has to be legible. A PDF with many forms is chosen once.'),
+  enterNext: said('录入，接着录下一张', 'Enter, and go on to the next'),
+  entered: (flat: Said): Said => said(`已录入：${flat.zh}。`, `Entered: ${flat.en}.`),
+  superseded: said('这一户后来又填过，以后来的为准。', 'The home has answered again since, and that counts.'),
+  told: said('会发短信告知业主。', 'The owner will be told by SMS.'),
+
+  comments: said('收到的意见', 'Comments received'),
+  unanswered: (comments: number): Said => said(`${comments} 条还没有答复`, `${comments} not answered`),
+  noComments: said('还没有收到意见。', 'There are no comments yet.'),
+  reply: said('答复', 'Answer'),
+  adopted: said('采纳', 'Adopted'),
+  declined: said('不采纳', 'Not adopted'),
+  reason: said('理由或说明', 'Reason'),
+  reasonHint: said('不采纳的，一定要写理由。', 'A comment that is not adopted needs one.'),
+  summary: said('公布的意见内容', 'The comment as it is published'),
+  summaryHint: said(
+    '意见和答复都会公布，不写是谁提的。请删去姓名、房号、电话。',
+    'Comment and answer are published without their author. Take out names, flats and phone numbers.',
+  ),
+  replySend: said('公布答复', 'Publish the answer'),
+
+  shares: said('费用分摊', 'Shares of the cost'),
+  toShares: said('算各户分摊', 'Work out the shares'),
+  sharesHint: said('算出每户出多少，公布各楼层的金额。', 'Work out what each flat pays, and publish the amounts by floor.'),
+  estimate: said(
+    '表决还没有结束，现在算的是预计分摊。通过以后，请按同意出资的住户再保存一次。',
+    'The vote is not over, so this is an estimate. Once it has passed, save it again with those who agreed to pay.',
+  ),
+  confirm: said(
+    '已经勾上了表决时同意的住户。同意加装不等于同意出资，请逐户核对；汇总表上留有出资人签字的位置。',
+    'Those who voted in favour are ticked. That is no promise to pay, so ask each; the table to hand in has room for their signatures.',
+  ),
+  notCarried: said('表决没有通过，不用分摊。', 'The vote did not pass, so there is nothing to share.'),
+  amount: said('要分摊的金额（元）', 'Amount to share, in yuan'),
+  amountHint: said('有补贴的，先减去补贴。', 'Take subsidies off first.'),
+  byFloor: said('每层的份数', 'Weight of each floor'),
+  byFloorHint: said(
+    '先按一楼不出、每高一层多一份填好了，请按业主的约定修改。',
+    'To begin with, the ground floor pays nothing and each floor one part more. Change it to what the owners agreed.',
+  ),
+  floor: (floor: number): Said => said(`${floor} 楼`, `Floor ${floor}`),
+  pays: said('出资', 'Pays'),
+  weight: said('份数', 'Weight'),
+  share: said('分摊', 'Share'),
+  notInFavour: said('表决时没有同意', 'did not vote in favour'),
+  sum: said('合计', 'Total'),
+  saveShares: said('保存并公布', 'Save and publish'),
+  sharesPublic: said('对外只公布各楼层每户的金额，不公布房号和姓名。', 'Only the amount for a flat on each floor is published, without flats or names.'),
+  sharesSaved: said('分摊已保存。', 'The shares are saved.'),
+} satisfies Record<string, Said | ((...given: never[]) => Said)>;
+
+/** What the extent's picker says of a list, which is asked of owners and has no roll to publish. */
+export const EXTENT_WORDS = {
+  extent: said('问哪些业主', 'Who is asked'),
+  part: said('只问部分楼栋或单元', 'Only some buildings or stairs'),
+  hint: said('人数和面积只算范围内的房屋。', 'Only the flats inside count, by people and by area.'),
+  named: (extent: readonly Part[]): Said => said(`范围：${extentSaid(extent).zh}`, `Who is asked: ${extentSaid(extent).en}`),
+};
+
+export const LINE_STATES = {
+  replaced: said('已被后来的取代', 'replaced by a later one'),
+  withdrawal: said('撤回', 'withdrawal'),
+  lapsed: said('已失效', 'lapsed'),
+};
+
+/** What goes into the owners' WeChat group, in Chinese like the list. */
+export function writeMessage(list: NamedList, estate: string, link: string): string {
+  const kind = list.purpose === 'signed_vote' ? '' : T.noDecision.zh;
+  const asked = said(
+    `请${nameExtent(list.extent).zh}业主在 ${namePeriod(list).zh} 填写。记名，不保密。${kind}`,
+    'Please answer in time. It is by name and not secret.',
+  );
+  return [
+    said(`【${estate}${PURPOSES[list.purpose].zh}】${list.title}`, `${estate}: ${list.title}`).zh,
+    list.state === 'closed' ? T.closed.zh : asked.zh,
+    link,
+  ].join('\n');
+}

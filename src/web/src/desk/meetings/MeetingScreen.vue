@@ -1,0 +1,95 @@
+<script setup lang="ts">
+/** One meeting: its next step, its agenda and deadlines, and its minutes. */
+import { computed, ref } from 'vue';
+import { ask } from '../../base/asked.ts';
+import { say } from '../../base/lang.ts';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import PrintButton from '../board/PrintButton.vue';
+import { dayNamed } from '../calendar.ts';
+import { linkTo } from '../link.ts';
+import NextFrame from '../road/NextFrame.vue';
+import { byDay, citeLaw, DUTIES } from '../today/duties.ts';
+import { isInGroup, loadWork, usePlace } from '../work.ts';
+import { hasPassed, type Meeting } from './meeting.ts';
+import { readMeeting } from './requests.ts';
+import MinutesCard from './MinutesCard.vue';
+import NeededNote from './NeededNote.vue';
+import ScanButton from './ScanButton.vue';
+import StepDialog, { type Step } from './StepDialog.vue';
+import { STATES, T } from './words.ts';
+
+const { community, id } = defineProps<{ community: string; id: string }>();
+const place = usePlace();
+const writes = computed(() => isInGroup(place.community.value));
+const asked = ask(() => readMeeting(community, id));
+const refresh = (): Promise<unknown> => Promise.all([asked.again(), loadWork()]);
+const step = ref<Step>();
+const base = `/api/v1/communities/${community}`;
+const toMinutes = linkTo(`meetings/${id}/minutes`, community);
+
+function findNext({ state, day, today, scans, resolutions }: Meeting): 'agenda' | 'wait' | 'record' | 'sign' | 'notice' | undefined {
+  if (state === 'draft') return day < today ? 'record' : 'agenda';
+  if (state === 'called') return day <= today ? 'record' : 'wait';
+  if (state !== 'held') return undefined;
+  return scans.length === 0 && resolutions.some(({ verdict }) => hasPassed(verdict)) ? 'sign' : 'notice';
+}
+const next = computed(() => (writes.value && asked.value ? findNext(asked.value) : undefined));
+</script>
+
+<template>
+  <AskedPart v-slot="{ value: meeting }" :asked="asked">
+    <h1><span lang="zh-CN">{{ meeting.title }}</span> <span class="tag" :class="{ good: meeting.state === 'posted' }">{{ say(STATES[meeting.state]) }}</span></h1>
+    <div v-if="next" class="grid">
+      <NextFrame v-if="next === 'agenda' || next === 'notice'" :heading="say(next === 'agenda' ? T.postAgenda : T.postResolutions)">
+        <p>{{ say(T.readFirst) }}</p>
+        <template #buttons><button type="button" class="button main" @click="step = next">{{ say(next === 'agenda' ? T.postAgenda : T.postResolutions) }}</button></template>
+      </NextFrame>
+      <NextFrame v-else-if="next === 'wait'" :heading="say(T.waitForDay)" is-wait>
+        <p>{{ say(T.waitForDayWhat) }}</p>
+        <template #buttons><PrintButton :path="`${base}/board/${meeting.agenda_entry}/print`" :name="say(T.printAgenda)" main /></template>
+      </NextFrame>
+      <NextFrame v-else-if="next === 'record'" :heading="say(T.record)">
+        <p>{{ say(T.recordWhat) }}</p>
+        <template #buttons><RouterLink class="button main" :to="toMinutes">{{ say(T.record) }}</RouterLink></template>
+      </NextFrame>
+      <NextFrame v-else :heading="say(T.sign)">
+        <p>{{ say(T.signWhat) }}</p>
+        <template #buttons>
+          <PrintButton :path="`${base}/meetings/${id}/minutes`" :name="say(T.printMinutes)" main />
+          <ScanButton :path="{ community, meeting: id }" :refresh="refresh" />
+        </template>
+      </NextFrame>
+    </div>
+    <p v-if="meeting.notice_entry">
+      <PrintButton :path="`${base}/board/${meeting.notice_entry}/print`" :name="say(T.printNotice)" main />
+      <RouterLink v-if="writes && meeting.state === 'cancelled'" class="button" :to="`${linkTo('meetings/new', community)}?like=${id}`">{{ say(T.again) }}</RouterLink>
+    </p>
+
+    <MinutesCard v-if="meeting.state === 'held' || meeting.state === 'posted'" :community="community" :meeting="meeting" :writes="writes" :refresh="refresh" />
+    <section class="card">
+      <h2>{{ say(T.agenda) }}</h2>
+      <p>{{ say(dayNamed(meeting.day)) }} {{ meeting.time }} · {{ meeting.place }}</p>
+      <ol lang="zh-CN"><li v-for="(item, index) in meeting.agenda" :key="index">{{ item }}</li></ol>
+      <NeededNote v-if="meeting.state !== 'cancelled'" :meeting="meeting" />
+      <div class="actions">
+        <PrintButton v-if="meeting.agenda_entry && next !== 'wait' && meeting.state !== 'cancelled'" :path="`${base}/board/${meeting.agenda_entry}/print`" :name="say(T.printAgenda)" />
+        <template v-if="writes">
+          <RouterLink v-if="meeting.state === 'draft'" class="button" :to="linkTo(`meetings/${id}/plan`, community)">{{ say(T.changePlan) }}</RouterLink>
+          <RouterLink v-if="meeting.state === 'draft' && meeting.day === meeting.today" class="button" :to="toMinutes">{{ say(T.record) }}</RouterLink>
+          <button v-if="meeting.state === 'called'" type="button" class="button" @click="step = 'cancel'">{{ say(T.callOff) }}</button>
+          <button v-if="!meeting.called_on && !meeting.notice_entry && meeting.scans.length === 0" type="button" class="button" @click="step = 'discard'">{{ say(T.discard) }}</button>
+        </template>
+      </div>
+    </section>
+    <section v-if="!meeting.notice_entry" class="card">
+      <h2>{{ say(T.deadlines) }}</h2>
+      <ul class="list">
+        <li v-for="{ duty, due, law } in meeting.deadlines" :key="duty">
+          <div class="grow"><b>{{ say(DUTIES[duty].name) }}</b><p>{{ say(citeLaw(law)) }}</p></div>
+          <span class="tag">{{ say(byDay(due)) }}</span>
+        </li>
+      </ul>
+    </section>
+    <StepDialog v-if="step" :community="community" :meeting="meeting" :step="step" :refresh="refresh" @close="step = undefined" />
+  </AskedPart>
+</template>

@@ -1,0 +1,64 @@
+<script setup lang="ts">
+/** 会议: the committee's meetings, and who has stayed away. */
+import { computed } from 'vue';
+import { ask, type Page, type Schema } from '../../base/asked.ts';
+import { say } from '../../base/lang.ts';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import MoreRows from '../../base/parts/MoreRows.vue';
+import { dayNamed } from '../calendar.ts';
+import { api, read } from '../client.ts';
+import { linkTo } from '../link.ts';
+import PageActions from '../parts/PageActions.vue';
+import { citeLaw } from '../today/duties.ts';
+import { isInGroup, usePlace } from '../work.ts';
+import { readAttendance } from './requests.ts';
+import { STATES, T } from './words.ts';
+
+const { community } = defineProps<{ community: string }>();
+const place = usePlace();
+const asked = ask(() => readAttendance(community));
+const attending = computed(() => asked.value?.members.filter(({ meetings }) => meetings > 0) ?? []);
+const page = (cursor: string | undefined): Promise<Page<Schema<'MeetingSummary'>>> =>
+  read(api.GET('/api/v1/communities/{community}/meetings', { params: { path: { community }, query: cursor ? { cursor } : {} } }));
+</script>
+
+<template>
+  <h1 class="unseen">{{ say(T.meetings) }}</h1>
+  <AskedPart v-slot="{ value: { term_has_ended: hasEnded, law } }" :asked="asked">
+    <p v-if="hasEnded !== false" class="panel">{{ say(hasEnded ? T.termEnded : T.noTerm) }} <RouterLink :to="linkTo('term', community)">{{ say(T.toTerm) }}</RouterLink></p>
+    <PageActions v-else-if="isInGroup(place.community.value)">
+      <RouterLink class="button main" :to="linkTo('meetings/new', community)">{{ say(T.call) }}</RouterLink>
+    </PageActions>
+    <section v-if="hasEnded !== undefined" class="card">
+      <h2>{{ say(T.meetings) }}</h2>
+      <MoreRows :page="page">
+        <template #default="{ rows }">
+          <ul class="list">
+            <li v-for="{ id, day, time, agenda, state } in rows" :key="id">
+              <div class="grow">
+                <RouterLink :to="linkTo(`meetings/${id}`, community)">{{ say(dayNamed(day)) }} {{ time }}</RouterLink>
+                <p lang="zh-CN">{{ agenda.join(' · ') }}</p>
+              </div>
+              <span class="tag" :class="{ good: state === 'posted', warn: state === 'held' }">{{ say(STATES[state]) }}</span>
+            </li>
+          </ul>
+        </template>
+        <template #none><p class="soft">{{ say(T.none) }}</p></template>
+      </MoreRows>
+    </section>
+    <section v-if="attending.length > 0" class="card">
+      <h2>{{ say(T.attendance) }}</h2>
+      <table class="list">
+        <thead><tr><th scope="col">{{ say(T.member) }}</th><th scope="col" class="number">{{ say(T.held) }}</th><th scope="col" class="number">{{ say(T.missed) }}</th></tr></thead>
+        <tbody>
+          <tr v-for="member in attending" :key="member.id">
+            <th scope="row">{{ member.name }} <span v-if="member.reaches_limit" class="tag warn">{{ say(T.half) }}</span></th>
+            <td class="number">{{ member.meetings }}</td>
+            <td class="number">{{ member.missed }}</td>
+          </tr>
+        </tbody>
+      </table>
+      <p v-if="attending.some((member) => member.reaches_limit)" class="panel warn">{{ say(law.basis === 'A' ? T.halfDefault : T.halfGround) }} {{ say(citeLaw(law)) }}</p>
+    </section>
+  </AskedPart>
+</template>

@@ -1,0 +1,17 @@
+<script setup lang="ts">
+/** Loads the meeting whose minutes are entered. */
+import { ask } from '../../base/asked.ts';
+import { say } from '../../base/lang.ts';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import { readMeeting } from './requests.ts';
+import MinutesForm from './MinutesForm.vue';
+import { T } from './words.ts';
+
+const { community, id } = defineProps<{ community: string; id: string }>();
+const asked = ask(() => readMeeting(community, id));
+</script>
+
+<template>
+  <h1>{{ say(T.record) }}</h1>
+  <AskedPart v-slot="{ value }" :asked="asked"><MinutesForm :community="community" :meeting="value" /></AskedPart>
+</template>

@@ -1,0 +1,25 @@
+<script setup lang="ts">
+/** How many have to come and to agree, by which article, and what empty seats mean for that. */
+import { computed } from 'vue';
+import { say } from '../../base/lang.ts';
+import { citeLaw } from '../today/duties.ts';
+import type { Meeting } from './meeting.ts';
+import { describeNeeded, T, TOO_FEW, warnOfEmptySeats } from './words.ts';
+
+const { meeting } = defineProps<{ meeting: Meeting }>();
+const laws = computed(() => {
+  const { quorum_law: quorum, majority_law: majority } = meeting.needed;
+  return quorum.source === majority.source
+    ? [{ law: quorum, label: undefined }]
+    : [
+        { law: quorum, label: T.ofQuorum },
+        { law: majority, label: T.ofMajority },
+      ];
+});
+</script>
+
+<template>
+  <p>{{ say(describeNeeded(meeting)) }}<small v-for="{ law, label } in laws" :key="law.source"><br />{{ label && say(label) }}{{ say(citeLaw(law)) }}</small></p>
+  <p v-if="meeting.has_too_few" class="panel bad">{{ say(TOO_FEW) }}</p>
+  <p v-else-if="meeting.needed.agreed < meeting.needed.agreed_of_seats" class="panel warn">{{ say(warnOfEmptySeats(meeting)) }}</p>
+</template>

@@ -1,0 +1,86 @@
+<script setup lang="ts">
+/** When and where the committee meets, and about what. */
+import { computed, useId } from 'vue';
+import { useRouter } from 'vue-router';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import TextField from '../../base/parts/TextField.vue';
+import { serviceNow } from '../../base/service.ts';
+import { dayNamed } from '../calendar.ts';
+import { api, read } from '../client.ts';
+import { useDraft } from '../draft.ts';
+import { takeLead } from '../issues/lead.ts';
+import { linkTo } from '../link.ts';
+import { toLocal } from '../local-time.ts';
+import { W } from '../words.ts';
+import { loadWork } from '../work.ts';
+import { addDays, splitAgenda, type Meeting } from './meeting.ts';
+import { toParams } from './requests.ts';
+import './meetings.css';
+import { noticeHint, T, warnOfShortNotice } from './words.ts';
+
+const { community, noticeDays, draft, model } = defineProps<{
+  community: string;
+  noticeDays: number;
+  /** The meeting to change. */
+  draft: Meeting | undefined;
+  /** Whose time, place and agenda the form begins with. */
+  model: Meeting | undefined;
+}>();
+const router = useRouter();
+const id = useId();
+const today = toLocal(new Date(serviceNow()).toISOString()).day;
+const { fields, clear } = useDraft(`meeting/${community}/${model?.id ?? ''}`, {
+  // A day more than the notice, to print and hang it.
+  day: draft?.day ?? addDays(today, noticeDays + 1),
+  time: model?.time ?? '19:00',
+  place: model?.place ?? '',
+  agenda: model?.agenda.join('\n') ?? '',
+});
+const lead = draft ? undefined : takeLead('meeting');
+if (lead && !fields.agenda.includes(lead.title)) fields.agenda = `${lead.title}\n${fields.agenda}`;
+
+const dayWarning = computed(() => {
+  if (!/^\d{4}-/.test(fields.day)) return undefined;
+  if (fields.day < today) return T.pastDay;
+  return fields.day < addDays(today, noticeDays) ? warnOfShortNotice(dayNamed(addDays(fields.day, -noticeDays))) : undefined;
+});
+
+const { sending, problem, wrong, key, send } = useForm();
+const wrongAgenda = computed(() => Object.entries(wrong).find(([name]) => name.startsWith('agenda'))?.[1]);
+const save = (): Promise<void> =>
+  send(async () => {
+    const body = { ...fields, agenda: splitAgenda(fields.agenda) };
+    const saved = await read(
+      draft
+        ? api.PUT('/api/v1/communities/{community}/meetings/{meeting}', { params: toParams(community, draft), body })
+        : api.POST('/api/v1/communities/{community}/meetings', { params: { path: { community } }, headers: key(body), body }),
+    );
+    await lead?.link(saved.id);
+    clear();
+    await router.replace(linkTo(`meetings/${saved.id}`, community));
+    await loadWork();
+  });
+</script>
+
+<template>
+  <form class="card meeting-form" @submit.prevent="save">
+    <div class="field moment" :class="{ wrong: wrong['day'] }">
+      <label :for="`${id}-day`">{{ say(T.day) }}</label>
+      <p :id="`${id}-hint`" class="hint">{{ say(noticeHint(noticeDays)) }}</p>
+      <input :id="`${id}-day`" v-model="fields.day" type="date" required :aria-describedby="`${id}-hint`" />
+      <input v-model="fields.time" type="time" required :aria-label="say(T.time)" />
+      <p v-if="wrong['day']" class="complaint">✗ {{ wrong['day'] }}</p>
+    </div>
+    <p v-if="dayWarning" class="panel warn">{{ say(dayWarning) }}</p>
+    <TextField v-model="fields.place" :label="say(T.place)" :most="100" :wrong="wrong['place']" />
+    <TextField v-model="fields.agenda" :label="say(T.agenda)" :hint="say(T.agendaHint)" :lines="6" :most="4200" :wrong="wrongAgenda" />
+    <p class="panel">{{ say(T.powers) }}</p>
+    <FormProblem :problem="problem" />
+    <div class="actions">
+      <button class="button main" :disabled="sending">{{ say(T.next) }}</button>
+      <RouterLink class="button" :to="linkTo(draft ? `meetings/${draft.id}` : 'meetings', community)" @click="clear">{{ say(W.cancel) }}</RouterLink>
+    </div>
+  </form>
+</template>

@@ -1,0 +1,69 @@
+<script setup lang="ts">
+/** Asks before a step that cannot be taken back, and shows what becomes public. */
+import { Stamp } from 'lucide';
+import { computed, ref } from 'vue';
+import { useRouter } from 'vue-router';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import TextField from '../../base/parts/TextField.vue';
+import { dayNamed } from '../calendar.ts';
+import { api } from '../client.ts';
+import { linkTo } from '../link.ts';
+import DialogFrame from '../parts/DialogFrame.vue';
+import { tell } from '../told.ts';
+import { W } from '../words.ts';
+import { loadWork } from '../work.ts';
+import type { Meeting } from './meeting.ts';
+import { toParams } from './requests.ts';
+import { T, warnOfShortNotice } from './words.ts';
+
+export type Step = 'agenda' | 'notice' | 'cancel' | 'discard';
+
+const { community, meeting, step, refresh } = defineProps<{ community: string; meeting: Meeting; step: Step; refresh: () => Promise<unknown> }>();
+const emit = defineEmits<{ close: [] }>();
+const router = useRouter();
+const WORDS = {
+  agenda: { heading: T.postAgenda, what: T.postAgendaWhat, button: T.confirmPost },
+  notice: { heading: T.postResolutions, what: T.postResolutionsWhat, button: T.confirmPost },
+  cancel: { heading: T.callOff, what: T.callOffWhat, button: T.confirmCallOff },
+  discard: { heading: T.discard, what: T.discardWhat, button: T.remove },
+};
+const missed = computed(() => meeting.deadlines.find(({ duty, due }) => step === 'agenda' && duty === 'post_agenda' && due < meeting.today));
+const reason = ref('');
+
+const { sending, problem, wrong, key, send } = useForm();
+const confirm = (): Promise<void> =>
+  send(async () => {
+    const params = toParams(community, meeting);
+    const [path, headers] = [params.path, key([step, reason.value])];
+    if (step === 'discard') {
+      await api.DELETE('/api/v1/communities/{community}/meetings/{meeting}', { params: { path } });
+      await router.replace(linkTo('meetings', community));
+      tell(T.discarded);
+      return loadWork();
+    }
+    if (step === 'cancel')
+      await api.POST('/api/v1/communities/{community}/meetings/{meeting}/cancel', { params: { path }, headers, body: { reason: reason.value } });
+    else await api.POST(`/api/v1/communities/{community}/meetings/{meeting}/${step}`, { params, headers });
+    await refresh();
+    tell(T.posted);
+    emit('close');
+  });
+</script>
+
+<template>
+  <DialogFrame :heading="say(WORDS[step].heading)" :icon="step === 'discard' ? undefined : Stamp" @close="$emit('close')">
+    <form @submit.prevent="confirm">
+      <p><strong>{{ say(WORDS[step].what) }}</strong></p>
+      <p v-if="missed" class="panel warn">{{ say(warnOfShortNotice(dayNamed(missed.due))) }}</p>
+      <TextField v-if="step === 'cancel'" v-model="reason" :label="say(T.callOffReason)" :wrong="wrong['reason']" />
+      <p v-else-if="step !== 'discard'" class="panel text" lang="zh-CN">{{ meeting.next_notice }}</p>
+      <FormProblem :problem="problem" />
+      <div class="actions">
+        <button type="button" class="button" @click="$emit('close')">{{ say(W.back) }}</button>
+        <button class="button" :class="step === 'discard' ? 'danger' : 'main'" :disabled="sending">{{ say(WORDS[step].button) }}</button>
+      </div>
+    </form>
+  </DialogFrame>
+</template>

@@ -1,0 +1,149 @@
+import { said, type Said } from '../../audit/said.ts';
+import type { Meeting, Verdict } from './meeting.ts';
+
+export const T = {
+  meetings: said('业委会会议', 'Meetings of the committee'),
+  meeting: said('业委会会议', 'Meeting of the committee'),
+  call: said('安排会议', 'Plan a meeting'),
+  none: said('还没有会议。', 'There is no meeting yet.'),
+  noTerm: said('这个小区还没有登记业委会。先登记委员，才能开会。', 'This estate has no committee yet. Enter its members first.'),
+  termEnded: said('本届业委会任期已满，不能再安排会议。', 'The committee’s term has ended, so it can plan no more meetings.'),
+  toTerm: said('去看业委会', 'See the committee'),
+  attendance: said('最近一年的出席', 'Attendance in the last year'),
+  member: said('委员', 'Member'),
+  held: said('应到（次）', 'Meetings'),
+  missed: said('缺席（次）', 'Missed'),
+  half: said('缺席达到一半', 'half missed'),
+  halfGround: said('一年里缺席一半的会议，是提请业主大会罢免的理由。', 'Missing half of a year’s meetings is a ground for asking the assembly for a recall.'),
+  halfDefault: said('一年里缺席一半的会议，请对照本小区的议事规则处理。', 'For a member who misses half of a year’s meetings, see the estate’s own rules.'),
+
+  changePlan: said('修改草稿', 'Change the draft'),
+  day: said('开会日期', 'Day'),
+  time: said('几点开始', 'Time'),
+  place: said('地点', 'Place'),
+  agenda: said('议程', 'Agenda'),
+  agendaHint: said('每行写一项。议程会公开，请不要写业主的姓名、房号和电话。', 'One item on each line. It is published: name no owner, flat or phone.'),
+  pastDay: said('这一天已经过了：可以补填会议记录，不能再公告议程。', 'That day is past: the minutes can be entered, but no agenda can be posted.'),
+  next: said('保存，下一步', 'Save and go on'),
+  powers: said(
+    '业委会不能决定业主大会的事：选聘和解聘物业、使用和筹集维修资金、改建重建、改变共有部分的用途或者用它经营、修改议事规则和管理规约、罢免委员。这些事在会上只能决定“提请业主大会表决”（《民法典》第 278 条）。',
+    'The committee cannot decide the assembly’s matters: hiring or dismissing the company, using or raising the fund, rebuilding, changing or letting common parts, the estate’s rules, recalling a member. It can only resolve to put them to the owners (Civil Code 278).',
+  ),
+
+  postAgenda: said('公告议程', 'Post the agenda'),
+  postAgendaWhat: said(
+    '公告以后，所有人都能在小区主页上看到。日期、地点和议程不能再改，只能取消会议。',
+    'Everybody can then read it on the estate’s page. Day, place and agenda can no longer change; the meeting can only be called off.',
+  ),
+  readFirst: said('先看一遍业主会看到的公告，再确认。', 'You see the notice first, and then confirm.'),
+  confirmPost: said('确认公告', 'Post it'),
+  posted: said('已经公告。请打印出来，贴到小区的公告栏。', 'It is posted. Print it and hang it on the estate’s boards.'),
+  printAgenda: said('打印会议通知', 'Print the agenda'),
+  printNotice: said('打印公告', 'Print the notice'),
+  discard: said('删除这次会议', 'Delete this meeting'),
+  discardWhat: said('这次会议还没有公告过。删除以后不能恢复。', 'Nothing of this meeting was posted. Deleting it cannot be undone.'),
+  discarded: said('会议已删除。', 'The meeting is deleted.'),
+  callOff: said('取消会议', 'Call it off'),
+  callOffReason: said('取消的原因', 'Why it is called off'),
+  callOffWhat: said('原因会随取消的公告公开。改期的，取消以后重新安排。', 'The reason is published. To move the meeting, plan it again afterwards.'),
+  confirmCallOff: said('公告取消', 'Post the cancellation'),
+  again: said('照这个议程重新安排', 'Plan it again with this agenda'),
+  waitForDay: said('等待开会', 'Wait for the meeting'),
+  waitForDayWhat: said(
+    '把会议通知贴到公告栏，通知各位委员。开会那天回到这里填写会议记录。',
+    'Hang the agenda on the boards and tell the members. Come back on the day to enter the minutes.',
+  ),
+
+  record: said('填写会议记录', 'Enter the minutes'),
+  recordWhat: said('勾选谁来了、每项决定谁同意，系统会算出是否通过。', 'Tick who came and who agreed to what; the verdicts follow.'),
+  changeMinutes: said('修改会议记录', 'Change the minutes'),
+  present: said('到会的委员', 'Members who came'),
+  noProxy: said('只勾选本人到会的。委员不能委托别人开会、表决或者签字。', 'Tick only those who came in person. Nobody can attend, vote or sign for a member.'),
+  allCame: said('全部到会', 'All came'),
+  guests: said('列席的人（可以不填）', 'Guests (optional)'),
+  guestsHint: said(
+    '例如居委会、物业的代表和候补委员。他们没有表决权，名字不公开。',
+    'Such as the residents’ committee, the company, or alternates. They have no vote, and their names are not published.',
+  ),
+  votes: said('表决', 'Votes'),
+  votesHint: said('会上表决了哪一项，就点哪一项；只是讨论的不用点。', 'Add each item that was put to a vote, and none that was only discussed.'),
+  other: said('表决别的事', 'A vote on something else'),
+  resolutionHint: said(
+    '写清楚决定做什么。这段话会公开，请不要写业主的姓名、房号和电话。',
+    'Say what is to be done. It is published: name no owner, flat or phone.',
+  ),
+  agreed: said('同意的委员', 'Members who agreed'),
+  allAgreed: said('到会的都同意', 'All present agreed'),
+  tickPresentFirst: said('请先在上面勾选到会的委员。', 'First tick above who came.'),
+  removeVote: said('删去这一项', 'Remove this vote'),
+  saveMinutes: said('保存会议记录', 'Save the minutes'),
+  noVotes: said('这次会议没有表决。', 'Nothing was put to a vote.'),
+  came: said('出席', 'Present'),
+  stayedAway: said('缺席', 'Absent'),
+  guestsWere: said('列席', 'Guests'),
+  nobody: said('无', 'nobody'),
+
+  minutes: said('会议记录', 'Minutes'),
+  sign: said('打印会议记录，签字以后拍照上传', 'Print the minutes, have them signed, and upload a picture'),
+  signWhat: said(
+    '只由出席的委员本人签字。上传的文件只有业委会和街道、社区能看，不公开。',
+    'Only those present sign. The scan is for the committee and the supervisor, and is not published.',
+  ),
+  printMinutes: said('打印会议记录', 'Print the minutes'),
+  upload: said('上传签字的记录', 'Upload the signed minutes'),
+  signed: said('签字的记录', 'Signed minutes'),
+  remove: said('删除', 'Delete'),
+  removed: said('文件已删除。', 'The file is deleted.'),
+  signedIsFixed: said('要修改会议记录，请先删除上传的文件，改完重新签字。', 'To change the minutes, delete the scans first, and have them signed again.'),
+  postResolutions: said('公告会议结果', 'Post the outcome'),
+  postResolutionsWhat: said(
+    '公告以后，所有人都能在小区主页上看到，会议记录不能再改。',
+    'Everybody can then read it on the estate’s page, and the minutes can no longer change.',
+  ),
+  ofQuorum: said('到会人数，', 'Attendance. '),
+  ofMajority: said('同意人数，', 'Majority. '),
+  deadlines: said('期限', 'Deadlines'),
+} satisfies Record<string, Said>;
+
+export const STATES: Readonly<Record<Meeting['state'], Said>> = {
+  draft: said('草稿', 'draft'),
+  called: said('议程已公告', 'agenda posted'),
+  held: said('结果待公告', 'outcome to be posted'),
+  posted: said('结果已公告', 'outcome posted'),
+  cancelled: said('已取消', 'called off'),
+};
+
+export const VERDICTS: Readonly<Record<Verdict, { readonly name: Said; readonly tone: string }>> = {
+  passed: { name: said('通过', 'passed'), tone: 'good' },
+  passed_with_seats_empty: { name: said('按现有委员计算通过', 'passed by those who are left'), tone: 'warn' },
+  not_passed: { name: said('未通过', 'not passed'), tone: 'bad' },
+  too_few_present: { name: said('到会人数不足，未通过', 'too few came: not passed'), tone: 'bad' },
+};
+
+export const nameResolution = (number: number): Said => said(`第 ${number} 项决定的内容`, `Resolution ${number}`);
+export const voteOn = (item: string): Said => said(`表决：${item}`, `Vote: ${item}`);
+export const countAgreed = (agreed: number, needed: number): Said => said(`${agreed} 人同意，须有 ${needed} 人`, `${agreed} agreed; ${needed} needed`);
+export const countPresent = (present: number, needed: number): Said =>
+  present >= needed
+    ? said(`到会 ${present} 人，可以开会。`, `${present} came, which is enough.`)
+    : said(`到会 ${present} 人，不足 ${needed} 人，不能作出决定。`, `${present} came. Fewer than ${needed} can resolve nothing.`);
+export const describeNeeded = ({ members, needed }: Meeting): Said =>
+  said(
+    `全体委员 ${members.length} 人：至少 ${needed.present} 人到会；每项决定至少 ${needed.agreed} 人同意，不按到会的人数算。`,
+    `Of all ${members.length} members, ${needed.present} have to come, and ${needed.agreed} have to agree to a resolution, however many came.`,
+  );
+export const warnOfEmptySeats = ({ members, seats, needed }: Meeting): Said =>
+  said(
+    `${seats} 个席位现在只有 ${members.length} 名委员。本系统按现有委员计算；如果按席位计算，要 ${needed.agreed_of_seats} 人同意。不到 ${needed.agreed_of_seats} 人同意的决定可能被质疑，请尽快补足委员。`,
+    `Only ${members.length} of ${seats} seats are filled. This program counts those who are left; by seats, ${needed.agreed_of_seats} would have to agree. A resolution with fewer can be challenged, so fill the seats soon.`,
+  );
+export const TOO_FEW = said(
+  '委员已经不足半数，应当重新选举业委会。现在作出的决定可能无效，请先问街道。',
+  'Under half of the members are left, so a new committee is due. What is resolved now may be void: ask the street office first.',
+);
+export const noticeHint = (days: number): Said => said(`议程要在开会 ${days} 天前公告。`, `The agenda is posted ${days} days before the meeting.`);
+export const warnOfShortNotice = (due: Said): Said =>
+  said(
+    `议程本应最晚 ${due.zh}公告。不是急事的，请把会议改晚一些；仍然公告的，会议记录会写明实际的公告日期。`,
+    `The agenda was due by ${due.en}. Unless the meeting is urgent, move it; otherwise the minutes name the day of posting.`,
+  );

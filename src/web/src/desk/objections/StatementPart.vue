@@ -1,0 +1,19 @@
+<script setup lang="ts">
+/** Who wrote an objection or an issue, and their text. Details that the reader may not see are empty. */
+import { say } from '../../base/lang.ts';
+import type { Statement } from '../../public/objections/statement.ts';
+import { day } from '../calendar.ts';
+import { T } from './words.ts';
+
+defineProps<{ statement: Statement; at: string }>();
+</script>
+
+<template>
+  <p>
+    <template v-for="(detail, index) in [statement.name, statement.room].filter(Boolean)" :key="index"><span lang="zh-CN">{{ detail }}</span> · </template>
+    <template v-if="statement.contact">{{ say(T.reach) }} <span lang="zh-CN">{{ statement.contact }}</span> · </template>
+    <span class="soft">{{ say(day(at)) }}</span>
+  </p>
+  <h3>{{ say(T.text) }}</h3>
+  <p class="panel text" lang="zh-CN">{{ statement.text }}</p>
+</template>

@@ -1,0 +1,39 @@
+<script setup lang="ts">
+/** 联名: what was handed in and, for a supervisor, what still runs. */
+import { ask } from '../../base/asked.ts';
+import { day } from '../../base/figures.ts';
+import { say } from '../../base/lang.ts';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import PetitionProgress from '../../base/parts/PetitionProgress.vue';
+import { STATES, TITLES } from '../../base/petition.ts';
+import { api, read } from '../client.ts';
+import { linkTo } from '../link.ts';
+import { isInGroup, usePlace } from '../work.ts';
+import './petitions.css';
+import SignatureTable from './SignatureTable.vue';
+import { T } from './words.ts';
+
+const { community } = defineProps<{ community: string }>();
+const place = usePlace();
+const asked = ask(() => read(api.GET('/api/v1/communities/{community}/petitions', { params: { path: { community } } })));
+</script>
+
+<template>
+  <h1 class="unseen">{{ say(T.heading) }}</h1>
+  <AskedPart v-slot="{ value: { items, may_read_names } }" :asked="asked">
+    <p class="soft">{{ say(may_read_names ? T.forSupervisor : T.forCommittee) }}</p>
+    <section v-if="items.length === 0" class="card"><p class="empty">{{ say(may_read_names ? T.none : T.noneHandedIn) }}</p></section>
+    <section v-for="petition in items" :key="petition.id" class="card petition">
+      <h2>{{ say(TITLES[petition.kind]) }} <span class="tag" :class="{ warn: petition.handed_in_at }">{{ say(STATES[petition.state]) }}</span></h2>
+      <p class="soft">
+        {{ say(day(petition.opened_at)) }} {{ say(T.opened) }}<template v-if="petition.handed_in_at"> · {{ say(day(petition.handed_in_at)) }} {{ say(T.handedIn) }}</template>
+      </p>
+      <p v-if="petition.text" class="panel demand" lang="zh-CN">{{ petition.text }}</p>
+      <div class="progress"><PetitionProgress :petition="petition" /></div>
+      <SignatureTable v-if="may_read_names" :community="community" :petition="petition.id" />
+      <div v-else-if="isInGroup(place.community.value)" class="actions">
+        <RouterLink class="button" :to="linkTo('polls/new', community)">{{ say(T.newPoll) }}</RouterLink>
+      </div>
+    </section>
+  </AskedPart>
+</template>

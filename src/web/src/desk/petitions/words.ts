@@ -1,0 +1,34 @@
+import { said, type Said } from '../../audit/said.ts';
+
+export const T = {
+  heading: said('业主联名', 'Petitions'),
+  forCommittee: said(
+    '联名由业主在小区页面自己发起。递交以后才在这里显示，只有内容和总数；签名的业主只有发起人和街道、社区能看到。',
+    'Owners open petitions themselves, on the estate’s page. One is shown here once it is handed in, with text and totals; only its initiator and the supervisor see names.',
+  ),
+  forSupervisor: said(
+    '这里有全部联名，包括还没有递交的。业委会只能看到已递交联名的内容和总数，请不要把名单或没有递交的联名转告他们。',
+    'These are all petitions, also those that are not handed in. The committee sees only text and totals of those that are; pass on neither names nor the others.',
+  ),
+  noneHandedIn: said('没有已递交的联名。', 'No petition was handed in.'),
+  none: said('还没有联名。', 'There is no petition yet.'),
+  opened: said('发起', 'opened'),
+  handedIn: said('递交', 'handed in'),
+  newPoll: said('新建表决', 'New poll'),
+  read: said('查看名单', 'Read the names'),
+  readNote: said('发起人会看到您查看过。', 'The initiator is shown that you did.'),
+  print: said('打印签名册', 'Print the table'),
+  saveCsv: said('下载电子表格', 'Download the spreadsheet'),
+  unit: said('房号', 'Flat'),
+  name: said('姓名', 'Name'),
+  area: said('面积', 'Area'),
+  way: said('方式', 'How'),
+  at: said('时间', 'When'),
+  check: said('核对', 'Check'),
+  onRoll: said('与名册相符', 'On the roll'),
+  notOnRoll: said('名册上没有', 'Not on the roll'),
+  entered: said(
+    '上门签字和纸质表是发起人登记的，请核对打印件上的签名和纸质原件。',
+    'The initiator entered what was signed at doors and on paper; compare the printed signatures and the original sheets.',
+  ),
+} satisfies Record<string, Said>;

@@ -1,0 +1,44 @@
+<script setup lang="ts">
+/** Enters a committee that was elected elsewhere. */
+import { reactive } from 'vue';
+import type { Form } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import TextField from '../../base/parts/TextField.vue';
+import { api } from '../client.ts';
+import DayField from './DayField.vue';
+import FormDialog from './FormDialog.vue';
+import { splitNames } from './term.ts';
+import './term.css';
+import { T } from './words.ts';
+
+const { community } = defineProps<{ community: string; replaces: boolean }>();
+const fields = reactive({ starts_on: '', ends_on: '', director: '', deputy: '', member: '', alternates: '', vacant: '0' });
+
+function submit(key: Form['key']): Promise<unknown> {
+  const members = (['director', 'deputy', 'member'] as const).flatMap((office) => splitNames(fields[office]).map((name) => ({ name, office })));
+  const alternates = splitNames(fields.alternates).map((name) => ({ name }));
+  const seats = members.length + (Number.parseInt(fields.vacant, 10) || 0);
+  const body = { starts_on: fields.starts_on, ends_on: fields.ends_on, seats, members, alternates };
+  return api.POST('/api/v1/communities/{community}/terms', { params: { path: { community }, header: key(body) }, body });
+}
+
+/** The service points at a position in a list, and its message has the name. */
+const findBelow = (wrong: Form['wrong'], list: string): string | undefined => Object.entries(wrong).find(([pointer]) => pointer.startsWith(list))?.[1];
+</script>
+
+<template>
+  <FormDialog v-slot="{ wrong }" :heading="say(T.enter)" :hint="say(T.enterHint)" :button="say(T.enterAndPost)" :submit="submit">
+    <p v-if="replaces" class="panel warn">{{ say(T.replaces) }}</p>
+    <div class="term-fields">
+      <DayField v-model="fields.starts_on" :label="say(T.startsOn)" :wrong="wrong['starts_on']" />
+      <DayField v-model="fields.ends_on" :label="say(T.endsOn)" :wrong="wrong['ends_on']" />
+      <TextField v-model="fields.director" :label="say(T.director)" :most="40" optional />
+      <TextField v-model="fields.deputy" :label="say(T.deputies)" optional />
+    </div>
+    <TextField v-model="fields.member" :label="say(T.otherMembers)" :hint="say(T.namesHint)" :lines="3" :most="1000" :wrong="findBelow(wrong, 'members')" optional />
+    <div class="term-fields">
+      <TextField v-model="fields.alternates" :label="say(T.alternates)" :most="1000" :wrong="findBelow(wrong, 'alternates')" optional />
+      <TextField v-model="fields.vacant" :label="say(T.emptySeats)" inputmode="numeric" :most="2" :wrong="wrong['seats']" optional />
+    </div>
+  </FormDialog>
+</template>

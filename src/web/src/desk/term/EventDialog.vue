@@ -1,0 +1,53 @@
+<script setup lang="ts">
+/** Records that a member leaves, or that an alternate steps in. */
+import { computed, ref } from 'vue';
+import type { Form } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { api } from '../client.ts';
+import { session } from '../session.ts';
+import DayField from './DayField.vue';
+import FormDialog from './FormDialog.vue';
+import type { Member, Outlook, TermEvent } from './term.ts';
+import { describeStepIn, EVENTS, T } from './words.ts';
+
+const {
+  community,
+  term,
+  outlook,
+  member,
+  given = undefined,
+} = defineProps<{
+  community: string;
+  term: string;
+  outlook: Outlook;
+  member: Member;
+  /** What has happened, if that is known already. */
+  given?: TermEvent['kind'] | undefined;
+}>();
+const kind = ref<TermEvent['kind'] | ''>(given ?? '');
+const day = ref(outlook.today);
+const causes = computed(() =>
+  (['resigned', 'sold_flat', 'incapacity', 'recalled'] as const)
+    .filter((cause) => cause !== 'recalled' || member.standing === 'sitting')
+    .map((value) => ({ value, name: say(EVENTS[value]) })),
+);
+
+async function submit(key: Form['key']): Promise<void> {
+  if (!kind.value) return;
+  const body = { kind: kind.value, member: member.id, day: day.value };
+  await api.POST('/api/v1/communities/{community}/terms/{term}/events', { params: { path: { community, term }, header: key(body) }, body });
+}
+</script>
+
+<template>
+  <FormDialog v-if="given === 'stepped_in'" v-slot="{ wrong }" :heading="say(describeStepIn(member.name))" :hint="say(T.stepInEffect)" :button="say(T.stepIn)" :submit="submit">
+    <DayField v-model="day" :label="say(T.day)" :latest="outlook.today" :wrong="wrong['day']" />
+  </FormDialog>
+  <FormDialog v-else v-slot="{ wrong }" :heading="`${say(T.leave)} · ${member.name}`" :hint="say(T.leaveEffect)" :button="say(T.enterAndPost)" :submit="submit">
+    <ChoiceField v-model="kind" :label="say(T.cause)" :choices="causes" :hint="(kind === 'recalled' ? outlook.recall : outlook.seat_ends).source" />
+    <DayField v-model="day" :label="say(T.day)" :latest="outlook.today" :wrong="wrong['day']" />
+    <p v-if="!member.account" class="hint">{{ say(T.leaveUnlinked) }}</p>
+    <p v-else-if="member.account === session.me?.id" class="panel warn">{{ say(T.leaveSelf) }}</p>
+  </FormDialog>
+</template>

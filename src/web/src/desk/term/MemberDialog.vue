@@ -1,0 +1,41 @@
+<script setup lang="ts">
+/** Corrects a member's name and flat. Without a member, it seats the winner of a by-election that was held elsewhere. */
+import { reactive, ref } from 'vue';
+import type { Form } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import TextField from '../../base/parts/TextField.vue';
+import { api } from '../client.ts';
+import DayField from './DayField.vue';
+import FormDialog from './FormDialog.vue';
+import type { Member } from './term.ts';
+import './term.css';
+import { T } from './words.ts';
+
+const { community, term, today, member = undefined } = defineProps<{ community: string; term: string; today: string; member?: Member | undefined }>();
+const name = ref(member?.name ?? '');
+const unit = reactive({ building: '', stair: '', room: '', ...member?.unit });
+const day = ref(today);
+
+function submit(key: Form['key']): Promise<unknown> {
+  const person = { name: name.value, ...(unit.room.trim() !== '' && { unit }) };
+  if (member) {
+    const path = { community, term, member: member.id };
+    return api.PUT('/api/v1/communities/{community}/terms/{term}/members/{member}', { params: { path }, body: person });
+  }
+  const body = { ...person, day: day.value };
+  return api.POST('/api/v1/communities/{community}/terms/{term}/members', { params: { path: { community, term }, header: key(body) }, body });
+}
+</script>
+
+<template>
+  <FormDialog v-slot="{ wrong }" :heading="say(member ? T.edit : T.add)" :hint="say(member ? T.editHint : T.enterHint)" :button="say(member ? T.save : T.enterAndPost)" :submit="submit">
+    <TextField v-model="name" :label="say(T.name)" :most="40" :wrong="wrong['name']" />
+    <p class="hint">{{ say(T.flatHint) }}</p>
+    <div class="term-fields">
+      <TextField v-model="unit.building" :label="say(T.building)" :most="40" optional />
+      <TextField v-model="unit.stair" :label="say(T.stair)" :most="40" optional />
+    </div>
+    <TextField v-model="unit.room" :label="say(T.flat)" :most="40" :wrong="wrong['unit']" optional />
+    <DayField v-if="!member" v-model="day" :label="say(T.day)" :latest="today" :wrong="wrong['day']" />
+  </FormDialog>
+</template>

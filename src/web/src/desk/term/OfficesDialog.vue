@@ -1,0 +1,42 @@
+<script setup lang="ts">
+/** Sets who is director and deputy, and the dates of the term. */
+import { reactive, useId } from 'vue';
+import { say } from '../../base/lang.ts';
+import { api } from '../client.ts';
+import DayField from './DayField.vue';
+import FormDialog from './FormDialog.vue';
+import { listSitting, type Term } from './term.ts';
+import './term.css';
+import { T } from './words.ts';
+
+const { community, term } = defineProps<{ community: string; term: Term }>();
+const sitting = listSitting(term);
+const listHolders = (office: string): string[] => sitting.filter((member) => member.office === office).map(({ id }) => id);
+const fields = reactive({ starts_on: term.starts_on, ends_on: term.ends_on, director: listHolders('director')[0] ?? '', deputies: listHolders('deputy') });
+const id = useId();
+
+const submit = (): Promise<unknown> =>
+  api.PUT('/api/v1/communities/{community}/terms/{term}', {
+    params: { path: { community, term: term.id }, header: { 'If-Match': `"${term.version}"` } },
+    body: fields,
+  });
+</script>
+
+<template>
+  <FormDialog v-slot="{ wrong }" :heading="say(T.offices)" :hint="say(T.officesHint)" :button="say(T.saveAndPost)" :submit="submit">
+    <div class="field">
+      <label :for="id">{{ say(T.director) }}</label>
+      <select :id="id" v-model="fields.director" required>
+        <option v-for="member in sitting" :key="member.id" :value="member.id">{{ member.name }}</option>
+      </select>
+    </div>
+    <fieldset class="field">
+      <legend>{{ say(T.deputies) }}</legend>
+      <label v-for="member in sitting.filter((one) => one.id !== fields.director)" :key="member.id" class="tick">
+        <input v-model="fields.deputies" type="checkbox" :value="member.id" />{{ member.name }}
+      </label>
+    </fieldset>
+    <DayField v-if="!term.poll" v-model="fields.starts_on" :label="say(T.startsOn)" :wrong="wrong['starts_on']" />
+    <DayField v-model="fields.ends_on" :label="say(T.endsOn)" :hint="say(term.notice ? T.endsHint : T.endsProposed)" :wrong="wrong['ends_on']" />
+  </FormDialog>
+</template>

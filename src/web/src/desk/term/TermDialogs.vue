@@ -1,0 +1,47 @@
+<script setup lang="ts">
+/** The dialog of an action on the current term. Its listeners, `close` and `done`, go to that dialog. */
+import type { Schema } from '../../base/asked.ts';
+import type { Form } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import { api } from '../client.ts';
+import EventDialog from './EventDialog.vue';
+import FormDialog from './FormDialog.vue';
+import InviteDialog from './InviteDialog.vue';
+import MemberDialog from './MemberDialog.vue';
+import OfficesDialog from './OfficesDialog.vue';
+import RecallDialog from './RecallDialog.vue';
+import { findMember, type Action, type Outlook, type Term } from './term.ts';
+import { EVENTS, listNames, T } from './words.ts';
+
+const { community, term } = defineProps<{
+  community: string;
+  /** The estate's name. */
+  place: string;
+  term: Term;
+  outlook: Outlook;
+  action: Action;
+  begin: (body: Schema<'NewTermPoll'>, key: Form['key']) => Promise<void>;
+}>();
+
+const handOver = (): Promise<unknown> => api.POST('/api/v1/communities/{community}/terms/{term}/hand-over', { params: { path: { community, term: term.id } } });
+const withdraw = (event: string) => (): Promise<unknown> =>
+  api.DELETE('/api/v1/communities/{community}/terms/{term}/events/{event}', { params: { path: { community, term: term.id, event } } });
+</script>
+
+<template>
+  <OfficesDialog v-if="action.kind === 'offices'" :community="community" :term="term" />
+  <InviteDialog v-else-if="action.kind === 'invite'" :community="community" :place="place" :term="term" :member="action.member" />
+  <InviteDialog v-else-if="action.kind === 'caretaker'" :community="community" :place="place" :term="term" />
+  <MemberDialog v-else-if="action.kind === 'edit'" :community="community" :term="term.id" :today="outlook.today" :member="action.member" />
+  <MemberDialog v-else-if="action.kind === 'add'" :community="community" :term="term.id" :today="outlook.today" />
+  <EventDialog v-else-if="action.kind === 'leave'" :community="community" :term="term.id" :outlook="outlook" :member="action.member" :given="action.cause" />
+  <EventDialog v-else-if="action.kind === 'step_in'" :community="community" :term="term.id" :outlook="outlook" :member="action.member" given="stepped_in" />
+  <RecallDialog v-else-if="action.kind === 'recall'" :term="term" :begin="begin" />
+  <FormDialog v-else-if="action.kind === 'withdraw'" :heading="say(T.withdrawHeading)" :hint="say(T.withdrawEffect)" :button="say(T.withdrawAndPost)" :submit="withdraw(action.event.id)">
+    <p>{{ findMember(term, action.event.member)?.name }} · {{ say(EVENTS[action.event.kind]) }}</p>
+  </FormDialog>
+  <FormDialog v-else :heading="say(T.handOver)" :hint="say(T.handOverCheck)" :button="say(T.handOver)" :submit="handOver">
+    <p v-if="outlook.leaving?.length">{{ say(T.handOverEffect) }}<br /><strong>{{ say(listNames(outlook.leaving)) }}</strong></p>
+    <p v-else>{{ say(T.handOverNobody) }}</p>
+  </FormDialog>
+</template>

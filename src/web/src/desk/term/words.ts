@@ -1,0 +1,194 @@
+import { said, type Said } from '../../audit/said.ts';
+import type { TermEvent } from './term.ts';
+
+export const T = {
+  none: said('还没有业委会的记录', 'No committee is recorded'),
+  noneHint: said(
+    '在这里选举的，结果生效时会自动建好，不用登记。已经在别处选出的，请把名单登记进来。',
+    'An election held here creates it when the result becomes final. If it was elected elsewhere, enter its members.',
+  ),
+  enter: said('登记业委会', 'Enter a committee'),
+  enterNext: said('登记别处选出的新一届', 'Enter a next committee elected elsewhere'),
+  enterHint: said('名单会马上发布到小区主页，请先核对姓名。', 'The names go on the estate’s page at once, so check them first.'),
+  replaces: said('登记以后，现在这一届就成为往届，不能再改。', 'The present committee then becomes an earlier one and cannot be changed.'),
+  enterAndPost: said('登记并公告', 'Enter and post'),
+  startsOn: said('任期的第一天', 'First day of the term'),
+  endsOn: said('任期的最后一天', 'Last day of the term'),
+  endsHint: said('以本小区的议事规则为准。', 'As the estate’s rules of procedure say.'),
+  endsProposed: said('系统先按最长任期填好了。议事规则定得短的，请改过来。', 'The longest term is filled in. Change it if the rules of procedure say less.'),
+  director: said('主任', 'Director'),
+  deputies: said('副主任', 'Deputies'),
+  otherMembers: said('其他委员', 'Other members'),
+  alternates: said('候补委员（按递补顺序）', 'Alternates, by rank'),
+  namesHint: said('一行一个姓名，或用顿号隔开。', 'One name on each line, or with commas.'),
+  emptySeats: said('另有几个席位空着', 'How many more seats are vacant'),
+  next: said('下一步', 'What comes next'),
+  nothing: said('现在没有要办的事。', 'Nothing is to be done now.'),
+  members: said('委员和候补', 'Members and alternates'),
+  name: said('姓名', 'Name'),
+  office: said('职务', 'Office'),
+  flat: said('房号', 'Flat'),
+  account: said('账号', 'Account'),
+  actions: said('办理', 'Actions'),
+  notOnRoll: said('名册上没对上，卖房不会自动发现', 'Not found on the roll; a sale will not be noticed'),
+  inDoubt: said('待核对', 'To be checked'),
+  hasAccount: said('已加入', 'Has joined'),
+  invite: said('邀请', 'Invite'),
+  inviteAgain: said('重新邀请', 'Invite again'),
+  inviteDirector: said('邀请主任', 'Invite the director'),
+  inviteHint: said(
+    '主任在这里的角色叫“组长”，其他委员叫“成员”。以前发给这位的链接会作废。',
+    'At the desk the director’s role is called “chair”, the others’ “member”. An earlier link for this person stops working.',
+  ),
+  makeLink: said('生成链接', 'Make the link'),
+  isStaff: said('本人已经是这里的组长或成员？选出账号，就不用再邀请：', 'If this person is a chair or member here already, choose their account instead:'),
+  link: said('就是这个账号', 'This is the account'),
+  done: said('完成', 'Done'),
+  caretaker: said('邀请临时负责人', 'Invite a caretaker'),
+  caretakerHint: said(
+    '通常是换届小组或居委会的人，角色是“组长”，可以召集表决、查看名册。',
+    'Usually somebody of the renewal group or the residents’ committee. As chair they can convene votes and see the roll.',
+  ),
+  edit: said('更正', 'Correct'),
+  editHint: said('姓名要和名册上的一样。改了姓名会重新公告名单。', 'The name has to be the roll’s. A new name is posted with the list of members.'),
+  building: said('楼栋', 'Building'),
+  stair: said('单元', 'Stair'),
+  flatHint: said('房号可以不填，系统会按姓名在名册里找。', 'Without a flat, the name is looked up on the roll.'),
+  save: said('保存', 'Save'),
+  add: said('登记别处补选的委员', 'Enter the winner of a by-election held elsewhere'),
+  leave: said('登记离任', 'Record a departure'),
+  cause: said('原因', 'Cause'),
+  day: said('从哪天起', 'From which day'),
+  leaveEffect: said(
+    '变动会马上发布到小区主页，这位在这里的组长或成员角色随即取消。登记错了可以撤销。',
+    'The change goes on the estate’s page at once, and the person’s role as chair or member ends. A mistake can be taken back.',
+  ),
+  leaveUnlinked: said(
+    '系统不知道这位的账号。如果本人能登录工作台，请另外到“人员与分工”里取消角色。',
+    'This person’s account is not known. If they can sign in at the desk, remove their role among the staff as well.',
+  ),
+  leaveSelf: said(
+    '这是您本人：登记以后您就不能再进入这个小区的工作台，也不能自己撤销。',
+    'This is you: afterwards you can neither open this estate’s desk nor take it back.',
+  ),
+  stillOwner: said('还是业主，更正资料', 'Still an owner: correct'),
+  sold: said('已经卖房', 'Has sold'),
+  stepInEffect: said(
+    '请先由业委会开会决定。登记以后，递补的公告马上发布到小区主页。',
+    'The committee decides this at a meeting first. The notice goes on the estate’s page at once.',
+  ),
+  stepIn: said('递补并公告', 'Seat and post'),
+  offices: said('登记分工和任期', 'Set offices and dates'),
+  officesHint: said(
+    '分工由业委会开会推选。保存以后名单发布到小区主页；已有账号的主任成为这里的组长，原来任组长的委员改为成员。',
+    'The committee chooses its offices at a meeting. Saving posts the list. A director with an account becomes chair, in place of any other member.',
+  ),
+  saveAndPost: said('保存并公告', 'Save and post'),
+  handOver: said('完成交接', 'Hand over'),
+  handOverEffect: said(
+    '下面这些人不再是组长或成员，监票计票、三长和街道社区的角色不变：',
+    'These people stop being chair or member. Tellers, canvassers and supervisors keep their roles:',
+  ),
+  handOverNobody: said('没有人需要退出。', 'Nobody has to leave.'),
+  handOverCheck: said('请先确认印章、账目和资料已经当面交清。', 'First make sure that seals, accounts and papers have changed hands.'),
+  recall: said('发起罢免', 'Begin a recall'),
+  recallHint: said(
+    '罢免要由业主大会表决，每位委员单独一项。被提请罢免的委员不能参与办理。',
+    'The assembly decides a recall, one matter for each member. That member has no part in running it.',
+  ),
+  recallWhom: said('提请罢免谁', 'Whose recall'),
+  grounds: said('罢免的理由', 'Grounds'),
+  groundsHint: said('会向全体业主公开；也可以在草稿里再写。', 'They are published to all owners, and can be written in the draft.'),
+  defence: said('本人的申辩', 'The member’s defence'),
+  defenceHint: said(
+    '请先通知本人。申辩作为附件和理由一起公开，会议公告以前都可以补上。',
+    'Tell the member first. The defence is published with the grounds, and can be added until the announcement.',
+  ),
+  makeDraft: said('建好草稿', 'Create the draft'),
+  byElection: said('发起补选', 'Begin a by-election'),
+  renewal: said('发起换届', 'Begin the renewal'),
+  openPoll: said('去办理', 'Open'),
+  changes: said('本届的变动', 'Changes in this term'),
+  notice: said('公告', 'Notice'),
+  listNotice: said('任期和分工的公告', 'Notice of dates and offices'),
+  withdraw: said('撤销', 'Take back'),
+  withdrawHeading: said('撤销这项变动', 'Take this change back'),
+  withdrawEffect: said(
+    '只用于登记错了的。小区主页上会发布更正，席位和角色恢复原样。',
+    'Only for a mistake. A correction is posted, and seat and role are as before.',
+  ),
+  withdrawAndPost: said('撤销并公告更正', 'Take back and post a correction'),
+  earlier: said('往届', 'Earlier committees'),
+  overdue: said('已逾期', 'Overdue'),
+  printNotices: said(
+    '公告已经发布到小区主页，请再打印出来，贴到小区的公告栏。',
+    'Each notice is on the estate’s page. Print it and hang it on the estate’s boards too.',
+  ),
+  period: said('期限：', 'Period: '),
+} satisfies Record<string, Said>;
+
+export const STEPS = {
+  offices: {
+    title: said('推选主任和副主任', 'Choose the director and deputies'),
+    hint: said('业委会开会推选以后登记在这里，并核对任期', 'Record them after the committee’s meeting, and check the term’s dates'),
+  },
+  inviteDirector: {
+    title: said('交接：先邀请主任', 'Hand-over: first invite the director'),
+    hint: said('主任设好账号以后，才能完成交接', 'The hand-over waits until the director has an account'),
+  },
+  handOver: {
+    title: said('向本届业委会交接', 'Hand over to this committee'),
+    hint: said('交接以后，筹备组或上一届的角色结束', 'This ends the roles of the preparatory group or the last committee'),
+  },
+  tooFew: {
+    title: said('在任委员人数不足，要重新选举', 'Too few members are left: elect a new committee'),
+    hint: said('请报告街道，由换届小组组织', 'Tell the street office; a renewal group runs the election'),
+  },
+  renewal: {
+    title: said('该换届了', 'The next committee has to be elected'),
+    hint: said(
+      '请报告街道，成立换届小组；草稿沿用上一次表决的安排',
+      'Tell the street office, which forms the renewal group. The draft takes over the last vote’s arrangements',
+    ),
+  },
+  ended: {
+    title: said('本届任期已满，不能再召集会议或作决定', 'The term has ended: the committee can neither convene nor decide'),
+    hint: said('由街道或社区邀请临时负责人接手，再完成交接', 'The supervisor invites a caretaker, and then hands over'),
+  },
+  caretaker: {
+    title: said('可能需要业委会以外的人来主持', 'Somebody from outside the committee may have to take charge'),
+    hint: said(
+      '换届、人数不足、无人负责或负责人被提请罢免时，街道或社区可以邀请临时负责人',
+      'During the renewal, or if too few are left, nobody is chair or the chair faces a recall, the supervisor can invite a caretaker',
+    ),
+  },
+  tie: {
+    title: said('得票相同，还有席位没有定下来', 'A tie leaves seats open'),
+    hint: said('再次表决或抽签以后，当选的人会自动加入', 'The winner of the re-vote or the lot joins by itself'),
+  },
+  doubt: said('可能是卖了房，也可能只是名册改了写法，请核对', 'That may be a sale, or only another spelling; please check'),
+  alternateFirst: said('有候补的，按顺序递补', 'Alternates step in by rank'),
+  noAlternate: said('没有候补了，由业主大会补选，任期到本届结束', 'No alternate is left. The assembly elects for the rest of the term'),
+  papers: said('印章、档案和其他财物交给业委会', 'Seals, files and whatever else belongs to the owners'),
+  filing: said('带上变动的公告', 'Take the notice of the change along'),
+  running: said('这次表决还没有结束，结果生效后委员名单自动更新', 'This vote is under way. Its final result updates the members'),
+  outsiders: said('还有不是委员的人担任组长或成员', 'People who are not on the committee are still chair or member'),
+};
+
+export const EVENTS: Readonly<Record<TermEvent['kind'], Said>> = {
+  resigned: said('辞职', 'Resigned'),
+  sold_flat: said('卖房，不再是业主', 'Sold the flat and is no longer an owner'),
+  incapacity: said('去世或丧失履职能力', 'Died, or can no longer act'),
+  recalled: said('被业主大会罢免', 'Recalled by the assembly'),
+  stepped_in: said('递补为委员', 'Stepped in'),
+  elected: said('当选委员', 'Elected'),
+};
+
+export const listNames = (names: readonly string[]): Said => said(names.join('、'), names.join(', '));
+export const describeDue = (day: Said): Said => said(`最迟 ${day.zh}`, `By ${day.en}`);
+export const describeDoubt = (name: string): Said => said(`名册上找不到${name}了`, `The roll no longer has ${name}`);
+export const describeVacancies = (count: number): Said => said(`空缺 ${count} 个席位`, `${count} ${count === 1 ? 'seat is' : 'seats are'} vacant`);
+export const describeStepIn = (name: string): Said => said(`请${name}递补`, `Let ${name} step in`);
+export const describePapers = (name: string): Said => said(`请${name}交回保管的资料`, `${name} returns the papers`);
+export const describeFiling = (name: string): Said => said(`向街道备案：${name}的变动`, `File the change of ${name} with the street office`);
+export const describeInvitation = (name: string): Said => said(`邀请${name}`, `Invite ${name}`);

@@ -1,0 +1,81 @@
+/** What the law asks by a day, as lines among the tasks. */
+import { CalendarClock } from 'lucide';
+import { said, type Said } from '../../audit/said.ts';
+import type { Schema } from '../../base/asked.ts';
+import { dayNamed } from '../calendar.ts';
+import { linkTo } from '../link.ts';
+import { dayAt, dayFrom } from '../road/dates.ts';
+import { labelled } from '../words.ts';
+import type { TaskLine } from './tasks.ts';
+
+type OpenDuty = Schema<'OpenDuty'>;
+
+interface Wording {
+  readonly name: Said;
+  /** The screen on which it is done. `ID` stands for the duty's subject. */
+  readonly place: string;
+  /** Whether that screen is one of the poll that the subject names. */
+  readonly isOfPoll?: true;
+}
+
+export const DUTIES: Readonly<Record<OpenDuty['duty'], Wording>> = {
+  post_result: { name: said('公布表决结果', 'Publish the result'), place: '', isOfPoll: true },
+  file_result: { name: said('到街道办理备案', 'File with the street office'), place: 'filing', isOfPoll: true },
+  report_decision: { name: said('把业主大会的决定报送街道备案', 'Send the assembly’s decision to the street office'), place: 'filing', isOfPoll: true },
+  first_meeting: { name: said('开会推选主任、副主任，并登记', 'Meet to choose the offices, and enter them'), place: 'term' },
+  hand_over: { name: said('向新一届业委会移交印章、资料和财物', 'Hand seals, papers and money over to the new committee'), place: 'term' },
+  return_papers: { name: said('收回离任委员保管的资料和财物', 'Take back what a former member kept'), place: 'term' },
+  fill_seat: { name: said('递补或者补选，补足委员', 'Fill the empty seats'), place: 'term' },
+  file_change: { name: said('把委员的变动报街道备案', 'File the change of members with the street office'), place: 'term' },
+  elect_anew: { name: said('委员不足半数：重新选举业委会', 'Too few members are left: elect a new committee'), place: 'term' },
+  begin_renewal: { name: said('开始业委会换届', 'Begin the election of the next committee'), place: 'term' },
+  post_agenda: { name: said('公告会议议程', 'Post the agenda'), place: 'meetings/ID' },
+  tell_residents: { name: said('把会议议程告知居委会', 'Tell the residents’ committee the agenda'), place: 'meetings/ID' },
+  post_resolutions: { name: said('填好会议记录，公告会议结果', 'Enter the minutes and post the outcome'), place: 'meetings/ID' },
+  regular_meeting: { name: said('召开业委会定期会议', 'Hold the committee’s regular meeting'), place: 'meetings' },
+  form_group: { name: said('业主联名申请成立业主大会：街道组建筹备组', 'Owners ask for an assembly: the street office forms a group'), place: 'petitions' },
+  answer_petition: { name: said('业主的联名已经递交：召集业主大会', 'A petition is handed in: call the assembly'), place: 'petitions' },
+  post_accounts: { name: said('公布公共收益的账目', 'Post the accounts of the common income'), place: 'board/new?kind=accounts' },
+  answer_issue: { name: said('答复业主提的事', 'Answer an owner’s issue'), place: 'issues' },
+};
+
+const GO = said('去办理', 'See to it');
+const DUE_TODAY = said('今天到期', 'due today');
+/** So many days before its last one a duty is marked. */
+const NEAR = 7;
+
+/** A default says of itself that it is one. */
+export function citeLaw({ basis, source }: Schema<'Citation'>): Said {
+  if (basis === 'A') return said(source, 'A default of this program, not law');
+  return basis === 'S' ? said(`参考：${source}`, `See ${source}`) : said(`依据：${source}`, `Under ${source}`);
+}
+
+export const byDay = (date: string): Said => said(`最晚 ${dayNamed(date).zh}`, `by ${dayNamed(date).en}`);
+
+function describeUrgency({ due, law }: OpenDuty, now: number): Pick<TaskLine, 'due' | 'tone'> {
+  const left = dayFrom(due) - dayAt(now);
+  if (left === 0) return { due: DUE_TODAY, tone: 'warn' };
+  if (left > 0) return { due: byDay(due), tone: left <= NEAR ? 'warn' : undefined };
+  const day = dayNamed(due);
+  // Nobody has broken a law by passing a default.
+  return { due: said(`${day.zh}已到期`, `was due ${day.en}`), tone: law.basis === 'A' ? 'warn' : 'bad' };
+}
+
+export function listDuties(community: string, duties: readonly OpenDuty[], now: number): TaskLine[] {
+  // A newer service may name more.
+  return duties
+    .filter(({ duty }) => duty in DUTIES)
+    .map((open) => {
+      const { duty, subject, about, law } = open;
+      const { name, place, isOfPoll } = DUTIES[duty];
+      return {
+        kind: duty,
+        icon: CalendarClock,
+        name: about ? labelled(name, about) : name,
+        hints: [citeLaw(law)],
+        button: { name: GO, to: linkTo(place.replace('ID', subject), community, isOfPoll ? subject : '') },
+        tick: open.takes_tick ? { community, duty, subject } : undefined,
+        ...describeUrgency(open, now),
+      };
+    });
+}

@@ -1,0 +1,84 @@
+<script setup lang="ts">
+/** One door of a named list: the owner answers, or withdraws, and signs on the glass. */
+import { computed, ref, shallowRef, watch } from 'vue';
+import { said, type Said } from '../audit/said.ts';
+import { room } from '../base/figures.ts';
+import { say } from '../base/lang.ts';
+import FoldPart from '../base/parts/FoldPart.vue';
+import PrivacyNote from '../base/parts/PrivacyNote.vue';
+import AnswerFields from '../estate/lists/AnswerFields.vue';
+import { checkEntry, createEntry, toLine } from '../estate/lists/answers.ts';
+import { PURPOSES } from '../estate/lists/headline.ts';
+import type { NamedList } from '../estate/lists/list.ts';
+import ReadersNote from '../estate/lists/ReadersNote.vue';
+import { T as LIST } from '../estate/lists/words.ts';
+import type { DoorLine, Household } from './households.ts';
+import { now } from './phone.ts';
+import SignaturePad from './SignaturePad.vue';
+import { T as DOORS } from './words.ts';
+
+const T = {
+  wording: said('给业主看原文', 'Show the owner the text'),
+  annexes: said('附件（请带上打印件）：', 'Annexes (bring them on paper): '),
+  answered: said(
+    '这一户已经参加过。业主要改，请重新填写并签字，以最后一次为准。',
+    'This owner has taken part. To change it they enter and sign again; the last entry counts.',
+  ),
+  commented: said('这一户已经提过意见，还可以再提。', 'This owner has commented, and may add more.'),
+  answerAgain: said('重新填写', 'Enter it anew'),
+  withdrawLine: said('业主要撤回', 'The owner withdraws'),
+  withdrawing: said('签字以后，这一户就算没有参加。', 'Once they sign, this owner counts as not having taken part.'),
+  ownerSigns: said('请业主本人签字，家人不能代签。', 'The owner signs in person; family cannot sign for them.'),
+  told: said('上传以后，名册上的手机会收到一条告知短信。', 'Once this is sent, the phone on the roll gets a message about it.'),
+  over: said('已经过了截止时间，不能再登记。', 'The deadline has passed; nothing more can be entered.'),
+};
+
+const { list, household } = defineProps<{ list: NamedList; household: Household }>();
+const emit = defineEmits<{ signed: [Pick<DoorLine, 'answers' | 'comment' | 'withdraw' | 'signature'>] }>();
+const isDraft = computed(() => list.purpose === 'comments');
+const intent = ref<'answer' | 'withdraw' | undefined>(household.answered && !isDraft.value ? undefined : 'answer');
+const entry = ref(createEntry(list));
+const signature = ref('');
+const complaint = shallowRef<Said>();
+watch([entry, signature], () => (complaint.value = undefined), { deep: true });
+
+/** Without signal the phone does not hear that the list has ended. */
+const isOver = (): boolean => now() >= Date.parse(list.closes_at);
+
+function submit(): void {
+  const withdraws = intent.value === 'withdraw';
+  const gap = withdraws ? undefined : checkEntry(list, entry.value);
+  complaint.value = isOver() ? T.over : (gap ?? (signature.value ? undefined : DOORS.signHere));
+  if (!complaint.value) emit('signed', { ...(withdraws ? { withdraw: true } : toLine(entry.value)), signature: signature.value });
+}
+</script>
+
+<template>
+  <h1>{{ say(room(household)) }} <span lang="zh-CN">{{ household.name }}</span></h1>
+  <p><span class="tag">{{ say(PURPOSES[list.purpose]) }}</span> <b lang="zh-CN">{{ list.title }}</b></p>
+  <p v-if="list.purpose !== 'signed_vote'" class="hint">{{ say(LIST.noDecision) }}</p>
+  <ReadersNote :list="list" />
+  <FoldPart v-if="list.text || list.annexes.length > 0" :title="say(T.wording)">
+    <p class="wording" lang="zh-CN">{{ list.text }}</p>
+    <p v-if="list.annexes.length > 0" class="hint">{{ say(T.annexes) }}<span lang="zh-CN">{{ list.annexes.map(({ title }) => title).join(' · ') }}</span></p>
+  </FoldPart>
+  <p v-if="isOver()" class="panel bad">{{ say(T.over) }}</p>
+  <template v-else-if="!intent">
+    <p class="panel">{{ say(T.answered) }}</p>
+    <button type="button" class="button" @click="intent = 'answer'">{{ say(T.answerAgain) }}</button>
+    <button type="button" class="button" @click="intent = 'withdraw'">{{ say(T.withdrawLine) }}</button>
+  </template>
+  <form v-else class="fills" novalidate @submit.prevent="submit">
+    <p v-if="isDraft && household.answered" class="panel">{{ say(T.commented) }}</p>
+    <p v-if="intent === 'withdraw'" class="panel warn">{{ say(T.withdrawing) }}</p>
+    <AnswerFields v-else v-model="entry" :list="list" />
+    <h2>{{ say(T.ownerSigns) }}</h2>
+    <SignaturePad v-model="signature" />
+    <p v-if="list.tells_owner && household.has_phone" class="hint">{{ say(T.told) }}</p>
+    <PrivacyNote />
+    <div class="foot">
+      <p v-if="complaint" class="panel bad" role="alert">{{ say(complaint) }}</p>
+      <button type="submit" class="button main">{{ say(DOORS.save) }}</button>
+    </div>
+  </form>
+</template>

@@ -1,0 +1,43 @@
+<script setup lang="ts">
+/** All that was posted, newest first; one entry, if its id stands in the address. */
+import { ref } from 'vue';
+import { said } from '../../audit/said.ts';
+import { json } from '../../base/api.ts';
+import { query, type Page } from '../../base/asked.ts';
+import { KINDS, type Line } from '../../base/board.ts';
+import { say } from '../../base/lang.ts';
+import MoreRows from '../../base/parts/MoreRows.vue';
+import { path, type Estate } from '../estate.ts';
+import { TAB_NAMES } from '../words.ts';
+import BoardLines from './BoardLines.vue';
+import EntryView from './EntryView.vue';
+
+defineProps<{ estate: Estate; more: string }>();
+const kind = ref('');
+const page = (cursor: string | undefined): Promise<Page<Line>> => json(path(`board${query({ kind: kind.value, cursor, limit: 20 })}`));
+
+const T = {
+  kind: said('只看一类', 'Only one kind'),
+  all: said('全部公告', 'All notices'),
+  none: said('还没有公告。', 'Nothing is posted yet.'),
+  noneOfKind: said('这一类还没有公告。', 'Nothing of this kind is posted yet.'),
+};
+</script>
+
+<template>
+  <EntryView v-if="more" :id="more" />
+  <template v-else>
+    <h1 tabindex="-1">{{ say(TAB_NAMES.board) }}</h1>
+    <div class="field">
+      <label for="kind">{{ say(T.kind) }}</label>
+      <select id="kind" v-model="kind">
+        <option value="">{{ say(T.all) }}</option>
+        <option v-for="(name, value) in KINDS" :key="value" :value="value">{{ say(name) }}</option>
+      </select>
+    </div>
+    <MoreRows :key="kind" :page="page">
+      <template #default="{ rows }"><div class="card lines"><BoardLines :lines="rows" /></div></template>
+      <template #none><p class="card">{{ say(kind ? T.noneOfKind : T.none) }}</p></template>
+    </MoreRows>
+  </template>
+</template>

@@ -1,0 +1,20 @@
+<script setup lang="ts">
+/** The newest issues, on the estate's first screen. */
+import { json } from '../../base/api.ts';
+import { ask, type Schema } from '../../base/asked.ts';
+import { say } from '../../base/lang.ts';
+import StateTag from './StateTag.vue';
+import { T } from './words.ts';
+
+const { estate } = defineProps<{ estate: { id: string } }>();
+const asked = ask(() => json<Schema<'PublicIssues'>>(`communities/${estate.id}/issues?limit=2`));
+</script>
+
+<template>
+  <section v-if="asked.value?.items.length" class="card lines">
+    <div class="card-head"><h2>{{ say(T.heading) }}</h2><a class="quiet" href="#/issues">{{ say(T.all) }}</a></div>
+    <a v-for="issue in asked.value.items" :key="issue.number" class="go" :href="`#/issues/${issue.number}`">
+      <span class="grow" lang="zh-CN">{{ issue.summary }}</span><StateTag :issue="issue" />
+    </a>
+  </section>
+</template>

@@ -1,0 +1,55 @@
+<script setup lang="ts">
+/** One issue: who is responsible and by when, what was said, and what it led to. */
+import { ChevronRight } from 'lucide';
+import { json } from '../../base/api.ts';
+import { ask, orNone, type Schema } from '../../base/asked.ts';
+import { day, dayNamed } from '../../base/figures.ts';
+import { say } from '../../base/lang.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import { nameNumber, nameSpeaker, type Issue } from './issue.ts';
+import StateTag from './StateTag.vue';
+import { LINKS, PARTIES, STAGES, T } from './words.ts';
+
+const { community, number } = defineProps<{ community: string; number: string }>();
+const asked = ask(() => orNone(json<Issue>(`communities/${community}/issues/${encodeURIComponent(number)}`)));
+
+/** A meeting's agenda and resolutions are notices on the board. */
+const addressOf = ({ kind, id }: Schema<'IssueLink'>): string => ({ meeting: '#/board', list: `#/lists/${id}`, poll: `/p/${id}` })[kind];
+</script>
+
+<template>
+  <h1 tabindex="-1">{{ say(asked.value ? nameNumber(asked.value.number) : T.heading) }}</h1>
+  <AskedPart v-slot="{ value: issue }" :asked="asked">
+    <p v-if="!issue" class="panel warn">{{ say(T.unknown) }}</p>
+    <template v-else>
+      <section class="card">
+        <h2 v-if="issue.summary" lang="zh-CN">{{ issue.summary }}</h2>
+        <p><StateTag :issue="issue" /></p>
+        <p v-if="issue.state === 'new'">{{ say(T.waitingNote) }}</p>
+        <dl class="facts">
+          <template v-if="issue.party"><dt>{{ say(T.party) }}</dt><dd>{{ say(PARTIES[issue.party]) }}</dd></template>
+          <dt>{{ say(T.at) }}</dt><dd>{{ say(day(issue.at)) }}</dd>
+          <dt>{{ say(T.due) }}</dt><dd>{{ say(dayNamed(issue.due)) }}</dd>
+        </dl>
+      </section>
+      <section v-if="issue.replies.length > 0" class="card">
+        <h2>{{ say(T.progress) }}</h2>
+        <ol class="history">
+          <li v-for="(reply, index) in issue.replies" :key="index">
+            <b>{{ say(nameSpeaker(reply)) }}</b> <span class="soft small">{{ say(day(reply.at)) }}</span>
+            <p v-if="reply.text" class="text" lang="zh-CN">{{ reply.text }}</p>
+            <p v-else class="soft">{{ say(T.takenDown) }}</p>
+          </li>
+        </ol>
+      </section>
+      <div v-if="issue.list || issue.links.length > 0" class="card lines">
+        <a v-if="issue.list" class="go" :href="`#/lists/${issue.list}`"><span class="grow">{{ say(T.toList) }}</span><AppIcon :icon="ChevronRight" /></a>
+        <template v-for="link in issue.links" :key="link.id">
+          <div v-if="link.stage === 'preparing' || link.stage === 'cancelled'" class="go"><span class="grow">{{ say(LINKS[link.kind]) }}</span><span class="soft">{{ say(STAGES[link.stage]) }}</span></div>
+          <a v-else class="go" :href="addressOf(link)"><span class="grow">{{ say(LINKS[link.kind]) }}</span><span class="soft">{{ say(STAGES[link.stage]) }}</span><AppIcon :icon="ChevronRight" /></a>
+        </template>
+      </div>
+    </template>
+  </AskedPart>
+</template>

@@ -1,0 +1,15 @@
+<script setup lang="ts">
+/** Where an issue stands, in a word. */
+import { Check, Clock } from 'lucide';
+import { computed } from 'vue';
+import { say } from '../../base/lang.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
+import { describeState, type Issue } from './issue.ts';
+
+const { issue } = defineProps<{ issue: Issue }>();
+const state = computed(() => describeState(issue));
+</script>
+
+<template>
+  <span class="tag" :class="state.tone"><AppIcon :icon="issue.state === 'closed' ? Check : Clock" />{{ say(state.name) }}</span>
+</template>

@@ -1,0 +1,19 @@
+<script setup lang="ts">
+/** A comment on a draft, and its answer. */
+import { say } from '../../base/lang.ts';
+import type { Comment } from './list.ts';
+import { T } from './words.ts';
+
+defineProps<{ comment: Comment }>();
+</script>
+
+<template>
+  <div class="panel small comment">
+    <p class="text" lang="zh-CN">{{ comment.text }}</p>
+    <p v-if="comment.answer">
+      <span class="tag" :class="{ good: comment.answer.adopted }">{{ say(comment.answer.adopted ? T.adopted : T.declined) }}</span>
+      <span class="text" lang="zh-CN">{{ comment.answer.reason }}</span>
+    </p>
+    <p v-else><span class="tag warn">{{ say(T.unanswered) }}</span></p>
+  </div>
+</template>

@@ -1,0 +1,42 @@
+<script setup lang="ts">
+/** What a flat on each floor pays for the matter of a signed vote. Nothing is shown until the staff have saved shares. */
+import { said, type Said } from '../../audit/said.ts';
+import { json } from '../../base/api.ts';
+import { ask, orNone, type Schema } from '../../base/asked.ts';
+import { day } from '../../base/figures.ts';
+import { say } from '../../base/lang.ts';
+import { money } from '../../base/money.ts';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import { path } from '../estate.ts';
+
+type Shares = Schema<'PublicListShares'>;
+
+const { id } = defineProps<{ id: string }>();
+const asked = ask(() => orNone(json<Shares>(path(`lists/${id}/shares`), { fresh: true })));
+
+function describeFloor({ floor, least, most }: Shares['floors'][number]): Said {
+  const name = floor === undefined ? said('其他房屋', 'Other flats') : said(`${floor} 楼`, `Floor ${floor}`);
+  if (least === most) return said(`${name.zh}：每户 ${money(most).zh}`, `${name.en}: ${money(most).en} a flat`);
+  return said(`${name.zh}：每户 ${money(least).zh}至 ${money(most).zh}`, `${name.en}: from ${money(least).en} to ${money(most).en} a flat`);
+}
+const T = {
+  agreed: said('费用分摊', 'Shares of the cost'),
+  estimated: said('预计分摊', 'Estimated shares'),
+  sum: ({ amount, saved_at: at }: Shares): Said => said(`共 ${money(amount).zh}（${day(at).zh}）`, `${money(amount).en} in all (${day(at).en})`),
+  signature: said('只由同意出资的住户分摊，以各户的签字为准。', 'Only those who agreed to pay share it, and their signatures count.'),
+  mayChange: said('这是估算，可能改动。出资的住户少了，每户就要多出。', 'This is an estimate and can change. If fewer flats pay, each pays more.'),
+};
+</script>
+
+<template>
+  <AskedPart v-slot="{ value: shares }" :asked="asked">
+    <section v-if="shares" class="card">
+      <h2>{{ say(shares.agreed ? T.agreed : T.estimated) }}</h2>
+      <p>{{ say(T.sum(shares)) }}</p>
+      <ul class="lines">
+        <li v-for="share in shares.floors" :key="share.floor ?? 0">{{ say(describeFloor(share)) }}</li>
+      </ul>
+      <p class="small">{{ say(shares.agreed ? T.signature : T.mayChange) }}</p>
+    </section>
+  </AskedPart>
+</template>

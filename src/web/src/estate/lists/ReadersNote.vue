@@ -1,0 +1,14 @@
+<script setup lang="ts">
+/** Stands on every screen of a list: it is not secret, and who reads it. */
+import { Eye } from 'lucide';
+import { say } from '../../base/lang.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
+import type { NamedList } from './list.ts';
+import { describeReaders, T } from './words.ts';
+
+defineProps<{ list: NamedList }>();
+</script>
+
+<template>
+  <p class="note warn"><AppIcon :icon="Eye" /><span><b>{{ say(T.notSecret) }}</b> {{ say(describeReaders(list)) }}</span></p>
+</template>

@@ -1,0 +1,127 @@
+import { said, type Said } from '../../audit/said.ts';
+import { CONVENERS } from '../../base/conveners.ts';
+import type { Line, NamedList, Purpose } from './list.ts';
+
+export const T = {
+  notSecret: said('记名，不保密。', 'Not secret.'),
+  noDecision: said('不是表决，不产生决定', 'This is no vote and decides nothing'),
+  basis: said(
+    '这里的数字依据本系统的记录和业主的签字，不能像无记名投票那样由他人独立核对。',
+    'These figures rest on this service’s records and the owners’ signatures. Unlike a secret poll, nobody can check them independently.',
+  ),
+  asked: said('要问的', 'The questions'),
+  extent: said('范围：', 'For: '),
+  convener: said('发起：', 'From: '),
+  totalsLater: said('结束以后，总数在这一页公布。', 'The totals are published here after the end.'),
+  otherWays: said(
+    '不方便用手机的，可以请工作人员上门，或者填纸质表。',
+    'Instead of using a phone, ask the staff to come to your door, or fill in a paper form.',
+  ),
+  cancelled: said('已经取消，不公布结果。理由：', 'Cancelled, with no result. The reason: '),
+  lookUp: said('查我家的记录', 'See my own entry'),
+  digest: said('签名册校验码', 'Digest of the list'),
+  digestHint: said('交给有关部门的签名册，算出的校验码应当和这里一样。', 'The table that is handed in has this digest, if nothing in it was changed.'),
+
+  next: said('下一步', 'Next'),
+  expired: said('时间有点久了，请再收一次验证码。', 'Some time has passed; please get another code.'),
+  maySkip: said('不想答的题可以不选。', 'Leave out what you do not want to answer.'),
+  chooseOne: said('请先选一个答案。', 'Choose an answer first.'),
+  writeComment: said('请写下您的意见。', 'Write your comment first.'),
+  tooLong: said('写得太长了，请删去一些。', 'This is too long; shorten it.'),
+  paragraph: said('对哪一段有意见', 'On which paragraph'),
+  wholeDraft: said('整个草案', 'The whole draft'),
+  comment: said('您的意见', 'Your comment'),
+  remark: said('还有什么想说的（可以不填）', 'Anything to add (optional)'),
+  noObjection: said('这里写的不算异议；异议要另外提。', 'This is not an objection, which is made separately.'),
+  skipped: said('没选', 'No answer'),
+
+  change: said('修改', 'Change'),
+  withdraw: said('撤回', 'Withdraw'),
+  withdrawAsk: said('撤回以后，您就算没有参加。截止以前还可以重新参加。', 'You will count as not having taken part. Until the end you can take part again.'),
+  withdrawNow: said('确定撤回', 'Withdraw it'),
+  withdrawn: said('已撤回，现在算您没有参加。', 'Withdrawn: you count as not having taken part.'),
+  cancel: said('取消', 'Cancel'),
+  done: said('完成', 'Done'),
+  another: said('再提一条', 'Add another'),
+  none: said('没有您家的记录。', 'There is no entry for your flat.'),
+  mayChange: said('截止以前可以修改或撤回，以最后一次为准。', 'Until the end you can change or withdraw it; the last entry counts.'),
+  answeredHere: said('答复会登在这里，也会不记名地公布。', 'The answer will appear here, and in public without your name.'),
+  notMine: said(
+    '这一条是工作人员登记的。如果不是您的意思，请告诉居委会或街道。',
+    'The staff entered this. If it is not what you said, tell the residents’ committee or the subdistrict office.',
+  ),
+  otherOwner: said('换一位业主', 'Another owner'),
+
+  result: said('结果', 'Result'),
+  silent: said('没有回答', 'Did not answer'),
+  ofAll: said('百分比按范围内的全体业主计算。', 'Per cents are of all owners who were asked.'),
+  ofTakingPart: said('同意、反对、弃权的百分比，按参与的业主计算。', 'Per cents of the answers are of those who took part.'),
+  tookPart: said('参与', 'Took part'),
+  absent: said('没有参与', 'Did not take part'),
+  apart: said(
+    '表决结果和异议分开记。表决通过，不等于异议已经解决，也不代替有关部门的手续。',
+    'Verdict and objections are kept apart. A vote that passes settles no objection and replaces no permit.',
+  ),
+  adopted: said('采纳', 'Adopted'),
+  declined: said('未采纳', 'Not adopted'),
+  unanswered: said('待答复', 'To be answered'),
+
+  running: said('正在征集', 'Asking now'),
+  all: said('意见调查和记名表决', 'Surveys and signed votes'),
+} satisfies Record<string, Said>;
+
+/** The button that leads to the form, the one that sends it, and what is said afterwards. */
+export const ACTS: Readonly<Record<Purpose, Readonly<Record<'begin' | 'send' | 'taken', Said>>>> = {
+  opinion: { begin: said('我要回答', 'Answer'), send: said('提交回答', 'Send my answer'), taken: said('已记下您的回答', 'Your answer is recorded') },
+  comments: { begin: said('我要提意见', 'Comment'), send: said('提交意见', 'Send my comment'), taken: said('已收到您的意见', 'Your comment is received') },
+  signed_vote: { begin: said('我要表决', 'Vote'), send: said('记名投出', 'Cast it under my name'), taken: said('已记下您的表决', 'Your vote is recorded') },
+};
+
+export const WAYS: Readonly<Record<Line['way'], Said>> = {
+  phone: said('手机验证', 'by phone'),
+  door: said('上门签字', 'signed at the door'),
+  paper: said('纸质表', 'on paper'),
+  mandate: said('委托他人', 'by mandate'),
+};
+
+/** The answers of a signed vote, which the service names in Chinese. */
+const VOTES = [said('同意', 'For'), said('反对', 'Against'), said('弃权', 'Abstain')];
+export const nameOption = (option: string): Said => VOTES.find(({ zh }) => zh === option) ?? said(option, option);
+
+export function describeReaders({ purpose, convener }: NamedList): Said {
+  const { zh, en } = CONVENERS[convener];
+  // The estate's own staff read a list whoever convenes it.
+  const isOwnBody = convener === 'owners_committee' || convener === 'preparatory_group';
+  const staff = isOwnBody ? said(zh, en) : said(`业委会或筹备组、${zh}`, `The estate’s committee and ${en.toLowerCase()}`);
+  const published = {
+    opinion: said('对外只公布总数。', 'Only totals are published.'),
+    comments: said('意见和答复会公布，不带房号和姓名。', 'Comments and answers are published without flat or name.'),
+    signed_vote: said('签名册会交给有关部门，对外只公布总数。', 'The list is handed to the authorities; only totals are published.'),
+  }[purpose];
+  return said(
+    `${staff.zh}的工作人员和街道、社区的监督人员能看到您的房号、姓名和所填内容。${published.zh}`,
+    `${staff.en}’s staff and the supervisor see your flat, your name and what you enter. ${published.en}`,
+  );
+}
+
+export const nameParagraph = (number: number | undefined): Said => (number ? said(`第 ${number} 段`, `Paragraph ${number}`) : T.wholeDraft);
+
+export const askAboutGap = (number: number): Said =>
+  said(`第 ${number} 题还没有选。不想答的话，请再点一次。`, `Question ${number} has no answer. To leave it out, press again.`);
+
+export const countComments = (received: number, answered: number): Said =>
+  said(`收到意见 ${received} 条，已答复 ${answered} 条`, `Comments received: ${received}; answered: ${answered}`);
+
+export const countLapsed = (lines: number): Said =>
+  said(`另有 ${lines} 份因为名册上的业主变了，没有计入。`, `Entries left out because the owner on the roll changed: ${lines}.`);
+
+export const MAJORITIES: Readonly<Record<NonNullable<NonNullable<NamedList['totals']>['majority']>, Said>> = {
+  ordinary: said(
+    '通过的条件：参与的人数和面积都到三分之二，其中同意的人数和面积都过半。',
+    'To pass, two thirds must take part and more than half of them agree, by people and by area.',
+  ),
+  special: said(
+    '通过的条件：参与的人数和面积都到三分之二，其中同意的人数和面积都到四分之三。',
+    'To pass, two thirds must take part and three quarters of them agree, by people and by area.',
+  ),
+};

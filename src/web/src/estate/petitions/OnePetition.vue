@@ -1,0 +1,62 @@
+<script setup lang="ts">
+/** A petition. Its initiator sees more at the same address, so that whatever they pass on is the link for neighbours. */
+import { json, Refused } from '../../base/api.ts';
+import { ask, orNone } from '../../base/asked.ts';
+import { say } from '../../base/lang.ts';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import PetitionProgress from '../../base/parts/PetitionProgress.vue';
+import { STATES, TITLES, type Details, type Petition } from '../../base/petition.ts';
+import { linkTo } from '../../public/place.ts';
+import { path } from '../estate.ts';
+import EnterForm from './EnterForm.vue';
+import InitiatorPart from './InitiatorPart.vue';
+import OwnSignature from './OwnSignature.vue';
+import { askWith, initiatorPass } from './passes.ts';
+import ReadersNote from './ReadersNote.vue';
+import { describeEnd, T } from './words.ts';
+
+const { id } = defineProps<{ id: string; part: string }>();
+const route = `petitions/${encodeURIComponent(id)}`;
+const link = linkTo('petitions', id);
+
+async function findDetails(): Promise<Details | undefined> {
+  try {
+    return initiatorPass.value ? await askWith<Details>(initiatorPass, `initiator/${route}`) : undefined;
+  } catch (reason) {
+    if (reason instanceof Refused && [401, 404].includes(reason.status)) return undefined;
+    throw reason;
+  }
+}
+
+const asked = ask(async () => {
+  const details = await findDetails();
+  return { details, petition: details?.petition ?? (await orNone(json<Petition>(path(route), { fresh: true }))) };
+});
+</script>
+
+<template>
+  <AskedPart v-slot="{ value: { petition, details } }" :asked="asked">
+    <template v-if="!petition">
+      <h1 tabindex="-1">{{ say(T.petitions) }}</h1>
+      <p class="card">{{ say(T.unknown) }}</p>
+    </template>
+    <template v-else>
+      <p class="petition-state"><span class="tag" :class="{ lamp: petition.state === 'open' }">{{ say(STATES[petition.state]) }}</span> {{ say(describeEnd(petition)) }}</p>
+      <h1 tabindex="-1" class="petition-title">{{ say(TITLES[petition.kind]) }}</h1>
+      <OwnSignature v-if="part === 'sign' || part === 'own'" :petition="petition" :signs="part === 'sign' && petition.state === 'open'" @outdated="asked.again()" />
+      <EnterForm v-else-if="part === 'enter' && details && petition.state === 'open'" :petition="petition" @outdated="asked.again()" />
+      <template v-else>
+        <p v-if="petition.text" class="card text" lang="zh-CN">{{ petition.text }}</p>
+        <section class="card petition-progress"><PetitionProgress :petition="petition" /></section>
+        <InitiatorPart v-if="details" :details="details" @outdated="asked.again()" />
+        <template v-else>
+          <ReadersNote />
+          <p class="small">{{ say(T.noVote) }} <template v-if="petition.state === 'open'">{{ say(T.mayWithdraw) }} {{ say(T.trustInitiator) }}</template></p>
+          <a class="button" :href="`${link}/own`">{{ say(petition.state === 'open' ? T.lookOrWithdraw : T.lookUp) }}</a>
+          <p><a class="quiet" :href="linkTo('petitions', 'mine')">{{ say(T.amInitiator) }}</a></p>
+          <div v-if="petition.state === 'open'" class="foot"><a class="button main" :href="`${link}/sign`">{{ say(T.sign) }}</a></div>
+        </template>
+      </template>
+    </template>
+  </AskedPart>
+</template>

@@ -1,0 +1,21 @@
+<script setup lang="ts">
+/** A petition as one line of a card. */
+import { ChevronRight } from 'lucide';
+import { say } from '../../base/lang.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
+import { STATES, TITLES, type Petition } from '../../base/petition.ts';
+import { linkTo } from '../../public/place.ts';
+import { describeEnd } from './words.ts';
+
+defineProps<{ petition: Petition }>();
+</script>
+
+<template>
+  <a class="go" :href="linkTo('petitions', petition.id)">
+    <span class="grow">
+      <b>{{ say(TITLES[petition.kind]) }}</b>
+      <span class="soft below"><span class="tag" :class="{ lamp: petition.state === 'open' }">{{ say(STATES[petition.state]) }}</span> {{ say(describeEnd(petition)) }}</span>
+    </span>
+    <AppIcon :icon="ChevronRight" />
+  </a>
+</template>

@@ -1,0 +1,26 @@
+<script setup lang="ts">
+/** The petitions that were handed in, and the way to open one. */
+import { ChevronRight } from 'lucide';
+import { json } from '../../base/api.ts';
+import { ask, type Schema } from '../../base/asked.ts';
+import { say } from '../../base/lang.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
+import { linkTo } from '../../public/place.ts';
+import { path } from '../estate.ts';
+import PetitionLink from './PetitionLink.vue';
+import { T } from './words.ts';
+
+defineOptions({ inheritAttrs: false });
+const asked = ask(() => json<Schema<'PublicPetitions'>>(path('petitions')));
+</script>
+
+<template>
+  <section class="card lines">
+    <div class="card-head"><h2>{{ say(T.petitions) }}</h2></div>
+    <PetitionLink v-for="petition in asked.value?.items" :key="petition.id" :petition="petition" />
+    <a class="go" :href="linkTo('petitions', 'new')">
+      <span class="grow"><b>{{ say(T.start) }}</b> <span class="soft below">{{ say(T.what) }}</span></span><AppIcon :icon="ChevronRight" />
+    </a>
+    <a class="go" :href="linkTo('petitions', 'mine')"><span class="grow">{{ say(T.mine) }}</span><AppIcon :icon="ChevronRight" /></a>
+  </section>
+</template>

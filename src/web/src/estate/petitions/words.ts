@@ -1,0 +1,143 @@
+import { said, type Said } from '../../audit/said.ts';
+import { day, moment, short } from '../../base/figures.ts';
+import type { Petition } from '../../base/petition.ts';
+
+export const T = {
+  petitions: said('业主联名', 'Petitions'),
+  what: said(
+    '想开临时会议、罢免委员、成立业主大会？业主可以自己发起，不用业委会同意。',
+    'Owners can ask for an assembly or a recall without the committee’s consent.',
+  ),
+  start: said('发起联名', 'Open a petition'),
+  mine: said('我发起的联名', 'Petitions that I opened'),
+  unknown: said('没有这份联名。也许链接不完整，或者它结束以后已经删除。', 'There is no such petition. The link may be cut short, or it ended and was erased.'),
+
+  notSecret: said('记名，不保密。', 'Not secret.'),
+  readers: said(
+    '只有发起人和街道、社区的监督人员能看到房号和姓名。业委会看不到，也不能叫停。',
+    'Only the initiator and the supervisor see flats and names. The committee can neither read them nor stop it.',
+  ),
+  operator: said('本网站的运营方在技术上能看到，信得过再签。', 'Whoever runs this site could technically read them, so you have to trust the operator.'),
+  trustInitiator: said(
+    '这一页不写发起人是谁，请只签您信得过的人发来的联名。',
+    'This page does not name the initiator, so sign only what somebody whom you trust has sent you.',
+  ),
+  noVote: said('联名不是表决，事情还要由业主大会决定。', 'A petition is no vote: the assembly still has to decide.'),
+  linkReaders: said(
+    '拿到链接的人都能看到这段话，递交以后公开。请不要写别人的隐私。',
+    'Whoever has the link reads this, and everybody once it is handed in. Leave out what is private.',
+  ),
+
+  purpose: said('要办什么', 'What for'),
+  reason: said('说几句：要决定什么，为什么', 'In a few words: what is to be decided, and why'),
+  whom: said('说几句：罢免谁，为什么', 'In a few words: whom, and why'),
+  anything: said('想说的话（可以不填）', 'Anything to say (optional)'),
+  noRoll: said(
+    '小区还没有业主名册。请填全小区的总数，可以问物业或居委会；签名会标“未核对”，有了名册再由街道核对。',
+    'The estate has no roll yet. Enter its totals; signatures are marked “not checked” until the subdistrict office can compare them with a roll.',
+  ),
+  allPeople: said('全小区业主人数', 'Number of all owners'),
+  allArea: said('全小区各户面积合计（㎡）', 'Area of all flats (m²)'),
+  next: said('下一步', 'Next'),
+  changeText: said('改一下内容', 'Change the text'),
+  firstSigner: said('您是第一个签名的人。发起以后，内容不能再改。', 'You are the first to sign. The text cannot be changed afterwards.'),
+  open: said('签名并发起', 'Sign and open it'),
+
+  phone: said('您的手机号', 'Your mobile number'),
+  area: said('房产证上的面积（㎡）', 'Area on the title deed (m²)'),
+  areaHint: said('有几套房的，填面积的总和', 'For several flats, their sum'),
+  notArea: said('请填数字，例如 89.56', 'Enter a number, such as 89.56'),
+  notCount: said('请填整数，例如 780', 'Enter a whole number, such as 780'),
+  spacing: said('同一个人一分钟只能收一条，一天最多十条。', 'One person gets one code a minute, and ten a day.'),
+  noCodeToSign: said(
+    '验证码只发到联名发起时名册上的手机，后来改的号码收不到。收不到的，请找发起人在纸上签名。',
+    'Codes go only to the phone that the roll had when the petition began. If none comes, sign on the initiator’s paper.',
+  ),
+  noCodeToOpen: said(
+    '名册上没有您的手机号的，可以请另一位业主发起，您在纸上签名。',
+    'If the roll lacks your number, another owner can open the petition, and you sign on paper.',
+  ),
+
+  sign: said('我要签名', 'Sign'),
+  signNow: said('确定签名', 'Sign it'),
+  look: said('查看', 'Look'),
+  lookOrWithdraw: said('查看或撤回我的签名', 'See or withdraw my signature'),
+  lookUp: said('查我家的记录', 'See my own entry'),
+  amInitiator: said('我是发起人', 'I am the initiator'),
+  signed: said('已记下您的签名', 'Your signature is recorded'),
+  notSigned: said('没有您家的签名。', 'There is no signature for your flat.'),
+  withdrawn: said('已撤回，现在算您没有签名。', 'Withdrawn: you count as not having signed.'),
+  mayWithdraw: said('发起人递交以前，随时可以撤回。', 'You can withdraw until it is handed in.'),
+  entered: said(
+    '这是发起人登记的。如果您家没有人签过，请告诉街道。',
+    'The initiator entered this. If nobody in your home signed, tell the subdistrict office.',
+  ),
+  withdraw: said('撤回签名', 'Withdraw'),
+  done: said('完成', 'Done'),
+  otherOwner: said('换一位业主', 'Another owner'),
+  expired: said('时间有点久了，请再收一次验证码。', 'Some time has passed; please get another code.'),
+
+  comeBack: said('请填发起时收验证码的手机号。', 'Enter the number that got the code when you opened it.'),
+  sendCode: said('发验证码', 'Send the code'),
+  maybeSent: said('如果这个手机发起过联名，它会收到验证码：', 'If this phone has opened a petition, it gets a code: '),
+  previous: said('上一步', 'Back'),
+  noneOpened: said('这个手机没有发起过联名。', 'This phone has opened no petition.'),
+  leave: said('退出发起人页面', 'Leave the initiator’s page'),
+
+  yours: said(
+    '您是发起人。以后在小区页面点“我发起的联名”，用同一个手机收验证码，就能回来。',
+    'You are the initiator. To come back, choose “Petitions that I opened” on the estate’s page and get a code on the same phone.',
+  ),
+  share: said('请邻居签名', 'Ask your neighbours'),
+  shareHow: said('把链接发给邻居，或者请他们扫这个码。别人打开看不到名单。', 'Send the link, or let them scan this code. It shows them no names.'),
+  qr: said('联名的二维码', 'QR code of the petition'),
+  copy: said('复制链接', 'Copy the link'),
+  print: said('打印签名纸', 'Print the sheet to sign'),
+  enter: said('登记上门或纸上的签名', 'Enter signatures from doors or paper'),
+  names: said('签名的业主', 'Who has signed'),
+  strike: said('去掉', 'Take out'),
+  strikeAsk: said('去掉以后，这个签名不再计入。', 'This signature will no longer count.'),
+  strikeNow: said('确定去掉', 'Take it out'),
+  unread: said('街道、社区还没有人看过名单。', 'No supervisor has read the names yet.'),
+  short: said('签名还不够，够了才能递交。', 'There are too few signatures to hand it in.'),
+  handIn: said('递交联名', 'Hand it in'),
+  handInAsk: said(
+    '递交以后，不能再签名或撤回，办理的期限开始计算。业委会和其他业主能看到内容和总数，仍然看不到名单。',
+    'Then nobody can sign or withdraw, and the period for the answer begins. The committee and other owners see text and totals, but no names.',
+  ),
+  handInNow: said('确定递交', 'Hand it in now'),
+  abandon: said('放弃这份联名', 'Give it up'),
+  abandonAsk: said('放弃以后，已有的签名全部作废，不能恢复。', 'All signatures will be void. This cannot be undone.'),
+  abandonNow: said('确定放弃', 'Give it up now'),
+  cancel: said('取消', 'Cancel'),
+  nextStep: said(
+    '请把签名册打印出来，连同签名纸的原件交给街道，不要交给业委会。',
+    'Print the table and take it with the signed sheets to the subdistrict office, not to the committee.',
+  ),
+  saveTable: said('保存签名册', 'Save the table'),
+  saveCsv: said('保存电子表格', 'Save the spreadsheet'),
+  noFiles: said('微信里存不了文件，请用电脑打开这一页。', 'WeChat saves no files; open this page on a computer.'),
+
+  way: said('业主在哪里签', 'Where the owner signs'),
+  onPaper: said('已经签在纸上', 'Signed on paper'),
+  onScreen: said('现在在这部手机上签', 'Signs on this phone now'),
+  name: said('业主姓名', 'Owner’s name'),
+  keepPaper: said('签名纸的原件请留好，递交时一起交给街道。', 'Keep the signed sheet; it goes to the subdistrict office.'),
+  ownerIsTold: said('名册上有手机的业主，会收到一条短信通知。', 'An owner with a phone on the roll is told by SMS.'),
+  drawFirst: said('请业主先在框里签名。', 'The owner has to sign in the box first.'),
+  record: said('登记', 'Enter'),
+} satisfies Record<string, Said>;
+
+export function describeEnd({ state, closes_at, handed_in_at }: Petition): Said {
+  if (handed_in_at) return said(`${day(handed_in_at).zh}递交`, `on ${day(handed_in_at).en}`);
+  const { zh, en } = moment(closes_at);
+  return state === 'open' ? said(`${zh} 以前不递交就作废`, `void unless handed in by ${en}`) : said('', '');
+}
+
+export const describeEntry = (who: Said, isNew: boolean): Said =>
+  isNew ? said(`已登记：${who.zh}`, `Entered: ${who.en}`) : said(`${who.zh} 已经签过，不重复计算`, `${who.en} has signed already, and counts once`);
+
+export function describeReading({ name, at }: { name: string; at: string }): Said {
+  const { zh, en } = short(moment(at));
+  return said(`监督人员${name}看过名单（最近一次 ${zh}）。`, `The supervisor ${name} has read the names, last on ${en}.`);
+}

@@ -1,0 +1,46 @@
+<script setup lang="ts">
+/** What a poll decided, and the ways to its proofs. */
+import { Check, ChevronRight, Minus } from 'lucide';
+import { said } from '../../audit/said.ts';
+import { json } from '../../base/api.ts';
+import { ask, orNone, type Schema } from '../../base/asked.ts';
+import { day } from '../../base/figures.ts';
+import { say } from '../../base/lang.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import type { Result } from '../../public/result/shape.ts';
+import { outcomeOf, tagOf } from '../../public/result/verdict.ts';
+import type { EstatePoll } from './states.ts';
+
+const { poll } = defineProps<{ poll: EstatePoll }>();
+const outcomes = ask(async () => {
+  const { items } = (await json<Result>(`polls/${poll.id}/result`)).certified;
+  const isTied = items.some((item) => item.type === 'committee' && item.readings.by_rule.ties.length > 0);
+  const lot = isTied ? await orNone(json<Schema<'TieLot'>>(`polls/${poll.id}/tie-lot`)) : null;
+  return items.map((item) => ({ title: item.title, ...tagOf(outcomeOf(item, lot)) }));
+});
+
+const T = {
+  notFinal: said('结果还在公示，没有生效', 'Published, not yet final'),
+  final: said('结果已生效', 'Final'),
+};
+const PROOFS = [
+  { name: said('全部数字和结果证书', 'All figures, and the certificate'), href: `/p/${poll.id}#/result` },
+  { name: said('下载选举档案', 'Download the record'), href: `/p/${poll.id}#/files` },
+  { name: said('自己核对结果', 'Check the result yourself'), href: `/verify?poll=${poll.id}` },
+];
+</script>
+
+<template>
+  <section class="card lines outcomes">
+    <div class="card-head"><h2 lang="zh-CN">{{ poll.title }}</h2></div>
+    <p class="small soft">{{ say(poll.state === 'published' ? T.notFinal : T.final) }}<template v-if="poll.closes"> · {{ say(day(new Date(Date.parse(poll.closes) - 1).toISOString())) }}</template></p>
+    <AskedPart v-slot="{ value }" :asked="outcomes">
+      <a v-for="({ title, word, tone }, index) in value" :key="index" class="go small" :href="`/p/${poll.id}#/result`">
+        <span class="grow" lang="zh-CN">{{ title }}</span>{{ ' ' }}
+        <span class="tag" :class="tone"><AppIcon :icon="tone === 'good' ? Check : Minus" />{{ say(word) }}</span>
+      </a>
+    </AskedPart>
+    <a v-for="{ name, href } in PROOFS" :key="href" class="go small" :href="href"><span class="grow soft">{{ say(name) }}</span><AppIcon :icon="ChevronRight" /></a>
+  </section>
+</template>

@@ -1,0 +1,39 @@
+<script setup lang="ts">
+/** The polls that are under way, each leading to its own page. */
+import { ChevronRight } from 'lucide';
+import { computed } from 'vue';
+import { said, type Said } from '../../audit/said.ts';
+import { deadline, short } from '../../base/figures.ts';
+import { say } from '../../base/lang.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
+import type { Estate } from '../estate.ts';
+import { RUNNING } from './states.ts';
+
+const { estate } = defineProps<{ estate: Estate }>();
+const running = computed(() =>
+  estate.polls.flatMap((poll) => {
+    const tag = RUNNING[poll.state];
+    return tag ? [{ ...poll, tag }] : [];
+  }),
+);
+const T = {
+  title: said('正在进行的表决', 'Votes under way'),
+  ends: ({ zh, en }: Said): Said => said(`${zh} 截止`, `ends ${en}`),
+};
+</script>
+
+<template>
+  <section v-if="running.length > 0" class="card lines">
+    <div class="card-head"><h2>{{ say(T.title) }}</h2></div>
+    <a v-for="{ id, title, state, closes, tag } in running" :key="id" class="go" :href="`/p/${id}`">
+      <span class="grow">
+        <span lang="zh-CN">{{ title }}</span>
+        <span class="soft below">
+          <span class="tag" :class="state === 'open' ? 'lamp' : 'good'">{{ say(tag) }}</span>{{ ' ' }}
+          <span v-if="state === 'open' && closes" class="keep">{{ say(T.ends(short(deadline(closes)))) }}</span>
+        </span>
+      </span>
+      <AppIcon :icon="ChevronRight" />
+    </a>
+  </section>
+</template>

@@ -1,0 +1,41 @@
+<script setup lang="ts">
+/** What the owners are asked now, and what they have decided. */
+import { ChevronRight } from 'lucide';
+import { computed, ref } from 'vue';
+import { said } from '../../audit/said.ts';
+import { say } from '../../base/lang.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
+import FoldPart from '../../base/parts/FoldPart.vue';
+import type { Estate } from '../estate.ts';
+import { toComponent } from '../lazy.ts';
+import { CARDS } from '../registry.ts';
+import { TAB_NAMES } from '../words.ts';
+import DecisionCard from './DecisionCard.vue';
+import RunningPolls from './RunningPolls.vue';
+
+/** Each decision costs a request. */
+const DECISIONS_AT_ONCE = 5;
+
+const { estate } = defineProps<{ estate: Estate; more: string }>();
+const shown = ref(DECISIONS_AT_ONCE);
+const decided = computed(() => estate.polls.filter(({ state }) => ['published', 'final', 'filed'].includes(state)));
+const cancelled = computed(() => estate.polls.filter(({ state }) => state === 'cancelled'));
+
+const T = {
+  none: said('业主大会还没有在这里表决过。', 'The assembly has not voted here yet.'),
+  more: said('看更早的表决', 'Earlier votes'),
+  cancelled: said('已取消的表决', 'Cancelled votes'),
+};
+</script>
+
+<template>
+  <h1 tabindex="-1">{{ say(TAB_NAMES.votes) }}</h1>
+  <p v-if="estate.polls.length === 0" class="card">{{ say(T.none) }}</p>
+  <RunningPolls :estate="estate" />
+  <component :is="toComponent(card)" v-for="(card, index) in CARDS.votes" :key="index" :estate="estate" />
+  <DecisionCard v-for="poll in decided.slice(0, shown)" :key="poll.id" :poll="poll" />
+  <button v-if="decided.length > shown" type="button" class="button" @click="shown += DECISIONS_AT_ONCE">{{ say(T.more) }}</button>
+  <FoldPart v-if="cancelled.length > 0" :title="say(T.cancelled)">
+    <a v-for="{ id, title } in cancelled" :key="id" class="go" :href="`/p/${id}`"><span class="grow" lang="zh-CN">{{ title }}</span><AppIcon :icon="ChevronRight" /></a>
+  </FoldPart>
+</template>

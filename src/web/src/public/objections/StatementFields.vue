@@ -1,0 +1,28 @@
+<script setup lang="ts">
+/** What somebody writes in an objection or an issue: the text, and who they are. The slot stands between the two. */
+import type { Said } from '../../audit/said.ts';
+import { say } from '../../base/lang.ts';
+import TextField from '../../base/parts/TextField.vue';
+import type { Statement } from './statement.ts';
+
+type Words = Readonly<Record<keyof Statement, Said> & Partial<Record<`${keyof Statement}Hint`, Said>>>;
+const { words, isOwn = false } = defineProps<{
+  words: Words;
+  wrong: Readonly<Record<string, string>>;
+  /** Whether people write about themselves, so that the browser may fill in name and phone. */
+  isOwn?: boolean;
+}>();
+const fields = defineModel<Statement>({ required: true });
+function hint(field: keyof Statement): string {
+  const own = words[`${field}Hint`];
+  return own ? say(own) : '';
+}
+</script>
+
+<template>
+  <TextField v-model="fields.text" :label="say(words.text)" :hint="hint('text')" :lines="5" :most="2000" :wrong="wrong['text']" />
+  <slot />
+  <TextField v-model="fields.name" :label="say(words.name)" :hint="hint('name')" :most="40" :autocomplete="isOwn ? 'name' : 'off'" :wrong="wrong['name']" />
+  <TextField v-model="fields.room" :label="say(words.room)" :hint="hint('room')" :most="60" :wrong="wrong['room']" />
+  <TextField v-model="fields.contact" :label="say(words.contact)" :hint="hint('contact')" :most="100" v-bind="isOwn ? { type: 'tel', inputmode: 'tel', autocomplete: 'tel' } : {}" :wrong="wrong['contact']" />
+</template>

@@ -1,0 +1,93 @@
+/** The estate's board, from the desk to an owner's phone. `desk-roof.test.ts` posts the final shares of a repair. */
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect } from 'vitest';
+import { inspect, sitDown } from './desk.ts';
+import { itOn } from './engines.ts';
+import { Estate } from './estate.ts';
+import { Reader, text, USUAL_PHONE } from './reader.ts';
+import { launch, shoot } from './site.ts';
+import { presses, SCAN } from './story.ts';
+
+let browser: Browser;
+beforeAll(async () => {
+  browser = await launch();
+});
+afterAll(() => browser.close());
+
+/** The text of the sheet that a button shows, after it has been found to fit one A4 page. */
+async function readOnePage(page: Page, button: string): Promise<string> {
+  await presses(page, button);
+  await page.locator('.sheet-paper h1').waitFor();
+  await shoot(page, `board-${button}`);
+  const pdf = await page.pdf({ preferCSSPageSize: true });
+  expect(pdf.toString('latin1').match(/\/Type\s*\/Page\b/g)).toHaveLength(1);
+  const words = await page.locator('.sheet-paper').evaluate((sheet) => sheet.shadowRoot?.textContent ?? '');
+  await presses(page, '关闭');
+  return words;
+}
+
+async function post(page: Page): Promise<void> {
+  await presses(page, '看一遍再发布');
+  await page.getByRole('dialog').getByRole('button', { name: '发布', exact: true }).click();
+}
+
+itOn('SQLite', 'accounts go from the desk to the phone, and a file with personal data is replaced', async (program) => {
+  const estate = await Estate.create(program);
+  const clerk = await sitDown(browser, program, estate.chair, `/c/${estate.community}/board`);
+  const { page } = clerk;
+  expect(await readOnePage(page, '打印楼道二维码')).toContain(program.url + estate.page);
+
+  await page.getByRole('link', { name: '发公告' }).click();
+  await page.getByLabel('类别').selectOption('accounts');
+  const typed = {
+    标题: '第四季度公共收益',
+    开始日期: '2025-10-01',
+    截止日期: '2025-12-31',
+    期初余额: '1.2万',
+    本期收入: '8,500',
+    本期支出: '4300',
+    期末余额: '16000',
+  };
+  for (const [label, value] of Object.entries(typed)) await page.getByLabel(label).fill(value);
+  await page.locator('input[type=file]').setInputFiles({ ...SCAN, name: '带电话的明细.pdf' });
+  await page.getByLabel('附件名称 1').waitFor();
+  await post(page);
+  await page.getByText('期初余额加收入减支出是 16,200.00 元').waitFor();
+  await inspect(page, 'board-form');
+  await page.getByLabel('期末余额').fill('16200');
+  await post(page);
+  expect(await readOnePage(page, '打印公告')).toMatch(/期末余额：16,200\.00 元[^]*湖光示范小区业主委员会/);
+  await inspect(page, 'board-entry');
+  const mistaken = `#/board/${page.url().split('/').pop() ?? ''}`;
+
+  await presses(page, '误登了个人信息');
+  await presses(page, '只撤下附件');
+  await page.getByText('附件已撤下').waitFor();
+  await page.getByRole('link', { name: '发更正' }).click();
+  await page.locator('input[type=file]').setInputFiles({ ...SCAN, name: '收支明细.pdf', buffer: Buffer.concat([SCAN.buffer, Buffer.from('\n')]) });
+  await page.getByLabel('附件名称 1').waitFor();
+  await post(page);
+  await page.getByRole('button', { name: '打印公告' }).waitFor();
+
+  await page.goto(`${program.url}/desk#/c/${estate.community}/board`);
+  await page.getByText('已有更正').waitFor();
+  await inspect(page, 'board');
+  await page.getByRole('link', { name: '发公告' }).click();
+  await page.getByLabel('类别').selectOption('accounts');
+  expect([await page.getByLabel('开始日期').inputValue(), await page.getByLabel('期初余额').inputValue()]).toEqual(['2026-01-01', '16200']);
+  expect(clerk.complaints).toEqual([]);
+  await clerk.close();
+
+  await new Reader(browser, program.url).visit('/', USUAL_PHONE, async (phone) => {
+    await phone.getByRole('link', { name: /湖光示范小区/ }).click();
+    await expect.poll(() => text(phone)).toMatch(/2 栋 · 30 位业主[^]*期末余额\s*16,200\.00 元/);
+    await phone.getByRole('link', { name: '看明细' }).click();
+    const file = await phone.getByRole('link', { name: /^收支明细/ }).getAttribute('href');
+    expect((await program.ask('GET', file ?? '')).status).toBe(200);
+    expect(await text(phone)).not.toContain('对不上');
+    await phone.getByRole('link', { name: /看原来的公告/ }).click();
+    await phone.getByText('撤下了附件').waitFor();
+    expect(await text(phone)).not.toContain('带电话');
+  });
+  await new Reader(browser, program.url + estate.page).sound(['#/', '#/board', mistaken], 'estate');
+});

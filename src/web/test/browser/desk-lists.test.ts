@@ -1,0 +1,238 @@
+/** Named lists as the staff run them at the desk, in an estate that has never had a poll. */
+import { readFileSync } from 'node:fs';
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, onTestFinished } from 'vitest';
+import type { Household, NamedList } from '../../src/desk/lists/list.ts';
+import { goTo, inspect, open, sitDown, type Clerk } from './desk.ts';
+import { itOn, itOnBothEngines } from './engines.ts';
+import { Estate } from './estate.ts';
+import type { Program } from './program.ts';
+import { launch, shoot } from './site.ts';
+import { PHOTO } from './voting.ts';
+
+const SCAN = { name: 'scan.png', mimeType: 'image/png', buffer: Buffer.from(PHOTO, 'base64') };
+
+let browser: Browser;
+beforeAll(async () => {
+  browser = await launch();
+});
+afterAll(() => browser.close());
+
+function track(clerk: Clerk): Page {
+  onTestFinished(async () => {
+    await clerk.close();
+    expect([...clerk.complaints, ...clerk.outside]).toEqual([]);
+  });
+  return clerk.page;
+}
+
+const press = (page: Page, name: string | RegExp): Promise<void> => page.getByRole('button', { name, exact: true }).last().click();
+const readRows = async (page: Page, selector: string): Promise<string[]> =>
+  (await page.locator(`${selector} tbody tr`).allInnerTexts()).map((text) => text.replace(/\s+/g, ' ').trim());
+
+/** Goes from the form over the preview to the published list, and returns it with its address for owners. */
+async function publish(page: Page, estate: Estate, name: string): Promise<{ list: NamedList; link: string }> {
+  await inspect(page, `list-${name}-form`);
+  await press(page, '下一步：预览');
+  await page.getByRole('heading', { name: '业主会看到的内容' }).waitFor();
+  await shoot(page, `desk-list-${name}-preview`);
+  await press(page, '发布');
+  const link = (await page.getByLabel('发到业主群的话').inputValue()).split('\n').pop() ?? '';
+  return { list: await estate.chair.ok<NamedList>('GET', `${estate.path}/lists/${link.split('/').pop()}`), link };
+}
+
+/** Returns the text of a sheet. */
+async function print(page: Page, button: string, name: string): Promise<string> {
+  await press(page, button);
+  const sheet = page.locator('.sheet-paper body');
+  const text = (await sheet.innerText()).replace(/\s+/g, ' ');
+  await shoot(page, `desk-list-${name}`);
+  await press(page, '关闭');
+  expect(text).toMatch(/不保密：筹备组的工作人员和街道、社区的监督人看得到/);
+  return text;
+}
+
+/** In the open dialog. */
+async function enterPaper(page: Page, flat: string, fill: () => Promise<unknown>): Promise<void> {
+  await page.getByRole('dialog').getByLabel('房号').fill(flat);
+  await fill();
+  await page.getByLabel('照片或扫描件').setInputFiles(SCAN);
+  await press(page, '录入，接着录下一张');
+  await page.getByText(new RegExp(`已录入：.*${flat.slice(-3)}`)).waitFor();
+}
+
+async function close(page: Page): Promise<void> {
+  await press(page, '结束并公布合计');
+  await page.getByRole('dialog').getByRole('button', { name: '结束并公布合计' }).click();
+  await page.getByRole('heading', { name: '结果', exact: true }).waitFor();
+}
+
+/** Lets time pass until a moment of the list. The chair's session does not last that long. */
+async function waitUntil(program: Program, estate: Estate, moment: string, list: NamedList): Promise<Page> {
+  await program.wait((Date.parse(moment) - (await program.now())) / 1000 + 9 * 3600);
+  await estate.chair.signIn();
+  return track(await sitDown(browser, program, estate.chair, `/c/${estate.community}/lists/${list.id}`));
+}
+
+itOnBothEngines('a lift for 24 flats with the ground floor against', async (program) => {
+  const estate = await Estate.create(program);
+  let page = track(await sitDown(browser, program, estate.chair));
+  await goTo(page, '小区事务');
+  await press(page, /^加装电梯/);
+  await page.getByLabel('电梯装在哪里').fill('3栋1单元北侧');
+  await page.getByLabel('预计总费用是多少元').fill('50 万元');
+  await page.getByLabel(/^3栋/).check();
+  const { list, link } = await publish(page, estate, 'lift');
+  expect(link).toBe(`${program.url}${estate.page}#/lists/${list.id}`);
+  expect([list.state, list.entitled]).toEqual(['published', { people: 24, area: 157_620 }]);
+  expect(await page.getByRole('button', { name: '录入纸质签名表' }).count()).toBe(0);
+  expect(await print(page, '打印公告', 'lift-notice')).toMatch(/3栋业主： 拟在3栋1单元北侧加装电梯一部，预计总费用50 万元。.*四分之三以上同意/);
+  expect(await print(page, '打印纸质签名表', 'lift-paper')).toContain('□ 同意 □ 反对 □ 弃权');
+
+  const { name, phone: contact } = estate.findOwner('3', '101');
+  await program.ok('POST', `${estate.publicPath}/issues`, { body: { list: list.id, name, room: '3-1-101', contact, text: '电梯挡了我家厨房的窗。' } });
+
+  // One owner votes by phone, the ground floor on paper, and one stays silent.
+  page = await waitUntil(program, estate, list.opens_at, list);
+  const owner = estate.findOwner('3', '601');
+  const claim = { unit: owner.unit, name: owner.name };
+  const { challenge } = await program.ok<{ challenge: string }>('POST', `${estate.publicPath}/owner/code`, { body: claim });
+  const pass = await program.ok<{ secret: string }>('POST', `${estate.publicPath}/owner/pass`, {
+    body: { ...claim, challenge, code: await program.code(owner.phone) },
+  });
+  await program.ok('POST', `${estate.publicPath}/lists/${list.id}/own`, {
+    headers: { 'Yepiao-Secret': pass.secret },
+    body: { id: 'f'.repeat(32), answers: [0] },
+  });
+
+  await press(page, '录入纸质签名表');
+  for (const flat of ['101', '3-1-102', '3栋1单元103', '104']) await enterPaper(page, flat, () => page.getByLabel('反对').check());
+  await inspect(page, 'list-lift-entry');
+  await press(page, '关闭');
+  const path = `${estate.path}/lists/${list.id}`;
+  const { id: scan } = await estate.chair.ok<{ id: string }>('POST', `${path}/scans`, { raw: SCAN.buffer });
+  const { items: homes } = await estate.chair.ok<{ items: Household[] }>('GET', `${path}/households`);
+  for (const [index, { voter }] of homes.filter(({ answered, units }) => !answered && units[0]?.room !== '204').entries())
+    await estate.chair.ok('POST', `${path}/lines`, { body: { id: String(index).padStart(32, '0'), voter, way: 'paper', scan, answers: [0] } });
+  await press(page, '刷新');
+  await expect
+    .poll(() => readRows(page, '.list-totals'))
+    .toEqual([
+      '已填写 23 人 95.8% 1,518.10 ㎡ 96.3%',
+      '同意 19 人 79.1% 1,255.40 ㎡ 79.6%',
+      '反对 4 人 16.6% 262.70 ㎡ 16.6%',
+      '弃权 0 人 0.0% 0.00 ㎡ 0.0%',
+      '没有填写 1 人 4.1% 58.10 ㎡ 3.6%',
+    ]);
+  expect(await page.getByRole('button', { name: '结束并公布合计' }).count()).toBe(0);
+  await inspect(page, 'list-lift-running');
+
+  page = await waitUntil(program, estate, list.closes_at, list);
+  await close(page);
+  await page.getByText('表决通过；异议 1 件，未解决').waitFor();
+  await inspect(page, 'list-lift-result');
+
+  // Of those in favour, one will not pay.
+  await page.getByRole('link', { name: '算各户分摊' }).click();
+  await page.getByLabel('要分摊的金额').fill('50万');
+  expect(await page.getByRole('checkbox', { checked: true }).count()).toBe(19);
+  await page.getByRole('checkbox', { name: '3栋1单元203' }).uncheck();
+  await page.getByLabel('6 楼').fill('5.5');
+  await press(page, '保存并公布');
+  await page.getByText('分摊已保存').waitFor();
+  await inspect(page, 'list-lift-shares');
+  const shown = (await readRows(page, 'table')).flatMap((row) => /(?<=^3栋1单元\d{3} )[1-9][\d,.]+/.exec(row) ?? []);
+  await page.locator('.back a').click();
+  const table = await print(page, '打印汇总表', 'lift-table');
+  const { digest = '' } = await estate.chair.ok<NamedList>('GET', path);
+  for (const text of [
+    '表决通过；异议 1 件，未解决',
+    '通过不等于可以开工',
+    `3栋1单元101 ${name} 58.10 反对`,
+    digest.slice(0, 8),
+    '共 500,000.00 元，由同意出资的 18 户',
+  ])
+    expect(table).toContain(text);
+  expect(table.split('费用分摊')[1]?.match(/\d+,\d{3}\.\d\d(?! 元)/g)).toEqual(shown);
+  expect([shown.length, shown[0], shown[17]]).toEqual([18, '8,333.34', '45,833.33']);
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, '汇总表存为 Excel')]);
+  expect(readFileSync(await download.path()).toString('latin1', 0, 2)).toBe('PK');
+
+  const phone = track(
+    await open(browser, program, link.slice(program.url.length), await browser.newContext({ viewport: { width: 390, height: 844 }, locale: 'zh-CN' })),
+  );
+  await phone.getByText('异议 1 件，未解决').waitFor();
+  await phone.getByText('4 楼：每户 25,000.00 元').waitFor();
+  await shoot(phone, 'list-lift-public');
+  expect(await phone.locator('main').innerText()).not.toMatch(new RegExp(`${name}|\\b[1-6]0[1-4]\\b`));
+});
+
+itOn('SQLite', 'a survey goes out as it is offered, a draft gets its answers, and a small poll becomes a signed vote', async (program) => {
+  const estate = await Estate.create(program);
+  const page = track(await sitDown(browser, program, estate.chair));
+  await goTo(page, '小区事务');
+  await press(page, /^意见调查/);
+  await publish(page, estate, 'survey');
+  await press(page, '录入纸质签名表');
+  await enterPaper(page, '5-1-101', async () => {
+    await page.getByLabel('不满意').check();
+    await page.getByLabel('这一题没答').last().check();
+  });
+  await press(page, '关闭');
+  await expect
+    .poll(() => readRows(page, '.list-totals'))
+    .toEqual(expect.arrayContaining(['不满意 1 人 3.3% 140.00 ㎡ 5.7%', '没有填写 29 人 96.6% 2,276.20 ㎡ 94.2%']));
+  await page.getByText('每户填了什么').click();
+  await page.getByText('不满意 / —').waitFor();
+  await inspect(page, 'list-survey-running');
+  const sheets = [await print(page, '打印公告', 'survey-notice'), await print(page, '打印纸质签名表', 'survey-paper')];
+  await close(page);
+  sheets.push(await print(page, '打印公告', 'survey-result'), await print(page, '打印汇总表', 'survey-table'), await page.locator('main').innerText());
+  for (const sheet of sheets) expect([sheet.includes('不是表决，不产生决定'), /通过|三分之二/.test(sheet)]).toEqual([true, false]);
+
+  await goTo(page, '小区事务');
+  await page.getByRole('link', { name: '小区事务意见调查' }).waitFor();
+  await inspect(page, 'lists');
+  await press(page, /^草案意见/);
+  await page.getByLabel('标题').fill('停车办法草案');
+  await page.getByLabel('草案全文').fill('　　第一条　车位先到先得。\n\n\n第二条　每月收费<b>一百元</b>。\n');
+  await publish(page, estate, 'draft');
+  expect(await print(page, '打印公告', 'draft-notice')).toContain('〔1〕第一条 车位先到先得。 〔2〕第二条 每月收费<b>一百元</b>。');
+  await press(page, '录入纸质签名表');
+  await enterPaper(page, '3-1-201', async () => {
+    await page.getByLabel('针对哪一段').selectOption('2');
+    await page.getByLabel('业主写的意见').fill('我是201的老王，太贵了。');
+  });
+  await press(page, '关闭');
+  await page.getByText('1 条还没有答复').waitFor();
+  await press(page, '答复');
+  await page.getByLabel('公布的意见内容').fill('太贵了。');
+  await page.getByLabel('不采纳').check();
+  await page.getByLabel('理由或说明').fill('和周边小区一样。');
+  await inspect(page, 'list-draft-answer');
+  await press(page, '公布答复');
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+  const { items } = await program.ok<{ items: NamedList[] }>('GET', `${estate.publicPath}/lists`);
+  expect(await program.ok('GET', `${estate.publicPath}/lists/${items[0]?.id}/comments`)).toMatchObject({
+    items: [{ paragraph: 2, text: '太贵了。', answer: { adopted: false, reason: '和周边小区一样。' } }],
+  });
+
+  await goTo(page, '小区事务');
+  await page.getByRole('link', { name: '新建表决' }).click();
+  await press(page, '自己写');
+  await press(page, '+ 加一项');
+  await press(page, /^使用维修资金/);
+  await page.getByLabel('选票上怎么问').fill('是否修5栋屋顶');
+  await page.getByLabel(/^金额/).fill('3万');
+  await press(page, '改为只由5栋表决');
+  await press(page, '改为记名表决');
+  await page.getByRole('heading', { name: '记名表决' }).waitFor();
+  const { list } = await publish(page, estate, 'roof');
+  expect(list).toMatchObject({
+    purpose: 'signed_vote',
+    title: '是否修5栋屋顶',
+    text: '金额：30,000.00 元。',
+    extent: [{ building: '5' }],
+    subject: 'use_of_fund',
+  });
+});

@@ -1,0 +1,120 @@
+/** 议事厅: a leak goes from an owner's phone to the chair's desk and the property company's phone, and its answer comes back. */
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect } from 'vitest';
+import { goTo, inspect, open as openDesk, sitDown } from './desk.ts';
+import { itOnBothEngines } from './engines.ts';
+import { Estate } from './estate.ts';
+import { PASSWORD } from './program.ts';
+import { axeViolations, launch, open, shoot } from './site.ts';
+
+let browser: Browser;
+beforeAll(async () => {
+  browser = await launch();
+});
+afterAll(() => browser.close());
+
+async function inspectPhone(page: Page, name: string): Promise<void> {
+  await shoot(page, `issues-${name}`);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth), name).toBeLessThanOrEqual(390);
+  expect(await axeViolations(page), name).toEqual([]);
+}
+
+itOnBothEngines('a leak is raised and answered', async (program) => {
+  const estate = await Estate.create(program);
+  const { name, phone } = estate.findOwner('3', '601');
+
+  const owner = await open(browser, program.url + estate.page);
+  await owner.page.getByRole('link', { name: '议事', exact: true }).click();
+  await owner.page.getByRole('link', { name: '提问题' }).click();
+  await owner.page.getByLabel('什么事').fill(`我是${name}，卧室顶上一下雨就滴水。`);
+  await owner.page.getByLabel('拍照').setInputFiles({ name: 'leak.png', mimeType: 'image/png', buffer: await owner.page.screenshot() });
+  await owner.page.getByLabel('您的姓名').fill(name);
+  await owner.page.getByLabel('您家的房号').fill('3-1-601');
+  await owner.page.getByLabel('怎么联系您').fill(phone);
+  await owner.page.getByRole('checkbox', { name: '房号' }).check();
+  await inspectPhone(owner.page, 'form');
+  await owner.page.getByRole('button', { name: '提交' }).click();
+  await owner.page.getByRole('link', { name: '看进展' }).click();
+  await owner.page.getByText('等待受理').waitFor();
+  await owner.page.getByText('2026年3月12日').waitFor();
+
+  // Nobody looks for eleven days.
+  await program.wait(11 * 86_400);
+  const chair = await sitDown(browser, program, estate.chair);
+  const dialog = chair.page.getByRole('dialog');
+  await chair.page.getByText('1 个问题过了答复期限').waitFor();
+  await goTo(chair.page, '小区事务', '议事厅');
+  await chair.page.getByText('已超期').waitFor();
+  await chair.page.getByRole('button', { name: '看全文，受理' }).click();
+  await dialog.getByText(phone).waitFor();
+  await dialog.getByRole('img', { name: '照片 1' }).waitFor();
+  await dialog.getByLabel('提的是什么').fill(`${name}家屋顶漏水`);
+  await dialog.getByLabel('物业', { exact: true }).check();
+  await dialog.getByLabel('答复期限').fill('2026-03-20');
+  await dialog.getByRole('button', { name: '受理并公开' }).click();
+  await dialog.getByText('这里有提出人的姓名或电话').waitFor();
+  await dialog.getByLabel('提的是什么').fill('3 栋屋顶漏水');
+  await inspect(chair.page, 'issue-dialog');
+  await dialog.getByRole('button', { name: '受理并公开' }).click();
+  await chair.page.getByText('办理中').waitFor();
+  await inspect(chair.page, 'issues');
+
+  await chair.page.getByRole('button', { name: '看全文，答复' }).click();
+  await dialog.getByRole('button', { name: '发起表决' }).click();
+  // The dialog has a form too.
+  await dialog.waitFor({ state: 'detached' });
+  await chair.page.locator('form .button.main').click();
+  await chair.page.waitForURL(/\/items$/);
+  await chair.page.getByText('3 栋屋顶漏水').first().waitFor();
+
+  await chair.page.goto(`${program.url}/desk#/c/${estate.community}/people`);
+  await chair.page.getByRole('button', { name: /邀请/ }).click();
+  await dialog.getByRole('radio', { name: /^物业/ }).check();
+  const invited = chair.page.waitForResponse((response) => response.url().endsWith('/invitations') && response.status() === 201);
+  await dialog.locator('.button.main').click();
+  const link = new URL(((await (await invited).json()) as { link: string }).link);
+
+  const company = await openDesk(browser, program, link.pathname + link.hash);
+  await company.page.setViewportSize({ width: 390, height: 844 });
+  await company.page.getByText('湖光示范小区：物业').waitFor();
+  await company.page.getByLabel('姓名').fill('绿园物业小赵');
+  await company.page.getByLabel('登录名').fill('lvyuan');
+  await company.page.getByLabel('密码', { exact: true }).fill(PASSWORD);
+  await company.page.getByRole('button', { name: '加入' }).click();
+  await company.page.getByText('3 栋屋顶漏水').waitFor();
+  await inspectPhone(company.page, 'company');
+  await company.page.getByRole('button', { name: '看全文，答复' }).click();
+  await company.page.getByText('我是***，卧室顶上一下雨就滴水。').waitFor();
+  await company.page.getByRole('img', { name: '照片 1' }).waitFor();
+  const seen = await company.page.locator('body').innerText();
+  expect(['3-1-601', name, phone].map((detail) => seen.includes(detail))).toEqual([true, false, false]);
+  await company.page.getByLabel('进展或答复').fill('已修好，住户已验收。');
+  await company.page.getByLabel('办结这个问题').check();
+  await inspectPhone(company.page, 'company-dialog');
+  await company.page.getByRole('button', { name: '保存并公开' }).click();
+  await company.page.getByText('没有在办的问题').waitFor();
+
+  // The owner scans the code in the stair again, which opens a new tab.
+  const again = await owner.context.newPage();
+  await again.goto(`${program.url}${estate.page}#/issues`);
+  await again.getByRole('heading', { name: '我提的' }).waitFor();
+  await again.getByText('0 件在办，1 件已办结').waitFor();
+  await inspectPhone(again, 'list');
+  await again.getByRole('link', { name: /3 栋屋顶漏水.*物业：已修好，住户已验收。.*已办结/ }).click();
+  await again.getByText('已提交业主大会表决').waitFor();
+  await inspectPhone(again, 'one');
+  await again.goto(program.url + estate.page);
+  await again.getByRole('link', { name: /3 栋屋顶漏水/ }).waitFor();
+  await inspectPhone(again, 'home');
+
+  await chair.page.reload();
+  await chair.page.getByRole('listitem').filter({ hasText: '绿园物业小赵' }).getByRole('button').click();
+  await dialog.locator('.button.danger').click();
+  await chair.page.getByText('绿园物业小赵不再是物业').waitFor();
+  await company.page.reload();
+  await company.page.locator('p.empty').waitFor();
+  expect(await company.page.getByText('交给物业办的问题').count()).toBe(0);
+
+  expect([owner.complaints, chair.complaints, company.complaints]).toEqual([[], [], []]);
+  await Promise.all([owner.context.close(), chair.close(), company.close()]);
+});

@@ -1,0 +1,92 @@
+/** A meeting of the committee from 今天 to the estate's page, with five of seven seats filled. */
+import type { Browser } from 'playwright-core';
+import { afterAll, beforeAll, expect } from 'vitest';
+import { inspect, sitDown } from './desk.ts';
+import { itOn } from './engines.ts';
+import { Estate } from './estate.ts';
+import { launch, shoot } from './site.ts';
+import { presses, SCAN } from './story.ts';
+
+let browser: Browser;
+beforeAll(async () => {
+  browser = await launch();
+});
+afterAll(() => browser.close());
+
+itOn('SQLite', 'a meeting is called, held, signed and posted, and its duties come and go', async (program) => {
+  const estate = await Estate.create(program);
+  const members = ['赵一', '钱二', '孙三', '李四', '周五'].map((name, index) => ({ name, office: index === 0 ? 'director' : 'member' }));
+  await estate.chair.ok('POST', `${estate.path}/terms`, { body: { starts_on: '2025-01-01', ends_on: '2029-12-31', seats: 7, members } });
+  const planner = await sitDown(browser, program, estate.chair, `/c/${estate.community}/meetings`);
+  let { page } = planner;
+  const follow = (name: string | RegExp): Promise<void> => page.getByRole('link', { name }).first().click();
+  const confirm = (): Promise<void> => page.getByRole('dialog').getByRole('button', { name: '确认公告' }).click();
+
+  await follow('安排会议');
+  await page.getByLabel('开会日期').fill('2026-03-08');
+  await page.getByText('议程本应最晚 3月1日公告').waitFor();
+  await page.getByLabel('开会日期').fill('2026-03-09');
+  await page.getByLabel('地点').fill('社区活动室');
+  await page.getByLabel('议程', { exact: true }).fill('1. 修理东门的门禁\n2. 补种草坪');
+  await inspect(page, 'meeting-plan');
+  await presses(page, '保存，下一步');
+  await presses(page, '公告议程');
+  await page.getByRole('dialog').getByText('2. 补种草坪').waitFor();
+  await inspect(page, 'meeting-agenda');
+  await confirm();
+  await page.getByRole('heading', { name: '等待开会' }).waitFor();
+  await inspect(page, 'meeting-called');
+
+  await follow(/^今天/);
+  const tell = page.getByRole('listitem').filter({ hasText: '把会议议程告知居委会' });
+  expect(await tell.innerText()).toMatch(/依据：《吉林省物业管理条例》第 49 条\s+最晚 3月4日/);
+  await inspect(page, 'today-duties');
+  await tell.getByRole('button').click();
+  await tell.waitFor({ state: 'detached' });
+  await presses(page, '撤销');
+  await tell.waitFor();
+  await follow(/^去办理：公布公共收益的账目/);
+  await page.getByLabel('期初余额').waitFor();
+  await planner.close();
+
+  await program.wait(7 * 86_400);
+  const clerk = await sitDown(browser, program, estate.chair);
+  ({ page } = clerk);
+  await follow(/^去办理：填好会议记录/);
+  await follow('填写会议记录');
+  for (const name of ['赵一', '钱二', '孙三', '李四']) await page.getByRole('group', { name: '到会的委员' }).getByLabel(name).check();
+  for (const item of ['修理东门的门禁', '补种草坪']) await presses(page, `+ 表决：${item}`);
+  const [gate, lawn] = [page.locator('.resolution').first(), page.locator('.resolution').last()];
+  await gate.getByRole('button', { name: '到会的都同意' }).click();
+  for (const name of ['赵一', '钱二']) await lawn.getByLabel(name).check();
+  expect([await gate.locator('.tag').innerText(), await lawn.locator('.tag').innerText()]).toEqual(['通过', '未通过']);
+  // Who was not there has agreed to nothing.
+  await page.getByRole('group', { name: '到会的委员' }).getByLabel('李四').uncheck();
+  expect(await gate.locator('.tag').innerText()).toBe('按现有委员计算通过');
+  await inspect(page, 'meeting-minutes');
+  await presses(page, '保存会议记录');
+
+  const next = page.locator('.next-step');
+  await next.getByRole('button', { name: '打印会议记录' }).click();
+  await page.locator('.sheet-paper').getByText('同意的委员：赵一、钱二、孙三').waitFor();
+  await shoot(page, 'meeting-sheet');
+  expect((await page.pdf({ preferCSSPageSize: true })).toString('latin1').match(/\/Type\s*\/Page\b/g)).toHaveLength(1);
+  await presses(page, '关闭');
+  await inspect(page, 'meeting-held');
+  await next.getByLabel('上传签字的记录').setInputFiles(SCAN);
+  await presses(page, '公告会议结果');
+  await confirm();
+  await page.getByRole('button', { name: '打印公告' }).waitFor();
+
+  await page.goto(`${program.url}/desk#/c/${estate.community}/meetings`);
+  await page.getByRole('row', { name: '周五 缺席达到一半 1 1' }).waitFor();
+  await inspect(page, 'meetings');
+  await follow(/^今天/);
+  await page.getByText('递补或者补选，补足委员').waitFor();
+  expect(await page.getByText('填好会议记录').count()).toBe(0);
+  await page.goto(`${program.url}${estate.page}#/board`);
+  await follow('2026年3月9日业主委员会会议决定');
+  await page.getByText('3 人同意，按现有委员 5 人计算通过；如按 7 个席位计算，须有 4 人同意。').waitFor();
+  expect([...planner.complaints, ...clerk.complaints]).toEqual([]);
+  await clerk.close();
+});

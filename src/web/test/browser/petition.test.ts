@@ -1,0 +1,183 @@
+/** Petitions as their initiator, a neighbour, the chair and the street office meet them. */
+import { readFile } from 'node:fs/promises';
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, onTestFinished } from 'vitest';
+import { goTo, inspect, open, sitDown, type Clerk } from './desk.ts';
+import { PHONE, tap } from './doors.ts';
+import { itOn, itOnBothEngines } from './engines.ts';
+import { Estate, OWNERS, type Owner } from './estate.ts';
+import { proveOwner } from './lists.ts';
+import { makeOld } from './oldest.ts';
+import type { Person, Program } from './program.ts';
+import { axeViolations, launch, shoot, tooSmall } from './site.ts';
+
+const DEMAND = '业委会两年没有公布公共收益，请开会决定是否审计。';
+
+let browser: Browser;
+beforeAll(async () => {
+  browser = await launch();
+});
+afterAll(() => browser.close());
+
+function track(clerk: Clerk): Page {
+  onTestFinished(async () => {
+    await clerk.close();
+    expect([...clerk.complaints, ...clerk.outside]).toEqual([]);
+  });
+  return clerk.page;
+}
+
+async function takePhone(program: Program, address: string): Promise<Page> {
+  const context = await browser.newContext({ ...PHONE, viewport: { width: 390, height: 844 } });
+  await makeOld(context);
+  return track(await open(browser, program, address, context));
+}
+
+async function openTab(program: Program, person: Person): Promise<Page> {
+  const page = track(await sitDown(browser, program, person));
+  await goTo(page, '小区事务', '联名');
+  return page;
+}
+
+async function look(page: Page, name: string): Promise<void> {
+  await shoot(page, `petition-${name}`);
+  expect([await axeViolations(page), await tooSmall(page)], name).toEqual([[], []]);
+}
+
+const follow = (page: Page, name: string | RegExp): Promise<void> => page.getByRole('link', { name }).first().click();
+
+async function readProgress(page: Page): Promise<string[]> {
+  await page.locator('.meter').first().waitFor();
+  return (await page.locator('p:has(+ .meter)').allInnerTexts()).map((text) => text.replace(/\s+/g, ' '));
+}
+
+async function enter(page: Page, { unit, name }: Owner): Promise<void> {
+  await page.getByLabel('楼栋').fill(unit.building);
+  await page.getByLabel('单元').fill(unit.stair);
+  await page.getByLabel('房号').fill(unit.room);
+  await page.getByLabel('业主姓名').fill(name);
+  await tap(page, '登记');
+  await page.getByText(new RegExp(`已登记：.*${unit.room} ${name}`)).waitFor();
+}
+
+itOnBothEngines('a petition that reaches 20 % by area and not by people', async (program) => {
+  const estate = await Estate.create(program);
+  const supervisor = await estate.operator.brings(estate.community, 'supervisor');
+  const initiator = estate.findOwner('5', '101');
+
+  const phone = await takePhone(program, estate.page);
+  await follow(phone, /^发起联名/);
+  await phone.getByLabel('提议召开业主大会临时会议').check();
+  await phone.getByText('人数要达到 6 人，面积也要达到 483.24 ㎡').waitFor();
+  await phone.getByLabel(/^说几句/).fill(DEMAND);
+  await look(phone, 'new');
+  await tap(phone, '下一步');
+  await look(phone, 'who');
+  await proveOwner(phone, program, initiator, '签名并发起');
+  await phone.getByRole('img', { name: '联名的二维码' }).waitFor();
+  await look(phone, 'opened');
+  const link = phone.url().replace(program.url, '');
+  const sheet = await takePhone(program, (await phone.getByRole('link', { name: '打印签名纸' }).getAttribute('href')) ?? '');
+  await sheet.getByText(DEMAND).waitFor();
+  await sheet.setViewportSize({ width: 800, height: 1200 });
+  await shoot(sheet, 'petition-sheet');
+
+  // The address that the initiator has open is the neighbours' link, and shows them neither names nor areas.
+  const neighbour = await takePhone(program, link);
+  expect(await readProgress(neighbour)).toEqual(['人数 1 人 3.3% · 还差 5 人']);
+  await neighbour.getByText(/只有发起人和街道、社区的监督人员能看到.*运营方/).waitFor();
+  expect(await neighbour.locator('main').innerText()).not.toContain(initiator.name);
+  await look(neighbour, 'link');
+  await follow(neighbour, '我要签名');
+  await proveOwner(neighbour, program, estate.findOwner('5', '201'), '确定签名');
+  await tap(neighbour, '撤回签名');
+  await neighbour.getByText('已撤回').waitFor();
+  await tap(neighbour, '确定签名');
+  await neighbour.getByText('已记下您的签名').waitFor();
+  await look(neighbour, 'signed');
+
+  await follow(phone, '登记上门或纸上的签名');
+  await phone.getByLabel('已经签在纸上').check();
+  await enter(phone, estate.findOwner('5', '301'));
+  await phone.getByLabel('现在在这部手机上签').check();
+  await phone.locator('.pad').evaluate((pad) => pad.scrollIntoView({ block: 'center' }));
+  await phone.locator('.pad').hover({ position: { x: 30, y: 30 } });
+  await phone.mouse.down();
+  await phone.locator('.pad').hover({ position: { x: 200, y: 100 } });
+  await phone.mouse.up();
+  await look(phone, 'door');
+  await enter(phone, estate.findOwner('5', '401'));
+  await follow(phone, '完成');
+  const byAreaAlone = ['人数 4 人 13.3% · 还差 2 人', '面积 560.00 ㎡ 23.1% · 已够'];
+  expect(await readProgress(phone)).toEqual(byAreaAlone);
+  await phone.getByText('签名还不够').waitFor();
+  expect(await phone.getByRole('button', { name: '递交联名' }).count()).toBe(0);
+
+  const chair = await openTab(program, estate.chair);
+  await chair.getByText('没有已递交的联名').waitFor();
+  const office = await openTab(program, supervisor);
+  expect(await readProgress(office)).toEqual(byAreaAlone);
+  await tap(office, '查看名单');
+  await office.getByRole('cell', { name: '上门签字' }).waitFor();
+  expect(await office.locator('tbody td:first-child').allInnerTexts()).toEqual(['101', '201', '301', '401'].map((room) => `5栋1单元${room}`));
+  await inspect(office, 'petitions-supervisor');
+  await tap(office, '打印签名册');
+  await office.getByText('签名 4 人，560.00 ㎡，未达到').waitFor();
+  await shoot(office, 'petition-table');
+
+  // The initiator has lost the link, and finds two more.
+  await program.wait(61);
+  const later = await takePhone(program, estate.page);
+  await follow(later, '我发起的联名');
+  await later.getByLabel('您的手机号').fill(initiator.phone);
+  await tap(later, '发验证码');
+  await later.getByLabel('短信里的六位数字').fill(await program.code(initiator.phone, 1));
+  await tap(later, '下一步');
+  await follow(later, /提议召开业主大会临时会议/);
+  await follow(later, '登记上门或纸上的签名');
+  await later.getByLabel('已经签在纸上').check();
+  for (const room of ['101', '102', '103']) await enter(later, estate.findOwner('3', room));
+  await follow(later, '完成');
+  await later.getByText('签名的业主').click();
+  await later.getByText(/监督人员.*看过名单/).waitFor();
+  await later.getByRole('button', { name: '去掉' }).last().click();
+  await look(later, 'names');
+  await tap(later, '确定去掉');
+  const byBoth = ['人数 6 人 20.0% · 已够', '面积 691.35 ㎡ 28.6% · 已够'];
+  await expect.poll(() => readProgress(later)).toEqual(byBoth);
+  await tap(later, '递交联名');
+  await tap(later, '确定递交');
+  await later.getByText('请业委会在 2026年4月1日以前').waitFor();
+  await look(later, 'handed-in');
+  const [download] = await Promise.all([later.waitForEvent('download'), tap(later, '保存签名册')]);
+  expect(await readFile(await download.path(), 'utf8')).toContain('签名 6 人，691.35 ㎡，已达到');
+
+  await tap(neighbour, '撤回签名');
+  await neighbour.getByRole('alert').getByText('已经递交或结束').waitFor();
+  await chair.reload();
+  expect(await readProgress(chair)).toEqual(byBoth);
+  expect(await chair.locator('main').innerText()).not.toMatch(new RegExp(`${initiator.name}|查看名单`));
+  await inspect(chair, 'petitions-chair');
+});
+
+itOn('SQLite', 'a first assembly is asked for without a roll, and checked once there is one', async (program) => {
+  const estate = await Estate.create(program, { owners: [] });
+  const [initiator] = OWNERS as [Owner];
+  const phone = await takePhone(program, `${estate.page}#/petitions/new`);
+  await phone.getByLabel('申请召开首次业主大会').check();
+  await phone.getByLabel('全小区业主人数').fill('30');
+  await phone.getByLabel(/^全小区各户面积合计/).fill('２，４００ 平方米');
+  await look(phone, 'new-stated');
+  await tap(phone, '下一步');
+  await phone.getByLabel('您的手机号').fill(initiator.phone);
+  await phone.getByLabel(/^房产证上的面积/).fill('60');
+  await look(phone, 'who-stated');
+  await proveOwner(phone, program, initiator, '签名并发起');
+  expect(await readProgress(phone)).toEqual(['人数 1 人 3.3% · 还差 1 人', '面积 60.00 ㎡ 2.5% · 还差 60.00 ㎡']);
+  await phone.getByText(/^未核对：/).waitFor();
+
+  await estate.importRoll(OWNERS);
+  const office = await openTab(program, await estate.operator.brings(estate.community, 'supervisor'));
+  await tap(office, '查看名单');
+  await office.getByText('相符的有 1 人、58.10 ㎡，没有达到要求').waitFor();
+});

@@ -1,0 +1,238 @@
+/** Named lists as owners and canvassers meet them, in an estate that has never had a poll. */
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, onTestFinished } from 'vitest';
+import { open, type Clerk } from './desk.ts';
+import { enterStair, openDoor, PHONE, takePhone, tap, waitUntilKept, waitUntilSent } from './doors.ts';
+import { itOn, itOnBothEngines } from './engines.ts';
+import { Estate, OWNERS } from './estate.ts';
+import { answerAtDoor, askForCode, proveOwner, publishList, signAtDoor } from './lists.ts';
+import { makeOld } from './oldest.ts';
+import type { Program } from './program.ts';
+import { inSight } from './sight.ts';
+import { axeViolations, launch, shoot, tooSmall } from './site.ts';
+
+const SURVEY = {
+  purpose: 'opinion',
+  title: '成立业委会以前，先问问大家',
+  text: '筹备组想知道大家最关心什么。',
+  convener: 'preparatory_group',
+  questions: [
+    { text: '最想先解决哪件事？', options: ['停车', '屋顶漏水', '路灯'] },
+    { text: '愿意当楼栋志愿者吗？', options: ['愿意', '不愿意'] },
+  ],
+};
+
+let browser: Browser;
+beforeAll(async () => {
+  browser = await launch();
+});
+afterAll(() => browser.close());
+
+function track(clerk: Clerk): Page {
+  onTestFinished(async () => {
+    await clerk.close();
+    expect([...clerk.complaints, ...clerk.outside]).toEqual([]);
+  });
+  return clerk.page;
+}
+
+async function scanPoster(program: Program, estate: Estate): Promise<Page> {
+  const context = await browser.newContext({ ...PHONE, viewport: { width: 390, height: 844 } });
+  await makeOld(context);
+  return track(await open(browser, program, estate.page, context));
+}
+
+/** Every screen of a list says that it is not secret, and suits old eyes. */
+async function look(page: Page, name: string): Promise<void> {
+  await page.getByText(/记名，不保密。 筹备组的工作人员和街道、社区的监督人员能看到/).waitFor();
+  await shoot(page, `list-${name}`);
+  expect([await axeViolations(page), await tooSmall(page)], name).toEqual([[], []]);
+}
+
+const follow = (page: Page, name: string | RegExp): Promise<void> => page.getByRole('link', { name }).first().click();
+const readTexts = async (page: Page, selector: string): Promise<string[]> =>
+  (await page.locator(selector).allInnerTexts()).map((text) => text.replace(/\s+/g, ' '));
+
+itOnBothEngines('a survey at the doors before the first meeting', async (program) => {
+  const estate = await Estate.create(program);
+  const canvasser = await estate.addCanvasser(['3']);
+  const { id } = await publishList(estate, SURVEY);
+  const list = `${estate.path}/lists/${id}`;
+
+  const door = track(await takePhone(browser, program, canvasser));
+  await door.getByRole('heading', { name: SURVEY.title }).waitFor();
+  expect(await readTexts(door, 'section .go')).toEqual(['3栋1单元 还有 24 户']);
+  await shoot(door, 'list-doors-home');
+  await enterStair(door, '3栋1单元');
+  await openDoor(door, '101');
+  await tap(door, '记下');
+  await door.getByRole('alert').getByText('请先选一个答案').waitFor();
+  await door.getByLabel('停车').check();
+  await tap(door, '记下');
+  await door.getByRole('alert').getByText('请用手指在框里签名').waitFor();
+  await look(door, 'door');
+  await signAtDoor(door);
+  await waitUntilSent(door);
+
+  // No signal in the stair. One owner thinks again, one withdraws, and the phone throws the page away.
+  await door.context().setOffline(true);
+  await answerAtDoor(door, '102', ['停车', '愿意']);
+  await answerAtDoor(door, '103', ['路灯', '不愿意']);
+  await answerAtDoor(door, '104', ['路灯']);
+  await door.reload();
+  await openDoor(door, '103');
+  await tap(door, '重新填写');
+  await door.getByLabel('屋顶漏水').check();
+  await signAtDoor(door);
+  await openDoor(door, '104');
+  await tap(door, '业主要撤回');
+  await signAtDoor(door);
+  await waitUntilKept(door, 5);
+  const firstFloor = ['101 ✓ 已参加', '102 ✓ 已参加', '103 ✓ 已参加', '104 待问'];
+  expect((await readTexts(door, '.door')).slice(0, 4)).toEqual(firstFloor);
+  await shoot(door, 'list-stair');
+
+  // Meanwhile the owner of 102 answers otherwise by phone. That is the later word, though the door's arrives last.
+  await program.wait(120);
+  const phone = await scanPoster(program, estate);
+  await phone.getByRole('heading', { name: '正在征集' }).waitFor();
+  await shoot(phone, 'list-home');
+  await follow(phone, SURVEY.title);
+  await phone.getByText('不是表决，不产生决定').waitFor();
+  await look(phone, 'open');
+  await follow(phone, '我要回答');
+  await look(phone, 'who');
+  const owner = estate.findOwner('3', '102');
+  await askForCode(phone, { ...owner, name: '路人甲' });
+  await phone.getByText('收不到验证码？').click();
+  await phone.getByText('可以请工作人员上门，或者填纸质表').waitFor();
+  await look(phone, 'no-code');
+  const toStranger = await phone.getByRole('status').innerText();
+  await tap(phone, '上一步');
+  await askForCode(phone, owner);
+  expect(await phone.getByRole('status').innerText()).toBe(toStranger.replace('路人甲', owner.name));
+  // Reading the message costs the page.
+  await phone.reload();
+  await phone.getByLabel('短信里的六位数字').fill(await program.code(owner.phone));
+  expect(await program.codes(owner.phone)).toBe(1);
+  await tap(phone, '下一步');
+  await phone.getByLabel('路灯').check();
+  await tap(phone, '提交回答');
+  await phone.getByRole('alert').getByText('第 2 题还没有选').waitFor();
+  expect(await inSight(phone.getByLabel('不愿意'))).toBe(1);
+  await look(phone, 'answer');
+  await tap(phone, '提交回答');
+  await phone.getByText('已记下您的回答').waitFor();
+  await tap(phone, '撤回');
+  await look(phone, 'withdraw');
+  await tap(phone, '确定撤回');
+  await phone.getByText('已撤回').waitFor();
+  await phone.getByLabel('路灯').check();
+  await phone.getByLabel('不愿意').check();
+  await tap(phone, '提交回答');
+  await tap(phone, '修改');
+  await phone.getByLabel('屋顶漏水').check();
+  await tap(phone, '提交回答');
+  await phone.getByText('已记下您的回答').waitFor();
+  expect(await readTexts(phone, '.card b')).toEqual(['屋顶漏水', '不愿意']);
+  await look(phone, 'answered');
+
+  await door.context().setOffline(false);
+  await waitUntilSent(door);
+  expect((await readTexts(door, '.door')).slice(0, 4)).toEqual(firstFloor);
+  const { items } = await estate.chair.ok<{ items: { way: string; signature?: string }[] }>('GET', `${list}/lines`);
+  expect(items.filter(({ way, signature }) => way === 'door' && signature).length).toBe(6);
+
+  await estate.chair.change('POST', `${list}/close`, {});
+  await follow(phone, '完成');
+  await phone.locator('.totals').first().waitFor();
+  expect(await readTexts(phone, '.share-row')).toEqual([
+    '停车 1 人 3.3% 58.10 ㎡ 2.4%',
+    '屋顶漏水 2 人 6.6% 146.50 ㎡ 6.0%',
+    '路灯 0 人 0.0% 0.00 ㎡ 0.0%',
+    '没有回答 27 人 90.0% 2,211.60 ㎡ 91.5%',
+    '愿意 0 人 0.0% 0.00 ㎡ 0.0%',
+    '不愿意 1 人 3.3% 73.25 ㎡ 3.0%',
+    '没选 2 人 6.6% 131.35 ㎡ 5.4%',
+    '没有回答 27 人 90.0% 2,211.60 ㎡ 91.5%',
+  ]);
+  const shown = await phone.locator('main').innerText();
+  expect(shown).toContain('不是表决，不产生决定');
+  expect(shown).not.toMatch(new RegExp(`通过|三分之二|${owner.name}`));
+  await look(phone, 'totals');
+
+  // The canvasser has not heard of the end. The line stays in the phone, with the reason.
+  await answerAtDoor(door, '201', ['停车']);
+  await door.getByRole('alert').getByText('3栋1单元201').waitFor();
+  await tap(door, '知道了，删掉');
+  await door.getByText('也没有要上门问的事').waitFor();
+});
+
+itOn('SQLite', 'a comment outlives its pass, and is answered at its paragraph', async (program) => {
+  const estate = await Estate.create(program);
+  const text = '业主大会每年至少召开一次。\n业主委员会每届任期五年。';
+  const { id } = await publishList(estate, { purpose: 'comments', title: '议事规则草案', text, convener: 'preparatory_group' });
+  const owner = estate.findOwner('5', '101');
+  const phone = await scanPoster(program, estate);
+  await follow(phone, '议事规则草案');
+  await follow(phone, '我要提意见');
+  await proveOwner(phone, program, owner);
+  await phone.getByLabel('对哪一段有意见').selectOption('2');
+  await phone.getByLabel('您的意见').fill('五年太长，\n三年就够了。');
+  await look(phone, 'comment');
+  await program.wait(3601);
+  await tap(phone, '提交意见');
+  await phone.getByText('请再收一次验证码').waitFor();
+  await proveOwner(phone, program, owner);
+  await tap(phone, '提交意见');
+  await phone.getByText('待答复').waitFor();
+  await look(phone, 'commented');
+
+  await estate.chair.signIn();
+  await estate.chair.ok('POST', `${estate.path}/lists/${id}/comments/1/answer`, { body: { adopted: false, reason: '三年换届太频繁。' } });
+  await follow(phone, '完成');
+  await phone.getByText('收到意见 1 条，已答复 1 条').waitFor();
+  expect(await readTexts(phone, 'ol.cards > li')).toEqual([
+    '1业主大会每年至少召开一次。',
+    '2业主委员会每届任期五年。 五年太长， 三年就够了。 未采纳三年换届太频繁。',
+  ]);
+  await look(phone, 'comments');
+});
+
+itOn('SQLite', 'a signed vote waits for its notice, takes no owner of another building, and shows verdict and objections apart', async (program) => {
+  const estate = await Estate.create(program, { owners: [...OWNERS.slice(0, 1), ...OWNERS.slice(-1)] });
+  const title = '3栋加装电梯';
+  const { id, opens_at } = await publishList(estate, {
+    purpose: 'signed_vote',
+    title,
+    text: '方案见公告栏。',
+    extent: [{ building: '3' }],
+    convener: 'preparatory_group',
+  });
+  const phone = await scanPoster(program, estate);
+  await follow(phone, title);
+  await look(phone, 'vote-notice');
+  expect(await phone.getByRole('link', { name: '我要表决' }).count()).toBe(0);
+  await program.wait((Date.parse(opens_at) - (await program.now())) / 1000 + 1);
+  await phone.reload();
+  await follow(phone, '我要表决');
+  await proveOwner(phone, program, estate.findOwner('5', '601'));
+  await phone.getByRole('alert').waitFor();
+  await look(phone, 'vote-outside');
+  await tap(phone, '换一位业主');
+  await proveOwner(phone, program, estate.findOwner('3', '101'));
+  await phone.getByLabel('同意', { exact: true }).check();
+  await look(phone, 'vote');
+  await tap(phone, '记名投出');
+  await phone.getByText('已记下您的表决').waitFor();
+
+  await estate.chair.signIn();
+  await estate.chair.change('POST', `${estate.path}/lists/${id}/close`, {});
+  await follow(phone, '完成');
+  await phone.locator('.totals .tag').getByText('通过', { exact: true }).waitFor();
+  await phone.getByRole('link', { name: '我有异议' }).waitFor();
+  await look(phone, 'vote-result');
+  await follow(phone, '查我家的记录');
+  await phone.getByText('已记下您的表决').waitFor();
+  expect(await phone.getByRole('button', { name: /修改|撤回/ }).count()).toBe(0);
+});

@@ -1,0 +1,113 @@
+/** A committee is typed in and takes over; a member sells the flat, an alternate steps in, and a recall and a by-election begin. */
+import type { Browser, Locator, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect } from 'vitest';
+import { goTo, inspect, open, sitDown } from './desk.ts';
+import { itOnBothEngines } from './engines.ts';
+import { Estate, OWNERS } from './estate.ts';
+import { axeViolations, launch, shoot } from './site.ts';
+import { idNumber } from './stage.ts';
+
+let browser: Browser;
+beforeAll(async () => {
+  browser = await launch();
+});
+afterAll(() => browser.close());
+
+const [DIRECTOR = '', DEPUTY = '', SELLER = '', FOURTH = '', FIFTH = '', ALTERNATE = ''] = OWNERS.map(({ name }) => name);
+
+const button = (within: Page | Locator, name: string): Locator => within.getByRole('button', { name, exact: true }).last();
+const rowOf = (page: Page, name: string): Locator => page.getByRole('list', { name: '委员和候补' }).getByRole('listitem').filter({ hasText: name });
+
+async function submit(page: Page, name: string): Promise<void> {
+  await button(page.getByRole('dialog'), name).click();
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+}
+
+async function enterCommittee(page: Page): Promise<void> {
+  await goTo(page, '小区事务', '业委会');
+  await button(page, '登记业委会').click();
+  const fields = {
+    任期的第一天: '2026-02-28',
+    任期的最后一天: '2031-02-28',
+    主任: DIRECTOR,
+    副主任: DEPUTY,
+    其他委员: `${SELLER} ${FOURTH}、${FIFTH}`,
+    '候补委员（按递补顺序）': ALTERNATE,
+  };
+  for (const [label, text] of Object.entries(fields)) await page.getByLabel(label, { exact: true }).fill(text);
+  await inspect(page, 'term-enter');
+  await submit(page, '登记并公告');
+}
+
+async function makeLink(page: Page, name: string): Promise<string> {
+  await button(rowOf(page, name), '邀请').click();
+  await button(page, '生成链接').click();
+  const link = /http\S+/.exec(await page.getByLabel('要发的话').inputValue())?.[0] ?? '';
+  await submit(page, '完成');
+  return link;
+}
+
+itOnBothEngines('a member sells the flat', async (program) => {
+  const estate = await Estate.create(program);
+  const group = await sitDown(browser, program, estate.chair);
+  await enterCommittee(group.page);
+  const director = await program.accepts(await makeLink(group.page, DIRECTOR));
+  const seller = await program.accepts(await makeLink(group.page, SELLER));
+
+  // The buyer is on the next roll, and another member's name is spelled anew.
+  const changed = { [SELLER]: { name: '欧阳春', idNumber: idNumber(99) }, [FOURTH]: { name: `${FOURTH}华` } };
+  await estate.importRoll(OWNERS.map((owner) => ({ ...owner, ...changed[owner.name] })));
+  expect((await seller.ask('GET', estate.path)).status).toBe(404);
+  await button(group.page, '完成交接').click();
+  await submit(group.page, '完成交接');
+  await group.page.waitForURL((address) => !address.hash.includes('term'));
+  expect((await estate.chair.ask('GET', estate.path)).status).toBe(404);
+
+  const { page, complaints, close } = await sitDown(browser, program, director, `/c/${estate.community}/term`);
+  await page.getByText('空缺 1 个席位').waitFor();
+  expect(
+    await page
+      .getByRole('listitem')
+      .filter({ hasText: `请${SELLER}交回保管的资料` })
+      .innerText(),
+  ).toMatch(/3月5日[^]*第 53 条/);
+  expect([await rowOf(page, SELLER).count(), await rowOf(page, FOURTH).count()]).toEqual([0, 1]);
+  await inspect(page, 'term-sold');
+  await button(page, `请${ALTERNATE}递补`).click();
+  await submit(page, '递补并公告');
+  await page.getByText('设委员 5 名，现有 5 名').waitFor();
+
+  const owner = await open(browser, program, estate.page, await browser.newContext({ viewport: { width: 390, height: 800 }, locale: 'zh-CN' }));
+  await owner.page.locator('.faces').getByText(ALTERNATE).waitFor();
+  expect(await owner.page.locator('.faces').innerText()).not.toContain(SELLER);
+  await shoot(owner.page, 'estate-committee-card');
+  await owner.page.getByRole('link', { name: '详情' }).click();
+  await owner.page.getByText('本届的变动').waitFor();
+  await shoot(owner.page, 'estate-committee');
+  expect(await axeViolations(owner.page)).toEqual([]);
+  await owner.page.getByRole('link', { name: `${SELLER} 离任` }).click();
+  await owner.page.getByText(`${SELLER}自2026年3月2日起不再是本小区业主`).waitFor();
+
+  // A recall stays one when its draft is edited.
+  await button(page, '发起罢免').click();
+  await page.getByLabel(DEPUTY).check();
+  await inspect(page, 'term-recall');
+  await submit(page, '建好草稿');
+  await page.getByText(`是否罢免${DEPUTY}的业主委员会委员职务`).first().waitFor();
+  await page.goto(`${page.url()}/edit`);
+  await page.locator('.question textarea').fill('一年内缺席会议过半。');
+  await shoot(page, 'desk-term-recall-draft');
+  await page.locator('form button[type=submit]').click();
+  await page.waitForURL(/items$/);
+  await page.getByText(`是否罢免${DEPUTY}的业主委员会委员职务`).first().waitFor();
+
+  await goTo(page, '小区事务', '业委会');
+  await button(rowOf(page, FIFTH), '登记离任').click();
+  await page.getByLabel('辞职').check();
+  await submit(page, '登记并公告');
+  await button(page, '发起补选').click();
+  await page.waitForURL(/items$/);
+  await page.getByText('补选业主委员会委员', { exact: false }).last().waitFor();
+  expect([...group.complaints, ...complaints, ...owner.complaints]).toEqual([]);
+  await Promise.all([group.close(), close(), owner.close()]);
+});

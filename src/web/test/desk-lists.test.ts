@@ -1,0 +1,48 @@
+/** The desk's forms for named lists: finding a flat as it is typed, the moment of a signature on paper, and what a poll hands over. */
+import { expect, it } from 'vitest';
+import { emptyPoll, newQuestion } from '../src/desk/items/questions.ts';
+import { bodyOf, emptyList, fromPoll, TEMPLATES } from '../src/desk/lists/form.ts';
+import { findHouseholds } from '../src/desk/lists/households.ts';
+import { findSigningDays, findSigningMoment } from '../src/desk/lists/signed-at.ts';
+
+it('finds a flat however it is typed, and not its longer neighbours', () => {
+  const homes = ['3/1/101', '3/1/1101', '13/1/101', '东区/1/202'].map((flat) => {
+    const [building = '', stair = '', room = ''] = flat.split('/');
+    return { flat, units: [{ building, stair, room }] };
+  });
+  const find = (typed: string): string[] => findHouseholds(homes, typed).map(({ flat }) => flat);
+  for (const typed of ['3-1-101', '3栋1单元101', ' ３号楼 1 101室']) expect(find(typed), typed).toEqual(['3/1/101']);
+  expect(find('101')).toEqual(['3/1/101', '13/1/101']);
+  expect(find('东区')).toEqual(['东区/1/202']);
+  expect(find('')).toHaveLength(4);
+  expect(find('999')).toEqual([]);
+});
+
+it('dates a paper at the end of its day, but never after the list’s end', () => {
+  const period = { opens_at: '2026-03-02T01:00:00Z', closes_at: '2026-03-09T16:00:00Z' };
+  const [during, after] = [Date.parse('2026-03-05T02:00:00Z'), Date.parse('2026-03-12T02:00:00Z')];
+  expect(findSigningDays(period, during)).toEqual({ first: '2026-03-02', last: '2026-03-05' });
+  expect(findSigningDays(period, after).last).toBe('2026-03-09');
+  expect(findSigningMoment('2026-03-05', period, during)).toBeUndefined();
+  expect(findSigningMoment('2026-03-04', period, during)).toBe('2026-03-04T15:59:59.000Z');
+  expect(findSigningMoment('2026-03-09', period, after)).toBe('2026-03-09T15:59:59.000Z');
+});
+
+it('fills the gaps of a template with what was typed, as it was typed', () => {
+  const { text } = bodyOf({ ...emptyList(), ...TEMPLATES.lift.fill(), values: { 电梯装在哪里: '北侧$&' } });
+  expect(text).toContain('拟在北侧$&加装电梯一部，预计总费用【请填写：');
+});
+
+it('takes over from a poll all that owners would have read of its matter', () => {
+  const annex = { title: '报价', sha256: 'ab', bytes: 1 };
+  const matter = { ...newQuestion('use_of_fund', []), title: '是否修屋顶', text: '重做防水。', amount: 1_000_050, annexes: [annex] };
+  const poll = { ...emptyPoll(), title: '屋顶', text: '漏了三年。', extent: [{ building: '3' }], annexes: [annex], questions: [matter] };
+  expect(bodyOf(fromPoll(poll, matter))).toMatchObject({
+    purpose: 'signed_vote',
+    subject: 'use_of_fund',
+    title: '是否修屋顶',
+    text: '漏了三年。\n重做防水。\n金额：10,000.50 元。',
+    extent: [{ building: '3' }],
+    annexes: [annex],
+  });
+});

@@ -1,0 +1,24 @@
+/** Screens that the first load does not know of are found by their address all the same. */
+import { expect, it, vi } from 'vitest';
+
+vi.mock('vue-router', async (original) => {
+  const library = await original<typeof import('vue-router')>();
+  return { ...library, createWebHashHistory: library.createMemoryHistory };
+});
+vi.mock('../src/desk/today/TodayScreen.vue', () => ({ default: {} }));
+vi.mock('../src/desk/screens.ts', () => {
+  const screen = (path: string) => ({ path, of: 'community', load: () => Promise.resolve({ default: {} }) });
+  return { SCREENS: [{ ...screen('lists'), more: () => Promise.resolve({ SCREENS: [screen('lists/:list')] }) }] };
+});
+
+it('opens a screen below a tab with its parameters and filter, and leaves an unknown one for the first screen', async () => {
+  const { router } = await import('../src/desk/router.ts');
+  await router.push('/c/c1/lists/l1?show=silent');
+  expect(router.currentRoute.value).toMatchObject({
+    params: { community: 'c1', list: 'l1' },
+    query: { show: 'silent' },
+    meta: { screen: { path: 'lists/:list' } },
+  });
+  await router.push('/c/c1/lists/l1/nothing');
+  expect(router.currentRoute.value.path).toBe('/');
+});

@@ -1,0 +1,18 @@
+import { defineConfig } from 'vite';
+import pages from './vite.config.ts';
+
+// The estate's page is built by itself, so that what it borrows from a poll's page does not split that page's files.
+export default defineConfig({
+  ...pages,
+  build: {
+    ...pages.build,
+    emptyOutDir: false,
+    rolldownOptions: {
+      input: { estate: 'estate.html' },
+      output: {
+        chunkFileNames: ({ moduleIds }) => `assets/estate-${moduleIds.some((id) => id.includes('/@vue/')) ? 'vue' : '[name]'}-[hash].js`,
+        assetFileNames: ({ names }) => `assets/${names.includes('estate.css') ? '[name]' : 'estate-base'}-[hash][extname]`,
+      },
+    },
+  },
+});
