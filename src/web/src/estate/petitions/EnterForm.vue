@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The initiator enters one signature after another. The screen shows no names, because the phone goes to the neighbour. */
-import { nextTick, reactive, shallowRef, useTemplateRef, watch } from 'vue';
+import { nextTick, reactive, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
@@ -24,7 +24,8 @@ const { petition } = defineProps<{ petition: Petition }>();
 const emit = defineEmits<{ outdated: [] }>();
 watch(initiatorPass, () => emit('outdated'));
 
-const typed = reactive({ way: '' as 'paper' | 'door' | '', building: '', stair: '', room: '', name: '', area: '', signature: '' });
+const way = ref<'paper' | 'door' | ''>('');
+const typed = reactive({ building: '', stair: '', room: '', name: '', area: '', signature: '' });
 const { sending, problem, wrong, key, send } = useForm();
 const lacks = reactive({ area: false, signature: false });
 const told = shallowRef<Said>();
@@ -34,10 +35,10 @@ async function enter(): Promise<void> {
   told.value = undefined;
   const area = petition.has_roll ? undefined : parseArea(typed.area);
   lacks.area = !petition.has_roll && area === undefined;
-  lacks.signature = typed.way === 'door' && !typed.signature;
+  lacks.signature = way.value === 'door' && !typed.signature;
   if (lacks.area || lacks.signature) return;
   const [unit, name] = [{ building: typed.building.trim(), stair: typed.stair.trim(), room: typed.room.trim() }, typed.name.trim()];
-  const body = { unit, name, area, signature: typed.way === 'door' ? typed.signature : undefined };
+  const body = { unit, name, area, signature: way.value === 'door' ? typed.signature : undefined };
   const entered = await askWith<Schema<'EnteredSignature'>>(initiatorPass, `initiator/petitions/${petition.id}/signatures`, { body, headers: key(body) });
   told.value = describeEntry(said(`${room(unit).zh} ${name}`, `${name}, ${room(unit).en}`), entered.is_new);
   // The next one is most likely in the same stair.
@@ -50,11 +51,11 @@ async function enter(): Promise<void> {
 <template>
   <form class="task" @submit.prevent="send(enter)">
     <p v-if="told" ref="status" class="panel good" role="status" tabindex="-1">{{ say(told) }}</p>
-    <ChoiceField v-model="typed.way" :label="say(T.way)" :choices="[{ value: 'paper', name: say(T.onPaper) }, { value: 'door', name: say(T.onScreen) }]" />
+    <ChoiceField v-model="way" :label="say(T.way)" :choices="[{ value: 'paper', name: say(T.onPaper) }, { value: 'door', name: say(T.onScreen) }]" />
     <UnitFields v-model:building="typed.building" v-model:stair="typed.stair" v-model:room="typed.room" :wrong="unitComplaints(wrong, 'unit/')" />
     <TextField v-model="typed.name" :label="say(T.name)" :most="60" :wrong="wrong['name']" />
     <TextField v-if="!petition.has_roll" v-model="typed.area" :label="say(T.area)" :hint="say(T.areaHint)" :most="20" :wrong="lacks.area ? say(T.notArea) : wrong['area']" />
-    <template v-if="typed.way === 'door'">
+    <template v-if="way === 'door'">
       <p v-if="petition.text" class="card text" lang="zh-CN">{{ petition.text }}</p>
       <ReadersNote />
       <SignaturePad v-model="typed.signature" />

@@ -21,7 +21,14 @@ import { T } from './words.ts';
 const QUESTIONS = { meeting: T.reason, recall: T.whom, first_meeting: T.anything };
 
 const asked = ask(() => json<Schema<'PublicPetitions'>>(path('petitions'), { fresh: true }));
-const typed = reactive({ kind: '' as Petition['kind'] | '', text: '', people: '', area: '', isWritten: false });
+interface Written {
+  kind: Petition['kind'] | '';
+  text: string;
+  people: string;
+  area: string;
+  isWritten: boolean;
+}
+const typed = reactive<Written>({ kind: '', text: '', people: '', area: '', isWritten: false });
 const forget = keepDraft('petition', typed);
 const wrong = ref<Record<string, string>>({});
 const terms = computed(() => asked.value?.kinds.find(({ kind }) => kind === typed.kind));
