@@ -45,22 +45,18 @@ struct NewBoardEntry {
     #[schema(max_length = 20000)]
     text: String,
     /// Who signs it. By default the owners' committee.
-    #[schema(value_type = Option<Convener>, nullable = false)]
+    #[schema(value_type = Option<Convener>)]
     signer: Option<String>,
     /// The days that it is about. Accounts need them.
-    #[schema(nullable = false)]
     period: Option<BoardPeriod>,
     /// Files that were uploaded as annexes. Accounts need one.
     #[serde(default)]
     annexes: Vec<Annex>,
     /// The id of an entry of the same kind that this one replaces.
-    #[schema(nullable = false)]
     corrects: Option<String>,
     /// For the kind `accounts`. They have to continue those of the period before.
-    #[schema(nullable = false)]
     accounts: Option<BoardAccounts>,
     /// For the kind `fund`: what a work cost that the owners voted for. The entry then has each unit's share.
-    #[schema(nullable = false)]
     final_sum: Option<NewFinalSum>,
 }
 

@@ -38,7 +38,6 @@ struct PublicIssueQuery {
 #[serde(deny_unknown_fields)]
 struct IssueBody {
     /// The id of a published named list, to object to it.
-    #[schema(nullable = false)]
     list: Option<String>,
     /// The raiser's name. Stored encrypted, like room, contact and text.
     #[schema(value_type = String, min_length = 1, max_length = 40)]

@@ -56,22 +56,21 @@ struct NewListLine {
     /// For each question the position of the chosen option, from 0, or `null`.
     #[serde(default)]
     answers: Vec<Option<usize>>,
-    #[schema(nullable = false)]
     comment: Option<ListRemark>,
     /// The owner takes back what they said.
     #[serde(default)]
     withdraw: bool,
     /// When the owner signed. It decides which of a voter's lines is the last. The default, and the latest time, is now.
-    #[schema(format = DateTime, max_length = 40, nullable = false)]
+    #[schema(format = DateTime, max_length = 40)]
     at: Option<String>,
     /// Needed at the `door`: the signature from the touch screen, as an SVG path in a 600 × 300 box.
-    #[schema(max_length = 16000, pattern = "^M[ML0-9 ]*$", nullable = false, example = "M20 150L580 160")]
+    #[schema(max_length = 16000, pattern = "^M[ML0-9 ]*$", example = "M20 150L580 160")]
     signature: Option<String>,
     /// Needed for `paper` and `mandate`: the id of the scan.
-    #[schema(max_length = 64, nullable = false)]
+    #[schema(max_length = 64)]
     scan: Option<String>,
     /// Needed for `mandate`: the name of who signed for the owner.
-    #[schema(max_length = 40, nullable = false)]
+    #[schema(max_length = 40)]
     agent: Option<String>,
 }
 

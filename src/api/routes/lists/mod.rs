@@ -45,13 +45,11 @@ struct NewNamedList {
     #[schema(max_items = 10)]
     questions: Vec<ListQuestion>,
     /// What a signed vote decides. The default is `rebuilding`, as for a lift.
-    #[schema(nullable = false)]
     subject: Option<Subject>,
     /// Who asks. The default is `preparatory_group`.
-    #[schema(nullable = false)]
     convener: Option<Convener>,
     /// For how many whole days owners can answer. The default is 7.
-    #[schema(minimum = 1, maximum = 90, nullable = false)]
+    #[schema(minimum = 1, maximum = 90)]
     days: Option<u16>,
 }
 

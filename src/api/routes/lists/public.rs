@@ -37,7 +37,6 @@ struct NewOwnLine {
     /// For each question the position of the chosen option, from 0, or `null`.
     #[serde(default)]
     answers: Vec<Option<usize>>,
-    #[schema(nullable = false)]
     comment: Option<ListRemark>,
     /// Takes back the earlier answer. Comments on a draft cannot be withdrawn.
     #[serde(default)]

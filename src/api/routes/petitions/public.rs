@@ -30,11 +30,10 @@ struct Petitioner {
     /// The name as written on the roll.
     #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
     name: Zeroizing<String>,
-    /// Where there is no roll: the mobile number to which the code goes.
-    #[schema(value_type = Option<String>, nullable = false, max_length = 20)]
+    /// Where there is no roll: the mobile number to which the code goes. Otherwise it is ignored.
+    #[schema(value_type = Option<String>)]
     phone: Option<Zeroizing<String>>,
     /// Where there is no roll: the area that the person owns, in 0.01 m².
-    #[schema(nullable = false)]
     area: Option<u64>,
 }
 
@@ -77,7 +76,6 @@ struct PetitionRequest {
     #[serde(default)]
     #[schema(max_length = 1000)]
     text: String,
-    #[schema(nullable = false)]
     entitled: Option<StatedOwners>,
     owner: Petitioner,
     #[schema(value_type = String, max_length = 100)]

@@ -78,10 +78,8 @@ struct NewTermMember {
     #[schema(min_length = 1, max_length = 40)]
     name: String,
     /// A flat of this person on the roll. Without it, the flat is looked up by name.
-    #[schema(nullable = false)]
     unit: Option<Unit>,
     /// An alternate has none.
-    #[schema(nullable = false)]
     office: Option<Office>,
 }
 
@@ -95,7 +93,6 @@ struct TermUpdate {
     #[schema(format = Date)]
     ends_on: String,
     /// The id of the member who is 主任.
-    #[schema(nullable = false)]
     director: Option<String>,
     /// The ids of the members who are 副主任.
     #[serde(default)]
@@ -108,10 +105,8 @@ struct TermMemberUpdate {
     #[schema(min_length = 1, max_length = 40)]
     name: String,
     /// A flat of this person on the roll. Without it, the flat is looked up by name.
-    #[schema(nullable = false)]
     unit: Option<Unit>,
     /// The id of the person's account, if they are a chair or a member already. If omitted, it is not changed.
-    #[schema(nullable = false)]
     account: Option<String>,
 }
 
@@ -122,10 +117,9 @@ struct ElectedMember {
     #[schema(min_length = 1, max_length = 40)]
     name: String,
     /// A flat of this person on the roll. Without it, the flat is looked up by name.
-    #[schema(nullable = false)]
     unit: Option<Unit>,
     /// By default today.
-    #[schema(format = Date, nullable = false)]
+    #[schema(format = Date)]
     day: Option<String>,
 }
 
@@ -137,7 +131,7 @@ struct NewTermEvent {
     /// The id of a member or an alternate.
     member: String,
     /// By default today.
-    #[schema(format = Date, nullable = false)]
+    #[schema(format = Date)]
     day: Option<String>,
 }
 
@@ -145,7 +139,6 @@ struct NewTermEvent {
 #[serde(deny_unknown_fields)]
 struct NewTermInvitation {
     /// The id of a sitting member. Without it, the supervisor invites a caretaker.
-    #[schema(nullable = false)]
     member: Option<String>,
 }
 
