@@ -229,7 +229,13 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
     }
 
     // He replaces the roll by one without any of these flats, moves the estate to another law, and lets erasure run.
-    chair.takes(&estate.community, roll("东区9", |_| CHAIRS_PHONE.into()).as_bytes());
+    let import = chair.uploads(&estate.community, roll("东区9", |_| CHAIRS_PHONE.into()).as_bytes());
+    chair
+        .request("POST", &format!("{import}/take"))
+        .header("If-Match", "\"1\"")
+        .json(&json!({ "most_removed": 20 }))
+        .send()
+        .ok(201);
     let community = format!("/api/v1/communities/{}", estate.community);
     let moved = json!({ "name": "湖光小区", "address": "湖光路1号", "rules": "national" });
     chair.put(&community, &chair.get(&community).etag(), &moved).ok(200);
