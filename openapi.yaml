@@ -22627,7 +22627,9 @@ components:
       - name
       properties:
         area:
-          type: integer
+          type:
+          - integer
+          - 'null'
           format: int64
           description: 'Where there is no roll: the area that the person owns, in 0.01 m².'
           minimum: 0
@@ -22638,7 +22640,9 @@ components:
           maxLength: 60
           minLength: 1
         signature:
-          type: string
+          type:
+          - string
+          - 'null'
           description: 'As drawn on the screen: an SVG path of `M` and `L` in a 600 × 300 box. Absent for a signature on paper.'
           maxLength: 16000
         unit:
@@ -23502,6 +23506,18 @@ components:
         refused:
           type: string
           description: The error code, if the step failed at its scheduled time.
+    DueDay:
+      type: object
+      description: The last day for an answer, with its source.
+      required:
+      - day
+      - citation
+      properties:
+        citation:
+          $ref: '#/components/schemas/Citation'
+        day:
+          type: string
+          format: date
     EarlierState:
       type: string
       description: The states to which a poll can return.
@@ -23528,7 +23544,9 @@ components:
       - name
       properties:
         day:
-          type: string
+          type:
+          - string
+          - 'null'
           format: date
           description: By default today.
         name:
@@ -23536,8 +23554,10 @@ components:
           maxLength: 40
           minLength: 1
         unit:
-          $ref: '#/components/schemas/Unit'
-          description: A flat of this person on the roll. Without it, the flat is looked up by name.
+          oneOf:
+          - $ref: '#/components/schemas/Unit'
+            description: A flat of this person on the roll. Without it, the flat is looked up by name.
+          - type: 'null'
       additionalProperties: false
     ElectionScope:
       type: string
@@ -24385,7 +24405,9 @@ components:
       - party
       properties:
         due:
-          type: string
+          type:
+          - string
+          - 'null'
           format: date
           description: The last day for the answer. Omit it to keep the day, which at first follows from the place's period for issues.
         party:
@@ -24416,7 +24438,9 @@ components:
           maxLength: 100
           minLength: 1
         list:
-          type: string
+          type:
+          - string
+          - 'null'
           description: The id of a published named list, to object to it.
         name:
           type: string
@@ -24451,6 +24475,9 @@ components:
       properties:
         contact:
           type: string
+        disclosure_due:
+          $ref: '#/components/schemas/DueDay'
+          description: The last day for the answer if this is an objection to what the property company has disclosed. Only some places set one.
         name:
           type: string
         photos:
@@ -26161,19 +26188,25 @@ components:
       - title
       properties:
         accounts:
-          $ref: '#/components/schemas/BoardAccounts'
-          description: For the kind `accounts`. They have to continue those of the period before.
+          oneOf:
+          - $ref: '#/components/schemas/BoardAccounts'
+            description: For the kind `accounts`. They have to continue those of the period before.
+          - type: 'null'
         annexes:
           type: array
           items:
             $ref: '#/components/schemas/Annex'
           description: Files that were uploaded as annexes. Accounts need one.
         corrects:
-          type: string
+          type:
+          - string
+          - 'null'
           description: The id of an entry of the same kind that this one replaces.
         final_sum:
-          $ref: '#/components/schemas/NewFinalSum'
-          description: 'For the kind `fund`: what a work cost that the owners voted for. The entry then has each unit''s share.'
+          oneOf:
+          - $ref: '#/components/schemas/NewFinalSum'
+            description: 'For the kind `fund`: what a work cost that the owners voted for. The entry then has each unit''s share.'
+          - type: 'null'
         kind:
           type: string
           enum:
@@ -26186,18 +26219,22 @@ components:
           - expenses
           - accounts
         period:
-          $ref: '#/components/schemas/BoardPeriod'
-          description: The days that it is about. Accounts need them.
+          oneOf:
+          - $ref: '#/components/schemas/BoardPeriod'
+            description: The days that it is about. Accounts need them.
+          - type: 'null'
         signer:
-          type: string
-          description: Who signs it. By default the owners' committee.
-          enum:
-          - preparatory_group
-          - owners_committee
-          - renewal_group
-          - management_board
-          - residents_committee
-          - street_office
+          oneOf:
+          - type: string
+            description: Who signs it. By default the owners' committee.
+            enum:
+            - preparatory_group
+            - owners_committee
+            - renewal_group
+            - management_board
+            - residents_committee
+            - street_office
+          - type: 'null'
         text:
           type: string
           description: A paragraph on each line. Greeting, signature and date are added. May be empty if there are annexes or figures.
@@ -26566,7 +26603,9 @@ components:
           type: boolean
           description: Whether the issue is closed by this reply; for an objection to a list, whether it is resolved.
         party:
-          type: string
+          type:
+          - string
+          - 'null'
           description: Whose words these are. By default the responsible party's. The property company speaks only for itself.
         text:
           type: string
@@ -26713,7 +26752,9 @@ components:
       - way
       properties:
         agent:
-          type: string
+          type:
+          - string
+          - 'null'
           description: 'Needed for `mandate`: the name of who signed for the owner.'
           maxLength: 40
         answers:
@@ -26725,22 +26766,30 @@ components:
             minimum: 0
           description: For each question the position of the chosen option, from 0, or `null`.
         at:
-          type: string
+          type:
+          - string
+          - 'null'
           format: date-time
           description: When the owner signed. It decides which of a voter's lines is the last. The default, and the latest time, is now.
           maxLength: 40
         comment:
-          $ref: '#/components/schemas/ListRemark'
+          oneOf:
+          - $ref: '#/components/schemas/ListRemark'
+          - type: 'null'
         id:
           type: string
           description: A random id that the client generates.
           pattern: ^[0-9a-f]{32}$
         scan:
-          type: string
+          type:
+          - string
+          - 'null'
           description: 'Needed for `paper` and `mandate`: the id of the scan.'
           maxLength: 64
         signature:
-          type: string
+          type:
+          - string
+          - 'null'
           description: 'Needed at the `door`: the signature from the touch screen, as an SVG path in a 600 × 300 box.'
           example: M20 150L580 160
           maxLength: 16000
@@ -26909,17 +26958,21 @@ components:
           items:
             $ref: '#/components/schemas/Annex'
         convener:
-          type: string
-          description: Who asks. The default is `preparatory_group`.
-          enum:
-          - preparatory_group
-          - owners_committee
-          - renewal_group
-          - management_board
-          - residents_committee
-          - street_office
+          oneOf:
+          - type: string
+            description: Who asks. The default is `preparatory_group`.
+            enum:
+            - preparatory_group
+            - owners_committee
+            - renewal_group
+            - management_board
+            - residents_committee
+            - street_office
+          - type: 'null'
         days:
-          type: integer
+          type:
+          - integer
+          - 'null'
           format: int32
           description: For how many whole days owners can answer. The default is 7.
           maximum: 90
@@ -26944,18 +26997,20 @@ components:
           description: The questions of a survey of opinions. A signed vote gets one by itself, with the options 同意, 反对 and 弃权.
           maxItems: 10
         subject:
-          type: string
-          description: What a signed vote decides. The default is `rebuilding`, as for a lift.
-          enum:
-          - rules_of_procedure
-          - management_rules
-          - committee
-          - property_company
-          - use_of_fund
-          - raising_of_fund
-          - rebuilding
-          - common_parts
-          - other_major
+          oneOf:
+          - type: string
+            description: What a signed vote decides. The default is `rebuilding`, as for a lift.
+            enum:
+            - rules_of_procedure
+            - management_rules
+            - committee
+            - property_company
+            - use_of_fund
+            - raising_of_fund
+            - rebuilding
+            - common_parts
+            - other_major
+          - type: 'null'
         text:
           type: string
           description: The draft to comment on, or the matter of a signed vote. Only a survey of opinions may have none.
@@ -27108,7 +27163,9 @@ components:
             minimum: 0
           description: For each question the position of the chosen option, from 0, or `null`.
         comment:
-          $ref: '#/components/schemas/ListRemark'
+          oneOf:
+          - $ref: '#/components/schemas/ListRemark'
+          - type: 'null'
         id:
           type: string
           description: A random id that the client generates. Sending it again has no effect.
@@ -27176,7 +27233,9 @@ components:
           description: The six-digit code from the SMS.
           maxLength: 20
         entitled:
-          $ref: '#/components/schemas/StatedOwners'
+          oneOf:
+          - $ref: '#/components/schemas/StatedOwners'
+          - type: 'null'
         kind:
           type: string
           description: '`meeting` 临时会议, `recall` 罢免 or `first_meeting` 首次业主大会.'
@@ -27374,7 +27433,9 @@ components:
       - member
       properties:
         day:
-          type: string
+          type:
+          - string
+          - 'null'
           format: date
           description: By default today.
         kind:
@@ -27395,7 +27456,9 @@ components:
       type: object
       properties:
         member:
-          type: string
+          type:
+          - string
+          - 'null'
           description: The id of a sitting member. Without it, the supervisor invites a caretaker.
       additionalProperties: false
     NewTermMember:
@@ -27408,15 +27471,19 @@ components:
           maxLength: 40
           minLength: 1
         office:
-          type: string
-          description: An alternate has none.
-          enum:
-          - director
-          - deputy
-          - member
+          oneOf:
+          - type: string
+            description: An alternate has none.
+            enum:
+            - director
+            - deputy
+            - member
+          - type: 'null'
         unit:
-          $ref: '#/components/schemas/Unit'
-          description: A flat of this person on the roll. Without it, the flat is looked up by name.
+          oneOf:
+          - $ref: '#/components/schemas/Unit'
+            description: A flat of this person on the roll. Without it, the flat is looked up by name.
+          - type: 'null'
       additionalProperties: false
     NewTermPoll:
       type: object
@@ -29350,7 +29417,7 @@ components:
           type: string
           description: SHA-256 of the table that was handed in.
         due:
-          $ref: '#/components/schemas/PetitionDue'
+          $ref: '#/components/schemas/DueDay'
         entitled:
           $ref: '#/components/schemas/Counted'
           description: All owners when the petition began.
@@ -29445,18 +29512,6 @@ components:
           items:
             $ref: '#/components/schemas/PetitionSignature'
           description: In the order of arrival.
-    PetitionDue:
-      type: object
-      description: By when a petition that is handed in has to be answered.
-      required:
-      - day
-      - citation
-      properties:
-        citation:
-          $ref: '#/components/schemas/Citation'
-        day:
-          type: string
-          format: date
     PetitionPass:
       type: object
       description: The pass of a signer or of an initiator.
@@ -29579,7 +29634,9 @@ components:
       - name
       properties:
         area:
-          type: integer
+          type:
+          - integer
+          - 'null'
           format: int64
           description: 'Where there is no roll: the area that the person owns, in 0.01 m².'
           minimum: 0
@@ -29590,9 +29647,10 @@ components:
           maxLength: 60
           minLength: 1
         phone:
-          type: string
-          description: 'Where there is no roll: the mobile number to which the code goes.'
-          maxLength: 20
+          type:
+          - string
+          - 'null'
+          description: 'Where there is no roll: the mobile number to which the code goes. Otherwise it is ignored.'
         unit:
           $ref: '#/components/schemas/Unit'
       additionalProperties: false
@@ -32950,15 +33008,19 @@ components:
       - name
       properties:
         account:
-          type: string
+          type:
+          - string
+          - 'null'
           description: The id of the person's account, if they are a chair or a member already. If omitted, it is not changed.
         name:
           type: string
           maxLength: 40
           minLength: 1
         unit:
-          $ref: '#/components/schemas/Unit'
-          description: A flat of this person on the roll. Without it, the flat is looked up by name.
+          oneOf:
+          - $ref: '#/components/schemas/Unit'
+            description: A flat of this person on the roll. Without it, the flat is looked up by name.
+          - type: 'null'
       additionalProperties: false
     TermOutlook:
       type: object
@@ -33048,7 +33110,9 @@ components:
             type: string
           description: The ids of the members who are 副主任.
         director:
-          type: string
+          type:
+          - string
+          - 'null'
           description: The id of the member who is 主任.
         ends_on:
           type: string

@@ -97,6 +97,10 @@ impl HoldReason {
 }
 
 impl Hold {
+    pub(crate) fn covers(&self, topic: Topic) -> bool {
+        self.template.is_empty() || self.topic.as_deref() == Some(topic.as_str())
+    }
+
     /// Says which messages wait, why, and what to do, in Chinese and English.
     pub(crate) fn describe(&self) -> [String; 2] {
         let ([zh, en], template) = (self.reason.explain(&self.code), &self.template);
@@ -120,9 +124,7 @@ pub(crate) fn list(conn: &mut Connection, now: Millis) -> Result<Vec<Hold>, Stor
 /// Returns the kinds of messages that may be tried now.
 pub(super) fn sendable_topics(conn: &mut Connection, now: Millis) -> Result<Vec<Topic>, StoreError> {
     let holds = sms_hold::list(conn, now)?;
-    let is_held =
-        |topic: Topic| holds.iter().any(|hold| hold.template.is_empty() || hold.topic.as_deref() == Some(topic.as_str()));
-    Ok(Topic::ALL.iter().copied().filter(|topic| !is_held(*topic)).collect())
+    Ok(Topic::ALL.iter().copied().filter(|topic| !holds.iter().any(|hold| hold.covers(*topic))).collect())
 }
 
 /// Begins or renews a hold. `topic` is `None` for a code: codes of several templates share one topic, so each is tried by itself.

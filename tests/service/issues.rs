@@ -102,7 +102,9 @@ fn a_leak_is_raised_assigned_overdue_and_answered(server: &Server) {
     let late = json!({ "summary": "漏水", "party": "property_company", "due": "2001-01-01" });
     assert_eq!(chair.put(&format!("{}/assignment", issue.path), "\"1\"", &late).status, 422);
     assert_eq!(assign(&chair, &issue, "property_company").ok(200)["name"], "慕**");
-    assert_eq!(issue.look(&chair).ok(200)["contact"], PHONE);
+    let whole = issue.look(&chair).ok(200);
+    assert_eq!(whole["contact"], PHONE);
+    assert_eq!(whole["disclosure_due"]["day"], (today + jiff::Span::new().days(7)).to_string());
     let seen = issue.look(&company).ok(200);
     let expected = ["", ROOM, "", "我是***，卧室顶上一下雨就滴水，电话***"];
     assert_eq!(["name", "room", "contact", "text"].map(|field| seen[field].as_str().unwrap()), expected);

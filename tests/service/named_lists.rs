@@ -478,5 +478,11 @@ fn a_line_entered_for_an_owner_is_told_where_the_templates_can_say_it() {
         assert_eq!([0, 1].map(|_| estate.enter(&estate.chair, &list, &line).ok(200)["told"].clone()), [is_told, false]);
         assert_eq!(estate.own(&list, &estate.pass("3", 101, 101)).ok(200)["line"]["way"], "door");
         wait_for("the message", || came(&server, &phone_of(101), "line_entered").len() == usize::from(is_told));
+        let hold = "'line_entered', 'line_entered', 'template', '', 0, 9000000000000";
+        crate::casting::world::alter(
+            &server,
+            &format!("INSERT INTO sms_holds (template, topic, reason, code, since, retry_at) VALUES ({hold})"),
+        );
+        assert_eq!(server.get(&estate.public(&list)).ok(200)["tells_owner"], false);
     }
 }

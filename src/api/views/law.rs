@@ -1,5 +1,6 @@
 //! Where a period or a threshold comes from.
 
+use jiff::civil::Date;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -18,5 +19,19 @@ pub(in crate::api) struct Citation {
 impl Citation {
     pub(in crate::api) fn new<T>(rule: &Ruled<T>) -> Self {
         Self { basis: rule.basis, source: rule.source.clone() }
+    }
+}
+
+/// The last day for an answer, with its source.
+#[derive(Serialize, ToSchema)]
+pub(in crate::api) struct DueDay {
+    #[schema(format = Date)]
+    day: String,
+    citation: Citation,
+}
+
+impl DueDay {
+    pub(in crate::api) fn new<T>(day: Date, rule: &Ruled<T>) -> Self {
+        Self { day: day.to_string(), citation: Citation::new(rule) }
     }
 }

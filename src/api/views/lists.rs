@@ -171,7 +171,7 @@ impl ListView {
             entitled: figures.entitled.map(PeopleAndArea::from),
             totals: figures.totals.clone().map(|totals| TotalsView::new(list, totals)),
             digest: figures.digest.map(|digest| digest.to_string()),
-            tells_owner: trace::tells_owner(ctx, list),
+            tells_owner: trace::can_tell_owners(ctx)?,
         })
     }
 }

@@ -58,6 +58,8 @@ pub(crate) struct Law {
     pub(crate) majority: Ruled<Fraction>,
     pub(crate) absence: Ruled<Fraction>,
     pub(crate) accounts_months: Ruled<u8>,
+    /// The days within which the property company answers an objection to what it has disclosed, where the place sets them.
+    pub(crate) disclosure_answer_days: Option<Ruled<i16>>,
     duties: BTreeMap<Duty, Ruled<Deadline>>,
 }
 

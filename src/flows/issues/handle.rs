@@ -4,12 +4,14 @@ use jiff::civil::Date;
 use serde_json::Value;
 use zeroize::Zeroizing;
 
+use crate::assembly::duties::Offset;
+use crate::election::rules::Ruled;
 use crate::flows::access::IssueAccess;
 use crate::flows::audit::{self, Action};
 use crate::flows::files::{self, Kind, Owner};
 use crate::flows::issues::{Detail, Handling, Reply, company, find, load_today, open_statement};
 use crate::flows::statement::{MAX_SUMMARY_LEN, MAX_TEXT_LEN, Statement};
-use crate::flows::{CommunityAccess, Context, Error, FieldFault, Refusal, Result, fields, retention};
+use crate::flows::{CommunityAccess, Context, Error, FieldFault, Refusal, Result, communities, fields, law, retention};
 use crate::store::community;
 use crate::store::file::File;
 use crate::store::issue::{self, Issue, IssueState, Party};
@@ -23,6 +25,8 @@ pub(crate) struct IssueDetails {
     pub(crate) statement: Statement,
     pub(crate) shares: Vec<Detail>,
     pub(crate) photos: Vec<File>,
+    /// The last day for the answer, if this turns out to be an objection to what the property company has disclosed.
+    pub(crate) disclosure_due: Option<Ruled<Date>>,
 }
 
 pub(crate) struct Assignment {
@@ -78,7 +82,17 @@ pub(crate) fn get_details(ctx: &mut Context<'_>, access: &IssueAccess, number: i
     record(ctx, access, Action::LookedAtIssue, &row, &[])?;
     let (whole, shares) = (open_statement(ctx, &row)?, Handling::parse(&row)?.shares);
     let statement = if access.is_company() { company::redact(&whole, &shares) } else { whole };
-    Ok(IssueDetails { statement, shares, photos: files::list(ctx, Owner(Kind::Issue, &row.id))? })
+    let photos = files::list(ctx, Owner(Kind::Issue, &row.id))?;
+    Ok(IssueDetails { statement, shares, photos, disclosure_due: find_disclosure_due(ctx, &row)? })
+}
+
+fn find_disclosure_due(ctx: &mut Context<'_>, row: &Issue) -> Result<Option<Ruled<Date>>> {
+    let estate = community::by_id(ctx.conn, &row.community_id)?.ok_or(Error::NotFound)?;
+    let raised_on = communities::local_date(&estate, row.at)?;
+    let days = law::of_community(&estate)?.disclosure_answer_days.as_ref().filter(|_| row.list_id.is_none());
+    Ok(days.and_then(|days| {
+        Some(Ruled { value: Offset::Days(days.value).add_to(raised_on)?, basis: days.basis, source: days.source.clone() })
+    }))
 }
 
 /// Returns a photo. The access is recorded in the audit log.

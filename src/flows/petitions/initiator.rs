@@ -13,9 +13,9 @@ use crate::assembly::message::set::Decision;
 use crate::assembly::roll_import::typed;
 use crate::flows::doors::visits::check_signature;
 use crate::flows::lists::lines::{Evidence, ReviewedLine};
-use crate::flows::lists::steps;
 use crate::flows::lists::voters::{Electorate, ListVoter};
-use crate::flows::messages::{self, Coverage, NewMessage, Topic};
+use crate::flows::lists::{steps, trace};
+use crate::flows::messages::{self, NewMessage, Topic};
 use crate::flows::petitions::directory::Directory;
 use crate::flows::petitions::proof::{self, Claimant};
 use crate::flows::petitions::{self, Petition, signatures};
@@ -97,9 +97,9 @@ pub(crate) fn list_readers(ctx: &mut Context<'_>, petition: &Petition) -> Result
     Ok(readings.iter().map(|(account, at)| (names.get(account).cloned().unwrap_or_default(), *at)).collect())
 }
 
-/// Whether an owner with a phone hears of a signature that the initiator enters. Only the third set of templates has a text for it.
-pub(crate) fn tells_owner(ctx: &Context<'_>, petition: &Petition) -> bool {
-    petition.has_roll() && ctx.sms == Coverage::Everything
+/// Whether an owner with a phone hears of a signature that the initiator enters.
+pub(crate) fn tells_owner(ctx: &mut Context<'_>, petition: &Petition) -> Result<bool> {
+    Ok(petition.has_roll() && trace::can_tell_owners(ctx)?)
 }
 
 /// Enters a signature: one that was drawn on the initiator's screen or, without `drawn`, one on a sheet that the initiator keeps.

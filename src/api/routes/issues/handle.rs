@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::api::routes::issues::{IssueFigures, IssuePath, PublicIssue, parse_number, to_page};
+use crate::api::views::law::DueDay;
 use crate::api::{
     Answer, Body, Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result, Router,
     add_routes, parse_cursor_key, reply,
@@ -90,6 +91,9 @@ struct IssueDetails {
     shares: Vec<Detail>,
     /// The ids of the photos.
     photos: Vec<String>,
+    /// The last day for the answer if this is an objection to what the property company has disclosed. Only some places set one.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    disclosure_due: Option<DueDay>,
 }
 
 /// Summary, party and day of an issue. All are published.
@@ -104,7 +108,7 @@ struct IssueAssignment {
     #[schema(example = "property_company")]
     party: String,
     /// The last day for the answer. Omit it to keep the day, which at first follows from the place's period for issues.
-    #[schema(format = Date, nullable = false)]
+    #[schema(format = Date)]
     due: Option<String>,
 }
 
@@ -115,7 +119,6 @@ struct NewIssueReply {
     #[schema(min_length = 1, max_length = 2000)]
     text: String,
     /// Whose words these are. By default the responsible party's. The property company speaks only for itself.
-    #[schema(nullable = false)]
     party: Option<String>,
     /// Whether the issue is closed by this reply; for an objection to a list, whether it is resolved.
     #[serde(default)]
@@ -188,7 +191,8 @@ fn show_issue(call: Call, path: PathParams<IssuePath>) -> PendingAnswer {
 fn look_at_issue(call: Call, path: PathParams<IssuePath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize_issues(ctx, caller, &path.community)?;
-        let handle::IssueDetails { statement, shares, photos } = handle::get_details(ctx, &access, parse_number(&path.issue)?)?;
+        let handle::IssueDetails { statement, shares, photos, disclosure_due } =
+            handle::get_details(ctx, &access, parse_number(&path.issue)?)?;
         let details = IssueDetails {
             name: statement.person.name.clone(),
             room: statement.person.room.clone(),
@@ -196,6 +200,7 @@ fn look_at_issue(call: Call, path: PathParams<IssuePath>) -> PendingAnswer {
             text: statement.text.to_string(),
             shares,
             photos: photos.into_iter().map(|photo| photo.id).collect(),
+            disclosure_due: disclosure_due.map(|due| DueDay::new(due.value, &due)),
         };
         reply::json(200, &details)
     })

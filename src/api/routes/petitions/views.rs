@@ -7,7 +7,7 @@ use zeroize::Zeroizing;
 use crate::api::to_rfc3339;
 use crate::api::views::PeopleAndArea;
 use crate::api::views::agenda::convert_all;
-use crate::api::views::law::Citation;
+use crate::api::views::law::{Citation, DueDay};
 use crate::api::views::rolls::Address;
 use crate::assembly::duties::{Measure, Threshold};
 use crate::assembly::list::Way;
@@ -75,14 +75,6 @@ impl PetitionThreshold {
     }
 }
 
-/// By when a petition that is handed in has to be answered.
-#[derive(Serialize, ToSchema)]
-struct PetitionDue {
-    #[schema(format = Date)]
-    day: String,
-    citation: Citation,
-}
-
 /// Who looks at a petition.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Reader {
@@ -122,7 +114,7 @@ pub(super) struct PetitionView {
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
     handed_in_at: Option<String>,
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
-    due: Option<PetitionDue>,
+    due: Option<DueDay>,
     /// SHA-256 of the table that was handed in.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     digest: Option<String>,
@@ -150,9 +142,9 @@ impl PetitionView {
             signed: signed.map(PeopleAndArea::from),
             reached: signed.map(|signed| petition.is_reached(signed, entitled)).transpose()?,
             handed_in_at: row.handed_in_at.map(to_rfc3339),
-            due: due.map(|(day, rule)| PetitionDue { day: day.to_string(), citation: Citation::new(rule) }),
+            due: due.map(|(day, rule)| DueDay::new(day, rule)),
             digest: list.figures.digest.map(|digest| digest.to_string()),
-            tells_owner: initiator::tells_owner(ctx, petition),
+            tells_owner: initiator::tells_owner(ctx, petition)?,
         })
     }
 

@@ -7667,14 +7667,14 @@ export interface components {
              * Format: int64
              * @description Where there is no roll: the area that the person owns, in 0.01 m².
              */
-            area?: number;
+            area?: number | null;
             /**
              * @description The name as written on the roll.
              * @example 王小明
              */
             name: string;
             /** @description As drawn on the screen: an SVG path of `M` and `L` in a 600 × 300 box. Absent for a signature on paper. */
-            signature?: string;
+            signature?: string | null;
             unit: components["schemas"]["Unit"];
         };
         /** @description The result of a committee election. */
@@ -8106,6 +8106,12 @@ export interface components {
             /** @description The error code, if the step failed at its scheduled time. */
             refused?: string;
         };
+        /** @description The last day for an answer, with its source. */
+        DueDay: {
+            citation: components["schemas"]["Citation"];
+            /** Format: date */
+            day: string;
+        };
         /**
          * @description The states to which a poll can return.
          * @enum {string}
@@ -8122,10 +8128,9 @@ export interface components {
              * Format: date
              * @description By default today.
              */
-            day?: string;
+            day?: string | null;
             name: string;
-            /** @description A flat of this person on the roll. Without it, the flat is looked up by name. */
-            unit?: components["schemas"]["Unit"];
+            unit?: components["schemas"]["Unit"] | null;
         };
         /**
          * @description Which seats the election fills.
@@ -8524,7 +8529,7 @@ export interface components {
              * Format: date
              * @description The last day for the answer. Omit it to keep the day, which at first follows from the place's period for issues.
              */
-            due?: string;
+            due?: string | null;
             /**
              * @description `party_branch` 党支部, `residents_committee` 居委会, `owners_committee` 业委会, or `property_company` 物业, which gets no objection
              *     to a list.
@@ -8542,7 +8547,7 @@ export interface components {
             /** @description Phone number or another way to reach the raiser. */
             contact: string;
             /** @description The id of a published named list, to object to it. */
-            list?: string;
+            list?: string | null;
             /** @description The raiser's name. Stored encrypted, like room, contact and text. */
             name: string;
             room: string;
@@ -8554,6 +8559,8 @@ export interface components {
         /** @description The raiser and what they wrote. For the property company, details that the raiser did not share are empty. */
         IssueDetails: {
             contact: string;
+            /** @description The last day for the answer if this is an objection to what the property company has disclosed. Only some places set one. */
+            disclosure_due?: components["schemas"]["DueDay"];
             name: string;
             /** @description The ids of the photos. */
             photos: string[];
@@ -9437,23 +9444,16 @@ export interface components {
         };
         /** @description An entry, as written. */
         NewBoardEntry: {
-            /** @description For the kind `accounts`. They have to continue those of the period before. */
-            accounts?: components["schemas"]["BoardAccounts"];
+            accounts?: components["schemas"]["BoardAccounts"] | null;
             /** @description Files that were uploaded as annexes. Accounts need one. */
             annexes?: components["schemas"]["Annex"][];
             /** @description The id of an entry of the same kind that this one replaces. */
-            corrects?: string;
-            /** @description For the kind `fund`: what a work cost that the owners voted for. The entry then has each unit's share. */
-            final_sum?: components["schemas"]["NewFinalSum"];
+            corrects?: string | null;
+            final_sum?: components["schemas"]["NewFinalSum"] | null;
             /** @enum {string} */
             kind: "notice" | "rules" | "decision" | "contract" | "fund" | "committee" | "expenses" | "accounts";
-            /** @description The days that it is about. Accounts need them. */
-            period?: components["schemas"]["BoardPeriod"];
-            /**
-             * @description Who signs it. By default the owners' committee.
-             * @enum {string}
-             */
-            signer?: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
+            period?: components["schemas"]["BoardPeriod"] | null;
+            signer?: ("preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office") | null;
             /** @description A paragraph on each line. Greeting, signature and date are added. May be empty if there are annexes or figures. */
             text?: string;
             /** @example 停水通知 */
@@ -9670,7 +9670,7 @@ export interface components {
             /** @description Whether the issue is closed by this reply; for an objection to a list, whether it is resolved. */
             closes?: boolean;
             /** @description Whose words these are. By default the responsible party's. The property company speaks only for itself. */
-            party?: string;
+            party?: string | null;
             text: string;
         };
         /** @description A question. */
@@ -9742,24 +9742,24 @@ export interface components {
         /** @description A line that the staff enter for an owner. */
         NewListLine: {
             /** @description Needed for `mandate`: the name of who signed for the owner. */
-            agent?: string;
+            agent?: string | null;
             /** @description For each question the position of the chosen option, from 0, or `null`. */
             answers?: (number | null)[];
             /**
              * Format: date-time
              * @description When the owner signed. It decides which of a voter's lines is the last. The default, and the latest time, is now.
              */
-            at?: string;
-            comment?: components["schemas"]["ListRemark"];
+            at?: string | null;
+            comment?: components["schemas"]["ListRemark"] | null;
             /** @description A random id that the client generates. */
             id: string;
             /** @description Needed for `paper` and `mandate`: the id of the scan. */
-            scan?: string;
+            scan?: string | null;
             /**
              * @description Needed at the `door`: the signature from the touch screen, as an SVG path in a 600 × 300 box.
              * @example M20 150L580 160
              */
-            signature?: string;
+            signature?: string | null;
             /** @description The voter's key, from the list of households. */
             voter: string;
             /**
@@ -9836,16 +9836,12 @@ export interface components {
         /** @description A list, as entered. */
         NewNamedList: {
             annexes?: components["schemas"]["Annex"][];
-            /**
-             * @description Who asks. The default is `preparatory_group`.
-             * @enum {string}
-             */
-            convener?: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
+            convener?: ("preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office") | null;
             /**
              * Format: int32
              * @description For how many whole days owners can answer. The default is 7.
              */
-            days?: number;
+            days?: number | null;
             /** @description The buildings and stairs whose owners are asked. Empty for the whole estate. */
             extent?: components["schemas"]["ExtentPart"][];
             /**
@@ -9855,11 +9851,7 @@ export interface components {
             purpose: "opinion" | "comments" | "petition" | "signed_vote";
             /** @description The questions of a survey of opinions. A signed vote gets one by itself, with the options 同意, 反对 and 弃权. */
             questions?: components["schemas"]["ListQuestion"][];
-            /**
-             * @description What a signed vote decides. The default is `rebuilding`, as for a lift.
-             * @enum {string}
-             */
-            subject?: "rules_of_procedure" | "management_rules" | "committee" | "property_company" | "use_of_fund" | "raising_of_fund" | "rebuilding" | "common_parts" | "other_major";
+            subject?: ("rules_of_procedure" | "management_rules" | "committee" | "property_company" | "use_of_fund" | "raising_of_fund" | "rebuilding" | "common_parts" | "other_major") | null;
             /** @description The draft to comment on, or the matter of a signed vote. Only a survey of opinions may have none. */
             text?: string;
             /** @example 3栋1单元加装电梯 */
@@ -9934,7 +9926,7 @@ export interface components {
         NewOwnLine: {
             /** @description For each question the position of the chosen option, from 0, or `null`. */
             answers?: (number | null)[];
-            comment?: components["schemas"]["ListRemark"];
+            comment?: components["schemas"]["ListRemark"] | null;
             /** @description A random id that the client generates. Sending it again has no effect. */
             id: string;
             /** @description Takes back the earlier answer. Comments on a draft cannot be withdrawn. */
@@ -9965,7 +9957,7 @@ export interface components {
             challenge: string;
             /** @description The six-digit code from the SMS. */
             code: string;
-            entitled?: components["schemas"]["StatedOwners"];
+            entitled?: components["schemas"]["StatedOwners"] | null;
             /**
              * @description `meeting` 临时会议, `recall` 罢免 or `first_meeting` 首次业主大会.
              * @example meeting
@@ -10068,7 +10060,7 @@ export interface components {
              * Format: date
              * @description By default today.
              */
-            day?: string;
+            day?: string | null;
             /**
              * @description `recalled` and `elected` are for decisions that the assembly took elsewhere.
              * @enum {string}
@@ -10079,17 +10071,12 @@ export interface components {
         };
         NewTermInvitation: {
             /** @description The id of a sitting member. Without it, the supervisor invites a caretaker. */
-            member?: string;
+            member?: string | null;
         };
         NewTermMember: {
             name: string;
-            /**
-             * @description An alternate has none.
-             * @enum {string}
-             */
-            office?: "director" | "deputy" | "member";
-            /** @description A flat of this person on the roll. Without it, the flat is looked up by name. */
-            unit?: components["schemas"]["Unit"];
+            office?: ("director" | "deputy" | "member") | null;
+            unit?: components["schemas"]["Unit"] | null;
         };
         NewTermPoll: {
             /** @enum {string} */
@@ -11030,7 +11017,7 @@ export interface components {
             closes_at: string;
             /** @description SHA-256 of the table that was handed in. */
             digest?: string;
-            due?: components["schemas"]["PetitionDue"];
+            due?: components["schemas"]["DueDay"];
             /** @description All owners when the petition began. */
             entitled: components["schemas"]["Counted"];
             /** Format: date-time */
@@ -11080,12 +11067,6 @@ export interface components {
             readers: components["schemas"]["PetitionReader"][];
             /** @description In the order of arrival. */
             signatures: components["schemas"]["PetitionSignature"][];
-        };
-        /** @description By when a petition that is handed in has to be answered. */
-        PetitionDue: {
-            citation: components["schemas"]["Citation"];
-            /** Format: date */
-            day: string;
         };
         /** @description The pass of a signer or of an initiator. */
         PetitionPass: {
@@ -11159,14 +11140,14 @@ export interface components {
              * Format: int64
              * @description Where there is no roll: the area that the person owns, in 0.01 m².
              */
-            area?: number;
+            area?: number | null;
             /**
              * @description The name as written on the roll.
              * @example 王小明
              */
             name: string;
-            /** @description Where there is no roll: the mobile number to which the code goes. */
-            phone?: string;
+            /** @description Where there is no roll: the mobile number to which the code goes. Otherwise it is ignored. */
+            phone?: string | null;
             unit: components["schemas"]["Unit"];
         };
         /** @description An owner with the code that they received. */
@@ -12861,10 +12842,9 @@ export interface components {
         };
         TermMemberUpdate: {
             /** @description The id of the person's account, if they are a chair or a member already. If omitted, it is not changed. */
-            account?: string;
+            account?: string | null;
             name: string;
-            /** @description A flat of this person on the roll. Without it, the flat is looked up by name. */
-            unit?: components["schemas"]["Unit"];
+            unit?: components["schemas"]["Unit"] | null;
         };
         /** @description What is open, and what the law asks next. */
         TermOutlook: {
@@ -12903,7 +12883,7 @@ export interface components {
             /** @description The ids of the members who are 副主任. */
             deputies?: string[];
             /** @description The id of the member who is 主任. */
-            director?: string;
+            director?: string | null;
             /** Format: date */
             ends_on: string;
             /**

@@ -20,6 +20,7 @@ import { findTextFaults } from '../objections/answer.ts';
 import StatementPart from '../objections/StatementPart.vue';
 import { T as OBJECTION } from '../objections/words.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
+import { byDay, citeLaw } from '../today/duties.ts';
 import { listed, W } from '../words.ts';
 import { isInGroup, usePlace } from '../work.ts';
 import IssueLeads from './IssueLeads.vue';
@@ -71,6 +72,11 @@ function describeShares({ shares }: Schema<'IssueDetails'>): string {
       ? said(`，还有提出人的${names.zh}。`, `, and the raiser’s ${names.en}.`)
       : said('；提出人没有同意把姓名、房号、电话告诉物业。', '; the raiser agreed to no details.');
   return say(T.companySees) + say(more);
+}
+
+function describeDisclosure(due: Schema<'DueDay'>): string {
+  const [by, law] = [byDay(due.day), citeLaw(due.citation)];
+  return say(said(`如果是对物业公示内容的异议，${by.zh}要答复（${law.zh}）。`, `An objection to what the company has disclosed is answered ${by.en} (${law.en}).`));
 }
 
 async function assign(): Promise<void> {
@@ -152,6 +158,7 @@ const takeDown = (reply: number): Promise<void> =>
         <div class="field" :class="{ wrong: wrong['due'] }">
           <label for="issue-due">{{ say(PUBLIC.due) }}</label>
           <input id="issue-due" v-model="fields.due" type="date" :aria-invalid="wrong['due'] ? true : undefined" />
+          <p v-if="looked.value?.disclosure_due" class="hint">{{ describeDisclosure(looked.value.disclosure_due) }}</p>
           <p v-if="wrong['due']" class="complaint">✗ {{ wrong['due'] }}</p>
         </div>
       </template>
