@@ -66,7 +66,10 @@ pub(crate) fn assign_buildings(
 /// Removes a role, unless somebody else changed it since `version`. A community's last chair cannot be removed.
 pub(crate) fn remove(ctx: &mut Context<'_>, access: &CommunityAccess, (account, role): (&str, Role), version: i64) -> Result<()> {
     let member = find_membership(ctx, access, account, role)?;
-    if !access.may_grant(role) {
+    // A director who stands again has to step down first, and should not need the operator for that.
+    let steps_down =
+        role == Role::Chair && account == access.caller().account && membership::count(ctx.conn, access.community(), role)? > 1;
+    if !access.may_grant(role) && !steps_down {
         return Err(Refusal::NotSuperior.into());
     }
     if member.version != version {

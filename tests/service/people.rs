@@ -214,8 +214,10 @@ fn the_last_chair_stays_until_there_is_another(server: &Server) {
     let role = format!("/api/v1/communities/{community}/staff/{}/roles/chair", chair.id);
     chair.request("DELETE", &role).header("If-Match", "\"1\"").send().problem(403, "not_superior");
     operator.request("DELETE", &role).header("If-Match", "\"1\"").send().problem(409, "last_chair");
-    operator.brings(&community, "chair");
+    let [second, third] = [(); 2].map(|()| operator.brings(&community, "chair"));
+    second.request("DELETE", &role).header("If-Match", "\"1\"").send().problem(403, "not_superior");
     operator.request("DELETE", &role).header("If-Match", "\"1\"").send().ok(204);
+    third.request("DELETE", &role.replace(&chair.id, &third.id)).header("If-Match", "\"1\"").send().ok(204);
 }
 
 fn two_who_change_the_same_thing_do_not_overwrite_one_another(server: &Server) {

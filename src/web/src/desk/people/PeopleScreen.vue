@@ -56,6 +56,7 @@ async function done(): Promise<void> {
 }
 const manage = (one: Colleague, staff: readonly Colleague[]): unknown => (managed.value = staff.filter((other) => other.account === one.account));
 const canAssign = (buildings: readonly Schema<'Building'>[]): boolean => mayGrant.value.includes('canvasser') && buildings.length > 0;
+const mayStepDown = computed(() => (asked.value?.staff ?? []).filter((one) => one.role === 'chair').length > 1);
 const manageable = computed(() => has('chair', 'member', 'supervisor', 'operator'));
 
 const { sending, problem, key, send } = useForm();
@@ -129,6 +130,6 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
 
     <InviteDialog v-if="inviting" :community="community" :place="place.community.value?.name ?? ''" :roles="mayGrant" :buildings="buildings" :staff="staff" @close="inviting = false" @made="done" />
     <AssignDialog v-if="assigning" :community="community" :colleague="assigning" :buildings="buildings" :others="staff.filter((one) => one.account !== assigning?.account)" @close="assigning = undefined" @done="done" @changed="asked.again()" />
-    <PersonDialog v-if="managed" :community="community" :held="managed" :contact="has('chair', 'member', 'supervisor')" :may-take="mayGrant" @close="managed = undefined" @done="done" />
+    <PersonDialog v-if="managed" :community="community" :held="managed" :contact="has('chair', 'member', 'supervisor')" :may-take="mayGrant" :may-step-down="mayStepDown" @close="managed = undefined" @done="done" />
   </AskedPart>
 </template>

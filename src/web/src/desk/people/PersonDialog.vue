@@ -8,6 +8,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import { api, read } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import LinkCard from '../parts/LinkCard.vue';
+import { session } from '../session.ts';
 import { tell } from '../told.ts';
 import { labelled, ROLES } from '../words.ts';
 import type { Grant } from '../screen.ts';
@@ -16,7 +17,7 @@ import type { Colleague } from './staff.ts';
 import { T } from './words.ts';
 import { said } from '../../audit/said.ts';
 
-const { community, held, contact, mayTake } = defineProps<{
+const { community, held, contact, mayTake, mayStepDown } = defineProps<{
   community: string;
   /** All roles of this person here. */
   held: readonly Colleague[];
@@ -24,10 +25,13 @@ const { community, held, contact, mayTake } = defineProps<{
   contact: boolean;
   /** The roles that can be taken away. */
   mayTake: readonly Grant[];
+  /** Whether another chair would remain. */
+  mayStepDown: boolean;
 }>();
 const emit = defineEmits<{ close: []; done: [] }>();
 const person = held[0];
-const takeable = computed(() => held.filter((own) => mayTake.includes(own.role)));
+const isSelf = person?.account === session.me?.id;
+const takeable = computed(() => held.filter((own) => mayTake.includes(own.role) || (isSelf && mayStepDown && own.role === 'chair')));
 const { sending, problem, key, send } = useForm();
 
 const phone = ref<string | null>();
@@ -53,6 +57,8 @@ const remove = ({ account, name, role, version }: Colleague): Promise<void> =>
     if (role === 'property_company')
       await read(api.DELETE('/api/v1/communities/{community}/company-staff/{account}', { params: { path: { community, account } } }));
     else await read(api.DELETE('/api/v1/communities/{community}/staff/{account}/roles/{role}', { params: { path: { community, account, role }, header } }));
+    // The desk may have nothing of this estate left to show.
+    if (isSelf && !mayTake.includes(role)) return location.assign('/desk');
     const office = ROLES[role];
     tell(said(`${name}不再是${office.zh}`, `${name} is no longer ${office.en}`));
     emit('done');
@@ -73,7 +79,7 @@ const remove = ({ account, name, role, version }: Colleague): Promise<void> =>
         <p v-else-if="phone"><a :href="`tel:${phone}`">{{ phone }}</a></p>
         <button v-else type="button" class="button" :disabled="sending" @click="look">{{ say(T.look) }}</button>
       </template>
-      <template v-if="takeable.length === held.length">
+      <template v-if="held.every((own) => mayTake.includes(own.role))">
         <h3>{{ say(T.forgot) }}</h3>
         <p class="hint">{{ say(T.resetHint) }}</p>
         <button type="button" class="button" :disabled="sending" @click="reset">{{ say(T.reset) }}</button>
