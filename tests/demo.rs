@@ -236,6 +236,7 @@ impl Demo {
             assert_eq!(self.json(&format!("{estate}/issues"))["items"][0]["state"], "closed");
         }
         assert_eq!(items(&self.json(&format!("{next_door}/terms/current"))["members"]).len(), 5);
+        assert_eq!(self.json(&format!("{next_door}/petitions"))["items"][0]["reached"], true);
         let poll = self.json(&format!("api/v1/public/polls/{}", self.poll()));
         let photos = items(&poll["items"][0]["candidates"]).iter().filter_map(|candidate| candidate["photo"].as_str());
         assert_eq!(photos.collect::<BTreeSet<_>>().len(), 9, "{poll}");

@@ -1,9 +1,10 @@
-//! What an estate does between polls: accounts, a survey, an issue, and a committee's term.
+//! What an estate does between polls: accounts, a survey, an issue, a petition, and a committee's term.
 
 use jiff::ToSpan as _;
 use jiff::civil::Date;
-use serde_json::json;
+use serde_json::{Value, json};
 
+use super::outbox;
 use super::people::{NEIGHBOUR, Person, number, text};
 use super::road::{found_estate, import_roll};
 use super::roll::FILE;
@@ -26,13 +27,16 @@ pub(super) fn found_neighbour(stage: &Stage<'_>, password: &str) -> Result<(), U
     let members =
         [(NEIGHBOUR.name, "director"), ("许国庆", "deputy"), ("曹丽华", "member"), ("邓小军", "member"), ("彭玉兰", "member")];
     // The flats of one stair of the other roll that have a single owner, the first five with other owners.
-    let mut roll = String::from("楼栋,单元,房号,专有面积,权利人姓名,证件号码\n");
+    let mut roll = String::from("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n");
+    let mut owners = Vec::new();
     let mut names = members.iter().map(|(name, _)| *name);
     for line in FILE.lines().filter(|line| line.starts_with("1,1,")) {
         let cells: Vec<&str> = line.split(',').collect();
         if let [building, stair, room, _, area, _, _, name, "居民身份证", id, _, "", ..] = cells.as_slice() {
-            roll.push_str(&[*building, *stair, *room, *area, names.next().unwrap_or(*name), *id].join(","));
+            let (name, phone) = (names.next().unwrap_or(*name), format!("19900010{room}"));
+            roll.push_str(&[*building, *stair, *room, *area, name, *id, &phone].join(","));
             roll.push('\n');
+            owners.push((json!({ "unit": { "building": building, "stair": stair, "room": room }, "name": name }), phone));
         }
     }
     import_roll(stage, &director, &community, &roll)?;
@@ -43,9 +47,10 @@ pub(super) fn found_neighbour(stage: &Stage<'_>, password: &str) -> Result<(), U
     });
     director.post(&format!("{community}/terms"), &term)?;
     post_all(stage, &director, &community, "owners_committee")?;
+    hand_in_petition(stage, &community, owners.get(members.len()..).unwrap_or_default())?;
     stage.tell(
-        "小区主页上有了账目、一次意见调查和一件办结的事；隔壁的南湖示范小区已经有业委会",
-        "the estate's page has accounts, a survey and an answered issue; the Nanhu estate next door has a committee already",
+        "小区主页上有了账目、一次意见调查和一件办结的事；隔壁的南湖示范小区已经有业委会，还收到了一份联名",
+        "the estate's page has accounts, a survey and an answered issue; the Nanhu estate next door has a committee already, and a petition",
     )
 }
 
@@ -96,5 +101,27 @@ fn answer_issue(stage: &Stage<'_>, chair: &Person<'_>, community: &str) -> Resul
         &json!({ "summary": "北门路灯不亮", "party": "property_company" }),
     )?;
     chair.post(&format!("{path}/replies"), &json!({ "text": "灯具已经换好，夜里试过了。", "closes": true }))?;
+    Ok(())
+}
+
+/// The first of these owners, each with their phone, opens it and collects the others' signatures on paper.
+fn hand_in_petition(stage: &Stage<'_>, community: &str, owners: &[(Value, String)]) -> Result<(), Unusable> {
+    let Some(((initiator, phone), signers)) = owners.split_first() else { return Err(Unusable("demo: nobody there".into())) };
+    let public = community.replace("v1/", "v1/public/");
+    let sent = stage.client.post(&format!("{public}/petition-code"), initiator, None)?;
+    let code = stage.waits(|| Ok(outbox::codes(stage.client, phone)?.pop()))?;
+    let petition = json!({
+        "owner": initiator, "challenge": text(&sent, "challenge"), "code": code,
+        "kind": "meeting", "text": "屋顶年年漏水，请召开临时会议，表决是否动用维修资金。",
+    });
+    let opened = stage.client.post(&format!("{public}/petitions"), &petition, None)?;
+    let path = format!("{public}/initiator/petitions/{}", text(&opened, "id"));
+    let pass = opened.get("pass").map(|pass| text(pass, "secret")).unwrap_or_default();
+    let headers = [("Yepiao-Secret", pass.as_str())];
+    for (signer, _) in signers {
+        let body = signer.to_string();
+        stage.client.ask("POST", &format!("{path}/signatures"), &headers, Some(("application/json", body.as_bytes())))?;
+    }
+    stage.client.ask("POST", &format!("{path}/hand-in"), &headers, None)?;
     Ok(())
 }
