@@ -98,7 +98,6 @@ fn remedies(row: &Value) -> Vec<Value> {
 
 /// A community with its group, and the version of its roll.
 pub(super) struct Estate<'s> {
-    pub(super) operator: Person<'s>,
     pub(super) community: String,
     pub(super) chair: Person<'s>,
     pub(super) members: [Person<'s>; 2],
@@ -132,6 +131,6 @@ impl<'s> Estate<'s> {
         let version = take(&etag).ok(201)["version"].clone();
         assert_eq!(version["without_parking"], json!({ "people": 13, "area_centi_m2": area() }), "{version}");
         let version = version["id"].as_str().unwrap().to_owned();
-        Self { operator, community, chair, members, version }
+        Self { community, chair, members, version }
     }
 }

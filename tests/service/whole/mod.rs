@@ -1,6 +1,7 @@
 //! The whole of it in one story: from the file of an office to a result that stands, with all that goes wrong on the way.
 
 mod again;
+mod committee;
 mod estate;
 mod lot;
 mod papers;

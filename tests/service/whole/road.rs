@@ -51,28 +51,37 @@ fn items() -> Value {
 
 /// The announced meeting, and the candidates in their order: the voting begins in 21 days and lasts for 10.
 pub(super) fn announced<'s>(server: &'s Server, estate: Estate<'s>, rules: &[Value]) -> (Announced<'s>, Vec<String>) {
-    let Estate { operator, community, chair, members, version } = estate;
-    let polls = format!("/api/v1/communities/{community}/polls");
+    let (polls, chair) = (format!("/api/v1/communities/{}/polls", estate.community), &estate.chair);
     let made = chair.post(&polls, &json!({ "title": "首次业主大会", "items": items() })).ok(201);
     let poll = made["id"].as_str().unwrap().to_owned();
     if !rules.is_empty() {
         let path = format!("{polls}/{poll}");
         chair.put(&format!("{path}/rules"), &chair.get(&path).etag(), &json!({ "changes": rules })).ok(200);
     }
-    let mut election = Election { server, community, chair, members, poll };
-    drop(operator);
-    let mut waited = 0;
+    announce_draft(server, &estate, poll, &STAND, 0)
+}
+
+/// The same from a draft, when the clock is `waited` seconds ahead.
+pub(super) fn announce_draft<'s>(
+    server: &'s Server,
+    estate: &Estate<'s>,
+    poll: String,
+    stand: &[&str],
+    mut waited: u32,
+) -> (Announced<'s>, Vec<String>) {
+    let again = |person: &Person<'_>| server.signs_in(&person.login, PASSWORD);
+    let (chair, members, version) = (again(&estate.chair), estate.members.each_ref().map(again), &estate.version);
+    let mut election = Election { server, community: estate.community.clone(), chair, members, poll };
     let mut wait = |election: &mut Election<'s>, days: u32| {
         server.wait(days * DAY);
         waited += days * DAY;
-        let again = |person: &Person<'_>| server.signs_in(&person.login, PASSWORD);
         (election.chair, election.members) = (again(&election.chair), election.members.each_ref().map(again));
     };
     election.step("publish-roll", &json!({ "roll_version": version })).ok(200);
     election.step("open-nomination", &json!({})).problem(409, "period_runs");
     wait(&mut election, 8);
     election.step("open-nomination", &json!({})).ok(200);
-    for who in STAND {
+    for &who in stand {
         let nominee = nominates(&election, server, who);
         if PHOTOGRAPHED.contains(&who) {
             // Two pictures that differ.
@@ -82,7 +91,7 @@ pub(super) fn announced<'s>(server: &'s Server, estate: Estate<'s>, rules: &[Val
         election.accept(&nominee);
     }
     let candidates = published(&election);
-    assert_eq!(candidates.len(), STAND.len());
+    assert_eq!(candidates.len(), stand.len());
     wait(&mut election, 8);
     let path = election.path();
     let Election { community, chair, poll, .. } = election;
