@@ -198,7 +198,7 @@ const fn error_info(code: Code) -> ErrorInfo {
             Refusal::ListNotClosed => ErrorInfo(409, "list_not_closed", "结束以后才有汇总表", "There is a table only once the list is closed"),
             Refusal::NotOnList => ErrorInfo(403, "not_on_list", "您填的房屋不在这次的范围里。如果您在范围里另有房屋，请用那套房屋的房号重新验证", "This flat is not among those that are asked. If you own one that is, prove who you are with that flat"),
             Refusal::VoterGone => ErrorInfo(409, "voter_gone", "名册更正过，这一户的业主变了；请刷新名单，核对后重新登记", "The roll was corrected and this flat has other owners now; reload the list, check, and enter it again"),
-            Refusal::TooManyLists => ErrorInfo(409, "too_many_lists", "没结束的签名册已经有 30 份；请先结束或删掉不用的", "30 lists are drafts or running; close or delete some first"),
+            Refusal::TooManyLists => ErrorInfo(409, "too_many_lists", "没结束的意见征集和记名表决已经有 30 份；请先结束或删掉不用的", "30 lists are drafts or running; close or delete some first"),
             Refusal::TooManyLines => ErrorInfo(409, "too_many_lines", "这一户已经登记了 30 次，不能再加；请联系工作人员", "This home has 30 lines already and can have no more; ask the staff"),
             Refusal::ScansFull => ErrorInfo(409, "scans_full", "已经有 500 份扫描件，不能再加；一份 PDF 可以有很多页", "There are 500 scans already; one PDF can have many pages"),
             Refusal::OutsideExtent => ErrorInfo(422, "outside_extent", "这个房号不在这次的表决范围里，不用投票", "This flat lies outside the part of the estate that votes this time"),

@@ -110,6 +110,24 @@ fn a_flood_of_objections_does_not_lock_out_a_denial() {
 }
 
 #[test]
+fn a_flood_of_issues_ends_at_the_limit_of_its_own_estate() {
+    let server = Server::on_sqlite();
+    let operator = server.operator();
+    let [flooded, other] =
+        ["湖光小区", "东风小区"].map(|name| format!("/api/v1/public/communities/{}/issues", operator.founds(name)));
+    let raise = |path: &str, text: &str| {
+        server.post(path, &json!({ "name": "王小明", "room": "101", "contact": "13904317788", "text": text }))
+    };
+    raise(&flooded, "漏水").ok(201);
+    let copied = "community_id, version, at, person, text, secret_digest, state, due, handling";
+    let select = format!("{} SELECT id || n, n, '李*', {copied} FROM issues, series", series(9_999));
+    execute(&server, &format!("INSERT INTO issues (id, number, masked_name, {copied}) {select};"));
+    raise(&flooded, "还在漏").ok(201);
+    raise(&flooded, "漏得更多了").problem(429, "too_many_issues");
+    raise(&other, "漏水").ok(201);
+}
+
+#[test]
 fn stalled_uploads_hold_up_neither_staff_nor_other_addresses() {
     let server = Server::of_the_program_with(None, &["--proxies", "1"]);
     let operator = server.operator();

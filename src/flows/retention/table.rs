@@ -71,10 +71,9 @@ impl RetentionLimit {
                     ),
                 ]
             }
-            Self::List => [
-                format!("签名册结束后 {LIST_RETENTION_YEARS} 年"),
-                format!("{LIST_RETENTION_YEARS} years after the list has ended"),
-            ],
+            Self::List => {
+                [format!("结束后 {LIST_RETENTION_YEARS} 年"), format!("{LIST_RETENTION_YEARS} years after the list has ended")]
+            }
             Self::Petition => [
                 format!("递交后 {LIST_RETENTION_YEARS} 年；没有递交的，放弃或到期后 {PETITION_RETENTION_DAYS} 天"),
                 format!(
@@ -298,7 +297,7 @@ pub(crate) const DATA_KINDS: &[DataKind] = &[
     },
     DataKind {
         description: [
-            "议事厅的问题、对签名册的异议：姓名、房号、联系方式、原文、照片",
+            "议事厅的问题、对记名表决等的异议：姓名、房号、联系方式、原文、照片",
             "an issue, or an objection to a named list: name, room, contact, text, photos",
         ],
         purpose: ["办理和答复；只公开摘要和答复", "it is handled and answered; only summary and replies are public"],

@@ -32,7 +32,7 @@ impl ListSheets<'_> {
                 div.last {
                     p.marked { (self.describe_nature()) }
                     (render_signature_block(&qr, &issuer, &self.describe_day(dated_at)))
-                    @if let Some(digest) = &self.list.figures.digest { p.imprint { "签名册校验码 " (shorten_digest(&digest.to_string())) } }
+                    @if let Some(digest) = &self.list.figures.digest { p.imprint { "汇总表校验码 " (shorten_digest(&digest.to_string())) } }
                 }
             }
             @if totals.is_none() && !self.has_short_text() { (self.render_full_text(&qr)) }

@@ -16,7 +16,7 @@ use crate::flows::lists::comments::{self, Comment};
 use crate::flows::lists::shares::{self, AgreedShare};
 use crate::flows::{Context, Error};
 
-const TITLE: &str = "签名册汇总表";
+const TITLE: &str = "汇总表";
 const SHARE_HEADINGS: &[&str] = &["房号", "姓名", "份数", "分摊（元）", "出资人签字"];
 
 /// What the table says beside the list itself.
@@ -45,6 +45,13 @@ fn to_totals_row(name: &str, weight: Weight, entitled: Weight) -> Vec<Cell> {
         Cell::Area(weight.area),
         share(weight.area, entitled.area),
     ]
+}
+
+/// The majority of a signed vote is one of those who took part, which the table's shares of all owners do not show.
+fn describe_favour(totals: &Totals) -> Option<String> {
+    let favour = totals.verdict.and(totals.questions.first())?.options.first()?;
+    let people = format_percentage(favour.people, totals.answered.people)?;
+    Some(format!("同意的占参与人数的 {people}，占参与面积的 {}。", format_percentage(favour.area, totals.answered.area)?))
 }
 
 fn to_share_row(AgreedShare { payer, name, amount }: &AgreedShare) -> Vec<Cell> {
@@ -87,6 +94,9 @@ impl ListSheets<'_> {
         if let Some(totals) = &self.list.figures.totals {
             report.add_heading("合计");
             report.add_table(&["", "人数", "占全体", "面积㎡", "占全体"], self.list_totals(totals));
+            if let Some(sentence) = describe_favour(totals) {
+                report.add_text(sentence);
+            }
         }
         if data.received_comments > 0 {
             report.add_heading(format!("收到意见 {} 条，已答复 {} 条", data.received_comments, data.answered_comments.len()));
@@ -151,6 +161,6 @@ impl ListSheets<'_> {
 
     fn describe_digest(&self) -> String {
         let digest = self.list.figures.digest.as_ref().map(|digest| shorten_digest(&digest.to_string())).unwrap_or_default();
-        format!("签名册校验码 {digest}，是原始数据（CSV 文件）的 SHA-256 的前 32 位，应与公布的一致。本表有姓名，不要张贴。")
+        format!("汇总表校验码 {digest}，是原始数据（CSV 文件）的 SHA-256 的前 32 位，应与公布的一致。本表有姓名，不要张贴。")
     }
 }
