@@ -22632,7 +22632,6 @@ components:
           - 'null'
           format: int64
           description: 'Where there is no roll: the area that the person owns, in 0.01 m².'
-          minimum: 0
         name:
           type: string
           description: The name as written on the roll.
@@ -29639,7 +29638,6 @@ components:
           - 'null'
           format: int64
           description: 'Where there is no roll: the area that the person owns, in 0.01 m².'
-          minimum: 0
         name:
           type: string
           description: The name as written on the roll.

@@ -21,7 +21,7 @@ pub(crate) struct Claimant {
     pub(crate) identity: ClaimedIdentity,
     pub(crate) phone: Option<Zeroizing<String>>,
     /// In 0.01 m².
-    pub(crate) area: Option<u64>,
+    pub(crate) area: Option<i64>,
 }
 
 impl Claimant {
@@ -32,6 +32,7 @@ impl Claimant {
     pub(super) fn stated_area(&self) -> Result<u64> {
         let messages = ["请填房产证上的面积，最多 10000 平方米", "Enter the area on the title deed, at most 10,000 m²"];
         self.area
+            .and_then(|area| u64::try_from(area).ok())
             .filter(|area| (1..=MAX_STATED_AREA).contains(area))
             .ok_or_else(|| fields::invalid_field("area", "unknown", messages))
     }

@@ -63,7 +63,7 @@ struct CollectedSignature {
     #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
     name: Zeroizing<String>,
     /// Where there is no roll: the area that the person owns, in 0.01 m².
-    area: Option<u64>,
+    area: Option<i64>,
     /// As drawn on the screen: an SVG path of `M` and `L` in a 600 × 300 box. Absent for a signature on paper.
     #[schema(max_length = 16000)]
     signature: Option<String>,

@@ -34,7 +34,7 @@ struct Petitioner {
     #[schema(value_type = Option<String>)]
     phone: Option<Zeroizing<String>>,
     /// Where there is no roll: the area that the person owns, in 0.01 m².
-    area: Option<u64>,
+    area: Option<i64>,
 }
 
 impl From<Petitioner> for Claimant {
