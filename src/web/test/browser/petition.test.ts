@@ -84,7 +84,7 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
 
   // The address that the initiator has open is the neighbours' link, and shows them neither names nor areas.
   const neighbour = await takePhone(program, link);
-  expect(await readProgress(neighbour)).toEqual(['人数 1 人 3.3% · 还差 5 人']);
+  expect(await readProgress(neighbour)).toEqual(['人数 1 人 3.3% 还差 5 人']);
   await neighbour.getByText(/只有发起人和街道、社区的监督人员能看到.*运营方/).waitFor();
   expect(await neighbour.locator('main').innerText()).not.toContain(initiator.name);
   await look(neighbour, 'link');
@@ -108,7 +108,7 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await look(phone, 'door');
   await enter(phone, estate.findOwner('5', '401'));
   await follow(phone, '完成');
-  const byAreaAlone = ['人数 4 人 13.3% · 还差 2 人', '面积 560.00 ㎡ 23.1% · 已够'];
+  const byAreaAlone = ['人数 4 人 13.3% 还差 2 人', '面积 560.00 ㎡ 23.1% 已够'];
   expect(await readProgress(phone)).toEqual(byAreaAlone);
   await phone.getByText('签名还不够').waitFor();
   expect(await phone.getByRole('button', { name: '递交联名' }).count()).toBe(0);
@@ -143,7 +143,7 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await later.getByRole('button', { name: '去掉' }).last().click();
   await look(later, 'names');
   await tap(later, '确定去掉');
-  const byBoth = ['人数 6 人 20.0% · 已够', '面积 691.35 ㎡ 28.6% · 已够'];
+  const byBoth = ['人数 6 人 20.0% 已够', '面积 691.35 ㎡ 28.6% 已够'];
   await expect.poll(() => readProgress(later)).toEqual(byBoth);
   await tap(later, '递交联名');
   await tap(later, '确定递交');
@@ -173,7 +173,7 @@ itOn('SQLite', 'a first assembly is asked for without a roll, and checked once t
   await phone.getByLabel(/^房产证上的面积/).fill('60');
   await look(phone, 'who-stated');
   await proveOwner(phone, program, initiator, '签名并发起');
-  expect(await readProgress(phone)).toEqual(['人数 1 人 3.3% · 还差 1 人', '面积 60.00 ㎡ 2.5% · 还差 60.00 ㎡']);
+  expect(await readProgress(phone)).toEqual(['人数 1 人 3.3% 还差 1 人', '面积 60.00 ㎡ 2.5% 还差 60.00 ㎡']);
   await phone.getByText(/^未核对：/).waitFor();
 
   await estate.importRoll(OWNERS);

@@ -41,10 +41,13 @@ const need = computed(() => {
 
 <template>
   <div v-for="{ name, part, whole, needed, format, gap } in sides" :key="name.en">
-    <p>{{ say(name) }} <b>{{ say(format(part)) }}</b> <span class="soft small">{{ shortPercent(part, whole) }}</span> · <span class="keep">{{ say(gap) }}</span></p>
-    <ShareMeter :part="part" :whole="needed === undefined ? whole : Math.max(part, 1.25 * needed)" :needed="needed" :pale="needed === undefined" />
+    <p class="row small">
+      <span class="grow">{{ say(name) }} <b>{{ say(format(part)) }}</b> <span class="soft">{{ shortPercent(part, whole) }}</span></span>
+      <b class="keep" :class="needed === undefined ? 'soft' : part < needed ? 'is-warn' : 'is-good'">{{ say(gap) }}</b>
+    </p>
+    <ShareMeter :part="part" :whole="needed === undefined ? whole : 1.25 * needed" :needed="needed" :pale="needed === undefined" />
   </div>
-  <p class="small">{{ say(need) }} <span class="soft" lang="zh-CN">{{ petition.threshold.citation.source }}</span></p>
+  <p class="small">{{ say(need) }}<br /><span class="soft" lang="zh-CN">{{ petition.threshold.citation.source }}</span></p>
   <p v-if="!petition.has_roll" class="panel warn small">{{ say(T.stated) }}</p>
-  <p v-if="petition.due"><b>{{ say(describeDue(petition, petition.due.day)) }}</b> <span class="soft small" lang="zh-CN">{{ petition.due.citation.source }}</span></p>
+  <p v-if="petition.due"><b>{{ say(describeDue(petition, petition.due.day)) }}</b><br /><span class="soft small" lang="zh-CN">{{ petition.due.citation.source }}</span></p>
 </template>

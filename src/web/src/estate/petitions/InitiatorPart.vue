@@ -67,9 +67,9 @@ function leave(): void {
 <template>
   <section v-if="isOpen" class="card petition-actions">
     <h2>{{ say(T.share) }}</h2>
-    <p class="small">{{ say(T.shareHow) }}</p>
-    <QrCode :text="link" :label="say(T.qr)" />
+    <p class="small">{{ details.petition.reached ? '' : say(T.short) }} {{ say(T.shareHow) }}</p>
     <CopyButton class="button" :class="{ main: !details.petition.reached }" :text="link">{{ say(T.copy) }}</CopyButton>
+    <QrCode :text="link" :label="say(T.qr)" />
     <a class="button" :href="address(`petitions/${id}/sheet`)" target="_blank" rel="noopener">{{ say(T.print) }}</a>
     <a class="button" :href="`${linkTo('petitions', id)}/enter`">{{ say(T.enter) }}</a>
   </section>
@@ -107,8 +107,5 @@ function leave(): void {
     <button type="button" class="button" @click="step = undefined">{{ say(T.cancel) }}</button>
     <button type="button" class="button" :class="step === HAND_IN ? 'main' : 'danger'" :disabled="sending" @click="take(step)">{{ say(step.button) }}</button>
   </div>
-  <div v-else-if="isOpen" class="foot">
-    <button v-if="details.petition.reached" type="button" class="button main" @click="step = HAND_IN">{{ say(T.handIn) }}</button>
-    <p v-else class="small centre">{{ say(T.short) }}</p>
-  </div>
+  <div v-else-if="isOpen && details.petition.reached" class="foot"><button type="button" class="button main" @click="step = HAND_IN">{{ say(T.handIn) }}</button></div>
 </template>

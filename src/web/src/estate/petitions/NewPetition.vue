@@ -66,12 +66,13 @@ async function open(proof: object, key: Form['key']): Promise<void> {
         <p><b>{{ say(TITLES[terms.kind]) }}</b></p>
         <p class="small">{{ say(T.firstSigner) }} <button type="button" class="quiet" @click="typed.isWritten = false">{{ say(T.changeText) }}</button></p>
       </div>
-      <ReadersNote />
+      <ReadersNote is-brief />
     </PetitionerForm>
     <form v-else class="task" @submit.prevent="goOn">
+      <ReadersNote />
       <ChoiceField v-model="typed.kind" :label="say(T.purpose)" :choices="kinds.map(({ kind }) => ({ value: kind, name: say(TITLES[kind]) }))" />
       <template v-if="terms">
-        <p class="panel small">{{ say(describeNeed(terms.threshold)) }} <span class="soft" lang="zh-CN">{{ terms.threshold.citation.source }}</span></p>
+        <p class="card small">{{ say(describeNeed(terms.threshold)) }}<br /><span class="soft" lang="zh-CN">{{ terms.threshold.citation.source }}</span></p>
         <TextField
           v-model="typed.text"
           :label="say(QUESTIONS[terms.kind])"
@@ -87,7 +88,6 @@ async function open(proof: object, key: Form['key']): Promise<void> {
           <TextField v-model="typed.area" :label="say(T.allArea)" :most="20" :wrong="wrong['/entitled/area']" />
         </template>
       </template>
-      <ReadersNote />
       <div class="foot"><button type="submit" class="button main">{{ say(T.next) }}</button></div>
     </form>
   </AskedPart>

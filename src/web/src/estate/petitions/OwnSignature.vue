@@ -46,7 +46,7 @@ async function prove(body: object, key: Form['key']): Promise<void> {
 </script>
 
 <template>
-  <ReadersNote />
+  <ReadersNote is-brief />
   <PetitionerForm v-if="!pass" :has-roll="petition.has_roll" :code-path="`${route}/code`" :label="say(signs ? T.signNow : T.look)" :advice="say(T.noCodeToSign)" :submit="prove">
     <p v-if="(problem ?? own.problem)?.status === 401" class="panel warn" role="status">{{ say(T.expired) }}</p>
   </PetitionerForm>

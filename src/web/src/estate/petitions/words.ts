@@ -17,6 +17,7 @@ export const T = {
     '只有发起人和街道、社区的监督人员能看到房号和姓名。业委会看不到，也不能叫停。',
     'Only the initiator and the supervisor see flats and names. The committee can neither read them nor stop it.',
   ),
+  readersInBrief: said('发起人、街道社区、运营方可见。', 'The initiator, the supervisor and the operator can read it.'),
   operator: said('本网站的运营方在技术上能看到，信得过再签。', 'Whoever runs this site could technically read them, so you have to trust the operator.'),
   trustInitiator: said(
     '这一页不写发起人是谁，请只签您信得过的人发来的联名。',
@@ -130,8 +131,8 @@ export const T = {
 
 export function describeEnd({ state, closes_at, handed_in_at }: Petition): Said {
   if (handed_in_at) return said(`${day(handed_in_at).zh}递交`, `on ${day(handed_in_at).en}`);
-  const { zh, en } = moment(closes_at);
-  return state === 'open' ? said(`${zh} 以前不递交就作废`, `void unless handed in by ${en}`) : said('', '');
+  const { zh, en } = short(day(closes_at));
+  return state === 'open' ? said(`${zh}以前递交才有效`, `void unless handed in before ${en}`) : said('', '');
 }
 
 export const describeEntry = (who: Said, isNew: boolean): Said =>
