@@ -8,7 +8,8 @@ import { dayNamed } from '../calendar.ts';
 import { listPlanned } from '../road/dates.ts';
 import DatesCard from '../road/DatesCard.vue';
 import NextFrame from '../road/NextFrame.vue';
-import { rolesIn } from '../work.ts';
+import { isInGroup, rolesIn } from '../work.ts';
+import EstateWork from './EstateWork.vue';
 import { isFirstStep, listFirstSteps } from './first-steps.ts';
 import LastPoll from './LastPoll.vue';
 import TaskCard from './TaskCard.vue';
@@ -46,5 +47,6 @@ const tasks = computed(() =>
   <p v-else-if="estate.roles.length === 0" class="empty">{{ say(T.onlyOperator) }}</p>
   <LastPoll v-else :key="estate.community" :community="estate.community" :roles="rolesIn(estate)" />
   <TaskCard v-if="tasks.length > 0 && !estate.duties" :tasks="tasks" />
+  <EstateWork v-if="isInGroup(estate) && !estate.rehearsal_of" :estate="estate" />
   <DatesCard v-if="estate.plan" :milestones="listPlanned(estate.plan).milestones" />
 </template>

@@ -18,7 +18,8 @@ import { addWarnings } from '../road/warnings.ts';
 import { rankStairs, subtract } from '../voting/gap.ts';
 import { readTurnout } from '../voting/stairs.ts';
 import { nameStair } from '../words.ts';
-import { loadWork, rolesIn } from '../work.ts';
+import { isInGroup, loadWork, rolesIn } from '../work.ts';
+import EstateWork from './EstateWork.vue';
 import MonthCard from './MonthCard.vue';
 import StateCard from './StateCard.vue';
 import TaskCard from './TaskCard.vue';
@@ -74,5 +75,6 @@ const tasks = computed(() => {
       <TaskCard :tasks="tasks" />
       <MonthCard :dates="listDates(progress.poll, progress.road, estate.group_until)" :today="dayAt(serviceNow())" :to="linkTo('', estate.community, poll.poll)" />
     </div>
+    <EstateWork v-if="isInGroup(estate) && !estate.rehearsal_of && (tasks.length === 0 || counted)" :estate="estate" />
   </AskedPart>
 </template>

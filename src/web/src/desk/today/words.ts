@@ -13,7 +13,7 @@ export const TASKS: Readonly<Record<Exclude<TaskKind, 'next_step'>, (count: numb
   issues_open: (count) => said(`${count} 个问题正在办理`, `Issues in hand: ${count}`),
   members_in_doubt: (count) => said(`名册上找不到 ${count} 位业委会成员了`, `The roll no longer has ${count} of the committee’s members`),
   list_comments: (count) => said(`${count} 条草案意见等您答复`, `${count} comment${count === 1 ? '' : 's'} on a draft to answer`),
-  lists_to_close: (count) => said(`${count} 份签名册已经截止，等您结束`, `${count} list${count === 1 ? '' : 's'} to close`),
+  lists_to_close: (count) => said(`${count} 份意见征集或记名表决已经截止，等您结束`, `${count} list${count === 1 ? '' : 's'} to close`),
   poll_missing: () => said('还没有表决：请新建业主大会', 'There is no vote yet: begin an assembly'),
   failed_messages: (count) => said(`${count} 条短信没有送到`, `${count} message${count === 1 ? '' : 's'} failed`),
   restored: () => said('服务器从备份恢复过：有些事要重办', 'The service came back from a backup: some things have to be done again'),
