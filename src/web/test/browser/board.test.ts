@@ -80,7 +80,7 @@ itOn('SQLite', 'accounts go from the desk to the phone, and a file with personal
 
   await new Reader(browser, program.url).visit('/', USUAL_PHONE, async (phone) => {
     await phone.getByRole('link', { name: /湖光示范小区/ }).click();
-    await expect.poll(() => text(phone)).toMatch(/2 栋 · 30 位业主[^]*期末余额\s*16,200\.00 元/);
+    await expect.poll(() => text(phone)).toMatch(/全小区共 2 栋楼、30 位业主[^]*期末余额\s*16,200\.00 元/);
     await phone.getByRole('link', { name: '看明细' }).click();
     const file = await phone.getByRole('link', { name: /^收支明细/ }).getAttribute('href');
     expect((await program.ask('GET', file ?? '')).status).toBe(200);

@@ -1,6 +1,6 @@
 /** Named lists as the staff run them at the desk, in an estate that has never had a poll. */
 import { readFileSync } from 'node:fs';
-import type { Browser, Page } from 'playwright-core';
+import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished } from 'vitest';
 import type { Household, NamedList } from '../../src/desk/lists/list.ts';
 import { goTo, inspect, open, sitDown, type Clerk } from './desk.ts';
@@ -27,18 +27,20 @@ function track(clerk: Clerk): Page {
 }
 
 const press = (page: Page, name: string | RegExp): Promise<void> => page.getByRole('button', { name, exact: true }).last().click();
+const readText = async (part: Locator): Promise<string> => (await part.innerText()).replace(/\s+/g, '');
 const readRows = async (page: Page, selector: string): Promise<string[]> =>
   (await page.locator(`${selector} tbody tr`).allInnerTexts()).map((text) => text.replace(/\s+/g, ' ').trim());
 
 /** Goes from the form over the preview to the published list, and returns it with its address for owners. */
-async function publish(page: Page, estate: Estate, name: string): Promise<{ list: NamedList; link: string }> {
+async function publish(page: Page, estate: Estate, name: string): Promise<{ list: NamedList; link: string; preview: string }> {
   await inspect(page, `list-${name}-form`);
   await press(page, '下一步：预览');
   await page.getByRole('heading', { name: '业主会看到的内容' }).waitFor();
   await shoot(page, `desk-list-${name}-preview`);
+  const preview = await readText(page.locator('.list-preview figure > div').first());
   await press(page, '发布');
   const link = (await page.getByLabel('发到业主群的话').inputValue()).split('\n').pop() ?? '';
-  return { list: await estate.chair.ok<NamedList>('GET', `${estate.path}/lists/${link.split('/').pop()}`), link };
+  return { list: await estate.chair.ok<NamedList>('GET', `${estate.path}/lists/${link.split('/').pop()}`), link, preview };
 }
 
 /** Returns the text of a sheet. */
@@ -106,7 +108,7 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
   });
 
   await press(page, '录入纸质签名表');
-  for (const flat of ['101', '3-1-102', '3栋1单元103', '104']) await enterPaper(page, flat, () => page.getByLabel('反对').check());
+  for (const flat of ['101', '3-1-102', '3栋1单元103', '104']) await enterPaper(page, flat, () => page.getByRole('dialog').getByLabel('反对').check());
   await inspect(page, 'list-lift-entry');
   await press(page, '关闭');
   const path = `${estate.path}/lists/${list.id}`;
@@ -119,17 +121,27 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
     .poll(() => readRows(page, '.list-totals'))
     .toEqual([
       '已填写 23 人 95.8% 1,518.10 ㎡ 96.3%',
-      '同意 19 人 79.1% 1,255.40 ㎡ 79.6%',
-      '反对 4 人 16.6% 262.70 ㎡ 16.6%',
-      '弃权 0 人 0.0% 0.00 ㎡ 0.0%',
       '没有填写 1 人 4.1% 58.10 ㎡ 3.6%',
+      '同意 19 人 82.6% 1,255.40 ㎡ 82.6%',
+      '反对 4 人 17.3% 262.70 ㎡ 17.3%',
+      '弃权 0 人 0.0% 0.00 ㎡ 0.0%',
     ]);
+  expect(await page.getByRole('columnheader', { name: /^人数 ·/ }).allInnerTexts()).toEqual(['人数 · 占全体 24 人', '人数 · 占已填写的 23 人']);
+  expect(await page.locator('main').innerText()).toContain('同意的人数和面积都到四分之三');
   expect(await page.getByRole('button', { name: '结束并公布合计' }).count()).toBe(0);
   await inspect(page, 'list-lift-running');
 
   page = await waitUntil(program, estate, list.closes_at, list);
   await close(page);
   await page.getByText('表决通过；异议 1 件，未解决').waitFor();
+  // An answer does not resolve the objection.
+  await press(page, '看全文，受理');
+  await page.getByLabel('提的是什么').fill('一楼采光受影响');
+  await page.getByRole('dialog').getByLabel('居委会', { exact: true }).check();
+  await page.getByLabel('进展或答复').fill('已约双方调解。');
+  await press(page, '受理并公开');
+  await page.getByRole('button', { name: '看全文，答复' }).waitFor();
+  expect(await page.locator('.list-verdict').innerText()).toBe('表决通过；异议 1 件，未解决');
   await inspect(page, 'list-lift-result');
 
   // Of those in favour, one will not pay.
@@ -161,78 +173,104 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
   const phone = track(
     await open(browser, program, link.slice(program.url.length), await browser.newContext({ viewport: { width: 390, height: 844 }, locale: 'zh-CN' })),
   );
-  await phone.getByText('异议 1 件，未解决').waitFor();
+  await phone.locator('.totals').getByText('异议 1 件，未解决').waitFor();
+  await phone.getByRole('link', { name: /一楼采光受影响.*已约双方调解.*未解决/ }).waitFor();
   await phone.getByText('4 楼：每户 25,000.00 元').waitFor();
   await shoot(phone, 'list-lift-public');
   expect(await phone.locator('main').innerText()).not.toMatch(new RegExp(`${name}|\\b[1-6]0[1-4]\\b`));
 });
 
-itOn('SQLite', 'a survey goes out as it is offered, a draft gets its answers, and a small poll becomes a signed vote', async (program) => {
-  const estate = await Estate.create(program);
-  const page = track(await sitDown(browser, program, estate.chair));
-  await goTo(page, '小区事务');
-  await press(page, /^意见调查/);
-  await publish(page, estate, 'survey');
-  await press(page, '录入纸质签名表');
-  await enterPaper(page, '5-1-101', async () => {
-    await page.getByLabel('不满意').check();
-    await page.getByLabel('这一题没答').last().check();
-  });
-  await press(page, '关闭');
-  await expect
-    .poll(() => readRows(page, '.list-totals'))
-    .toEqual(expect.arrayContaining(['不满意 1 人 3.3% 140.00 ㎡ 5.7%', '没有填写 29 人 96.6% 2,276.20 ㎡ 94.2%']));
-  await page.getByText('每户填了什么').click();
-  await page.getByText('不满意 / —').waitFor();
-  await inspect(page, 'list-survey-running');
-  const sheets = [await print(page, '打印公告', 'survey-notice'), await print(page, '打印纸质签名表', 'survey-paper')];
-  await close(page);
-  sheets.push(await print(page, '打印公告', 'survey-result'), await print(page, '打印汇总表', 'survey-table'), await page.locator('main').innerText());
-  for (const sheet of sheets) expect([sheet.includes('不是表决，不产生决定'), /通过|三分之二/.test(sheet)]).toEqual([true, false]);
+itOn(
+  'SQLite',
+  'a survey is begun from 今天 and edited, a draft gets its answers, and a small poll becomes a signed vote that is cancelled',
+  async (program) => {
+    const estate = await Estate.create(program);
+    const page = track(await sitDown(browser, program, estate.chair));
+    await page.getByRole('heading', { name: '平时可以办的事' }).waitFor();
+    await shoot(page, 'desk-today-offers');
+    await page.getByRole('link', { name: /^问问业主/ }).click();
+    await press(page, /^意见调查/);
+    await page.getByLabel('标题').fill('小区事务意见调查');
+    expect(await page.getByLabel('第 1 题', { exact: true }).inputValue()).toBe('');
+    await shoot(page, 'desk-list-survey-empty');
+    await press(page, '您对小区现在的管理和服务满意吗？');
+    await press(page, '下一步：预览');
+    await page.getByRole('link', { name: '修改', exact: true }).click();
+    await press(page, '+ 再加一题');
+    await page.getByLabel('第 2 题', { exact: true }).fill('要不要装充电桩？');
+    await press(page, '赞成 / 不赞成 / 无所谓');
+    const survey = await publish(page, estate, 'survey');
+    expect(survey.list.questions.map(({ options }) => options.join())).toEqual(['满意,一般,不满意', '赞成,不赞成,无所谓']);
+    const phone = track(await open(browser, program, survey.link.slice(program.url.length)));
+    await phone.getByRole('heading', { name: '要问的' }).waitFor();
+    expect(await readText(phone.locator('main'))).toContain(survey.preview);
+    await press(page, '录入纸质签名表');
+    await enterPaper(page, '5-1-101', async () => {
+      await page.getByRole('dialog').getByLabel('不满意').check();
+      await page.getByLabel('这一题没答').last().check();
+    });
+    await press(page, '关闭');
+    await expect
+      .poll(() => readRows(page, '.list-totals'))
+      .toEqual(expect.arrayContaining(['不满意 1 人 3.3% 140.00 ㎡ 5.7%', '没有填写 29 人 96.6% 2,276.20 ㎡ 94.2%']));
+    await page.getByText('每户填了什么').click();
+    await page.getByText('不满意 / —').waitFor();
+    await inspect(page, 'list-survey-running');
+    const sheets = [await print(page, '打印公告', 'survey-notice'), await print(page, '打印纸质签名表', 'survey-paper')];
+    await close(page);
+    sheets.push(await print(page, '打印公告', 'survey-result'), await print(page, '打印汇总表', 'survey-table'), await page.locator('main').innerText());
+    for (const sheet of sheets) expect([sheet.includes('不是表决，不产生决定'), /通过|三分之二/.test(sheet)]).toEqual([true, false]);
 
-  await goTo(page, '小区事务');
-  await page.getByRole('link', { name: '小区事务意见调查' }).waitFor();
-  await inspect(page, 'lists');
-  await press(page, /^草案意见/);
-  await page.getByLabel('标题').fill('停车办法草案');
-  await page.getByLabel('草案全文').fill('　　第一条　车位先到先得。\n\n\n第二条　每月收费<b>一百元</b>。\n');
-  await publish(page, estate, 'draft');
-  expect(await print(page, '打印公告', 'draft-notice')).toContain('〔1〕第一条 车位先到先得。 〔2〕第二条 每月收费<b>一百元</b>。');
-  await press(page, '录入纸质签名表');
-  await enterPaper(page, '3-1-201', async () => {
-    await page.getByLabel('针对哪一段').selectOption('2');
-    await page.getByLabel('业主写的意见').fill('我是201的老王，太贵了。');
-  });
-  await press(page, '关闭');
-  await page.getByText('1 条还没有答复').waitFor();
-  await press(page, '答复');
-  await page.getByLabel('公布的意见内容').fill('太贵了。');
-  await page.getByLabel('不采纳').check();
-  await page.getByLabel('理由或说明').fill('和周边小区一样。');
-  await inspect(page, 'list-draft-answer');
-  await press(page, '公布答复');
-  await page.getByRole('dialog').waitFor({ state: 'detached' });
-  const { items } = await program.ok<{ items: NamedList[] }>('GET', `${estate.publicPath}/lists`);
-  expect(await program.ok('GET', `${estate.publicPath}/lists/${items[0]?.id}/comments`)).toMatchObject({
-    items: [{ paragraph: 2, text: '太贵了。', answer: { adopted: false, reason: '和周边小区一样。' } }],
-  });
+    await goTo(page, '小区事务');
+    await page.getByRole('link', { name: '小区事务意见调查' }).waitFor();
+    await inspect(page, 'lists');
+    await press(page, /^草案意见/);
+    await page.getByLabel('标题').fill('停车办法草案');
+    await page.getByLabel('草案全文').fill('　　第一条　车位先到先得。\n\n\n第二条　每月收费<b>一百元</b>。\n');
+    await publish(page, estate, 'draft');
+    expect(await print(page, '打印公告', 'draft-notice')).toContain('〔1〕第一条 车位先到先得。 〔2〕第二条 每月收费<b>一百元</b>。');
+    await press(page, '录入纸质签名表');
+    await enterPaper(page, '3-1-201', async () => {
+      await page.getByLabel('针对哪一段').selectOption('2');
+      await page.getByLabel('业主写的意见').fill('我是201的老王，太贵了。');
+    });
+    await press(page, '关闭');
+    await page.getByText('1 条还没有答复').waitFor();
+    await press(page, '答复');
+    await page.getByLabel('公布的意见内容').fill('太贵了。');
+    await page.getByLabel('不采纳').check();
+    await page.getByLabel('理由或说明').fill('和周边小区一样。');
+    await inspect(page, 'list-draft-answer');
+    await press(page, '公布答复');
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+    const { items } = await program.ok<{ items: NamedList[] }>('GET', `${estate.publicPath}/lists`);
+    expect(await program.ok('GET', `${estate.publicPath}/lists/${items[0]?.id}/comments`)).toMatchObject({
+      items: [{ paragraph: 2, text: '太贵了。', answer: { adopted: false, reason: '和周边小区一样。' } }],
+    });
 
-  await goTo(page, '小区事务');
-  await page.getByRole('link', { name: '新建表决' }).click();
-  await press(page, '自己写');
-  await press(page, '+ 加一项');
-  await press(page, /^使用维修资金/);
-  await page.getByLabel('选票上怎么问').fill('是否修5栋屋顶');
-  await page.getByLabel(/^金额/).fill('3万');
-  await press(page, '改为只由5栋表决');
-  await press(page, '改为记名表决');
-  await page.getByRole('heading', { name: '记名表决' }).waitFor();
-  const { list } = await publish(page, estate, 'roof');
-  expect(list).toMatchObject({
-    purpose: 'signed_vote',
-    title: '是否修5栋屋顶',
-    text: '金额：30,000.00 元。',
-    extent: [{ building: '5' }],
-    subject: 'use_of_fund',
-  });
-});
+    await goTo(page, '小区事务');
+    await page.getByRole('link', { name: '新建表决' }).click();
+    await press(page, '自己写');
+    await press(page, '+ 加一项');
+    await press(page, /^使用维修资金/);
+    await page.getByLabel('选票上怎么问').fill('是否修5栋屋顶');
+    await page.getByLabel(/^金额/).fill('3万');
+    await press(page, '改为只由5栋表决');
+    await press(page, '改为记名表决');
+    await page.getByRole('heading', { name: '记名表决' }).waitFor();
+    const { list, link } = await publish(page, estate, 'roof');
+    expect(list).toMatchObject({
+      purpose: 'signed_vote',
+      title: '是否修5栋屋顶',
+      text: '金额：30,000.00 元。',
+      extent: [{ building: '5' }],
+      subject: 'use_of_fund',
+    });
+    await press(page, '取消这一份');
+    await page.getByLabel('取消的原因').fill('报价有误。');
+    await press(page, '取消这一份');
+    await page.getByText('取消的原因：报价有误。').waitFor();
+    await phone.goto(link);
+    await phone.getByText('已经取消，不公布结果。理由：报价有误。').waitFor();
+  },
+);

@@ -59,10 +59,29 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   await chair.page.getByText('办理中').waitFor();
   await inspect(chair.page, 'issues');
 
-  await chair.page.getByRole('button', { name: '看全文，答复' }).click();
-  await dialog.getByRole('button', { name: '发起表决' }).click();
-  // The dialog has a form too.
-  await dialog.waitFor({ state: 'detached' });
+  async function lead(button: string): Promise<void> {
+    await goTo(chair.page, '小区事务', '议事厅');
+    await chair.page.getByRole('button', { name: '看全文，答复' }).click();
+    await dialog.getByRole('button', { name: button }).click();
+    // The dialog has a form too.
+    await dialog.waitFor({ state: 'detached' });
+  }
+  await lead('提交业委会会议');
+  await chair.page.getByText('这个小区还没有登记业委会').waitFor();
+  const members = ['赵一', '钱二', '孙三', '李四', '周五'].map((member, index) => ({ name: member, office: index === 0 ? 'director' : 'member' }));
+  await estate.chair.signIn();
+  await estate.chair.ok('POST', `${estate.path}/terms`, { body: { starts_on: '2025-01-01', ends_on: '2029-12-31', seats: 5, members } });
+  await lead('提交业委会会议');
+  expect(await chair.page.getByLabel('议程', { exact: true }).inputValue()).toBe('3 栋屋顶漏水\n');
+  await chair.page.getByLabel('地点').fill('社区活动室');
+  await chair.page.getByRole('button', { name: '保存，下一步' }).click();
+  await chair.page.getByRole('button', { name: '公告议程' }).waitFor();
+  await lead('发起意见调查');
+  await chair.page.getByRole('button', { name: '您认为这件事要不要办？' }).click();
+  await chair.page.getByRole('button', { name: '下一步：预览' }).click();
+  await chair.page.getByRole('button', { name: '发布' }).click();
+  await chair.page.getByRole('heading', { name: '通知业主' }).waitFor();
+  await lead('发起表决');
   await chair.page.locator('form .button.main').click();
   await chair.page.waitForURL(/\/items$/);
   await chair.page.getByText('3 栋屋顶漏水').first().waitFor();
@@ -102,9 +121,12 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   await inspectPhone(again, 'list');
   await again.getByRole('link', { name: /3 栋屋顶漏水.*物业：已修好，住户已验收。.*已办结/ }).click();
   await again.getByText('已提交业主大会表决').waitFor();
+  await again.getByText('已提交业委会会议').waitFor();
   await inspectPhone(again, 'one');
+  await again.getByRole('link', { name: /已发起意见调查.*进行中/ }).click();
+  await again.getByRole('heading', { name: '3 栋屋顶漏水', level: 1 }).waitFor();
   await again.goto(program.url + estate.page);
-  await again.getByRole('link', { name: /3 栋屋顶漏水/ }).waitFor();
+  await again.getByRole('link', { name: /3 栋屋顶漏水.*已办结/ }).waitFor();
   await inspectPhone(again, 'home');
 
   await chair.page.reload();

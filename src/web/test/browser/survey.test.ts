@@ -42,9 +42,10 @@ async function scanPoster(program: Program, estate: Estate): Promise<Page> {
   return track(await open(browser, program, estate.page, context));
 }
 
-/** Every screen of a list says that it is not secret, and suits old eyes. */
+/** Every screen of a list says that it is not secret, in full or, after the first, in a line. And it suits old eyes. */
 async function look(page: Page, name: string): Promise<void> {
-  await page.getByText(/记名，不保密。 筹备组的工作人员和街道、社区的监督人员能看到/).waitFor();
+  const readers = page.url().endsWith('/own') ? '工作人员、街道社区可见' : '筹备组的工作人员和街道、社区的监督人员能看到';
+  await page.getByText(`记名，不保密。 ${readers}`).waitFor();
   await shoot(page, `list-${name}`);
   expect([await axeViolations(page), await tooSmall(page)], name).toEqual([[], []]);
 }
@@ -100,6 +101,8 @@ itOnBothEngines('a survey at the doors before the first meeting', async (program
   await follow(phone, SURVEY.title);
   await phone.getByText('不是表决，不产生决定').waitFor();
   await look(phone, 'open');
+  expect(await phone.locator('main').innerText()).toMatch(/面向：全小区的业主[^]*最想先解决哪件事/);
+  expect(await phone.getByText('屋顶漏水').isVisible()).toBe(false);
   await follow(phone, '我要回答');
   await look(phone, 'who');
   const owner = estate.findOwner('3', '102');
@@ -158,7 +161,7 @@ itOnBothEngines('a survey at the doors before the first meeting', async (program
   ]);
   const shown = await phone.locator('main').innerText();
   expect(shown).toContain('不是表决，不产生决定');
-  expect(shown).not.toMatch(new RegExp(`通过|三分之二|${owner.name}`));
+  expect(shown).not.toMatch(new RegExp(`通过|三分之二|签名册|${owner.name}`));
   await look(phone, 'totals');
 
   // The canvasser has not heard of the end. The line stays in the phone, with the reason.
@@ -204,6 +207,7 @@ itOn('SQLite', 'a signed vote waits for its notice, takes no owner of another bu
   const title = '3栋加装电梯';
   const { id, opens_at } = await publishList(estate, {
     purpose: 'signed_vote',
+    subject: 'rebuilding',
     title,
     text: '方案见公告栏。',
     extent: [{ building: '3' }],
@@ -212,11 +216,13 @@ itOn('SQLite', 'a signed vote waits for its notice, takes no owner of another bu
   const phone = await scanPoster(program, estate);
   await follow(phone, title);
   await look(phone, 'vote-notice');
+  await phone.getByText('其中同意的人数和面积都到四分之三').waitFor();
   expect(await phone.getByRole('link', { name: '我要表决' }).count()).toBe(0);
   await program.wait((Date.parse(opens_at) - (await program.now())) / 1000 + 1);
   await phone.reload();
   await follow(phone, '我要表决');
-  await proveOwner(phone, program, estate.findOwner('5', '601'));
+  const neighbour = estate.findOwner('5', '601');
+  await proveOwner(phone, program, neighbour);
   await phone.getByRole('alert').waitFor();
   await look(phone, 'vote-outside');
   await tap(phone, '换一位业主');
@@ -230,7 +236,16 @@ itOn('SQLite', 'a signed vote waits for its notice, takes no owner of another bu
   await estate.chair.change('POST', `${estate.path}/lists/${id}/close`, {});
   await follow(phone, '完成');
   await phone.locator('.totals .tag').getByText('通过', { exact: true }).waitFor();
-  await phone.getByRole('link', { name: '我有异议' }).waitFor();
+  await follow(phone, '我有异议');
+  await phone.getByLabel('您的异议').fill('电梯挡了对面楼的光。');
+  await phone.getByLabel('您的姓名').fill(neighbour.name);
+  await phone.getByLabel('您家的房号').fill('5-1-601');
+  await phone.getByLabel('怎么联系您').fill(neighbour.phone);
+  await tap(phone, '提交');
+  await follow(phone, '看进展');
+  await follow(phone, '看异议针对的事项');
+  await phone.getByRole('heading', { name: '异议 1 件，未解决' }).waitFor();
+  expect(await phone.locator('.totals').innerText()).toMatch(/^结果\s+通过\s+另有异议 1 件，未解决/);
   await look(phone, 'vote-result');
   await follow(phone, '查我家的记录');
   await phone.getByText('已记下您的表决').waitFor();

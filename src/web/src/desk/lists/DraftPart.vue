@@ -37,7 +37,6 @@ async function remove(): Promise<void> {
   <section class="card">
     <h2>{{ say(T.preview) }}</h2>
     <ListContent :community="path.community" :list="list" />
-    <p>{{ say(T.notSecret) }}</p>
   </section>
   <template v-if="mayAct">
     <FormProblem :problem="problem" />

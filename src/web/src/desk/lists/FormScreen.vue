@@ -19,7 +19,7 @@ import { linkTo } from '../link.ts';
 import ConvenerField from '../next-vote/ConvenerField.vue';
 import { findGaps } from '../next-vote/leftovers.ts';
 import { W } from '../words.ts';
-import { askAbout, bodyOf, emptyList, nameDraft, newQuestion, textOf } from './form.ts';
+import { bodyOf, emptyList, EXAMPLE_QUESTIONS, ISSUE_QUESTION, nameDraft, newQuestion, TEMPLATES, textOf, USUAL_OPTIONS } from './form.ts';
 import { readList } from './list.ts';
 import TemplateButtons from './TemplateButtons.vue';
 import { EXTENT_WORDS, PURPOSES, T } from './words.ts';
@@ -30,7 +30,7 @@ const router = useRouter();
 const id = useId();
 const { fields, clear } = useDraft(list ? `list/${list}` : nameDraft(community), emptyList());
 const lead = list ? undefined : takeLead('list');
-if (lead) Object.assign(fields, emptyList(), askAbout(lead.title));
+if (lead) Object.assign(fields, emptyList(), TEMPLATES.opinion.fill(), { title: lead.title });
 
 /** The version that is edited, and who signs unless somebody chooses another. */
 const start = ask(async () => {
@@ -45,6 +45,9 @@ const start = ask(async () => {
 const convener = computed({ get: () => fields.convener || (start.value?.convener ?? 'preparatory_group'), set: (chosen) => (fields.convener = chosen) });
 const subjects = Object.entries(SUBJECTS).filter(([subject]) => !needsWholeEstate(subject));
 const isVote = computed(() => fields.purpose === 'signed_vote');
+const examples = computed(() =>
+  (lead ? [ISSUE_QUESTION] : EXAMPLE_QUESTIONS).filter(({ text }) => fields.questions.every((question) => question.text !== text)),
+);
 const gaps = computed(() => findGaps(fields.text));
 
 const { sending, problem, wrong, key, send } = useForm();
@@ -93,7 +96,15 @@ async function leave(): Promise<void> {
       <template v-if="fields.purpose === 'opinion'">
         <section v-for="(question, index) in fields.questions" :key="index" class="card">
           <TextField v-model="question.text" :label="say(T.question(index + 1))" :wrong="wrong[`questions/${index}/text`]" />
+          <p v-if="!question.text && !question.options && examples.length > 0" class="list-examples">
+            <span class="soft">{{ say(T.examples) }}</span>
+            <button v-for="example in examples" :key="example.text" type="button" class="small-button" lang="zh-CN" @click="Object.assign(question, example)">{{ example.text }}</button>
+          </p>
           <TextField v-model="question.options" :label="say(T.options(index + 1))" :hint="say(T.optionsHint)" :lines="Math.max(3, question.options.split('\n').length)" :most="2000" :wrong="findFault(`questions/${index}/options`)" />
+          <p v-if="!question.options" class="list-examples">
+            <span class="soft">{{ say(T.usualOptions) }}</span>
+            <button v-for="options in USUAL_OPTIONS" :key="options.join()" type="button" class="small-button" lang="zh-CN" @click="question.options = options.join('\n')">{{ options.join(' / ') }}</button>
+          </p>
           <button v-if="fields.questions.length > 1" type="button" class="small-button" @click="fields.questions.splice(index, 1)">{{ say(T.removeQuestion(index + 1)) }}</button>
         </section>
         <p v-if="fields.questions.length < MAX_QUESTIONS"><button type="button" class="button" @click="fields.questions.push(newQuestion())">+ {{ say(T.addQuestion) }}</button></p>
@@ -109,7 +120,8 @@ async function leave(): Promise<void> {
         <ConvenerField v-model="convener" :label="say(T.convener)" />
         <AnnexField v-model="fields.annexes" :warning="say(T.annexWarning)" :wrong="(field) => wrong[field]" />
       </section>
-      <div class="actions kept">
+      <!-- Not kept in sight: it would cover who is asked, and let the list go out before that was seen. -->
+      <div class="actions">
         <button type="submit" class="button main" :disabled="sending">{{ say(T.toPreview) }}</button>
         <button type="button" class="button" @click="leave">{{ say(W.cancel) }}</button>
       </div>

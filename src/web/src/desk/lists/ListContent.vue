@@ -1,35 +1,40 @@
 <script setup lang="ts">
-/** What a list says to owners. */
-import { CONVENERS } from '../../base/conveners.ts';
+/** A list as owners get it, drawn by the parts of their own page. */
+import { computed, ref } from 'vue';
 import { say } from '../../base/lang.ts';
+import AnswerFields from '../../estate/lists/AnswerFields.vue';
+import { createEntry } from '../../estate/lists/answers.ts';
+import type { NamedList as PublicList } from '../../estate/lists/list.ts';
+import ListHead from '../../estate/lists/ListHead.vue';
+import ListWording from '../../estate/lists/ListWording.vue';
 import AnnexLinks from '../annexes/AnnexLinks.vue';
-import { T as EXTENT } from '../extent/words.ts';
-import { majorityOf } from '../items/subjects.ts';
-import '../next-vote/next-vote.css';
 import type { NamedList } from './list.ts';
-import { nameExtent, namePeriod, T } from './words.ts';
+import { T } from './words.ts';
 
-defineProps<{ community: string; list: NamedList }>();
+const { list } = defineProps<{ community: string; list: NamedList }>();
+/** A draft is shown as it will be once it is published. No route of the desk has a petition. */
+const shown = computed(() => {
+  const waits = list.purpose === 'signed_vote';
+  return (list.state === 'draft' ? { ...list, state: waits ? 'published' : 'open', takes_lines: !waits } : list) as PublicList;
+});
+const entry = ref(createEntry(shown.value));
 </script>
 
 <template>
-  <dl class="handover">
-    <dt>{{ say(T.extent) }}</dt>
-    <dd>{{ say(nameExtent(list.extent)) }}<template v-if="list.entitled"> · {{ say(EXTENT.weight(list.entitled)) }}</template></dd>
-    <dt>{{ say(T.period) }}</dt>
-    <dd>{{ say(namePeriod(list)) }}</dd>
-    <dt>{{ say(T.convener) }}</dt>
-    <dd>{{ say(CONVENERS[list.convener]) }}</dd>
-  </dl>
-  <div class="list-wording" lang="zh-CN">
-    <ol v-if="list.purpose === 'comments'"><li v-for="(paragraph, index) in list.paragraphs" :key="index">{{ paragraph }}</li></ol>
-    <p v-else class="text">{{ list.text }}</p>
-    <div v-for="(question, index) in list.questions" :key="index">
-      <p><strong>{{ question.text }}</strong></p>
-      <p><span v-for="option in question.options" :key="option" class="list-option">○ {{ option }}</span></p>
-    </div>
+  <div class="list-preview">
+    <figure>
+      <figcaption>{{ say(T.firstScreen) }}</figcaption>
+      <div>
+        <ListHead :list="shown"><h2 lang="zh-CN">{{ list.title }}</h2></ListHead>
+        <ListWording :list="shown">
+          <template #draft><ol class="card" lang="zh-CN"><li v-for="(paragraph, index) in list.paragraphs" :key="index">{{ paragraph }}</li></ol></template>
+          <template #annexes><AnnexLinks :community="community" :annexes="list.annexes" /></template>
+        </ListWording>
+      </div>
+    </figure>
+    <figure>
+      <figcaption>{{ say(T.secondScreen) }}</figcaption>
+      <div><AnswerFields v-model="entry" :list="shown" /></div>
+    </figure>
   </div>
-  <AnnexLinks :community="community" :annexes="list.annexes" />
-  <p v-if="list.subject">{{ say(T.quorum) }} {{ say(majorityOf(list.subject)) }}</p>
-  <p v-else><strong>{{ say(T.noDecision) }}</strong></p>
 </template>

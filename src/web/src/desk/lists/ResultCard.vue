@@ -2,9 +2,9 @@
 /** A closed list: its totals, the verdict if it is a vote, and the table to hand in. */
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
+import { describeMajority } from '../../estate/lists/words.ts';
 import { download } from '../client.ts';
 import { saveBytes, saveSheet } from '../file.ts';
-import { majorityOf } from '../items/subjects.ts';
 import { COLON } from '../words.ts';
 import { addressOf, type ListPath, type NamedList, type Totals } from './list.ts';
 import PrintButton from './PrintButton.vue';
@@ -23,7 +23,7 @@ const saveSource = (): Promise<void> => send(async () => saveBytes(await downloa
     <h2>{{ say(T.result) }}</h2>
     <template v-if="totals.verdict && list.subject">
       <VerdictLine :path="path" :verdict="totals.verdict" />
-      <p>{{ say(T.quorum) }} {{ say(majorityOf(list.subject)) }}</p>
+      <p>{{ say(describeMajority(list.subject)) }}</p>
       <p v-if="totals.verdict === 'carried' && list.subject === 'rebuilding'" class="panel warn">{{ say(T.noPermit) }}</p>
     </template>
     <p v-else><strong>{{ say(T.noDecision) }}</strong></p>

@@ -4,6 +4,7 @@ import { computed, ref } from 'vue';
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { describeMajority } from '../../estate/lists/words.ts';
 import { api, read } from '../client.ts';
 import ReasonDialog from '../roll/ReasonDialog.vue';
 import { tell } from '../told.ts';
@@ -60,6 +61,7 @@ async function close(_: string, headers: Readonly<Record<string, string>>): Prom
         <button v-if="mayAct" type="button" class="button" @click="dialog = 'cancel'">{{ say(T.cancel) }}</button>
       </div>
       <p v-if="!isOver && list.purpose !== 'opinion'" class="soft small">{{ say(T.closeLater) }}</p>
+      <p v-if="list.subject">{{ say(describeMajority(list.subject)) }}</p>
       <TotalsTable v-if="isOpen" :list="list" :totals="totals" />
       <p v-else>{{ say(T.opensLater(list)) }}</p>
     </section>

@@ -46,7 +46,24 @@ export const nameDraft = (community: string): string => `list/new/${community}`;
 
 const toQuestion = (text: Said, options: Said): ListText['questions'][number] => ({ text: text.zh, options: options.zh.split('|').join('\n') });
 
-export const newQuestion = (): ListText['questions'][number] => toQuestion(said('', ''), said('赞成|不赞成|无所谓', 'For|Against|No matter'));
+export const newQuestion = (): ListText['questions'][number] => ({ text: '', options: '' });
+
+/** They are offered and never filled in, so that no question goes out that nobody chose. */
+export const EXAMPLE_QUESTIONS = [
+  toQuestion(said('您对小区现在的管理和服务满意吗？', 'Are you content with how the estate is run?'), said('满意|一般|不满意', 'Yes|So-so|No')),
+  toQuestion(
+    said('您最希望先解决哪件事？', 'What should be dealt with first?'),
+    said('停车|电梯|卫生和绿化|治安和门禁|房屋维修|其他', 'Parking|Lifts|Cleaning and gardens|Safety|Repairs|Other'),
+  ),
+];
+
+/** The example for a survey on a matter that an owner raised. */
+export const ISSUE_QUESTION = toQuestion(
+  said('您认为这件事要不要办？', 'Should this be dealt with?'),
+  said('要尽快办|可以缓一缓|不用办', 'Soon|Later|Not at all'),
+);
+
+export const USUAL_OPTIONS = [said('赞成|不赞成|无所谓', 'For|Against|No matter'), said('满意|一般|不满意', 'Yes|So-so|No')].map(({ zh }) => zh.split('|'));
 
 interface Template {
   readonly name: Said;
@@ -60,15 +77,8 @@ export const TEMPLATES = {
     use: said('先问问大家怎么想。不是表决，不产生决定', 'Ask what owners think. It is no vote and decides nothing'),
     fill: () => ({
       purpose: 'opinion',
-      title: said('小区事务意见调查', 'Survey on the estate').zh,
       text: said('为了把小区的事办好，想先听听您的想法。请花一分钟回答下面的问题。', 'We would like to hear what you think. It takes a minute.').zh,
-      questions: [
-        toQuestion(said('您对小区现在的管理和服务满意吗？', 'Are you content with how the estate is run?'), said('满意|一般|不满意', 'Yes|So-so|No')),
-        toQuestion(
-          said('您最希望先解决哪件事？', 'What should be dealt with first?'),
-          said('停车|电梯|卫生和绿化|治安和门禁|房屋维修|其他', 'Parking|Lifts|Cleaning and gardens|Safety|Repairs|Other'),
-        ),
-      ],
+      questions: [newQuestion()],
     }),
   },
   comments: {
@@ -87,12 +97,6 @@ export const TEMPLATES = {
     fill: () => ({ purpose: 'signed_vote', subject: 'use_of_fund', days: 15 }),
   },
 } satisfies Record<string, Template>;
-
-/** A survey with one question, on a matter that an owner raised. */
-export function askAbout(title: string): Partial<ListText> {
-  const question = toQuestion(said('您认为这件事要不要办？', 'Should this be dealt with?'), said('要尽快办|可以缓一缓|不用办', 'Soon|Later|Not at all'));
-  return { ...TEMPLATES.opinion.fill(), title, questions: [question] };
-}
 
 /** A matter of a poll as a signed vote, with all that owners would have read about it. */
 export function fromPoll(poll: PollText, matter: Question | undefined): ListText {

@@ -1,6 +1,5 @@
 import { said, type Said } from '../../audit/said.ts';
 import { extentSaid, type Part } from '../../base/extent.ts';
-import { count } from '../../base/figures.ts';
 import { deadline, moment } from '../calendar.ts';
 import type { Household, NamedList } from './list.ts';
 
@@ -48,7 +47,7 @@ export const T = {
   newPoll: said('新建表决', 'New vote'),
   none: said('还没有办过。', 'There are none yet.'),
   all: said('办过的和正在办的', 'Running and past'),
-  back: said('全部签名册', 'All named lists'),
+  back: said('返回列表', 'Back to all'),
   title: said('标题', 'Title'),
   kind: said('类别', 'Kind'),
   extent: said('范围', 'Who is asked'),
@@ -64,6 +63,8 @@ export const T = {
   question: (number: number): Said => said(`第 ${number} 题`, `Question ${number}`),
   options: (number: number): Said => said(`第 ${number} 题的选项`, `Options of question ${number}`),
   optionsHint: said('一行一个，2 到 9 个。业主选其中一个。', 'One to a line, from 2 to 9. Owners choose one.'),
+  examples: said('也可以用现成的题：', 'Or take one of these: '),
+  usualOptions: said('常用的选项：', 'Usual options: '),
   addQuestion: said('再加一题', 'Add a question'),
   removeQuestion: (number: number): Said => said(`删去第 ${number} 题`, `Remove question ${number}`),
   days: said('给业主几天填写', 'Days for owners to answer'),
@@ -80,10 +81,12 @@ export const T = {
   ),
 
   preview: said('业主会看到的内容', 'What owners will read'),
+  firstScreen: said('扫码以后先看到', 'First, after scanning the code'),
+  secondScreen: said('验证身份以后填写（在这里试填不会保存）', 'Then, after showing who they are (what you try here is not saved)'),
   content: said('全文和附件', 'Text and annexes'),
   frozen: said(
-    '发布以后，内容、范围和时间都不能再改，任何人扫码都能看到。',
-    'Once it is published, anybody can read it, and text, extent and dates are fixed.',
+    '发布以后，内容、范围和时间都不能再改。标题、说明、题目和附件是公开的；谁填了什么不公开。',
+    'Once it is published, text, extent and dates are fixed. Title, text, questions and annexes are public; who answered what is not.',
   ),
   gapsLeft: said('说明里还有没填的空，请先点“修改”。', 'The text still has gaps. Edit it first.'),
   publish: said('发布', 'Publish'),
@@ -109,7 +112,7 @@ export const T = {
     '汇总表上有姓名和每户的回答，只交给受理的部门，不要张贴，不要发到群里。',
     'The table has names and answers. Hand it to the office; never hang it up or send it to a group.',
   ),
-  digest: said('签名册校验码', 'Digest of the table'),
+  digest: said('汇总表校验码', 'Digest of the table'),
 
   progress: said('进展', 'Progress'),
   result: said('结果', 'Result'),
@@ -122,10 +125,9 @@ export const T = {
   answered: said('已填写', 'Answered'),
   silent: said('没有填写', 'Silent'),
   skipped: said('这一题没答', 'Skipped this one'),
-  ofAll: (people: number, area: Said): Said =>
-    said(`百分比按范围内全部 ${count(people)} 人、${area.zh} 计算。`, `Percentages are of all ${count(people)} people and ${area.en} that are asked.`),
+  ofAll: (whole: Said): Said => said(`占全体 ${whole.zh}`, `of all ${whole.en}`),
+  ofTakingPart: (whole: Said): Said => said(`占已填写的 ${whole.zh}`, `of the ${whole.en} that took part`),
   lapsed: (lines: number): Said => said(`另有 ${lines} 条因房屋过户或名册更正而失效。`, `${lines} more have lapsed, after a sale or a correction of the roll.`),
-  quorum: said('人数、面积都要有三分之二以上参加，表决才有效。', 'Two thirds have to take part, by people and by area.'),
   noPermit: said(
     '表决结果和异议是两件事。通过不等于可以开工，还要按本地的规定处理异议、办理手续。',
     'The verdict and the objections are two things. A passed vote is no permit: objections and the local procedure remain.',
@@ -145,7 +147,7 @@ export const T = {
 
   households: said('各户情况', 'Homes'),
   lines: said('每户填了什么', 'What each home answered'),
-  linesHint: said('查看会记入操作记录', 'Each look is logged'),
+  linesHint: said('不公开；查看会记入操作记录', 'Not public; each look is logged'),
   flat: said('房号', 'Flat'),
   name: said('姓名', 'Name'),
   everybody: said('全部', 'All'),

@@ -53,7 +53,7 @@ const W = {
 
 function describe({ kind, title = '', count }: Schema<'UpcomingErasure'>): Said {
   if (kind === 'poll') return said(`“${title}”的选举档案和材料`, `The record and papers of “${title}”`);
-  if (kind === 'list') return said(`${count} 份签名册里的姓名和签名`, `Names and signatures of named lists: ${count}`);
+  if (kind === 'list') return said(`${count} 份意见征集、记名表决里的姓名和签名`, `Names and signatures of named lists: ${count}`);
   if (kind === 'roll') return said(`${count} 份旧版名册`, `Older versions of the roll: ${count}`);
   if (kind === 'import') return said(`${count} 份没有导入完的名册文件`, `Roll files that nobody finished: ${count}`);
   if (kind === 'issue') return said(`议事厅 ${count} 个问题的原文和照片`, `Texts and photos of issues: ${count}`);

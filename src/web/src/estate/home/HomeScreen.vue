@@ -20,13 +20,13 @@ import { W } from '../words.ts';
 const { estate } = defineProps<{ estate: Estate }>();
 const latest = ask(() => json<Page<Line>>(path('board?limit=3')));
 
-const facts = computed(() => {
-  const { buildings = 0, owners } = estate;
-  const size = [
-    ...(buildings > 1 ? [said(`${count(buildings)} 栋`, `${count(buildings)} buildings`)] : []),
-    ...(owners === undefined ? [] : [said(`${count(owners)} 位业主`, `${count(owners)} owners`)]),
-  ];
-  return size.map(say).join(' · ');
+// As a sentence, because “2 栋” behind an address is read as building 2.
+const size = computed(() => {
+  if (estate.owners === undefined) return undefined;
+  const [buildings, owners] = [count(estate.buildings ?? 0), count(estate.owners)];
+  return (estate.buildings ?? 0) > 1
+    ? said(`全小区共 ${buildings} 栋楼、${owners} 位业主`, `${owners} owners in ${buildings} buildings`)
+    : said(`全小区共 ${owners} 位业主`, `${owners} owners in all`);
 });
 
 const T = {
@@ -40,7 +40,8 @@ const T = {
 <template>
   <div class="cover">
     <h1 tabindex="-1" lang="zh-CN">{{ estate.name }}</h1>
-    <p><span lang="zh-CN">{{ estate.address }}</span> <span class="keep">{{ facts }}</span></p>
+    <p v-if="estate.address" lang="zh-CN">{{ estate.address }}</p>
+    <p v-if="size">{{ say(size) }}</p>
   </div>
   <component :is="toComponent(card)" v-for="(card, index) in CARDS.committee" :key="index" :estate="estate" />
   <RunningPolls :estate="estate" />

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 /** The objections to a named list, apart from its result, and the way to add one. */
-import { shallowRef } from 'vue';
 import { json } from '../../base/api.ts';
 import { query, type Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
@@ -10,7 +9,7 @@ import IssueCards from './IssueCards.vue';
 import { T } from './words.ts';
 
 const { community, list } = defineProps<{ community: string; list: string }>();
-const count = shallowRef<Schema<'IssueFigures'>>();
+const count = defineModel<Schema<'IssueFigures'> | undefined>('count');
 async function page(cursor: string | undefined): Promise<Schema<'PublicIssues'>> {
   const read = await json<Schema<'PublicIssues'>>(`communities/${community}/issues${query({ list, cursor })}`);
   count.value = read.count;

@@ -6,7 +6,7 @@ import ChoiceField from '../../base/parts/ChoiceField.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { MAX_COMMENT_LENGTH, type Entry } from './answers.ts';
 import type { NamedList } from './list.ts';
-import { nameOption, nameParagraph, T } from './words.ts';
+import { describeMajority, nameOption, nameParagraph, T } from './words.ts';
 
 defineProps<{ list: NamedList }>();
 const entry = defineModel<Entry>({ required: true });
@@ -26,6 +26,7 @@ const listChoices = (options: readonly string[]): { value: string; name: string 
     :choices="listChoices(options)"
     @update:model-value="entry.choices[question] = $event"
   />
+  <p v-if="list.subject" class="hint">{{ say(describeMajority(list.subject)) }}</p>
   <template v-if="list.purpose === 'comments'">
     <div class="field">
       <label :for="id">{{ say(T.paragraph) }}</label>

@@ -4,13 +4,12 @@ import { ChevronRight } from 'lucide';
 import { computed } from 'vue';
 import { json } from '../../base/api.ts';
 import { ask } from '../../base/asked.ts';
-import { extentSaid } from '../../base/extent.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import ProblemNote from '../../base/parts/ProblemNote.vue';
 import { linkTo } from '../../public/place.ts';
 import { path } from '../estate.ts';
-import { describeState, PURPOSES } from './headline.ts';
+import { describeAsked, describeState, PURPOSES } from './headline.ts';
 import { isRunning, type NamedList } from './list.ts';
 import './lists.css';
 import { T } from './words.ts';
@@ -29,7 +28,7 @@ const lists = computed(() => asked.value?.items.filter((list) => !onlyRunning ||
       <span class="grow">
         <b lang="zh-CN">{{ list.title }}</b>
         <span class="soft below"><span class="tag" :class="{ lamp: list.takes_lines }">{{ say(PURPOSES[list.purpose]) }}</span> {{ say(describeState(list)) }}</span>
-        <span v-if="list.extent.length > 0" class="soft below">{{ say(extentSaid(list.extent)) }}</span>
+        <span class="soft below">{{ say(describeAsked(list)) }}</span>
       </span>
       <AppIcon :icon="ChevronRight" />
     </a>

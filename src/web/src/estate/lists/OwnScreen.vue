@@ -19,7 +19,7 @@ function clearEntry(): void {
 </script>
 
 <template>
-  <ReadersNote :list="list" />
+  <ReadersNote :list="list" is-brief />
   <OwnerGate v-slot="{ pass, leave }" @other-owner="clearEntry">
     <OwnLine v-model="entry" :list="list" :pass="pass" @leave="leave" @outdated="$emit('outdated')" />
   </OwnerGate>

@@ -1,5 +1,6 @@
 /** A list in one line: what kind it is, and where it stands. */
 import { said, type Said } from '../../audit/said.ts';
+import { extentSaid } from '../../base/extent.ts';
 import { deadline, moment, short } from '../../base/figures.ts';
 import type { NamedList, Purpose } from './list.ts';
 
@@ -19,4 +20,9 @@ export function describeState({ state, takes_lines, opens_at, closes_at }: Named
   if (!takes_lines) return said('已截止，正在汇总', 'Over; being added up');
   const closes = short(deadline(closes_at));
   return said(`${closes.zh} 截止`, `Until ${closes.en}`);
+}
+
+export function describeAsked({ extent }: NamedList): Said {
+  const { zh, en } = extent.length > 0 ? extentSaid(extent) : said('全小区', 'the whole estate');
+  return said(`面向：${zh}的业主`, `Who is asked: the owners of ${en}`);
 }

@@ -1,16 +1,19 @@
+import { majorityOf } from '../../audit/outcome/law.ts';
 import { said, type Said } from '../../audit/said.ts';
 import { CONVENERS } from '../../base/conveners.ts';
 import type { Line, NamedList, Purpose } from './list.ts';
 
 export const T = {
   notSecret: said('记名，不保密。', 'Not secret.'),
+  readers: said('工作人员、街道社区可见。', 'The staff and the supervisor read it.'),
   noDecision: said('不是表决，不产生决定', 'This is no vote and decides nothing'),
   basis: said(
     '这里的数字依据本系统的记录和业主的签字，不能像无记名投票那样由他人独立核对。',
     'These figures rest on this service’s records and the owners’ signatures. Unlike a secret poll, nobody can check them independently.',
   ),
   asked: said('要问的', 'The questions'),
-  extent: said('范围：', 'For: '),
+  chooseLater: said('点“我要回答”，验证身份以后再选答案。', 'Press “Answer”; you choose once you have shown who you are.'),
+  options: said('先看看有哪些选项', 'Read the options first'),
   convener: said('发起：', 'From: '),
   totalsLater: said('结束以后，总数在这一页公布。', 'The totals are published here after the end.'),
   otherWays: said(
@@ -19,8 +22,8 @@ export const T = {
   ),
   cancelled: said('已经取消，不公布结果。理由：', 'Cancelled, with no result. The reason: '),
   lookUp: said('查我家的记录', 'See my own entry'),
-  digest: said('签名册校验码', 'Digest of the list'),
-  digestHint: said('交给有关部门的签名册，算出的校验码应当和这里一样。', 'The table that is handed in has this digest, if nothing in it was changed.'),
+  digest: said('汇总表校验码', 'Digest of the table'),
+  digestHint: said('交给有关部门的汇总表，算出的校验码应当和这里一样。', 'The table that is handed in has this digest, if nothing in it was changed.'),
 
   next: said('下一步', 'Next'),
   expired: said('时间有点久了，请再收一次验证码。', 'Some time has passed; please get another code.'),
@@ -53,6 +56,7 @@ export const T = {
   otherOwner: said('换一位业主', 'Another owner'),
 
   result: said('结果', 'Result'),
+  besides: said('另有', 'Apart from it: '),
   silent: said('没有回答', 'Did not answer'),
   ofAll: said('百分比按范围内的全体业主计算。', 'Per cents are of all owners who were asked.'),
   ofTakingPart: said('同意、反对、弃权的百分比，按参与的业主计算。', 'Per cents of the answers are of those who took part.'),
@@ -96,7 +100,7 @@ export function describeReaders({ purpose, convener }: NamedList): Said {
   const published = {
     opinion: said('对外只公布总数。', 'Only totals are published.'),
     comments: said('意见和答复会公布，不带房号和姓名。', 'Comments and answers are published without flat or name.'),
-    signed_vote: said('签名册会交给有关部门，对外只公布总数。', 'The list is handed to the authorities; only totals are published.'),
+    signed_vote: said('各户的选择会交给有关部门，对外只公布总数。', 'Each home’s choice is handed to the authorities; only totals are published.'),
   }[purpose];
   return said(
     `${staff.zh}的工作人员和街道、社区的监督人员能看到您的房号、姓名和所填内容。${published.zh}`,
@@ -105,6 +109,9 @@ export function describeReaders({ purpose, convener }: NamedList): Said {
 }
 
 export const nameParagraph = (number: number | undefined): Said => (number ? said(`第 ${number} 段`, `Paragraph ${number}`) : T.wholeDraft);
+
+export const listOptions = (number: number, options: readonly string[]): Said =>
+  said(`第 ${number} 题的选项有“${options.join('”“')}”。`, `Question ${number} offers “${options.join('”, “')}”.`);
 
 export const askAboutGap = (number: number): Said =>
   said(`第 ${number} 题还没有选。不想答的话，请再点一次。`, `Question ${number} has no answer. To leave it out, press again.`);
@@ -115,7 +122,7 @@ export const countComments = (received: number, answered: number): Said =>
 export const countLapsed = (lines: number): Said =>
   said(`另有 ${lines} 份因为名册上的业主变了，没有计入。`, `Entries left out because the owner on the roll changed: ${lines}.`);
 
-export const MAJORITIES: Readonly<Record<NonNullable<NonNullable<NamedList['totals']>['majority']>, Said>> = {
+const MAJORITIES = {
   ordinary: said(
     '通过的条件：参与的人数和面积都到三分之二，其中同意的人数和面积都过半。',
     'To pass, two thirds must take part and more than half of them agree, by people and by area.',
@@ -125,3 +132,5 @@ export const MAJORITIES: Readonly<Record<NonNullable<NonNullable<NamedList['tota
     'To pass, two thirds must take part and three quarters of them agree, by people and by area.',
   ),
 };
+
+export const describeMajority = (subject: NonNullable<NamedList['subject']>): Said => MAJORITIES[majorityOf(subject)];

@@ -1,0 +1,39 @@
+<script setup lang="ts">
+/** What a list says before an owner takes part. The desk's preview is this too, so that the two cannot differ. */
+import { computed } from 'vue';
+import { CONVENERS } from '../../base/conveners.ts';
+import { say } from '../../base/lang.ts';
+import FoldPart from '../../base/parts/FoldPart.vue';
+import { describeAsked } from './headline.ts';
+import type { NamedList } from './list.ts';
+import ReadersNote from './ReadersNote.vue';
+import './wording.css';
+import { describeMajority, listOptions, T } from './words.ts';
+
+const { list } = defineProps<{ list: NamedList }>();
+defineSlots<{ result?(): unknown /** The paragraphs of a draft that takes comments. */; draft(): unknown; annexes(): unknown }>();
+const isUndecided = computed(() => !list.totals && list.state !== 'cancelled');
+</script>
+
+<template>
+  <p class="list-fact soft">{{ say(T.convener) }}{{ say(CONVENERS[list.convener]) }}</p>
+  <p class="list-fact soft">{{ say(describeAsked(list)) }}</p>
+  <p v-if="list.state === 'cancelled'" class="panel warn">{{ say(T.cancelled) }}<span lang="zh-CN">{{ list.cancel_reason }}</span></p>
+  <ReadersNote :list="list" />
+  <slot name="result" />
+  <slot v-if="list.purpose === 'comments'" name="draft" />
+  <p v-else-if="list.text" class="card text" lang="zh-CN">{{ list.text }}</p>
+  <slot name="annexes" />
+  <p v-if="isUndecided && list.subject" class="card">{{ say(describeMajority(list.subject)) }} {{ say(T.totalsLater) }}</p>
+  <template v-else-if="isUndecided && list.questions.length > 0">
+    <section class="card">
+      <h2>{{ say(T.asked) }}</h2>
+      <ol class="list-questions" lang="zh-CN"><li v-for="({ text }, question) in list.questions" :key="question">{{ text }}</li></ol>
+      <p class="small">{{ list.takes_lines ? say(T.chooseLater) : '' }} {{ say(T.totalsLater) }}</p>
+    </section>
+    <!-- Options in plain sight are tapped, and nothing happens. -->
+    <FoldPart :title="say(T.options)">
+      <p v-for="({ options }, question) in list.questions" :key="question" class="small">{{ say(listOptions(question + 1, options)) }}</p>
+    </FoldPart>
+  </template>
+</template>
