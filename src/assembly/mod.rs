@@ -46,6 +46,7 @@ pub(crate) mod finding;
 pub(crate) mod fund;
 #[cfg(feature = "service")]
 pub(crate) mod list;
+#[cfg(feature = "service")]
 pub(crate) mod meeting;
 pub mod message;
 pub mod nomination;
@@ -53,6 +54,7 @@ pub mod notice;
 pub(crate) mod pasted;
 #[cfg(feature = "service")]
 pub(crate) mod petition;
+#[cfg(feature = "service")]
 pub(crate) mod plan;
 pub mod role;
 pub mod roll_import;
