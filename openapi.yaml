@@ -43,9 +43,23 @@ paths:
       tags:
       - communities
       summary: List communities.
-      description: Returns the communities in which the caller has a role. Operators get all communities.
+      description: Returns the communities in which the caller has a role, and those of the caller's offices. Operators get all communities.
       operationId: communities_list
       parameters:
+      - name: q
+        in: query
+        description: Words of the name or the address.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+      - name: office
+        in: query
+        description: Only those of the street office with this id.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
       - name: cursor
         in: query
         description: The `next` value from the previous page. Omit it for the first page.
@@ -99,6 +113,9 @@ paths:
                           type: string
                         name:
                           type: string
+                        office:
+                          type: string
+                          description: The id of its street office.
                         rehearsal_of:
                           type: string
                           description: 'For a rehearsal: the id of the real community. Missing otherwise.'
@@ -3933,6 +3950,97 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Message'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/office:
+    get:
+      tags:
+      - offices
+      summary: Get the offices whose staff supervise a community.
+      operationId: offices_list_offices_above
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The offices
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/OfficesAbove'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+    put:
+      tags:
+      - offices
+      summary: Put a community into a street office.
+      description: The staff of its earlier office lose their access immediately. Only operators may do this.
+      operationId: offices_assign_office
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/OfficeAssignment'
+        required: true
+      responses:
+        '204':
+          description: Changed
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+    delete:
+      tags:
+      - offices
+      summary: Take a community out of its street office.
+      description: Only operators may do this.
+      operationId: offices_leave_office
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '204':
+          description: It belongs to no office
         default:
           description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
           headers:
@@ -15372,6 +15480,782 @@ paths:
                 $ref: '#/components/schemas/Problem'
       security:
       - {}
+  /api/v1/offices:
+    get:
+      tags:
+      - offices
+      summary: List offices.
+      description: Returns those on whose staff the caller is, and the street offices of the caller's districts. Operators get all.
+      operationId: offices_list_offices
+      parameters:
+      - name: cursor
+        in: query
+        description: The `next` value from the previous page. Omit it for the first page.
+        required: false
+        schema:
+          type: string
+          maxLength: 4000
+      - name: limit
+        in: query
+        description: 'Maximum number of items on the page: 1 to 200, by default 50.'
+        required: false
+        schema:
+          type: integer
+          format: int64
+          maximum: 200
+          minimum: 1
+      responses:
+        '200':
+          description: A page, oldest first
+          content:
+            application/json:
+              schema:
+                type: object
+                description: A page of a list.
+                required:
+                - items
+                properties:
+                  items:
+                    type: array
+                    items:
+                      type: object
+                      description: A street office 街道 or a district 区.
+                      required:
+                      - id
+                      - kind
+                      - name
+                      properties:
+                        district:
+                          type: string
+                          description: The id of a street office's district.
+                        id:
+                          type: string
+                        kind:
+                          type: string
+                          enum:
+                          - street
+                          - district
+                        name:
+                          type: string
+                    description: The items, in a fixed order.
+                  next:
+                    type: string
+                    description: '`cursor` for the next page; missing on the last page.'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+    post:
+      tags:
+      - offices
+      summary: Create a street office or a district.
+      description: Only operators may do this.
+      operationId: offices_create_office
+      parameters:
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewOffice'
+        required: true
+      responses:
+        '201':
+          description: Created
+          headers:
+            ETag:
+              schema:
+                type: string
+            Location:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SupervisingOffice'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/offices/{office}:
+    get:
+      tags:
+      - offices
+      summary: Get an office.
+      operationId: offices_show_office
+      parameters:
+      - name: office
+        in: path
+        description: The office's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The office
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SupervisingOffice'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+    put:
+      tags:
+      - offices
+      summary: Change an office's name or district.
+      description: Only operators may do this.
+      operationId: offices_update_office
+      parameters:
+      - name: office
+        in: path
+        description: The office's id.
+        required: true
+        schema:
+          type: string
+      - name: If-Match
+        in: header
+        description: The ETag read last
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/OfficeUpdate'
+        required: true
+      responses:
+        '200':
+          description: Changed
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SupervisingOffice'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/offices/{office}/communities:
+    post:
+      tags:
+      - communities
+      summary: Create a community that belongs to a street office.
+      description: Operators, the office's staff and those of its district may do this.
+      operationId: communities_create_in_office
+      parameters:
+      - name: office
+        in: path
+        description: The office's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/AboutCommunity'
+        required: true
+      responses:
+        '201':
+          description: Entered
+          headers:
+            ETag:
+              schema:
+                type: string
+            Location:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Community'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/offices/{office}/invitations:
+    get:
+      tags:
+      - offices
+      summary: List an office's invitations, without their links.
+      description: Only operators may do this.
+      operationId: offices_list_office_invitations
+      parameters:
+      - name: office
+        in: path
+        description: The office's id.
+        required: true
+        schema:
+          type: string
+      - name: cursor
+        in: query
+        description: The `next` value from the previous page. Omit it for the first page.
+        required: false
+        schema:
+          type: string
+          maxLength: 4000
+      - name: limit
+        in: query
+        description: 'Maximum number of items on the page: 1 to 200, by default 50.'
+        required: false
+        schema:
+          type: integer
+          format: int64
+          maximum: 200
+          minimum: 1
+      responses:
+        '200':
+          description: A page, oldest first
+          content:
+            application/json:
+              schema:
+                type: object
+                description: A page of a list.
+                required:
+                - items
+                properties:
+                  items:
+                    type: array
+                    items:
+                      type: object
+                      description: An entry in the list of invitations.
+                      required:
+                      - id
+                      - role
+                      - buildings
+                      - expires_at
+                      - state
+                      properties:
+                        buildings:
+                          type: array
+                          items:
+                            type: string
+                        expires_at:
+                          type: string
+                          format: date-time
+                        id:
+                          type: string
+                        invited_by:
+                          type:
+                          - string
+                          - 'null'
+                          description: The account that created the invitation. Missing if it was created on the command line.
+                        name:
+                          type: string
+                          description: The name of the invited person, if given.
+                        role:
+                          type: string
+                          enum:
+                          - chair
+                          - member
+                          - supervisor
+                          - teller
+                          - canvasser
+                          - auditor
+                          - property_company
+                          - operator
+                        state:
+                          type: string
+                          enum:
+                          - open
+                          - used
+                          - withdrawn
+                          - expired
+                    description: The items, in a fixed order.
+                  next:
+                    type: string
+                    description: '`cursor` for the next page; missing on the last page.'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+    post:
+      tags:
+      - offices
+      summary: Invite somebody to an office's staff.
+      description: They become a supervisor of all its estates, also of later ones. Only operators may do this.
+      operationId: offices_create_office_invitation
+      parameters:
+      - name: office
+        in: path
+        description: The office's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewOfficeInvitation'
+        required: true
+      responses:
+        '201':
+          description: The link
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Link'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/offices/{office}/invitations/{invitation}:
+    delete:
+      tags:
+      - offices
+      summary: Withdraw an office's unused invitation.
+      description: Only operators may do this.
+      operationId: offices_withdraw_office_invitation
+      parameters:
+      - name: office
+        in: path
+        description: The office's id.
+        required: true
+        schema:
+          type: string
+      - name: invitation
+        in: path
+        description: The invitation's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '204':
+          description: Withdrawn
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/offices/{office}/overview:
+    get:
+      tags:
+      - offices
+      summary: List where each estate of an office stands.
+      description: |-
+        Only the office's staff, and those of its district, may do this. `q` is searched for in the estate's name and address. A plain
+        page costs the same however many estates there are; a state, another order and a count read them all.
+      operationId: offices_list_overview
+      parameters:
+      - name: office
+        in: path
+        description: The office's id.
+        required: true
+        schema:
+          type: string
+      - name: q
+        in: query
+        description: 'Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number.'
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+      - name: state
+        in: query
+        description: 'Only rows in this state: `attention`, `overdue`, `waiting`, `voting`, `all`.'
+        required: false
+        schema:
+          type: string
+      - name: order
+        in: query
+        description: 'The order: `oldest`, `urgency`; by default `oldest`.'
+        required: false
+        schema:
+          type: string
+      - name: count
+        in: query
+        description: Whether the answer has the number of all rows that fit.
+        required: false
+        schema:
+          type: boolean
+      - name: cursor
+        in: query
+        description: '`next` of the previous page, with the same filter and order; omitted for the first page.'
+        required: false
+        schema:
+          type: string
+          maxLength: 4000
+      - name: limit
+        in: query
+        description: 'Most items on the page: 1 to 200, by default 50.'
+        required: false
+        schema:
+          type: integer
+          format: int64
+          maximum: 200
+          minimum: 1
+      responses:
+        '200':
+          description: A page; or all rows that fit as `.xlsx`, if `Accept` asks for it
+          content:
+            application/json:
+              schema:
+                type: object
+                description: One page of a list for staff.
+                required:
+                - items
+                properties:
+                  count:
+                    type: integer
+                    description: The number of all matching rows, if `count=true` was sent.
+                    minimum: 0
+                  items:
+                    type: array
+                    items:
+                      type: object
+                      description: Where an estate stands.
+                      required:
+                      - community
+                      - name
+                      - street
+                      - has_chair
+                      - has_petition
+                      - polls
+                      - objections
+                      - overdue
+                      properties:
+                        community:
+                          type: string
+                          description: The community's id.
+                        has_chair:
+                          type: boolean
+                        has_petition:
+                          type: boolean
+                          description: Whether a petition was handed in that the supervisors have not ticked as dealt with.
+                        name:
+                          type: string
+                        next:
+                          $ref: '#/components/schemas/OverviewDate'
+                          description: The earliest date that has not passed.
+                        objections:
+                          type: integer
+                          format: int64
+                          description: The number of unanswered objections to these polls.
+                        overdue:
+                          type: array
+                          items:
+                            $ref: '#/components/schemas/OverviewDate'
+                          description: What is overdue, the earliest first.
+                        owners:
+                          type: integer
+                          format: int64
+                          description: The number of owners on the newest roll. Missing without a roll.
+                          minimum: 0
+                        poll:
+                          $ref: '#/components/schemas/OverviewPoll'
+                          description: The poll that is open for voting, or else the newest that is neither filed nor cancelled.
+                        polls:
+                          type: integer
+                          description: The number of polls that are neither filed nor cancelled.
+                          minimum: 0
+                        street:
+                          type: string
+                          description: The name of its street office.
+                        term_ends_on:
+                          type: string
+                          format: date
+                          description: The last day of the committee's term. Missing if the service knows of no committee.
+                    description: The items, in the requested order.
+                  next:
+                    type: string
+                    description: The `cursor` for the next page; use it with the same filter and order. Missing on the last page.
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
+              schema:
+                type: string
+                format: binary
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/offices/{office}/staff:
+    get:
+      tags:
+      - offices
+      summary: List an office's staff.
+      operationId: offices_list_office_staff
+      parameters:
+      - name: office
+        in: path
+        description: The office's id.
+        required: true
+        schema:
+          type: string
+      - name: cursor
+        in: query
+        description: The `next` value from the previous page. Omit it for the first page.
+        required: false
+        schema:
+          type: string
+          maxLength: 4000
+      - name: limit
+        in: query
+        description: 'Maximum number of items on the page: 1 to 200, by default 50.'
+        required: false
+        schema:
+          type: integer
+          format: int64
+          maximum: 200
+          minimum: 1
+      responses:
+        '200':
+          description: A page, ordered by account
+          content:
+            application/json:
+              schema:
+                type: object
+                description: A page of a list.
+                required:
+                - items
+                properties:
+                  items:
+                    type: array
+                    items:
+                      type: object
+                      description: An account of an office's staff.
+                      required:
+                      - account
+                      - login
+                      - name
+                      properties:
+                        account:
+                          type: string
+                          description: The account's id.
+                        login:
+                          type: string
+                        name:
+                          type: string
+                    description: The items, in a fixed order.
+                  next:
+                    type: string
+                    description: '`cursor` for the next page; missing on the last page.'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/offices/{office}/staff/{account}:
+    delete:
+      tags:
+      - offices
+      summary: Take an account off an office's staff.
+      description: This takes effect immediately in all its estates. Only operators may do this.
+      operationId: offices_remove_office_staff
+      parameters:
+      - name: office
+        in: path
+        description: The office's id.
+        required: true
+        schema:
+          type: string
+      - name: account
+        in: path
+        description: The account's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '204':
+          description: Removed
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/offices/{office}/staff/{account}/reset:
+    post:
+      tags:
+      - offices
+      summary: Create a password reset link for somebody of an office's staff.
+      description: Only operators may do this.
+      operationId: offices_create_office_reset_link
+      parameters:
+      - name: office
+        in: path
+        description: The office's id.
+        required: true
+        schema:
+          type: string
+      - name: account
+        in: path
+        description: The account's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      responses:
+        '201':
+          description: The link
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Link'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/offices/{office}/summary:
+    get:
+      tags:
+      - offices
+      summary: Get an office's estates in numbers.
+      description: Only the office's staff, and those of its district, may do this.
+      operationId: offices_show_summary
+      parameters:
+      - name: office
+        in: path
+        description: The office's id.
+        required: true
+        schema:
+          type: string
+      - name: complete
+        in: query
+        description: Whether to work out `figures` even for more than 200 estates.
+        required: false
+        schema:
+          type: boolean
+      responses:
+        '200':
+          description: The numbers
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/OverviewSummary'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
   /api/v1/public/claims/{number}:
     get:
       tags:
@@ -15542,9 +16426,16 @@ paths:
       tags:
       - public
       summary: List the estates of this service.
-      description: An owner finds the estate's page here even if its committee has published nothing.
+      description: An owner finds the estate's page here even if its committee has published nothing. `q` is searched for in name and address.
       operationId: public_list_estates
       parameters:
+      - name: q
+        in: query
+        description: Words to search for.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
       - name: cursor
         in: query
         description: The `next` value from the previous page. Omit it for the first page.
@@ -18177,8 +19068,16 @@ paths:
       tags:
       - public
       summary: List the public polls of all communities.
+      description: '`q` is searched for in the community''s name and the poll''s title.'
       operationId: public_list_polls
       parameters:
+      - name: q
+        in: query
+        description: Words to search for.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
       - name: cursor
         in: query
         description: The `next` value from the previous page. Omit it for the first page.
@@ -21083,6 +21982,37 @@ paths:
       - me
       summary: List the caller's pending tasks in all communities and polls.
       operationId: me_list_work
+      parameters:
+      - name: q
+        in: query
+        description: Words of the community's name or address.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+      - name: community
+        in: query
+        description: Only the community with this id, and its rehearsal.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+      - name: cursor
+        in: query
+        description: The `next` value from the previous page. Omit it for the first page.
+        required: false
+        schema:
+          type: string
+          maxLength: 4000
+      - name: limit
+        in: query
+        description: 'Maximum number of communities on the page: 1 to 200, by default 200.'
+        required: false
+        schema:
+          type: integer
+          format: int64
+          maximum: 200
+          minimum: 1
       responses:
         '200':
           description: By community and poll
@@ -22873,6 +23803,9 @@ components:
           type: string
         name:
           type: string
+        office:
+          type: string
+          description: The id of its street office.
         rehearsal_of:
           type: string
           description: 'For a rehearsal: the id of the real community. Missing otherwise.'
@@ -22910,6 +23843,9 @@ components:
           description: The preparatory group's deadline for holding the first assembly. Missing if the group's founding date is unknown.
         name:
           type: string
+        office_staff:
+          type: boolean
+          description: Whether the caller is on the staff of the community's street office or district. Missing if not.
         plan:
           type: array
           items:
@@ -24777,6 +25713,9 @@ components:
         name:
           type: string
           description: The invited person's name, if the link's creator entered one. Clients should suggest it for the new account.
+        office_name:
+          type: string
+          description: The street office or district whose staff the link's holder joins.
         role:
           type: string
           description: The role that the link grants. Missing if the link resets a password.
@@ -25591,6 +26530,11 @@ components:
           type: string
         name:
           type: string
+        offices:
+          type: array
+          items:
+            $ref: '#/components/schemas/SupervisingOffice'
+          description: The offices on whose staff the account is. It supervises their communities, which `roles` does not list.
         operator:
           type: boolean
           description: Whether this is an operator's account.
@@ -26545,7 +27489,8 @@ components:
           type: string
           description: |-
             The role. Operators can invite a `chair` or `supervisor`; the chair a `member`, `teller`, `canvasser` or `auditor`,
-            or somebody of the `property_company`, who sees only the issues assigned to it.
+            or somebody of the `property_company`, who sees only the issues assigned to it. The staff of the community's office can
+            invite a `chair`, unless it has a committee that is able to work.
           example: canvasser
       additionalProperties: false
     NewIssue:
@@ -27130,6 +28075,39 @@ components:
           example: 绿园物业
           maxLength: 60
           minLength: 1
+      additionalProperties: false
+    NewOffice:
+      type: object
+      description: A new street office or district.
+      required:
+      - kind
+      - name
+      properties:
+        district:
+          type:
+          - string
+          - 'null'
+          description: The id of a street office's district.
+        kind:
+          type: string
+          description: '`street` or `district`.'
+          example: street
+        name:
+          type: string
+          example: 湖滨街道
+          maxLength: 60
+          minLength: 1
+      additionalProperties: false
+    NewOfficeInvitation:
+      type: object
+      description: An invitation to an office's staff.
+      properties:
+        name:
+          type:
+          - string
+          - 'null'
+          description: 'The invited person''s name. It is only a label: anyone who has the link can use it under any name.'
+          maxLength: 40
       additionalProperties: false
     NewOpening:
       type: object
@@ -28168,6 +29146,43 @@ components:
         name:
           type: string
           description: The name as printed on the ballot.
+    OfficeAssignment:
+      type: object
+      description: The street office that a community belongs to.
+      required:
+      - office
+      properties:
+        office:
+          type: string
+          description: The street office's id.
+      additionalProperties: false
+    OfficeUpdate:
+      type: object
+      description: An office's name and district.
+      required:
+      - name
+      properties:
+        district:
+          type:
+          - string
+          - 'null'
+          description: The id of a street office's district. Without it, the office belongs to none.
+        name:
+          type: string
+          maxLength: 60
+          minLength: 1
+      additionalProperties: false
+    OfficesAbove:
+      type: object
+      description: The offices whose staff supervise a community.
+      required:
+      - offices
+      properties:
+        offices:
+          type: array
+          items:
+            $ref: '#/components/schemas/SupervisingOffice'
+          description: Its street office, then the district of that. Empty if it belongs to none.
     OfflinePage:
       type: object
       description: A page that can be saved as a local file and used offline.
@@ -28457,6 +29472,101 @@ components:
         reason:
           type: string
           description: The chair's reason.
+    OverviewDate:
+      type: object
+      description: A day on which something happens, or by which it has to be done.
+      required:
+      - kind
+      - words
+      - day
+      properties:
+        day:
+          type: string
+          format: date
+        kind:
+          type: string
+          description: |-
+            A `duty` of `GET /api/v1/work`, or `voting_begins`, `voting_ends` or `publication_ends`. A publication ends later if its
+            notice was posted later.
+        words:
+          $ref: '#/components/schemas/Words'
+    OverviewFigures:
+      type: object
+      description: Sums over an office's estates.
+      required:
+      - owners
+      - polls
+      - attention
+      - overdue
+      - waiting
+      - voting
+      properties:
+        attention:
+          type: integer
+          description: This and the following are the numbers of estates that the overview has for the `state` of that name.
+          minimum: 0
+        overdue:
+          type: integer
+          minimum: 0
+        owners:
+          type: integer
+          format: int64
+          minimum: 0
+        polls:
+          type: integer
+          description: Polls that are neither filed nor cancelled.
+          minimum: 0
+        voting:
+          type: integer
+          minimum: 0
+        waiting:
+          type: integer
+          minimum: 0
+    OverviewPoll:
+      type: object
+      description: A poll in the overview.
+      required:
+      - id
+      - title
+      - state
+      properties:
+        entitled:
+          $ref: '#/components/schemas/Counted'
+          description: Who may vote. Missing before the voting.
+        id:
+          type: string
+        state:
+          type: string
+          enum:
+          - draft
+          - roll_published
+          - nominating
+          - candidates_published
+          - announced
+          - open
+          - closed
+          - counted
+          - published
+          - final
+          - filed
+          - cancelled
+        title:
+          type: string
+        took_part:
+          $ref: '#/components/schemas/Counted'
+          description: Who has voted. Missing before the voting.
+    OverviewSummary:
+      type: object
+      description: An office's estates in numbers.
+      required:
+      - estates
+      properties:
+        estates:
+          type: integer
+          format: int64
+        figures:
+          $ref: '#/components/schemas/OverviewFigures'
+          description: Missing for more than 200 estates, unless `complete=true` was sent.
     OwnLine:
       type: object
       description: The last line of a voter.
@@ -32671,6 +33781,26 @@ components:
           description: The name as on the ballot.
         reason:
           type: string
+    SupervisingOffice:
+      type: object
+      description: A street office 街道 or a district 区.
+      required:
+      - id
+      - kind
+      - name
+      properties:
+        district:
+          type: string
+          description: The id of a street office's district.
+        id:
+          type: string
+        kind:
+          type: string
+          enum:
+          - street
+          - district
+        name:
+          type: string
     SystemFinding:
       type: object
       description: The result of one check.
@@ -34048,7 +35178,7 @@ components:
           type: string
     Work:
       type: object
-      description: All pending tasks of the caller.
+      description: The pending tasks of the caller.
       required:
       - communities
       properties:
@@ -34056,7 +35186,10 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/CommunityWork'
-          description: The communities in which the caller has a role. Operators get all communities, up to 200.
+          description: A page of the communities in which the caller has a role, oldest first. Operators get all communities.
+        next:
+          type: string
+          description: '`cursor` for the next page; missing on the last page.'
   securitySchemes:
     session:
       type: http
@@ -34077,6 +35210,8 @@ tags:
   description: Accepting invitations and resetting passwords
 - name: communities
   description: Communities 小区
+- name: offices
+  description: Street offices 街道 and districts 区, whose staff supervise many communities
 - name: staff
   description: Roles of accounts in a community
 - name: terms

@@ -30,6 +30,7 @@ use crate::api::problem::{FieldProblem, ProblemBody};
         (name = "me", description = "The signed-in account"),
         (name = "invitations", description = "Accepting invitations and resetting passwords"),
         (name = "communities", description = "Communities 小区"),
+        (name = "offices", description = "Street offices 街道 and districts 区, whose staff supervise many communities"),
         (name = "staff", description = "Roles of accounts in a community"),
         (name = "terms", description = "Terms 任期 of the owners' committee: members, changes and the hand-over"),
         (name = "nominations", description = "Nominations 自荐、推荐, their review, and the order of candidates"),

@@ -126,6 +126,7 @@ inline_schemas!(
     store::nomination::OriginKind,
     store::objection::ObjectionDecision,
     store::objection::ObjectionTopic,
+    store::office::OfficeKind,
     store::paper::InvalidReason,
     store::paper::PaperStatus,
     store::poll_step::StepAction,

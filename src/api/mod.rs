@@ -92,8 +92,8 @@ use crate::api::call::{Answer, Call, NO_BODY, PendingAnswer};
 pub(crate) use crate::api::clock::describe_time;
 use crate::api::clock::to_rfc3339;
 use crate::api::failure::Failure;
-use crate::api::page::{Page, PageQuery, PathParams, QueryParams, parse_cursor_key};
-use crate::api::paths::{CommunityPath, PollPath, PublicPollPath};
+use crate::api::page::{Page, PageQuery, PathParams, QueryParams, SearchQuery, parse_cursor_key};
+use crate::api::paths::{CommunityPath, OfficePath, PollPath, PublicPollPath};
 use crate::api::problem::Code;
 use crate::api::router::{Router, add_routes};
 

@@ -31,6 +31,28 @@ pub(super) struct PageQuery {
     limit: Option<String>,
 }
 
+/// Pagination parameters of a list that can be searched by name.
+#[derive(Debug, Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+pub(super) struct SearchQuery {
+    /// Words to search for.
+    #[param(max_length = 100)]
+    pub(super) q: Option<String>,
+    /// The `next` value from the previous page. Omit it for the first page.
+    #[param(max_length = 4000)]
+    cursor: Option<String>,
+    /// Maximum number of items on the page: 1 to 200, by default 50.
+    #[param(value_type = Option<i64>, minimum = 1, maximum = 200)]
+    limit: Option<String>,
+}
+
+impl SearchQuery {
+    pub(super) fn page(&self) -> PageQuery {
+        PageQuery::new(self.cursor.clone(), self.limit.clone())
+    }
+}
+
 /// A page of a list.
 #[derive(Serialize, ToSchema)]
 pub(super) struct Page<T> {
@@ -100,6 +122,11 @@ impl<T> Page<T> {
         fetched.truncate(page_size);
         let next = fetched.last().filter(|_| has_more).map(|last| encode_cursor(&key(last)));
         Self { items: fetched.into_iter().map(to_view).collect(), next }
+    }
+
+    /// The items and the next page's cursor, for a reply that has another form.
+    pub(super) fn into_parts(self) -> (Vec<T>, Option<String>) {
+        (self.items, self.next)
     }
 }
 

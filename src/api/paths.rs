@@ -9,6 +9,13 @@ pub(in crate::api) struct CommunityPath {
     pub(in crate::api) community: String,
 }
 
+/// Path parameters of a street office or a district.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+pub(in crate::api) struct OfficePath {
+    /// The office's id.
+    pub(in crate::api) office: String,
+}
+
 /// Path parameters of a poll.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 pub(in crate::api) struct PollPath {

@@ -7,7 +7,8 @@ use crate::assembly::role::Role as Office;
 use crate::flows::roles::{Right, Role, handles_votes, operator_has_right};
 use crate::flows::{Context, Error, Refusal, Result};
 use crate::store::account::{self, Account};
-use crate::store::{Millis, company_staff, membership, poll_staff, session};
+use crate::store::office::{self, Office as OfficeRow};
+use crate::store::{Millis, community, company_staff, membership, poll_staff, session};
 
 /// A signed-in member of the staff.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -32,6 +33,8 @@ pub(crate) enum CheckedRight {
     },
     /// The caller must answer for the property company of the community with this id.
     Company { id: String },
+    /// The caller must be an operator, or on the staff of the office with this id or of its district.
+    Office { id: String },
     /// The caller must be appointed to a role in a poll.
     Poll {
         id: String,
@@ -63,6 +66,7 @@ impl CheckedRight {
                     Err(Error::NotFound)
                 }
             }
+            Self::Office { id } => authorize_office(ctx, caller, id).map(drop),
             Self::Poll { id, roles } => {
                 let is_appointed = appointed_roles(ctx, caller, id)?
                     .iter()
@@ -84,6 +88,8 @@ pub(crate) struct CommunityAccess {
     roles: Vec<Role>,
     /// The buildings assigned to a canvasser. Ignored for other roles.
     buildings: Vec<String>,
+    /// Whether the caller is on the staff of the community's street office or district, and so a supervisor.
+    is_office_staff: bool,
 }
 
 impl CommunityAccess {
@@ -104,6 +110,10 @@ impl CommunityAccess {
         &self.roles
     }
 
+    pub(crate) const fn is_office_staff(&self) -> bool {
+        self.is_office_staff
+    }
+
     /// Returns this access, limited to the roles that apply in one poll. Once the chair has appointed a teller or a canvasser for
     /// the poll, only the appointed people have that role in it.
     pub(crate) fn restrict_to_poll(&self, ctx: &mut Context<'_>, poll: &str) -> Result<Self> {
@@ -119,6 +129,7 @@ impl CommunityAccess {
             right: self.right,
             roles,
             buildings: self.buildings.clone(),
+            is_office_staff: self.is_office_staff,
         })
     }
 
@@ -156,7 +167,9 @@ impl CommunityAccess {
 
     /// Whether the caller has this right in the community. Any right can be tested, not only the one passed to `authorize`.
     pub(crate) fn has_right(&self, right: Right) -> bool {
-        self.roles.iter().any(|role| role.has_right(right)) || (self.caller.is_operator && operator_has_right(right))
+        self.roles.iter().any(|role| role.has_right(right))
+            || (self.caller.is_operator && operator_has_right(right))
+            || (self.is_office_staff && right == Right::Invite)
     }
 
     /// Whether the caller may work in a building. The name must be spelled as on the roll.
@@ -207,19 +220,30 @@ pub(crate) fn authorize(ctx: &mut Context<'_>, caller: &Caller, community: &str,
         }
         roles.push(role);
     }
+    let is_office_staff = is_office_staff(ctx, &caller.account, community)?;
+    if is_office_staff && !roles.contains(&Role::Supervisor) {
+        roles.push(Role::Supervisor);
+    }
     if roles.is_empty() && !caller.is_operator {
         return Err(Error::NotFound);
     }
-    if caller.is_operator && crate::store::community::by_id(ctx.conn, community)?.is_none() {
+    if caller.is_operator && community::by_id(ctx.conn, community)?.is_none() {
         return Err(Error::NotFound);
     }
-    let access = CommunityAccess { caller: caller.clone(), community: community.to_owned(), right, roles, buildings };
+    let access =
+        CommunityAccess { caller: caller.clone(), community: community.to_owned(), right, roles, buildings, is_office_staff };
     if !access.has_right(right) {
         return Err(Refusal::Forbidden.into());
     }
     let buildings = access.allowed_buildings().map(<[String]>::to_vec);
     ctx.checked_rights.push(CheckedRight::Community { id: community.to_owned(), right, buildings, poll: None });
     Ok(access)
+}
+
+/// Whether an account is on the staff of a community's street office, or of the district of that.
+pub(super) fn is_office_staff(ctx: &mut Context<'_>, account: &str, community: &str) -> Result<bool> {
+    let offices = office::list_supervised(ctx.conn, account)?;
+    Ok(!offices.is_empty() && community::belongs_to(ctx.conn, community, &offices)?)
 }
 
 /// Like [`authorize`], but uses the caller's roles in one poll. Poll routes that tellers or canvassers can call must use it.
@@ -281,6 +305,40 @@ pub(crate) fn authorize_issues(ctx: &mut Context<'_>, caller: &Caller, community
     }
 }
 
+/// Proof that a caller is an operator, or on the staff of an office or of its district.
+#[derive(Debug)]
+pub(crate) struct OfficeAccess {
+    caller: Caller,
+    office: OfficeRow,
+    is_staff: bool,
+}
+
+impl OfficeAccess {
+    pub(crate) const fn caller(&self) -> &Caller {
+        &self.caller
+    }
+
+    pub(crate) const fn office(&self) -> &OfficeRow {
+        &self.office
+    }
+
+    /// Refuses an operator who is not on the staff: operators see nothing of an estate's polls.
+    pub(crate) fn require_staff(&self) -> Result<()> {
+        if self.is_staff { Ok(()) } else { Err(Refusal::Forbidden.into()) }
+    }
+}
+
+/// Returns the caller's access to an office. Others are refused alike whether or not it exists.
+pub(crate) fn authorize_office(ctx: &mut Context<'_>, caller: &Caller, id: &str) -> Result<OfficeAccess> {
+    let is_staff = office::list_supervised(ctx.conn, &caller.account)?.iter().any(|supervised| supervised == id);
+    if !is_staff {
+        require_operator(caller)?;
+    }
+    let office = office::by_id(ctx.conn, id)?.ok_or(Error::NotFound)?;
+    ctx.checked_rights.push(CheckedRight::Office { id: id.to_owned() });
+    Ok(OfficeAccess { caller: caller.clone(), office, is_staff })
+}
+
 fn appointed_roles(ctx: &mut Context<'_>, caller: &Caller, poll: &str) -> Result<Vec<Role>> {
     Ok(poll_staff::list(ctx.conn, poll, &caller.account)?.iter().map(|appointment| appointment.role).collect())
 }
@@ -297,7 +355,12 @@ mod tests {
     fn access_with(roles: &[Role]) -> CommunityAccess {
         let caller = Caller { account: "a".into(), session: "s".into(), is_operator: false };
         CommunityAccess {
-            caller, community: "c".into(), right: Right::See, roles: roles.to_vec(), buildings: vec!["3栋".into()]
+            caller,
+            community: "c".into(),
+            right: Right::See,
+            roles: roles.to_vec(),
+            buildings: vec!["3栋".into()],
+            is_office_staff: false,
         }
     }
 

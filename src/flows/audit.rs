@@ -29,6 +29,10 @@ text_enum! {
         CommunityFounded = "community.founded",
         /// A community's data were changed.
         CommunityChanged = "community.changed",
+        /// An estate was put into a street office, or taken out.
+        OfficeAssigned = "community.office_assigned",
+        OfficeCreated = "office.created",
+        OfficeChanged = "office.changed",
         /// A rehearsal was started for the community.
         RehearsalBegun = "rehearsal.begun",
         /// The community's rehearsal was deleted.

@@ -1,10 +1,11 @@
 //! Communities (小区): create, read and change them.
 
 use crate::election::rules::{RuleSet, find_place};
-use crate::flows::access::{self, Caller, CommunityAccess};
+use crate::flows::access::{self, Caller, CommunityAccess, OfficeAccess};
 use crate::flows::audit::{self, Action};
-use crate::flows::{Context, Error, Fault, FieldFault, Refusal, Result, fields, rehearsals, rolls};
-use crate::store::community::{self, Community};
+use crate::flows::{Context, Error, Fault, FieldFault, Refusal, Result, fields, offices, rehearsals, rolls};
+use crate::store::community::{self, Community, Filter};
+use crate::store::office::{self, OfficeKind};
 use crate::store::{Millis, roll_unit};
 
 /// The community details entered by an operator or by the community's chair.
@@ -81,6 +82,18 @@ impl CommunityInput {
 /// Creates a community. Only operators may do this.
 pub(crate) fn create(ctx: &mut Context<'_>, caller: &Caller, input: CommunityInput) -> Result<Community> {
     access::require_operator(caller)?;
+    insert(ctx, caller, None, input)
+}
+
+/// Creates a community that belongs to a street office.
+pub(crate) fn create_in_office(ctx: &mut Context<'_>, access: &OfficeAccess, input: CommunityInput) -> Result<Community> {
+    if access.office().kind != OfficeKind::Street {
+        return Err(offices::refuse_non_street());
+    }
+    insert(ctx, access.caller(), Some(access.office().id.clone()), input)
+}
+
+fn insert(ctx: &mut Context<'_>, caller: &Caller, office_id: Option<String>, input: CommunityInput) -> Result<Community> {
     let CommunityInput { name, address, rules, time_zone, group_formed_on } = input.validate()?;
     let (id, group_formed_on) = (ctx.new_id(), group_formed_on.flatten());
     let community = Community {
@@ -94,17 +107,46 @@ pub(crate) fn create(ctx: &mut Context<'_>, caller: &Caller, input: CommunityInp
         group_formed_on,
         rehearsal_of: None,
         wipe_at: None,
+        office_id,
     };
     community::add(ctx.conn, &community)?;
     crate::store::audit::create_chain(ctx.conn, &community.id)?;
-    audit::record(ctx, &community.id, Some(&caller.account), Action::CommunityFounded, &community.id, &[])?;
+    let details = community.office_id.as_deref().map(|office| ("office", office.into()));
+    audit::record(ctx, &community.id, Some(&caller.account), Action::CommunityFounded, &community.id, details.as_slice())?;
     Ok(community)
 }
 
+/// What somebody looks for among the communities that they may see.
+pub(crate) struct CommunitySearch<'s> {
+    /// Words of the name or the address.
+    pub(crate) words: Option<&'s str>,
+    /// The id of a street office.
+    pub(crate) office: Option<&'s str>,
+    /// The id of one community. Its rehearsal is found too.
+    pub(crate) community: Option<&'s str>,
+}
+
 /// A page of the communities that the caller may see, ordered by id.
-pub(crate) fn page(ctx: &mut Context<'_>, caller: &Caller, after: &str, limit: i64) -> Result<Vec<Community>> {
-    let member = (!caller.is_operator).then_some(caller.account.as_str());
-    Ok(community::page(ctx.conn, member, after, limit)?)
+pub(crate) fn page(
+    ctx: &mut Context<'_>,
+    caller: &Caller,
+    search: &CommunitySearch<'_>,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<Community>> {
+    let seen_by = if caller.is_operator {
+        None
+    } else {
+        Some((caller.account.clone(), office::list_supervised(ctx.conn, &caller.account)?))
+    };
+    let filter = Filter {
+        seen_by,
+        offices: fields::query("office", search.office)?.map(|id| vec![id]),
+        id: fields::query("community", search.community)?,
+        search: fields::search(search.words)?,
+        without_rehearsals: false,
+    };
+    Ok(community::page(ctx.conn, &filter, after, limit)?)
 }
 
 pub(crate) fn get(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Community> {
@@ -118,8 +160,9 @@ pub(crate) fn load_public(ctx: &mut Context<'_>, id: &str) -> Result<Community> 
 }
 
 /// A page of the communities whose page is public, ordered by id.
-pub(crate) fn public_page(ctx: &mut Context<'_>, after: &str, limit: i64) -> Result<Vec<Community>> {
-    Ok(community::real_page(ctx.conn, after, limit)?)
+pub(crate) fn public_page(ctx: &mut Context<'_>, words: Option<&str>, after: &str, limit: i64) -> Result<Vec<Community>> {
+    let filter = Filter { search: fields::search(words)?, without_rehearsals: true, ..Filter::default() };
+    Ok(community::page(ctx.conn, &filter, after, limit)?)
 }
 
 /// How many owners and buildings the newest roll has. `None` without a roll.

@@ -5,10 +5,13 @@ use std::collections::HashSet;
 use crate::assembly::pasted::{clean_line, clean_text};
 use crate::election::text::{TextFault, check_text, is_hidden};
 use crate::flows::{Error, FieldFault, InvalidField, Refusal, Result};
+use crate::store::search::Pattern;
 use crate::store::{Millis, TextEnum};
 
 /// Maximum length of a person's name, in characters.
 pub(super) const MAX_NAME_LEN: usize = 40;
+/// Maximum length of a search, in characters.
+const MAX_QUERY_LEN: usize = 100;
 
 const fn fault(field: &'static str, reason: FieldFault) -> Refusal {
     Refusal::Field { field, reason }
@@ -59,6 +62,19 @@ fn check(field: &'static str, text: String, max_len: usize) -> Result<String, Re
         Err(TextFault::TooLong(_)) => Err(fault(field, FieldFault::Long)),
         Err(_) => Err(fault(field, FieldFault::Characters)),
     }
+}
+
+/// Validates a parameter by which a list is searched.
+pub(crate) fn query(field: &'static str, text: Option<&str>) -> Result<Option<String>, Refusal> {
+    if text.is_some_and(|text| text.chars().count() > MAX_QUERY_LEN) {
+        return Err(fault(field, FieldFault::Long));
+    }
+    Ok(text.map(str::to_owned))
+}
+
+/// The pattern for the parameter `q`. `None` if it has no words.
+pub(crate) fn search(text: Option<&str>) -> Result<Option<Pattern>, Refusal> {
+    Ok(query("q", text)?.as_deref().and_then(Pattern::new))
 }
 
 /// Whether a text has no visible characters.

@@ -2,13 +2,13 @@
 
 use zeroize::Zeroizing;
 
-use crate::flows::access::{Caller, CommunityAccess};
+use crate::flows::access::{self, Caller, CommunityAccess, OfficeAccess};
 use crate::flows::audit::{self, Action};
 use crate::flows::join::MAX_NAME_LEN;
-use crate::flows::roles::{Role, handles_votes};
-use crate::flows::{Context, Error, Refusal, Result, column, fields, token};
+use crate::flows::roles::{Right, Role, handles_votes};
+use crate::flows::{Context, Error, Refusal, Result, column, fields, terms, token};
 use crate::store::invitation::{self, Grant, Invitation, InvitationEndReason};
-use crate::store::{TextEnum, account, company_staff, membership, text_enum};
+use crate::store::{TextEnum, account, company_staff, membership, office, text_enum};
 
 text_enum! {
     /// The state of an invitation, as the staff see it.
@@ -45,6 +45,7 @@ pub(crate) struct InvitationLink {
 
 struct NewLink<'d> {
     community: Option<&'d str>,
+    office: Option<&'d str>,
     role: Grant,
     account: Option<&'d str>,
     buildings: String,
@@ -70,6 +71,7 @@ fn create_link(ctx: &mut Context<'_>, draft: NewLink<'_>) -> Result<InvitationLi
         expires_at,
         ended: None,
         name: draft.name,
+        office_id: draft.office.map(str::to_owned),
     };
     invitation::add(ctx.conn, &row)?;
     Ok(InvitationLink { id: row.id, secret, expires_at })
@@ -77,7 +79,15 @@ fn create_link(ctx: &mut Context<'_>, draft: NewLink<'_>) -> Result<InvitationLi
 
 pub(crate) fn create_for_role(ctx: &mut Context<'_>, access: &CommunityAccess, offer: RoleOffer) -> Result<InvitationLink> {
     if !access.may_grant(offer.role) {
-        return Err(Refusal::NotSuperior.into());
+        if !access.is_office_staff() || offer.role != Role::Chair {
+            return Err(Refusal::NotSuperior.into());
+        }
+        // An office must not put somebody over an elected committee that is able to work.
+        if let Some(stored) = terms::find_current(ctx, access.community())?
+            && !terms::needs_caretaker(ctx, &stored)?
+        {
+            return Err(Refusal::NoCaretakerNeeded.into());
+        }
     }
     let link = create_role_link(ctx, access.community(), Some(&access.caller().account), offer)?;
     Ok(link)
@@ -100,6 +110,7 @@ pub(super) fn create_role_link(
     let name = validate_name(offer.name)?;
     let draft = NewLink {
         community: Some(community),
+        office: None,
         role: Grant::Role(offer.role),
         account: None,
         buildings,
@@ -132,6 +143,7 @@ pub(crate) fn create_for_company(
     }
     let draft = NewLink {
         community: Some(access.community()),
+        office: None,
         role: Grant::PropertyCompany,
         account: None,
         buildings: "[]".into(),
@@ -143,6 +155,59 @@ pub(crate) fn create_for_company(
     let link = create_link(ctx, draft)?;
     audit::record_in_community(ctx, access, Action::Invited, &link.id, &[("role", Grant::PropertyCompany.as_str().into())])?;
     Ok(link)
+}
+
+/// Invites somebody to an office's staff. Only operators may, as with every supervisor.
+pub(crate) fn create_for_office(ctx: &mut Context<'_>, access: &OfficeAccess, name: Option<String>) -> Result<InvitationLink> {
+    access::require_operator(access.caller())?;
+    let (office, by) = (access.office().id.as_str(), Some(access.caller().account.as_str()));
+    let draft = NewLink {
+        community: None,
+        office: Some(office),
+        role: Grant::Role(Role::Supervisor),
+        account: None,
+        buildings: "[]".into(),
+        property_staff: false,
+        invited_by: by,
+        name: validate_name(name)?,
+        ttl_days: ROLE_LINK_TTL_DAYS,
+    };
+    let link = create_link(ctx, draft)?;
+    let details = [("role", Role::Supervisor.as_str().into()), ("office", office.into())];
+    audit::record(ctx, audit::SERVICE_CHAIN, by, Action::Invited, &link.id, &details)?;
+    Ok(link)
+}
+
+pub(crate) fn office_page(ctx: &mut Context<'_>, access: &OfficeAccess, after: &str, limit: i64) -> Result<Vec<Invitation>> {
+    access::require_operator(access.caller())?;
+    Ok(invitation::office_page(ctx.conn, &access.office().id, after, limit)?)
+}
+
+pub(crate) fn withdraw_from_office(ctx: &mut Context<'_>, access: &OfficeAccess, id: &str) -> Result<()> {
+    access::require_operator(access.caller())?;
+    if !invitation::withdraw_from_office(ctx.conn, &access.office().id, id)? {
+        return Err(Error::NotFound);
+    }
+    audit::record(ctx, audit::SERVICE_CHAIN, Some(&access.caller().account), Action::InvitationWithdrawn, id, &[])
+}
+
+/// Creates a password reset link for somebody of an office's staff.
+pub(crate) fn create_office_reset(ctx: &mut Context<'_>, access: &OfficeAccess, account_id: &str) -> Result<InvitationLink> {
+    access::require_operator(access.caller())?;
+    if office::list_by_account(ctx.conn, account_id)?.iter().all(|own| own.id != access.office().id) {
+        return Err(Error::NotFound);
+    }
+    if account::by_id(ctx.conn, account_id)?.ok_or(Error::NotFound)?.operator {
+        return Err(Refusal::NotSuperior.into());
+    }
+    let link = create_reset_link(ctx, account_id, Some(access.caller()))?;
+    audit::record(ctx, audit::SERVICE_CHAIN, Some(&access.caller().account), Action::ResetMade, account_id, &[])?;
+    Ok(link)
+}
+
+/// Whether an account is on the staff of any office. No chair is its superior, whatever role it has in that chair's estate.
+fn works_for_office(ctx: &mut Context<'_>, account: &str) -> Result<bool> {
+    Ok(!office::list_by_account(ctx.conn, account)?.is_empty())
 }
 
 /// Each community in which an account works, with the role that somebody must be able to grant in order to be its superior.
@@ -168,6 +233,7 @@ pub(crate) fn create_from_cli(ctx: &mut Context<'_>, community: Option<&str>, ro
             let empty_list = || "[]".to_owned();
             let draft = NewLink {
                 community: None,
+                office: None,
                 role: Grant::Operator,
                 account: None,
                 buildings: empty_list(),
@@ -201,7 +267,7 @@ pub(crate) fn create_reset(ctx: &mut Context<'_>, access: &CommunityAccess, acco
         let in_scope = community == access.community() || access.caller().is_operator;
         in_scope && access.may_grant(*role)
     });
-    if account.operator || !may_grant_all {
+    if account.operator || !may_grant_all || (!access.caller().is_operator && works_for_office(ctx, account_id)?) {
         return Err(Refusal::NotSuperior.into());
     }
     let link = create_reset_link(ctx, account_id, Some(access.caller()))?;
@@ -224,6 +290,7 @@ fn create_reset_link(ctx: &mut Context<'_>, account_id: &str, invited_by: Option
     invitation::withdraw_reset_links(ctx.conn, account_id)?;
     let draft = NewLink {
         community: None,
+        office: None,
         role: Grant::Reset,
         account: Some(account_id),
         buildings: "[]".into(),
@@ -237,6 +304,10 @@ fn create_reset_link(ctx: &mut Context<'_>, account_id: &str, invited_by: Option
 
 /// Withdraws an unused invitation.
 pub(crate) fn withdraw(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<()> {
+    let grant = invitation::find_grant(ctx.conn, access.community(), id)?.ok_or(Error::NotFound)?;
+    if !access.has_right(Right::Staff) && grant != Grant::Role(Role::Chair) {
+        return Err(Refusal::NotSuperior.into());
+    }
     if !invitation::withdraw(ctx.conn, access.community(), id)? {
         return Err(Error::NotFound);
     }
@@ -277,9 +348,20 @@ fn is_inviter_authorised(ctx: &mut Context<'_>, link: &Invitation) -> Result<boo
         return Ok(true);
     }
     if let Some(community) = &link.community_id
-        && super::terms::is_own_invitation(ctx, community, &link.id)?
+        && terms::is_own_invitation(ctx, community, &link.id)?
     {
         return Ok(true);
+    }
+    if let Some(community) = &link.community_id
+        && link.role == Grant::Role(Role::Chair)
+    {
+        return access::is_office_staff(ctx, inviter, community);
+    }
+    // The account may have joined an office after a chair made the link for its password.
+    if let Some(account) = &link.account_id
+        && works_for_office(ctx, account)?
+    {
+        return Ok(false);
     }
     let roles: Vec<(String, Role)> = match (&link.account_id, &link.community_id, link.role) {
         (Some(account), ..) => list_ranks(ctx, account)?,

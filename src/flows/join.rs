@@ -12,7 +12,7 @@ use crate::store::account::{self, Account};
 use crate::store::invitation::{self, Grant, Invitation};
 use crate::store::membership::{self, Membership};
 use crate::store::session::SessionEndReason;
-use crate::store::{Millis, StoreError, TextEnum, community, company_staff, session, text_enum};
+use crate::store::{Millis, StoreError, TextEnum, community, company_staff, office, session, text_enum};
 
 text_enum! {
     /// The state of a link, as its holder sees it.
@@ -38,8 +38,10 @@ pub(crate) struct NewUser {
 pub(crate) struct LinkDetails {
     /// The role that the link grants; `None` for a password reset.
     pub(crate) role: Option<Grant>,
-    /// The community's name; `None` for operators and password resets.
+    /// The community's name; `None` for operators, offices and password resets.
     pub(crate) community: Option<String>,
+    /// The name of the office whose staff the link's holder joins.
+    pub(crate) office: Option<String>,
     /// For a password reset: the account's login.
     pub(crate) login: Option<String>,
     /// The name of the staff member who created the link; `None` if it was created from the command line.
@@ -60,6 +62,7 @@ pub(crate) fn get_details(ctx: &mut Context<'_>, secret: &str) -> Result<LinkDet
         Some(id) => community::by_id(ctx.conn, id)?.map(|community| community.name),
         None => None,
     };
+    let office = row.office_id.as_deref().map(|id| office::by_id(ctx.conn, id)).transpose()?.flatten();
     let state = match invite::state(&row, ctx.now) {
         InvitationState::Open => LinkState::Good,
         InvitationState::Used => LinkState::Used,
@@ -69,6 +72,7 @@ pub(crate) fn get_details(ctx: &mut Context<'_>, secret: &str) -> Result<LinkDet
     Ok(LinkDetails {
         role: row.account_id.is_none().then_some(row.role),
         community,
+        office: office.map(|office| office.name),
         login: target.map(|account| account.login),
         invited_by: invited_by.map(|account| account.name),
         name: row.name,
@@ -126,7 +130,11 @@ fn grant_role(ctx: &mut Context<'_>, invitation: &Invitation, account: &str) -> 
     let chain = invitation.community_id.as_deref().unwrap_or(audit::SERVICE_CHAIN);
     let details = [("role", invitation.role.as_str().into()), ("invitation", invitation.id.as_str().into())];
     match (&invitation.community_id, invitation.role) {
-        (None, _) => account::make_operator(ctx.conn, account)?,
+        (None, Grant::Operator) => account::make_operator(ctx.conn, account)?,
+        (None, _) => {
+            let office = invitation.office_id.as_deref().ok_or(Refusal::InvitationOfOtherKind)?;
+            office::add_staff(ctx.conn, office, account, ctx.now).map_err(refuse_duplicate)?;
+        }
         (Some(_), Grant::Operator | Grant::Reset) => return Err(Refusal::InvitationOfOtherKind.into()),
         (Some(community), Grant::PropertyCompany) => {
             if membership::list_in_community(ctx.conn, community, account)?.iter().any(|row| handles_votes(row.role)) {

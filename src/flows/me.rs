@@ -10,7 +10,7 @@ use crate::flows::fields::{self, MAX_NAME_LEN, accept_all};
 use crate::flows::join::PHONE_COLUMN;
 use crate::flows::{Context, Refusal, Result, StorageLocation, staff};
 use crate::store::membership::Role;
-use crate::store::{account, company_staff, membership};
+use crate::store::{self, account, company_staff, membership, office};
 
 /// What people may change about their own account, apart from the password.
 pub(crate) struct Profile {
@@ -39,8 +39,12 @@ pub(crate) fn update_profile(ctx: &mut Context<'_>, caller: &Caller, version: i6
     }
     let memberships = membership::list_by_account(ctx.conn, &caller.account)?;
     let companies = company_staff::list_communities(ctx.conn, &caller.account)?;
-    let communities: BTreeSet<&str> =
-        memberships.iter().map(|row| &row.community_id).chain(&companies).map(String::as_str).collect();
+    // An office has many estates. Only those in whose log the account stands show its name.
+    let is_office_staff = !office::list_by_account(ctx.conn, &caller.account)?.is_empty();
+    let visited = if is_office_staff { store::audit::chains_by_account(ctx.conn, &caller.account)? } else { Vec::new() };
+    let mut communities: BTreeSet<&str> =
+        memberships.iter().map(|row| &row.community_id).chain(&companies).chain(&visited).map(String::as_str).collect();
+    communities.remove(audit::SERVICE_CHAIN);
     let changes = [(Action::NameChanged, name != before.name), (Action::PhoneChanged, phone != before.phone)];
     for chain in communities.into_iter().chain([audit::SERVICE_CHAIN]) {
         for (action, _) in changes.into_iter().filter(|(_, is_changed)| *is_changed) {

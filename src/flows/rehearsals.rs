@@ -52,6 +52,7 @@ pub(crate) fn begin(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<C
         group_formed_on: None,
         rehearsal_of: Some(source.id.clone()),
         wipe_at,
+        office_id: None,
         ..source
     };
     community::add(ctx.conn, &rehearsal)?;

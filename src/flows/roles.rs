@@ -13,8 +13,10 @@ pub(crate) enum Right {
     /// Change the community's data.
     Change,
     SeeStaff,
-    /// Invite staff, assign buildings and remove roles, within the limits of [`Role::may_grant`].
+    /// Assign buildings, reset passwords and remove roles, within the limits of [`Role::may_grant`].
     Staff,
+    /// Make, list and withdraw invitations. An office's staff have this right too, for chairs.
+    Invite,
     /// See a staff member's contact data. Each access is logged.
     SeeContacts,
     /// See nominations. Each access to personal data is logged.
@@ -113,7 +115,7 @@ impl Role {
             Right::SeeErasures => matches!(self, Self::Chair | Self::Member | Self::Supervisor),
             Right::HoldErasure => matches!(self, Self::Chair | Self::Supervisor),
             Right::SeeStaff => !matches!(self, Self::Canvasser),
-            Right::Change | Right::Staff | Right::Conduct | Right::TryMessages => matches!(self, Self::Chair),
+            Right::Change | Right::Staff | Right::Invite | Right::Conduct | Right::TryMessages => matches!(self, Self::Chair),
             Right::Prepare | Right::AnswerObjections | Right::DecideClaims | Right::ReviewNominations => {
                 matches!(self, Self::Chair | Self::Member)
             }
@@ -144,7 +146,7 @@ impl Role {
         }
     }
 
-    /// Whether a person with this role may grant and remove the role `other`. Only an operator may appoint a chair or a
+    /// Whether a person with this role may grant and remove the role `other`. No role may appoint a chair or a
     /// supervisor, so that nobody appoints their own superior.
     pub(crate) const fn may_grant(self, other: Self) -> bool {
         matches!(self, Self::Chair) && !matches!(other, Self::Chair | Self::Supervisor)
@@ -154,7 +156,10 @@ impl Role {
 /// Whether an operator has this right in every community. Operators may set up a community and appoint the people responsible,
 /// but may not see personal data. They only run the server; the owners run the election.
 pub(crate) const fn operator_has_right(right: Right) -> bool {
-    matches!(right, Right::See | Right::Change | Right::SeeStaff | Right::Staff | Right::SeeMessages | Right::TryMessages)
+    matches!(
+        right,
+        Right::See | Right::Change | Right::SeeStaff | Right::Staff | Right::Invite | Right::SeeMessages | Right::TryMessages
+    )
 }
 
 /// Whether this role handles slips, ballots or counts. People with an interest in the outcome must not have it.

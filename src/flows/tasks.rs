@@ -21,7 +21,7 @@ use crate::store::named_list;
 use crate::store::task::{self, Backlog};
 use crate::store::{Millis, erasure, membership, paper, poll, restoration, text_enum, voter};
 
-/// Maximum number of communities in a list, and of polls per community.
+/// Maximum number of polls per community.
 const MAX_LIST_LEN: i64 = 200;
 /// How long a failed message is shown as a task, in milliseconds.
 const FAILED_MESSAGE_TTL_MS: Millis = 7 * 24 * 60 * 60 * 1000;
@@ -128,6 +128,8 @@ pub(crate) struct CommunityTasks {
     pub(crate) plan: Vec<Stage>,
     /// The caller's roles in this community.
     pub(crate) roles: Vec<Role>,
+    /// Whether the caller supervises it as one of an office's staff.
+    pub(crate) is_office_staff: bool,
     /// The open tasks that belong to no poll.
     pub(crate) tasks: Vec<Task>,
     /// What the law asks by a day, the earliest first.
@@ -148,10 +150,10 @@ impl TaskCollector {
     }
 }
 
-/// Returns the caller's open tasks in each community, ordered by community id.
-pub(crate) fn list(ctx: &mut Context<'_>, caller: &Caller) -> Result<Vec<CommunityTasks>> {
+/// Returns the caller's open tasks in each of these communities.
+pub(crate) fn list(ctx: &mut Context<'_>, caller: &Caller, estates: Vec<Community>) -> Result<Vec<CommunityTasks>> {
     let mut result = Vec::new();
-    for community in communities::page(ctx, caller, "", MAX_LIST_LEN)? {
+    for community in estates {
         let access = access::authorize(ctx, caller, &community.id, Right::See)?;
         let roles = access.roles().to_vec();
         let ids = task::active_poll_ids(ctx.conn, &community.id, MAX_LIST_LEN)?;
@@ -169,7 +171,8 @@ pub(crate) fn list(ctx: &mut Context<'_>, caller: &Caller) -> Result<Vec<Communi
         let duties = duties::list(ctx, &access, &community, polls.iter().flat_map(|poll| poll.duties.clone()).collect())?;
         let group_deadline = communities::group_deadline(&community)?;
         let plan = if all_polls.is_empty() { polls::plan_first_assembly(ctx, &community)? } else { Vec::new() };
-        result.push(CommunityTasks { community, group_deadline, plan, roles, tasks, duties, polls });
+        let is_office_staff = access.is_office_staff();
+        result.push(CommunityTasks { community, group_deadline, plan, roles, is_office_staff, tasks, duties, polls });
     }
     Ok(result)
 }
@@ -177,7 +180,7 @@ pub(crate) fn list(ctx: &mut Context<'_>, caller: &Caller) -> Result<Vec<Communi
 fn community_tasks(ctx: &mut Context<'_>, access: &CommunityAccess, needs_poll: bool) -> Result<Vec<Task>> {
     let (community, mut tasks) = (access.community(), TaskCollector::default());
     let one_task_if = |missing: bool| (i64::from(missing), None);
-    if access.caller().is_operator {
+    if access.caller().is_operator || access.is_office_staff() {
         let chair_count = membership::count(ctx.conn, community, Role::Chair)?;
         tasks.add(TaskKind::ChairMissing, one_task_if(chair_count == 0));
     }
@@ -308,7 +311,7 @@ fn poll_tasks(ctx: &mut Context<'_>, access: &CommunityAccess, law: &Law, id: &s
 }
 
 /// When the current state's legal period ends. `None` if it has ended, or if the rule set has no holidays for that year.
-fn current_period_end(poll: &Poll, now: Millis) -> Option<Millis> {
+pub(super) fn current_period_end(poll: &Poll, now: Millis) -> Option<Millis> {
     // Periods overlap: the filing period begins with the count, and ends after the result's publication period.
     let period = match poll.phase() {
         Phase::RollPublished => LegalPeriod::Roll,

@@ -1,7 +1,9 @@
 //! Communities (小区).
 
+use crate::store::connection::MultiBackend;
 use crate::store::prelude::*;
 use crate::store::schema::{communities, memberships};
+use crate::store::search::{Pattern, matches_pattern};
 use crate::store::{Connection, Millis, Result, plus_one};
 
 #[derive(Queryable, Selectable, Insertable)]
@@ -24,6 +26,22 @@ pub(crate) struct Community {
     pub(crate) rehearsal_of: Option<String>,
     /// For a rehearsal, the time at which it will be deleted.
     pub(crate) wipe_at: Option<Millis>,
+    /// The street office whose staff supervise it.
+    pub(crate) office_id: Option<String>,
+}
+
+/// Which communities a page has. Every condition that is set must hold.
+#[derive(Default)]
+pub(crate) struct Filter {
+    /// Those in which this account has a role, and those of these offices.
+    pub(crate) seen_by: Option<(String, Vec<String>)>,
+    /// Those of these street offices.
+    pub(crate) offices: Option<Vec<String>>,
+    /// The community with this id, and its rehearsal.
+    pub(crate) id: Option<String>,
+    /// Those whose name or address matches.
+    pub(crate) search: Option<Pattern>,
+    pub(crate) without_rehearsals: bool,
 }
 
 pub(crate) fn add(conn: &mut Connection, community: &Community) -> Result<()> {
@@ -53,19 +71,40 @@ pub(crate) fn lock(conn: &mut Connection, id: &str) -> Result<bool> {
     Ok(row.set(communities::version.eq(communities::version)).execute(conn)? == 1)
 }
 
-/// Returns a page of communities after the id `after`. `member` limits it to those where that account has a role.
-pub(crate) fn page(conn: &mut Connection, member: Option<&str>, after: &str, limit: i64) -> Result<Vec<Community>> {
-    let rows = communities::table.filter(communities::id.gt(after)).order(communities::id).limit(limit);
-    let rows = rows.select(Community::as_select());
-    let Some(member) = member else { return Ok(rows.load(conn)?) };
-    let member_communities = memberships::table.filter(memberships::account_id.eq(member)).select(memberships::community_id);
-    Ok(rows.filter(communities::id.eq_any(member_communities)).load(conn)?)
+/// Returns a page of communities after the id `after`.
+pub(crate) fn page(conn: &mut Connection, filter: &Filter, after: &str, limit: i64) -> Result<Vec<Community>> {
+    let mut rows = communities::table.select(Community::as_select()).into_boxed::<MultiBackend>();
+    if let Some((account, offices)) = &filter.seen_by {
+        let with_role = memberships::table.filter(memberships::account_id.eq(account)).select(memberships::community_id);
+        rows = rows.filter(communities::id.eq_any(with_role));
+        if !offices.is_empty() {
+            rows = rows.or_filter(communities::office_id.eq_any(offices));
+        }
+    }
+    if let Some(offices) = &filter.offices {
+        rows = rows.filter(communities::office_id.eq_any(offices));
+    }
+    if let Some(id) = &filter.id {
+        rows = rows.filter(communities::id.eq(id).or(communities::rehearsal_of.eq(id)));
+    }
+    if let Some(search) = &filter.search {
+        rows = rows.filter(matches_pattern!(communities::name, search).or(matches_pattern!(communities::address, search)));
+    }
+    if filter.without_rehearsals {
+        rows = rows.filter(communities::rehearsal_of.is_null());
+    }
+    Ok(rows.filter(communities::id.gt(after)).order(communities::id).limit(limit).load(conn)?)
 }
 
-/// Returns a page of the communities that are no rehearsals, after the id `after`.
-pub(crate) fn real_page(conn: &mut Connection, after: &str, limit: i64) -> Result<Vec<Community>> {
-    let rows = communities::table.filter(communities::id.gt(after)).filter(communities::rehearsal_of.is_null());
-    Ok(rows.order(communities::id).limit(limit).select(Community::as_select()).load(conn)?)
+/// Whether a community belongs to one of these offices.
+pub(crate) fn belongs_to(conn: &mut Connection, id: &str, offices: &[String]) -> Result<bool> {
+    Ok(communities::table.find(id).filter(communities::office_id.eq_any(offices)).count().get_result::<i64>(conn)? > 0)
+}
+
+pub(crate) fn set_office(conn: &mut Connection, id: &str, office: Option<&str>) -> Result<()> {
+    let change = (communities::office_id.eq(office), communities::version.eq(plus_one(communities::version)));
+    diesel::update(communities::table.find(id)).set(change).execute(conn)?;
+    Ok(())
 }
 
 /// Updates a community, unless it was changed since `community.version`. Returns whether it was updated.

@@ -58,7 +58,7 @@ pub(crate) struct Invitation {
     pub(crate) id: String,
     /// SHA-256 of the secret in the invitation link, hexadecimal.
     pub(crate) digest: String,
-    /// The community in which the role is granted. `None` for operator invitations and password resets.
+    /// The community in which the role is granted. `None` for operators, offices and password resets.
     pub(crate) community_id: Option<String>,
     /// The right that the link grants.
     pub(crate) role: Grant,
@@ -75,6 +75,8 @@ pub(crate) struct Invitation {
     pub(crate) ended: Option<InvitationEndReason>,
     /// The invitee's name, if the inviter entered one.
     pub(crate) name: Option<String>,
+    /// The office whose staff the invitee joins.
+    pub(crate) office_id: Option<String>,
 }
 
 pub(crate) fn add(conn: &mut Connection, invitation: &Invitation) -> Result<()> {
@@ -113,6 +115,18 @@ pub(crate) fn withdraw(conn: &mut Connection, community: &str, id: &str) -> Resu
     Ok(diesel::update(row).set(invitations::ended.eq(InvitationEndReason::Withdrawn)).execute(conn)? == 1)
 }
 
+/// Withdraws an unused invitation of an office. Returns whether there was one.
+pub(crate) fn withdraw_from_office(conn: &mut Connection, office: &str, id: &str) -> Result<bool> {
+    let row = invitations::table.find(id).filter(invitations::office_id.eq(office)).filter(invitations::ended.is_null());
+    Ok(diesel::update(row).set(invitations::ended.eq(InvitationEndReason::Withdrawn)).execute(conn)? == 1)
+}
+
+/// What an invitation of a community grants.
+pub(crate) fn find_grant(conn: &mut Connection, community: &str, id: &str) -> Result<Option<Grant>> {
+    let row = invitations::table.find(id).filter(invitations::community_id.eq(community));
+    Ok(row.select(invitations::role).first(conn).optional()?)
+}
+
 /// Withdraws all unused invitations of operators.
 pub(crate) fn withdraw_operator_links(conn: &mut Connection) -> Result<()> {
     let rows = invitations::table.filter(invitations::role.eq(Grant::Operator)).filter(invitations::ended.is_null());
@@ -130,5 +144,11 @@ pub(crate) fn withdraw_reset_links(conn: &mut Connection, account: &str) -> Resu
 /// Up to `limit` invitations of a community with an id greater than `after`, ordered by id.
 pub(crate) fn page(conn: &mut Connection, community: &str, after: &str, limit: i64) -> Result<Vec<Invitation>> {
     let rows = invitations::table.filter(invitations::community_id.eq(community)).filter(invitations::id.gt(after));
+    Ok(rows.order(invitations::id).limit(limit).select(Invitation::as_select()).load(conn)?)
+}
+
+/// Like [`page`], for an office.
+pub(crate) fn office_page(conn: &mut Connection, office: &str, after: &str, limit: i64) -> Result<Vec<Invitation>> {
+    let rows = invitations::table.filter(invitations::office_id.eq(office)).filter(invitations::id.gt(after));
     Ok(rows.order(invitations::id).limit(limit).select(Invitation::as_select()).load(conn)?)
 }

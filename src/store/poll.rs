@@ -3,6 +3,7 @@
 use crate::assembly::course::Phase;
 use crate::store::prelude::*;
 use crate::store::schema::{communities, polls};
+use crate::store::search::{Pattern, matches_pattern};
 use crate::store::{Connection, Millis, Result, plus_one};
 
 #[derive(Debug, Queryable, Selectable, Insertable)]
@@ -97,15 +98,23 @@ pub(crate) struct PublicPoll {
 }
 
 /// Returns a page of public polls that are older than the cursor `(at, id)`, newest first. Rehearsals are excluded.
-pub(crate) fn public_page(conn: &mut Connection, (at, id): (Millis, &str), limit: i64) -> Result<Vec<PublicPoll>> {
+/// `search` limits it to those whose title or community's name matches.
+pub(crate) fn public_page(
+    conn: &mut Connection,
+    search: Option<&Pattern>,
+    (at, id): (Millis, &str),
+    limit: i64,
+) -> Result<Vec<PublicPoll>> {
     let rows = polls::table
         .inner_join(communities::table.on(communities::id.eq(polls::community_id)))
         .filter(polls::public_since.is_not_null())
         .filter(communities::rehearsal_of.is_null())
         .filter(polls::created_at.lt(at).or(polls::created_at.eq(at).and(polls::id.lt(id))))
         .order((polls::created_at.desc(), polls::id.desc()))
-        .limit(limit);
-    Ok(rows.select((polls::id, polls::title, polls::state, polls::created_at, communities::name)).load(conn)?)
+        .limit(limit)
+        .select((polls::id, polls::title, polls::state, polls::created_at, communities::name));
+    let Some(search) = search else { return Ok(rows.load(conn)?) };
+    Ok(rows.filter(matches_pattern!(communities::name, search).or(matches_pattern!(polls::title, search))).load(conn)?)
 }
 
 /// Updates a poll, unless it was changed since `poll.version`. Returns whether it was updated.

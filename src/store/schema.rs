@@ -12,6 +12,26 @@ diesel::table! {
         group_formed_on -> Nullable<Text>,
         rehearsal_of -> Nullable<Text>,
         wipe_at -> Nullable<BigInt>,
+        office_id -> Nullable<Text>,
+    }
+}
+
+diesel::table! {
+    offices (id) {
+        id -> Text,
+        version -> BigInt,
+        kind -> Text,
+        name -> Text,
+        district_id -> Nullable<Text>,
+        created_at -> BigInt,
+    }
+}
+
+diesel::table! {
+    office_staff (office_id, account_id) {
+        office_id -> Text,
+        account_id -> Text,
+        granted_at -> BigInt,
     }
 }
 
@@ -55,6 +75,7 @@ diesel::table! {
         expires_at -> BigInt,
         ended -> Nullable<Text>,
         name -> Nullable<Text>,
+        office_id -> Nullable<Text>,
     }
 }
 
@@ -1261,6 +1282,9 @@ diesel::table! {
 diesel::joinable!(memberships -> accounts (account_id));
 diesel::joinable!(company_staff -> accounts (account_id));
 diesel::allow_tables_to_appear_in_same_query!(company_staff, accounts);
+diesel::allow_tables_to_appear_in_same_query!(office_staff, accounts);
+diesel::allow_tables_to_appear_in_same_query!(office_staff, offices);
+diesel::allow_tables_to_appear_in_same_query!(turnouts, voter_lists);
 diesel::allow_tables_to_appear_in_same_query!(refresh_tokens, sessions);
 diesel::allow_tables_to_appear_in_same_query!(memberships, accounts, communities);
 diesel::allow_tables_to_appear_in_same_query!(polls, communities);

@@ -253,6 +253,7 @@ mod tests {
             ("nominations.standing", words::<store::nomination::NominationStatus>(&[])),
             ("objections.about", words::<store::objection::ObjectionTopic>(&[])),
             ("objections.decision", words::<store::objection::ObjectionDecision>(&[])),
+            ("offices.kind", words::<store::office::OfficeKind>(&[])),
             ("papers.because", words::<store::paper::InvalidReason>(&[])),
             ("papers.fate", words::<store::paper::PaperStatus>(&[])),
             ("poll_keys.purpose", words::<store::poll_key::Purpose>(&[])),

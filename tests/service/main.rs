@@ -50,6 +50,7 @@ mod names;
 mod next_vote;
 mod nominations;
 mod notices;
+mod offices;
 mod one_roll;
 mod opening;
 mod pages;

@@ -10,6 +10,7 @@ use diesel::{Connection as _, PgConnection, RunQueryDsl as _};
 
 use crate::casting::world::Open;
 use crate::cluster::Database;
+use crate::offices;
 use crate::server::{PASSWORD, Said, Server, program};
 
 fn run_move(source: &str, target: &Database) -> Said {
@@ -44,6 +45,7 @@ fn a_poll_moves_in_the_middle_of_its_voting() {
     };
     let mut receipts = vec![cast(&open, 0), cast(&open, 1)];
     assert!(run_move(&source, &target).impossible().contains("stop the service first"));
+    let office = offices::supervise(&server, &open.poll.community);
     let kept = open.put_away();
     server.kill();
 
@@ -57,6 +59,7 @@ fn a_poll_moves_in_the_middle_of_its_voting() {
     let mut open = kept.on(&server, 60);
     receipts.push(cast(&open, 2));
     receipts.iter().for_each(|receipt| open.keeps(receipt));
+    assert_eq!(offices::read_first_row(&server, &office)["poll"]["took_part"]["people"], 3);
     open.ends(None);
     open.opens();
     assert_eq!(open.result()["certified"]["participation"]["took_part"]["people"], 3);

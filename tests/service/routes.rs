@@ -16,6 +16,7 @@ mod messages;
 mod named_lists;
 mod nominations;
 mod notices;
+mod offices;
 mod once;
 mod opening;
 mod papers;
@@ -46,10 +47,11 @@ struct World<'s> {
     community: String,
     /// Another community of the same operator.
     other: String,
-    /// By role; `operator` too.
+    /// By role; also `operator`, and `street` of the office's staff.
     people: BTreeMap<&'static str, Person<'s>>,
     /// Chair of another community.
     stranger: Person<'s>,
+    office: offices::Office,
     /// An open invitation.
     invitation: String,
     /// Claims of owners: what the claimant holds, and the claim's id. The second is there to be decided.
@@ -95,7 +97,8 @@ impl<'s> World<'s> {
             people.insert(*role, operator.brings(&community, role));
         }
         let made = operator.post(&format!("/api/v1/communities/{community}/invitations"), &json!({ "role": "member" })).ok(201);
-        people.insert("operator", operator);
+        let (office, street) = offices::Office::new(server, &operator, &community);
+        people.extend([("operator", operator), ("street", street)]);
         let chair = &people["chair"];
         let version = chair.takes(&community, OVERLAPPING.as_bytes())["id"].as_str().unwrap().to_owned();
         let rolls = format!("/api/v1/communities/{community}/roll");
@@ -139,6 +142,7 @@ impl<'s> World<'s> {
             community,
             other,
             stranger,
+            office,
             invitation: text(&made["id"]),
             import: RefCell::default(),
             decision: RefCell::default(),
@@ -206,7 +210,9 @@ impl<'s> World<'s> {
         if template.contains("{issue}") {
             return issues::Issues::ETAG;
         }
+        // The community has been put into its office.
         if template.contains("{decision}")
+            || template == "/api/v1/communities/{community}"
             || ["/freeze", "/extend", "/open", "/publish-result", "/publish-result-before-answers", "/make-final", "}/file"]
                 .iter()
                 .any(|end| template.ends_with(end))
@@ -217,6 +223,7 @@ impl<'s> World<'s> {
     }
 
     fn path(&self, template: &str) -> String {
+        let template = &self.office.fill(template, &self.people["street"]);
         let template = &self.issues.fill(template);
         let template = &self.lists.fill(template);
         let template = &self.meetings.fill(template);
@@ -352,6 +359,7 @@ fn table() -> impl Iterator<Item = &'static Known> {
         board::TABLE,
         messages::TABLE,
         terms::TABLE,
+        offices::TABLE,
         people::LAST,
     ];
     tables.into_iter().flatten()

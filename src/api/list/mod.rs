@@ -10,7 +10,7 @@ mod workbook;
 
 use actix_web::HttpResponse;
 pub(super) use query::ListQuery;
-pub(super) use read::{ListReader, ListResult};
+pub(super) use read::{ListReader, ListResult, ListRows};
 use serde::Serialize;
 use utoipa::ToSchema;
 pub(super) use workbook::build_table_xlsx;
@@ -52,6 +52,11 @@ pub(super) trait ListRow: Send + Sized + 'static {
 
     fn state(&self) -> &str {
         ""
+    }
+
+    /// Whether the filter for a state shows this row. A list whose states overlap decides that itself.
+    fn is_in_state(&self, state: &str) -> bool {
+        self.state() == state
     }
 
     /// Whether the row's visible fields match the search.
@@ -174,11 +179,11 @@ impl Call {
         let is_export = self.accepts_workbook();
         let reader = ListReader::new(query, is_export);
         let filter = reader.audit_filter();
-        let ListResult { access, rows, next, count, audit_action, utc_offset: offset } =
+        let ListResult { access, found, audit_action, utc_offset } =
             self.query_signed_in_value(move |ctx, caller| job(ctx, caller, &reader)).await?;
         if let Some(action) = is_export.then_some(Action::ListExported).or(audit_action) {
             let object_id = self.path_param("poll").unwrap_or(access.community()).to_owned();
-            let row_count = count.unwrap_or(rows.len());
+            let row_count = found.count.unwrap_or(found.rows.len());
             self.write_signed_in_value(move |ctx, _| {
                 let mut details = vec![("list", R::NAME.into()), ("rows", row_count.into())];
                 details.extend(filter.iter().map(|(name, value)| (*name, value.as_str().into())));
@@ -186,12 +191,31 @@ impl Call {
             })
             .await?;
         }
-        if !is_export {
+        self.send_rows(found, to_view, utc_offset).await
+    }
+
+    /// Like [`Self::list`], for a list without personal data and without times. No audit log records it.
+    pub(super) fn list_impersonal<R: ListRow, T: Serialize + 'static>(
+        self,
+        query: ListQuery<R>,
+        to_view: impl Fn(R) -> T + 'static,
+        job: impl Fn(&mut Context<'_>, &Caller, &ListReader<R>) -> Result<ListRows<R>> + Send + 'static,
+    ) -> PendingAnswer {
+        let reader = ListReader::new(query, self.accepts_workbook());
+        Box::pin(async move {
+            let found = self.query_signed_in_value(move |ctx, caller| job(ctx, caller, &reader)).await?;
+            self.send_rows(found, to_view, 0).await
+        })
+    }
+
+    async fn send_rows<R: ListRow, T: Serialize>(&self, found: ListRows<R>, to_view: impl Fn(R) -> T, utc_offset: i32) -> Answer {
+        let ListRows { rows, next, count, .. } = found;
+        if !self.accepts_workbook() {
             let page =
                 ListPage { items: rows.into_iter().map(to_view).collect(), next: next.as_deref().map(encode_cursor), count };
             return self.to_response(reply::json(200, &page));
         }
-        self.send_workbook(rows, offset).await
+        self.send_workbook(rows, utc_offset).await
     }
 
     /// Whether the caller asks for a spreadsheet.

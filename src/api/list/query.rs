@@ -76,7 +76,7 @@ fn unknown_value_error<'n>(name: &str, allowed: impl Iterator<Item = &'n str>) -
 }
 
 impl<R: ListRow> ListQuery<R> {
-    fn text(&self, name: &str) -> Option<&str> {
+    pub(super) fn text(&self, name: &str) -> Option<&str> {
         self.params.get(name).map(|value| value.trim()).filter(|value| !value.is_empty())
     }
 

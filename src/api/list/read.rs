@@ -23,13 +23,19 @@ pub(in crate::api) struct ListReader<R> {
 }
 
 /// The rows of a page or a spreadsheet.
-pub(in crate::api) struct ListResult<R> {
-    pub(super) access: CommunityAccess,
+pub(in crate::api) struct ListRows<R> {
     pub(super) rows: Vec<R>,
     /// The parts of the next page's cursor.
     pub(super) next: Option<Vec<String>>,
     /// The number of all matching rows, if it was requested.
     pub(super) count: Option<usize>,
+    has_searched_names: bool,
+}
+
+/// The rows of a community's list, with what its audit log needs.
+pub(in crate::api) struct ListResult<R> {
+    pub(super) access: CommunityAccess,
+    pub(super) found: ListRows<R>,
     /// The audit action to record, if full names were searched or shown.
     pub(super) audit_action: Option<Action>,
     /// UTC offset of the community in minutes.
@@ -39,7 +45,7 @@ pub(in crate::api) struct ListResult<R> {
 impl<R> ListResult<R> {
     /// Records this action in the audit log if any row shows personal data.
     pub(in crate::api) fn with_audit(mut self, action: Action, is_personal: impl Fn(&R) -> bool) -> Self {
-        if self.rows.iter().any(is_personal) {
+        if self.found.rows.iter().any(is_personal) {
             self.audit_action = Some(action);
         }
         self
@@ -68,7 +74,7 @@ struct RowScanner<'c, R: 'static, P> {
 
 impl<R: ListRow, P> RowScanner<'_, R, P> {
     fn matches(&mut self, ctx: &Context<'_>, row: &R) -> Result<bool, Error> {
-        if self.selection.states.as_ref().is_some_and(|states| !states.contains(&row.state())) {
+        if self.selection.states.as_ref().is_some_and(|states| !states.iter().any(|state| row.is_in_state(state))) {
             return Ok(false);
         }
         let Some(search) = &self.selection.search else { return Ok(true) };
@@ -86,15 +92,15 @@ impl<R: ListRow, P> RowScanner<'_, R, P> {
     /// Calls `f` for each matching row after a key, until `f` returns `Break`.
     fn for_each<const N: usize>(
         &mut self,
-        (ctx, access): (&mut Context<'_>, &CommunityAccess),
+        ctx: &mut Context<'_>,
         (mut after, batch_size): ([String; N], usize),
         mut f: impl FnMut(R) -> ControlFlow<()>,
     ) -> Result<()>
     where
-        P: FnMut(&mut Context<'_>, &CommunityAccess, [String; N], i64) -> Result<Vec<R>>,
+        P: FnMut(&mut Context<'_>, [String; N], i64) -> Result<Vec<R>>,
     {
         loop {
-            let rows = (self.fetch_page)(ctx, access, after, i64::try_from(batch_size).unwrap_or(i64::MAX))?;
+            let rows = (self.fetch_page)(ctx, after, i64::try_from(batch_size).unwrap_or(i64::MAX))?;
             let is_last = rows.len() < batch_size;
             after = key_to_array(rows.last().map(ListRow::key))?;
             for row in rows {
@@ -109,17 +115,13 @@ impl<R: ListRow, P> RowScanner<'_, R, P> {
     }
 
     /// Returns up to `max` matching rows, in the requested order.
-    fn collect_sorted_rows<const N: usize>(
-        &mut self,
-        scope: (&mut Context<'_>, &CommunityAccess),
-        max: usize,
-    ) -> Result<Vec<(SortPosition, R)>>
+    fn collect_sorted_rows<const N: usize>(&mut self, ctx: &mut Context<'_>, max: usize) -> Result<Vec<(SortPosition, R)>>
     where
-        P: FnMut(&mut Context<'_>, &CommunityAccess, [String; N], i64) -> Result<Vec<R>>,
+        P: FnMut(&mut Context<'_>, [String; N], i64) -> Result<Vec<R>>,
     {
         let order = self.selection.order;
         let mut rows = Vec::new();
-        self.for_each(scope, (key_to_array(None)?, BATCH_SIZE), |row| {
+        self.for_each(ctx, (key_to_array(None)?, BATCH_SIZE), |row| {
             rows.push((order.sort_position(&row), row));
             continue_if(rows.len() < max)
         })?;
@@ -132,24 +134,24 @@ impl<R: ListRow, P> RowScanner<'_, R, P> {
     /// Reads up to `limit` rows after a key, in the default order. Also returns the total number of matches if requested.
     fn read_default_page<const N: usize>(
         &mut self,
-        (ctx, access): (&mut Context<'_>, &CommunityAccess),
+        ctx: &mut Context<'_>,
         after: Option<[String; N]>,
         limit: usize,
     ) -> Result<(Vec<(SortPosition, R)>, usize)>
     where
-        P: FnMut(&mut Context<'_>, &CommunityAccess, [String; N], i64) -> Result<Vec<R>>,
+        P: FnMut(&mut Context<'_>, [String; N], i64) -> Result<Vec<R>>,
     {
         let (selection, mut rows, mut count) = (self.selection, Vec::new(), 0_usize);
         // For the first page, the rows are counted while they are read.
         let count_while_reading = selection.wants_count && after.is_none();
         if selection.wants_count && !count_while_reading {
-            self.for_each((&mut *ctx, access), (key_to_array(None)?, BATCH_SIZE), |_| {
+            self.for_each(ctx, (key_to_array(None)?, BATCH_SIZE), |_| {
                 count = count.saturating_add(1);
                 continue_if(true)
             })?;
         }
         let batch_size = if selection.is_default() && !count_while_reading { limit } else { BATCH_SIZE };
-        self.for_each((ctx, access), (after.map_or_else(|| key_to_array(None), Ok)?, batch_size), |row| {
+        self.for_each(ctx, (after.map_or_else(|| key_to_array(None), Ok)?, batch_size), |row| {
             if count_while_reading {
                 count = count.saturating_add(1);
             }
@@ -187,14 +189,30 @@ impl<R: ListRow> ListReader<R> {
         self.query.parse_selection().is_ok_and(|selection| selection.search.is_some_and(|search| search.is_for_name()))
     }
 
-    /// Reads the rows. `fetch` returns rows in their default order, starting after a key ([`ListRow::key`]). Its last parameter
-    /// is the row limit; it returns fewer rows only at the end of the list.
+    /// The words to search for, for a list that the database can search.
+    pub(in crate::api) fn search_text(&self) -> Option<&str> {
+        self.query.text("q")
+    }
+
+    /// Like [`Self::read_rows`], for a list of one community.
     pub(in crate::api) fn read<const N: usize>(
         &self,
         ctx: &mut Context<'_>,
         access: CommunityAccess,
-        fetch: impl FnMut(&mut Context<'_>, &CommunityAccess, [String; N], i64) -> Result<Vec<R>>,
+        mut fetch: impl FnMut(&mut Context<'_>, &CommunityAccess, [String; N], i64) -> Result<Vec<R>>,
     ) -> Result<ListResult<R>> {
+        let found = self.read_rows::<N>(ctx, |ctx, after, limit| fetch(ctx, &access, after, limit))?;
+        let utc_offset = if self.is_export { communities::load_utc_offset(ctx, &access)? } else { 0 };
+        Ok(ListResult { access, audit_action: found.has_searched_names.then_some(Action::LookedForName), found, utc_offset })
+    }
+
+    /// Reads the rows. `fetch` returns rows in their default order, starting after a key ([`ListRow::key`]). Its last parameter
+    /// is the row limit; it returns fewer rows only at the end of the list.
+    pub(in crate::api) fn read_rows<const N: usize>(
+        &self,
+        ctx: &mut Context<'_>,
+        fetch: impl FnMut(&mut Context<'_>, [String; N], i64) -> Result<Vec<R>>,
+    ) -> Result<ListRows<R>> {
         let selection = self.query.parse_selection()?;
         let page = self.query.page_query();
         // Fetch one extra row to find out whether there is another page.
@@ -204,7 +222,7 @@ impl<R: ListRow> ListReader<R> {
         let after = self.query.decode_cursor::<N>(&page, fingerprint.as_deref())?;
         let mut scanner = RowScanner { selection: &selection, fetch_page: fetch, has_searched_names: false };
         let (mut rows, count) = if self.is_export {
-            let rows = scanner.collect_sorted_rows::<N>((ctx, &access), MAX_EXPORT_ROWS.saturating_add(1))?;
+            let rows = scanner.collect_sorted_rows::<N>(ctx, MAX_EXPORT_ROWS.saturating_add(1))?;
             if rows.len() > MAX_EXPORT_ROWS {
                 let message = [
                     format!("超过 {MAX_EXPORT_ROWS} 行，请先查找或筛选"),
@@ -215,9 +233,9 @@ impl<R: ListRow> ListReader<R> {
             let count = rows.len();
             (rows, count)
         } else if matches!(selection.order, Order::Natural(_)) {
-            scanner.read_default_page((ctx, &access), after.map(|(_, key)| key), limit)?
+            scanner.read_default_page(ctx, after.map(|(_, key)| key), limit)?
         } else {
-            let mut rows = scanner.collect_sorted_rows::<N>((ctx, &access), usize::MAX)?;
+            let mut rows = scanner.collect_sorted_rows::<N>(ctx, usize::MAX)?;
             let count = rows.len();
             if let Some((text, key)) = after {
                 let after = (text, key.to_vec());
@@ -238,15 +256,7 @@ impl<R: ListRow> ListReader<R> {
                 None => key.clone(),
             });
         }
-        let utc_offset = if self.is_export { communities::load_utc_offset(ctx, &access)? } else { 0 };
         let rows = rows.into_iter().map(|(_, row)| row).collect();
-        Ok(ListResult {
-            access,
-            rows,
-            next,
-            count: selection.wants_count.then_some(count),
-            audit_action: scanner.has_searched_names.then_some(Action::LookedForName),
-            utc_offset,
-        })
+        Ok(ListRows { rows, next, count: selection.wants_count.then_some(count), has_searched_names: scanner.has_searched_names })
     }
 }

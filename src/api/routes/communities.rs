@@ -4,12 +4,32 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::api::{
-    Body, Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes, reply,
-    to_rfc3339,
+    Body, Call, CommunityPath, NO_BODY, OfficePath, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes,
+    reply, to_rfc3339,
 };
+use crate::flows::communities::CommunitySearch;
 use crate::flows::idempotency::Reply;
 use crate::flows::{Right, access, communities, rehearsals};
 use crate::store::community;
+
+/// Which communities are listed.
+#[derive(Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+struct CommunitiesQuery {
+    /// Words of the name or the address.
+    #[param(max_length = 100)]
+    q: Option<String>,
+    /// Only those of the street office with this id.
+    #[param(max_length = 100)]
+    office: Option<String>,
+    /// The `next` value from the previous page. Omit it for the first page.
+    #[param(max_length = 4000)]
+    cursor: Option<String>,
+    /// Maximum number of items on the page: 1 to 200, by default 50.
+    #[param(value_type = Option<i64>, minimum = 1, maximum = 200)]
+    limit: Option<String>,
+}
 
 /// A community's data.
 #[derive(Deserialize, ToSchema)]
@@ -65,6 +85,9 @@ pub(super) struct Community {
     /// When the rehearsal will be deleted.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = DateTime, nullable = false))]
     wipe_at: Option<String>,
+    /// The id of its street office.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    office: Option<String>,
 }
 
 impl From<community::Community> for Community {
@@ -79,6 +102,7 @@ impl From<community::Community> for Community {
             group_formed_on: row.group_formed_on,
             rehearsal_of: row.rehearsal_of,
             wipe_at: row.wipe_at.map(to_rfc3339),
+            office: row.office_id,
         }
     }
 }
@@ -95,20 +119,28 @@ fn community_reply(status: u16, row: community::Community) -> Result<Reply, crat
     Ok(reply::with_version(reply::json(status, &Community::from(row))?, version))
 }
 
+fn created_reply(row: community::Community) -> Result<Reply, crate::api::failure::Failure> {
+    let location = format!("/api/v1/communities/{}", row.id);
+    Ok(reply::with_header(community_reply(201, row)?, "Location", location))
+}
+
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, list_communities, create_community, show_community, update_community, begin_rehearsal, end_rehearsal);
+    add_routes!(router, create_in_office);
 }
 
 /// List communities.
 ///
-/// Returns the communities in which the caller has a role. Operators get all communities.
+/// Returns the communities in which the caller has a role, and those of the caller's offices. Operators get all communities.
 #[utoipa::path(get, path = "/api/v1/communities",
-    tag = "communities", operation_id = "list", params(PageQuery),
+    tag = "communities", operation_id = "list", params(CommunitiesQuery),
     responses((status = 200, description = "A page, oldest first", body = inline(Page<Community>))))]
-fn list_communities(call: Call, page: QueryParams<PageQuery>) -> PendingAnswer {
+fn list_communities(call: Call, query: QueryParams<CommunitiesQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
+        let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
         let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
-        let rows = communities::page(ctx, caller, &after, limit)?;
+        let search = CommunitySearch { words: query.q.as_deref(), office: query.office.as_deref(), community: None };
+        let rows = communities::page(ctx, caller, &search, &after, limit)?;
         reply::json(200, &Page::new(rows, limit, |row| [row.id.clone()], Community::from))
     })
 }
@@ -122,9 +154,20 @@ fn list_communities(call: Call, page: QueryParams<PageQuery>) -> PendingAnswer {
 fn create_community(call: Call, body: Body<CommunityBody>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         access::require_operator(caller)?;
-        let row = communities::create(ctx, caller, body.read()?.into())?;
-        let location = format!("/api/v1/communities/{}", row.id);
-        Ok(reply::with_header(community_reply(201, row)?, "Location", location))
+        created_reply(communities::create(ctx, caller, body.read()?.into())?)
+    })
+}
+
+/// Create a community that belongs to a street office.
+///
+/// Operators, the office's staff and those of its district may do this.
+#[utoipa::path(post, path = "/api/v1/offices/{office}/communities",
+    tag = "communities", params(OfficePath), request_body = CommunityBody,
+    responses((status = 201, description = "Entered", body = Community, headers(("Location" = String), ("ETag" = String)))))]
+fn create_in_office(call: Call, path: PathParams<OfficePath>, body: Body<CommunityBody>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize_office(ctx, caller, &path.office)?;
+        created_reply(communities::create_in_office(ctx, &access, body.read()?.into())?)
     })
 }
 
@@ -164,9 +207,7 @@ fn update_community(call: Call, path: PathParams<CommunityPath>, body: Body<Comm
 fn begin_rehearsal(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
-        let row = rehearsals::begin(ctx, &access)?;
-        let location = format!("/api/v1/communities/{}", row.id);
-        Ok(reply::with_header(community_reply(201, row)?, "Location", location))
+        created_reply(rehearsals::begin(ctx, &access)?)
     })
 }
 

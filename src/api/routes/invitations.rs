@@ -72,6 +72,9 @@ struct LinkDetails {
     /// The community in which the link grants the role.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     community_name: Option<String>,
+    /// The street office or district whose staff the link's holder joins.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    office_name: Option<String>,
     /// The login of the account whose password the link resets.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     login: Option<String>,
@@ -137,10 +140,10 @@ async fn look_at_link(call: Call, body: Body<LinkBody>) -> Answer {
     call.check_attempt_limit()?;
     let LinkBody { secret } = body.read().map_err(|failure| call.problem(failure))?;
     call.query_anonymous(move |ctx| {
-        let join::LinkDetails { role, community, login, invited_by: made_by, name, expires_at, state } =
+        let join::LinkDetails { role, community, office: office_name, login, invited_by: made_by, name, expires_at, state } =
             join::get_details(ctx, &secret)?;
         let expires_at = to_rfc3339(expires_at);
-        reply::json(200, &LinkDetails { state, role, community_name: community, login, made_by, name, expires_at })
+        reply::json(200, &LinkDetails { state, role, community_name: community, office_name, login, made_by, name, expires_at })
     })
     .await
 }

@@ -4,11 +4,12 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
+use crate::api::views::offices::OfficeView;
 use crate::api::{Answer, Body, Call, PendingAnswer, Result, Router, add_routes, reply};
 use crate::flows::idempotency::Reply;
 use crate::flows::issues::company;
 use crate::flows::password::Password;
-use crate::flows::{access, me, session, sign_in};
+use crate::flows::{access, me, offices, session, sign_in};
 use crate::store::membership::Role;
 
 /// The caller's account and roles.
@@ -25,6 +26,10 @@ struct Me {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     company_of: Vec<ServedCommunity>,
+    /// The offices on whose staff the account is. It supervises their communities, which `roles` does not list.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    offices: Vec<OfficeView>,
 }
 
 /// A community whose property company the caller works for.
@@ -91,6 +96,7 @@ fn show_account(call: Call) -> PendingAnswer {
             operator: account.operator,
             roles: roles.collect(),
             company_of,
+            offices: offices::list_own(ctx, caller)?.iter().map(OfficeView::from).collect(),
         };
         reply::json(200, &me)
     })

@@ -24,7 +24,9 @@ mod meetings;
 mod messages;
 mod nominations;
 mod notices;
+mod offices;
 mod opening;
+mod overview;
 mod owners;
 mod papers;
 mod petitions;
@@ -67,6 +69,8 @@ fn build_router() -> Router {
     tasks::routes(&mut router);
     invitations::routes(&mut router);
     communities::routes(&mut router);
+    offices::routes(&mut router);
+    overview::routes(&mut router);
     retention::routes(&mut router);
     staff::routes(&mut router);
     terms::routes(&mut router);

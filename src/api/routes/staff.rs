@@ -3,16 +3,15 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::api::views::invitations::{Invitation, Link};
 use crate::api::{
     Body, Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes, reply,
-    to_rfc3339,
 };
-use crate::flows::invite::{self, InvitationLink, InvitationState};
 use crate::flows::roles::{Right, Role};
-use crate::flows::{Error, access, fields, staff};
+use crate::flows::{Error, access, fields, invite, staff};
+use crate::store::TextEnum;
 use crate::store::invitation::Grant;
 use crate::store::membership::{Membership, StaffRow};
-use crate::store::{TextEnum, invitation};
 
 /// Path parameters of a staff member's role.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
@@ -81,7 +80,8 @@ struct RoleView {
 #[serde(deny_unknown_fields)]
 struct NewInvitation {
     /// The role. Operators can invite a `chair` or `supervisor`; the chair a `member`, `teller`, `canvasser` or `auditor`,
-    /// or somebody of the `property_company`, who sees only the issues assigned to it.
+    /// or somebody of the `property_company`, who sees only the issues assigned to it. The staff of the community's office can
+    /// invite a `chair`, unless it has a committee that is able to work.
     #[schema(example = "canvasser")]
     role: String,
     /// The buildings to assign if the role is `canvasser`.
@@ -94,34 +94,6 @@ struct NewInvitation {
     /// The invited person's name. It is only a label: anyone who has the link can use it under any name.
     #[schema(max_length = 40, nullable = false)]
     name: Option<String>,
-}
-
-/// A one-time link. It cannot be shown again.
-#[derive(Serialize, ToSchema)]
-struct Link {
-    /// The invitation's id.
-    id: String,
-    /// The link. Send it to the person privately, so that nobody else can read it.
-    link: String,
-    #[schema(format = DateTime)]
-    expires_at: String,
-}
-
-/// An entry in the list of invitations.
-#[derive(Serialize, ToSchema)]
-struct Invitation {
-    id: String,
-    role: Grant,
-    buildings: Vec<String>,
-    /// The name of the invited person, if given.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
-    name: Option<String>,
-    /// The account that created the invitation. Missing if it was created on the command line.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    invited_by: Option<String>,
-    #[schema(format = DateTime)]
-    expires_at: String,
-    state: InvitationState,
 }
 
 /// The buildings assigned to a canvasser.
@@ -161,14 +133,6 @@ pub(super) fn routes(router: &mut Router) {
         list_invitations,
         withdraw_invitation
     );
-}
-
-fn to_link_view(service: &crate::api::service::Service, invitation: InvitationLink) -> Link {
-    Link {
-        id: invitation.id,
-        link: service.invitation_link(&invitation.secret).to_string(),
-        expires_at: to_rfc3339(invitation.expires_at),
-    }
 }
 
 fn role_view(row: &Membership) -> Result<RoleView, Error> {
@@ -258,7 +222,7 @@ fn create_reset_link(call: Call, path: PathParams<AccountPath>) -> PendingAnswer
     let service = call.shared_service();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Staff)?;
-        reply::json(201, &to_link_view(&service, invite::create_reset(ctx, &access, &path.account)?))
+        reply::json(201, &Link::new(&service, invite::create_reset(ctx, &access, &path.account)?))
     })
 }
 
@@ -271,7 +235,7 @@ fn create_reset_link(call: Call, path: PathParams<AccountPath>) -> PendingAnswer
 fn create_invitation(call: Call, path: PathParams<CommunityPath>, body: Body<NewInvitation>) -> PendingAnswer {
     let service = call.shared_service();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Staff)?;
+        let access = access::authorize(ctx, caller, &path.community, Right::Invite)?;
         let NewInvitation { role, buildings, property_staff, name } = body.read()?;
         let invitation = if Grant::parse(&role) == Some(Grant::PropertyCompany) {
             invite::create_for_company(ctx, &access, &buildings, name)?
@@ -279,7 +243,7 @@ fn create_invitation(call: Call, path: PathParams<CommunityPath>, body: Body<New
             let role = fields::parse_enum("role", &role)?;
             invite::create_for_role(ctx, &access, invite::RoleOffer { role, buildings, property_staff, name })?
         };
-        reply::json(201, &to_link_view(&service, invitation))
+        reply::json(201, &Link::new(&service, invitation))
     })
 }
 
@@ -289,20 +253,10 @@ fn create_invitation(call: Call, path: PathParams<CommunityPath>, body: Body<New
     responses((status = 200, description = "A page, oldest first", body = inline(Page<Invitation>))))]
 fn list_invitations(call: Call, path: PathParams<CommunityPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Staff)?;
+        let access = access::authorize(ctx, caller, &path.community, Right::Invite)?;
         let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
         let records = invite::page(ctx, &access, &after, limit)?;
-        let now = ctx.now;
-        let to_item = |row: invitation::Invitation| Invitation {
-            state: invite::state(&row, now),
-            id: row.id,
-            role: row.role,
-            buildings: staff::parse_buildings(&row.buildings).unwrap_or_default(),
-            name: row.name,
-            invited_by: row.invited_by,
-            expires_at: to_rfc3339(row.expires_at),
-        };
-        reply::json(200, &Page::new(records, limit, |row| [row.id.clone()], to_item))
+        reply::json(200, &Page::new(records, limit, |row| [row.id.clone()], |row| Invitation::new(row, ctx.now)))
     })
 }
 
@@ -311,7 +265,7 @@ fn list_invitations(call: Call, path: PathParams<CommunityPath>, page: QueryPara
     tag = "staff", operation_id = "withdraw", params(InvitationPath), responses((status = 204, description = "Withdrawn")))]
 fn withdraw_invitation(call: Call, path: PathParams<InvitationPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Staff)?;
+        let access = access::authorize(ctx, caller, &path.community, Right::Invite)?;
         invite::withdraw(ctx, &access, &path.invitation)?;
         Ok(reply::no_content())
     })

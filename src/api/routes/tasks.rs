@@ -1,25 +1,51 @@
 //! The caller's pending tasks in all communities and polls.
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::api::views::law::Citation;
 use crate::api::views::plan::PlanStage;
 use crate::api::views::polls::BilingualText;
-use crate::api::{Call, PendingAnswer, Router, add_routes, problem, reply, to_rfc3339};
+use crate::api::{Call, Page, PageQuery, PendingAnswer, QueryParams, Router, add_routes, problem, reply, to_rfc3339};
 use crate::assembly::course::Phase;
 use crate::assembly::duties::Duty;
+use crate::flows::communities::{self, CommunitySearch};
 use crate::flows::duties;
 use crate::flows::roles::Role;
 use crate::flows::tasks::{self, CommunityTasks, PollTasks, TaskKind};
 use crate::flows::{Explanation, Refusal};
 
-/// All pending tasks of the caller.
+/// The size of a page for clients that name none, and may know of no pages.
+const DEFAULT_LIMIT: &str = "200";
+
+/// Which communities are listed.
+// Unknown parameters are ignored, as they were when the route had none.
+#[derive(Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+struct WorkQuery {
+    /// Words of the community's name or address.
+    #[param(max_length = 100)]
+    q: Option<String>,
+    /// Only the community with this id, and its rehearsal.
+    #[param(max_length = 100)]
+    community: Option<String>,
+    /// The `next` value from the previous page. Omit it for the first page.
+    #[param(max_length = 4000)]
+    cursor: Option<String>,
+    /// Maximum number of communities on the page: 1 to 200, by default 200.
+    #[param(value_type = Option<i64>, minimum = 1, maximum = 200)]
+    limit: Option<String>,
+}
+
+/// The pending tasks of the caller.
 #[derive(Serialize, ToSchema)]
 #[schema(as = Work)]
 struct PendingWork {
-    /// The communities in which the caller has a role. Operators get all communities, up to 200.
+    /// A page of the communities in which the caller has a role, oldest first. Operators get all communities.
     communities: Vec<CommunityWork>,
+    /// `cursor` for the next page; missing on the last page.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    next: Option<String>,
 }
 
 /// The caller's pending tasks in a community.
@@ -43,6 +69,10 @@ struct CommunityWork {
     rehearsal_until: Option<String>,
     /// The caller's roles in the community. Empty if the caller is only an operator.
     roles: Vec<Role>,
+    /// Whether the caller is on the staff of the community's street office or district. Missing if not.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    office_staff: bool,
     /// Tasks that do not belong to a poll.
     tasks: Vec<Task>,
     /// What the law asks by a day, the earliest first.
@@ -145,7 +175,7 @@ impl From<PollTasks> for PollWork {
 
 impl From<CommunityTasks> for CommunityWork {
     fn from(summary: CommunityTasks) -> Self {
-        let CommunityTasks { community, group_deadline, plan, roles, tasks, duties, polls } = summary;
+        let CommunityTasks { community, group_deadline, plan, roles, is_office_staff, tasks, duties, polls } = summary;
         Self {
             community: community.id,
             name: community.name,
@@ -154,6 +184,7 @@ impl From<CommunityTasks> for CommunityWork {
             rehearsal_of: community.rehearsal_of,
             rehearsal_until: community.wipe_at.map(to_rfc3339),
             roles,
+            office_staff: is_office_staff,
             tasks: to_task_views(tasks),
             duties: duties.into_iter().map(OpenDuty::from).collect(),
             polls: polls.into_iter().map(PollWork::from).collect(),
@@ -167,10 +198,16 @@ pub(super) fn routes(router: &mut Router) {
 
 /// List the caller's pending tasks in all communities and polls.
 #[utoipa::path(get, path = "/api/v1/work",
-    tag = "me", operation_id = "list_work", responses((status = 200, description = "By community and poll", body = PendingWork)))]
-fn list_work(call: Call) -> PendingAnswer {
-    call.query_signed_in(|ctx, caller| {
-        let communities = tasks::list(ctx, caller)?.into_iter().map(CommunityWork::from).collect();
-        reply::json(200, &PendingWork { communities })
+    tag = "me", operation_id = "list_work", params(WorkQuery),
+    responses((status = 200, description = "By community and poll", body = PendingWork)))]
+fn list_work(call: Call, query: QueryParams<WorkQuery>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let page = PageQuery::new(query.cursor.clone(), Some(query.limit.as_deref().unwrap_or(DEFAULT_LIMIT).to_owned()));
+        let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let search = CommunitySearch { words: query.q.as_deref(), community: query.community.as_deref(), office: None };
+        let rows = communities::page(ctx, caller, &search, &after, limit)?;
+        let (estates, next) = Page::new(rows, limit, |row| [row.id.clone()], |row| row).into_parts();
+        let communities = tasks::list(ctx, caller, estates)?.into_iter().map(CommunityWork::from).collect();
+        reply::json(200, &PendingWork { communities, next })
     })
 }

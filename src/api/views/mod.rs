@@ -1,8 +1,10 @@
 //! JSON types that several route modules share. A type that only one module uses is defined there.
 
 pub(super) mod agenda;
+pub(super) mod invitations;
 pub(super) mod law;
 pub(super) mod lists;
+pub(super) mod offices;
 pub(super) mod plan;
 pub(super) mod polls;
 pub(super) mod rolls;

@@ -5,7 +5,7 @@ use jiff::civil::Date;
 use serde_json::{Value, json};
 
 use super::outbox;
-use super::people::{NEIGHBOUR, Person, number, text};
+use super::people::{NEIGHBOUR, Person, number, secret, text};
 use super::road::{found_estate, import_roll};
 use super::roll::FILE;
 use super::stage::{Stage, day};
@@ -48,6 +48,7 @@ pub(super) fn found_neighbour(stage: &Stage<'_>, password: &str) -> Result<(), U
     director.post(&format!("{community}/terms"), &term)?;
     post_all(stage, &director, &community, "owners_committee")?;
     hand_in_petition(stage, &community, owners.get(members.len()..).unwrap_or_default())?;
+    found_street_office(stage, [&stage.community, &community])?;
     stage.tell(
         "小区主页上有了账目、一次意见调查和一件办结的事；隔壁的南湖示范小区已经有业委会，还收到了一份联名",
         "the estate's page has accounts, a survey and an answered issue; the Nanhu estate next door has a committee already, and a petition",
@@ -123,5 +124,17 @@ fn hand_in_petition(stage: &Stage<'_>, community: &str, owners: &[(Value, String
         stage.client.ask("POST", &format!("{path}/signatures"), &headers, Some(("application/json", body.as_bytes())))?;
     }
     stage.client.ask("POST", &format!("{path}/hand-in"), &headers, None)?;
+    Ok(())
+}
+
+/// Puts both estates into a street office, whose staff the supervisor joins.
+fn found_street_office(stage: &Stage<'_>, estates: [&str; 2]) -> Result<(), Unusable> {
+    let operator = stage.operator()?;
+    let office = text(&operator.post("api/v1/offices", &json!({ "kind": "street", "name": "湖滨示范街道" }))?, "id");
+    for estate in estates {
+        operator.send("PUT", &format!("{estate}/office"), "", &json!({ "office": office }))?;
+    }
+    let invitation = operator.post(&format!("api/v1/offices/{office}/invitations"), &json!({}))?;
+    stage.supervisor()?.post("api/v1/invitations/join", &json!({ "secret": secret(&invitation) }))?;
     Ok(())
 }

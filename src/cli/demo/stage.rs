@@ -60,6 +60,11 @@ impl<'c> Stage<'c> {
         Ok([self.person(2)?, self.person(3)?])
     }
 
+    /// The supervisor.
+    pub(super) fn supervisor(&self) -> Result<&Person<'c>, Unusable> {
+        self.person(4)
+    }
+
     /// The tellers.
     pub(super) fn tellers(&self) -> Result<[&Person<'c>; 2], Unusable> {
         Ok([self.person(5)?, self.person(6)?])

@@ -41,6 +41,7 @@ impl Fixture {
                 group_formed_on: None,
                 rehearsal_of: None,
                 wipe_at: None,
+                office_id: None,
             };
             community::add(&mut conn, &row).unwrap();
         }

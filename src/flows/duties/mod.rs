@@ -11,10 +11,14 @@ pub(crate) use sources::list_poll_duties;
 use crate::assembly::duties::{Duty, Law};
 use crate::election::rules::{Basis, Ruled};
 use crate::flows::audit::{self, Action};
+use crate::flows::polls::Poll;
 use crate::flows::roles::Role;
+use crate::flows::terms::{PollPurpose, StoredTerm};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, Right, communities, law, polls};
 use crate::store::community::{self, Community};
 use crate::store::duty_tick::{self, Party, Tick};
+use crate::store::overview::TickRow;
+use crate::store::petition::PetitionRow;
 use crate::store::{TextEnum as _, task};
 
 /// A duty that is not done.
@@ -95,6 +99,39 @@ pub(crate) fn list(
     open.extend(sources::collect(ctx, estate, (law, today), &ticks)?);
     open.retain(|duty| duty.concerns(party) && !duty.is_ticked(&ticks));
     open.sort_by_key(|duty| (duty.due.value, duty.duty));
+    Ok(open)
+}
+
+/// What an office's overview has read about one estate.
+pub(crate) struct EstateFacts {
+    /// The active polls.
+    pub(crate) polls: Vec<Poll>,
+    pub(crate) term: Option<StoredTerm>,
+    /// Those that are handed in.
+    pub(crate) petitions: Vec<PetitionRow>,
+    pub(crate) ticks: Vec<TickRow>,
+}
+
+/// The open duties from an estate's polls, term and petitions. A petition stays until the supervisors tick it; the rest is the
+/// committee's to do.
+pub(crate) fn list_for_overview(estate: &Community, facts: &EstateFacts, today: Date) -> Result<Vec<OpenDuty>> {
+    let law = law::of_community(estate)?;
+    let mut open = sources::list_petition_duties(estate, &facts.petitions)?;
+    for poll in &facts.polls {
+        open.extend(list_poll_duties(law, poll)?);
+    }
+    if let Some(stored) = &facts.term {
+        let running = facts.polls.iter().filter(|poll| poll.row.public_since.is_some() && !poll.has_ended());
+        let elections: Vec<PollPurpose> = running.filter_map(|poll| PollPurpose::of_election(&poll.items)).collect();
+        let mut duties = stored.term.list_duties(law, today);
+        duties.retain(|open| !elections.iter().any(|purpose| purpose.fulfils(open.duty)));
+        open.extend(sources::date_term_duties(stored, duties, law, today));
+    }
+    open.retain(|open| {
+        let party =
+            if matches!(open.duty, Duty::FormGroup | Duty::AnswerPetition) { Party::Supervisor } else { Party::Committee };
+        !facts.ticks.iter().any(|tick| tick.party == party && tick.duty == open.duty.as_str() && tick.subject == open.subject)
+    });
     Ok(open)
 }
 

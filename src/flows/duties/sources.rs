@@ -14,7 +14,7 @@ use crate::flows::terms::{self, StoredTerm};
 use crate::flows::{Context, Result, board, communities, meetings};
 use crate::store::community::Community;
 use crate::store::meeting::{self, MeetingState};
-use crate::store::petition;
+use crate::store::petition::{self, PetitionRow};
 
 /// How long before their last day the duties are shown that no recent event has brought.
 const RENEWAL_LEAD: Offset = Offset::Days(60);
@@ -52,7 +52,7 @@ pub(super) fn collect(
     (law, today): (&Law, Date),
     ticks: &[(String, String)],
 ) -> Result<Vec<OpenDuty>> {
-    let mut open = list_petition_duties(ctx, estate)?;
+    let mut open = list_petition_duties(estate, &petition::list_handed_in(ctx.conn, &estate.id)?)?;
     let Some(stored) = terms::find_current(ctx, &estate.id)? else { return Ok(open) };
     open.extend(list_term_duties(ctx, &stored, law, today)?);
     open.extend(list_meeting_duties(ctx, &stored, law, today)?);
@@ -61,9 +61,9 @@ pub(super) fn collect(
 }
 
 /// A petition keeps the law of the place in which it began.
-fn list_petition_duties(ctx: &mut Context<'_>, estate: &Community) -> Result<Vec<OpenDuty>> {
+pub(super) fn list_petition_duties(estate: &Community, handed_in: &[PetitionRow]) -> Result<Vec<OpenDuty>> {
     let mut open = Vec::new();
-    for row in petition::list_handed_in(ctx.conn, &estate.id)? {
+    for row in handed_in {
         let Some((law, at)) = find_law(&row.place).zip(row.handed_in_at) else { continue };
         let day = communities::local_date(estate, at)?;
         open.extend(OpenDuty::new(law, row.kind.duty(), day, &row.id, Some(row.kind.title().to_owned())));
@@ -71,14 +71,17 @@ fn list_petition_duties(ctx: &mut Context<'_>, estate: &Community) -> Result<Vec
     Ok(open)
 }
 
-fn list_term_duties(ctx: &mut Context<'_>, stored: &StoredTerm, law: &Law, today: Date) -> Result<Vec<OpenDuty>> {
-    let select = |duties: Vec<TermDuty>| -> Vec<OpenDuty> {
-        let to_open = |TermDuty { duty, since, event, member }: TermDuty| {
-            OpenDuty::new(law, duty, since, event.as_deref().unwrap_or(&stored.id), member)
-        };
-        let open = duties.into_iter().filter_map(to_open);
-        open.filter(|open| open.duty != Duty::BeginRenewal || is_near(open, today, RENEWAL_LEAD)).collect()
+/// Gives a term's duties their days. A renewal that is far off is left out.
+pub(super) fn date_term_duties(stored: &StoredTerm, duties: Vec<TermDuty>, law: &Law, today: Date) -> Vec<OpenDuty> {
+    let to_open = |TermDuty { duty, since, event, member }: TermDuty| {
+        OpenDuty::new(law, duty, since, event.as_deref().unwrap_or(&stored.id), member)
     };
+    let open = duties.into_iter().filter_map(to_open);
+    open.filter(|open| open.duty != Duty::BeginRenewal || is_near(open, today, RENEWAL_LEAD)).collect()
+}
+
+fn list_term_duties(ctx: &mut Context<'_>, stored: &StoredTerm, law: &Law, today: Date) -> Result<Vec<OpenDuty>> {
+    let select = |duties: Vec<TermDuty>| date_term_duties(stored, duties, law, today);
     let open = select(stored.term.list_duties(law, today));
     // The polls are read only where an election that is under way would take a duty off the list.
     let needs_election = open.iter().any(|open| matches!(open.duty, Duty::BeginRenewal | Duty::ElectAnew | Duty::FillSeat));

@@ -72,7 +72,7 @@ use crate::election::package::{Agenda, AgendaItem, Annex, Candidate, CommitteeIt
 use crate::election::rules::RuleSet;
 use crate::flows::audit::{self, Action as Entry};
 use crate::flows::notices::CurrentNotice;
-use crate::flows::{CommunityAccess, Context, Error, Fault, Refusal, Result, column, log, rehearsals, retention, terms};
+use crate::flows::{CommunityAccess, Context, Error, Fault, Refusal, Result, column, fields, log, rehearsals, retention, terms};
 use crate::store::community::{self, Community};
 use crate::store::poll::{self, Poll as Row};
 use crate::store::poll_origin::{self, Origin};
@@ -109,7 +109,8 @@ pub(crate) struct Poll {
 }
 
 impl Poll {
-    fn from_row(mut row: Row) -> Result<Self> {
+    /// Builds a poll from its row alone, without what other tables store.
+    pub(crate) fn from_row(mut row: Row) -> Result<Self> {
         let course: Course = column::from_json("polls.course", &row.course)?;
         let mut rules = rules_cache::parse_rules(&row.rules)?;
         // A draft uses the latest version of its rule set. The rules become final when the roll is published.
@@ -340,8 +341,13 @@ pub(crate) fn public_page(ctx: &mut Context<'_>, community: &str, after: (Millis
 }
 
 /// Returns a page of the public polls of all communities, newest first. The cursor consists of a time and an id.
-pub(crate) fn list_all_public_polls(ctx: &mut Context<'_>, cursor: (Millis, &str), limit: i64) -> Result<Vec<poll::PublicPoll>> {
-    Ok(poll::public_page(ctx.conn, cursor, limit)?)
+pub(crate) fn list_all_public_polls(
+    ctx: &mut Context<'_>,
+    words: Option<&str>,
+    cursor: (Millis, &str),
+    limit: i64,
+) -> Result<Vec<poll::PublicPoll>> {
+    Ok(poll::public_page(ctx.conn, fields::search(words)?.as_ref(), cursor, limit)?)
 }
 
 /// The end of the voting as printed on a slip, in local time: `3月27日24:00`. `None` before the announcement.

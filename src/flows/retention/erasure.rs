@@ -123,8 +123,8 @@ fn plan_erasure(ctx: &mut Context<'_>, community: &str) -> Result<ErasurePlan> {
 
 /// The ids of all communities except rehearsals, which expire separately.
 pub(crate) fn list_communities(ctx: &mut Context<'_>) -> Result<Vec<String>> {
-    let communities = community::page(ctx.conn, None, "", i64::MAX)?.into_iter();
-    Ok(communities.filter(|row| row.rehearsal_of.is_none()).map(|row| row.id).collect())
+    let filter = community::Filter { without_rehearsals: true, ..community::Filter::default() };
+    Ok(community::page(ctx.conn, &filter, "", i64::MAX)?.into_iter().map(|row| row.id).collect())
 }
 
 /// Whether [`process_erasures`] has anything to do. Does not change any data.

@@ -6,7 +6,7 @@ use crate::assembly::course::Phase;
 use crate::flows::audit::{self, Action};
 use crate::flows::{Context, Result};
 use crate::store::session::SessionEndReason;
-use crate::store::{self, Millis, account, community, erasure, invitation, membership, poll, session, wipe};
+use crate::store::{self, Millis, account, community, erasure, invitation, membership, office, poll, session, wipe};
 
 /// The result of a request to erase a community.
 #[derive(Debug)]
@@ -24,7 +24,7 @@ pub(crate) enum Outcome {
 }
 
 /// Erases a community and its rehearsal, if `confirmed_name` matches its name. Also erases the name, phone number and login of
-/// accounts that never had a role in another community.
+/// accounts that never had a role in another community, and are on no office's staff.
 pub(crate) fn erase(ctx: &mut Context<'_>, id: &str, confirmed_name: Option<&str>) -> Result<Outcome> {
     community::lock(ctx.conn, id)?;
     let Some(community::Community { name, .. }) = community::by_id(ctx.conn, id)? else { return Ok(Outcome::Unknown) };
@@ -49,7 +49,9 @@ pub(crate) fn erase(ctx: &mut Context<'_>, id: &str, confirmed_name: Option<&str
         let is_operator = account::by_id(ctx.conn, &id)?.is_none_or(|row| row.operator);
         let has_other_community =
             store::audit::chains_by_account(ctx.conn, &id)?.iter().any(|chain| chain != audit::SERVICE_CHAIN);
-        if !is_operator && !has_other_community && membership::list_by_account(ctx.conn, &id)?.is_empty() {
+        let has_role =
+            !membership::list_by_account(ctx.conn, &id)?.is_empty() || !office::list_by_account(ctx.conn, &id)?.is_empty();
+        if !is_operator && !has_other_community && !has_role {
             account::erase(ctx.conn, &id)?;
             invitation::withdraw_reset_links(ctx.conn, &id)?;
             session::end_all_except(ctx.conn, &id, "", SessionEndReason::SignedOut)?;

@@ -20,7 +20,7 @@ pub(crate) use roles::{hand_over, invite_member, is_own_invitation, link_account
 pub(crate) use sales::compare_with_roll;
 
 use crate::assembly::board::EntryKind;
-use crate::assembly::duties::{Duty, Law};
+use crate::assembly::duties::Law;
 use crate::assembly::notice::Window;
 use crate::assembly::plan::add_days;
 use crate::assembly::term::{Term, TermDuty};
@@ -42,7 +42,7 @@ pub(crate) struct StoredTerm {
 }
 
 impl StoredTerm {
-    fn open(ctx: &Context<'_>, row: TermRow) -> Result<Self> {
+    pub(crate) fn open(ctx: &Context<'_>, row: TermRow) -> Result<Self> {
         let term = ctx.vault.open_json(StorageLocation(CONTENT_COLUMN, &row.id), &row.content)?;
         Ok(Self { id: row.id, community: row.community_id, number: row.number, version: row.version, term })
     }
@@ -125,13 +125,8 @@ fn insert(ctx: &mut Context<'_>, community: &str, previous: Option<StoredTerm>, 
 pub(crate) fn list_duties(ctx: &mut Context<'_>, stored: &StoredTerm) -> Result<Vec<TermDuty>> {
     let (law, today) = load_law_and_today(ctx, &stored.community)?;
     let running = list_running_polls(ctx, stored)?;
-    let runs = |purpose| running.iter().any(|poll| poll.is_public && poll.purpose == purpose);
     let mut duties = stored.term.list_duties(law, today);
-    duties.retain(|open| match open.duty {
-        Duty::FillSeat => !runs(PollPurpose::ByElection) && !runs(PollPurpose::Renewal),
-        Duty::ElectAnew | Duty::BeginRenewal => !runs(PollPurpose::Renewal),
-        _ => true,
-    });
+    duties.retain(|open| !running.iter().any(|poll| poll.is_public && poll.purpose.fulfils(open.duty)));
     Ok(duties)
 }
 

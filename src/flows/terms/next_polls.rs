@@ -2,6 +2,7 @@
 
 use crate::assembly::convener::Convener;
 use crate::assembly::course::Phase;
+use crate::assembly::duties::Duty;
 use crate::assembly::term::{Member, Office};
 use crate::election::outcome::Subject;
 use crate::election::package::{AgendaItem, AgendaMatter, Annex, Scope};
@@ -17,6 +18,22 @@ use crate::store::{Millis, poll, text_enum};
 text_enum! {
     /// What a poll does to the committee.
     pub(crate) enum PollPurpose { Recall, ByElection, Renewal }
+}
+
+impl PollPurpose {
+    /// The purpose of the election among a poll's items.
+    pub(crate) fn of_election(items: &[AgendaItem]) -> Option<Self> {
+        let elects = |scope| items.iter().any(|item| matches!(item, AgendaItem::Committee(election) if election.scope == scope));
+        elects(Scope::Whole).then_some(Self::Renewal).or_else(|| elects(Scope::Vacancies).then_some(Self::ByElection))
+    }
+
+    /// Whether such a poll, once it is public, is all that a duty asks for.
+    pub(crate) const fn fulfils(self, duty: Duty) -> bool {
+        matches!(
+            (self, duty),
+            (Self::ByElection, Duty::FillSeat) | (Self::Renewal, Duty::FillSeat | Duty::ElectAnew | Duty::BeginRenewal)
+        )
+    }
 }
 
 /// A poll about the committee that is neither final nor cancelled.
@@ -54,12 +71,10 @@ pub(crate) fn list_running_polls(ctx: &mut Context<'_>, stored: &StoredTerm) -> 
         let titles = list_recalls(&items);
         let is_recalled = |member: &&Member| titles.iter().any(|(_, title)| *title == member.recall_title());
         let recalled: Vec<String> = stored.term.sitting().filter(is_recalled).map(|member| member.id.clone()).collect();
-        let elects = |scope| items.iter().any(|item| matches!(item, AgendaItem::Committee(election) if election.scope == scope));
-        let purpose = match (elects(Scope::Whole), elects(Scope::Vacancies)) {
-            (true, _) => PollPurpose::Renewal,
-            (false, true) => PollPurpose::ByElection,
-            (false, false) if recalled.is_empty() => continue,
-            (false, false) => PollPurpose::Recall,
+        let purpose = match PollPurpose::of_election(&items) {
+            Some(purpose) => purpose,
+            None if recalled.is_empty() => continue,
+            None => PollPurpose::Recall,
         };
         running.push(RunningPoll { id: row.id, title: row.title, purpose, is_public: row.public_since.is_some(), recalled });
     }

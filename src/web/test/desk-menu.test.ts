@@ -22,16 +22,21 @@ describe('the menu of the desk', () => {
   });
 
   it('keeps the years between polls in the tabs of one entry, which is there before any poll', () => {
-    expect(ENTRIES).toHaveLength(9);
+    expect(ENTRIES).toHaveLength(10);
     const affairs = buildMenu({ ...CHAIR, poll: undefined }).find(({ name }) => name.zh === '小区事务');
     const own = SCREENS.filter(({ path, roles }) => ESTATE_TABS.includes(path) && roles.includes('chair')).map(({ path }) => `/c/c1/${path}`);
     expect(affairs?.tabs.map(({ to }) => to).sort()).toEqual([...own, '/c/c1/filed'].sort());
   });
 
   it('leads only the operator to the system, also before there is an estate', () => {
-    expect(tabsOf({ ...CHAIR, roles: ['operator'], community: '', poll: undefined })).toEqual(['/', '/system']);
+    expect(tabsOf({ ...CHAIR, roles: ['operator'], community: '', poll: undefined })).toEqual(['/', '/system', '/offices']);
     expect(tabsOf({ ...CHAIR, roles: ['operator'] })).toContain('/system');
     expect(tabsOf(CHAIR)).not.toContain('/system');
+  });
+
+  it('leads only an office’s staff to the overview', () => {
+    expect(tabsOf({ ...CHAIR, roles: ['supervisor', 'office'] })[0]).toBe('/overview');
+    expect(tabsOf({ ...CHAIR, roles: ['supervisor', 'operator'] })).not.toContain('/overview');
   });
 
   it('lights one entry and at most one tab on each screen of an estate, for each of its roles', () => {

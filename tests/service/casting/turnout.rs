@@ -77,6 +77,15 @@ fn a_stair_names_its_canvassers_who_count_only_their_buildings(server: &Server) 
     let saved = crate::lists::rows(&crate::lists::saves(&canvasser, &format!("{}/turnout", open.poll.path)));
     let voted = stairs[1]["turnout"]["took_part"]["people"].to_string();
     assert_eq!((saved.len(), saved[0][4].as_str(), saved[1][0].as_str(), &saved[1][4]), (2, "已投人数", "2", &voted));
+
+    // The street office sees the whole estate's.
+    let row = crate::offices::read_first_row(server, &crate::offices::supervise(server, &open.poll.community));
+    let whole = server.get(&open.path("turnout")).ok(200);
+    assert_eq!((&row["poll"]["state"], &row["next"]["kind"]), (&json!("open"), &json!("voting_ends")), "{row}");
+    assert_eq!(
+        (&row["poll"]["took_part"], &row["poll"]["entitled"]),
+        (&whole["turnout"]["took_part"], &whole["turnout"]["entitled"])
+    );
 }
 
 stories!(

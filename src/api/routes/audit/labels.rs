@@ -10,6 +10,9 @@ use crate::store::audit::Entry;
 const ACTION_LABELS: &[(&str, BilingualStr)] = &[
     ("community.founded", ["新建小区", "Estate entered"]),
     ("community.changed", ["修改小区资料", "Estate's data changed"]),
+    ("community.office_assigned", ["更改小区所属的街道", "Estate's street office changed"]),
+    ("office.created", ["新建街道或区", "Street office or district created"]),
+    ("office.changed", ["修改街道或区的资料", "Street office or district changed"]),
     ("rehearsal.begun", ["开始彩排", "Rehearsal begun"]),
     ("rehearsal.ended", ["彩排结束，已删除", "Rehearsal deleted"]),
     ("looked.record", ["下载不再公开的选举档案", "Downloaded a record that is no longer public"]),

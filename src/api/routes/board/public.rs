@@ -9,7 +9,7 @@ use crate::api::routes::board::views::{BoardEntry, BoardLine, BoardQuery, EntryP
 use crate::api::views::rolls::{VotersFilter, VotersQuery};
 use crate::api::views::shares::Shares;
 use crate::api::{
-    Answer, Call, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes, reply, to_rfc3339,
+    Answer, Call, CommunityPath, Page, PathParams, PendingAnswer, QueryParams, Router, SearchQuery, add_routes, reply, to_rfc3339,
 };
 use crate::assembly::course::Phase;
 use crate::flows::{Error, board, communities, polls, rolls};
@@ -72,15 +72,17 @@ struct EstatePoll {
 
 /// List the estates of this service.
 ///
-/// An owner finds the estate's page here even if its committee has published nothing.
+/// An owner finds the estate's page here even if its committee has published nothing. `q` is searched for in name and address.
 #[utoipa::path(get, path = "/api/v1/public/communities",
-    tag = "public", security(()), params(PageQuery),
+    tag = "public", security(()), params(SearchQuery),
     responses((status = 200, description = "A page, oldest first", body = inline(Page<EstateInList>))))]
-fn list_estates(call: Call, page: QueryParams<PageQuery>) -> PendingAnswer {
+fn list_estates(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
+        let page = query.page();
         let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
         let to_view = |Community { id, name, address, .. }| EstateInList { id, name, address };
-        let page = Page::new(communities::public_page(ctx, &after, limit)?, limit, |estate| [estate.id.clone()], to_view);
+        let rows = communities::public_page(ctx, query.q.as_deref(), &after, limit)?;
+        let page = Page::new(rows, limit, |estate| [estate.id.clone()], to_view);
         Ok(reply::with_one_minute_cache(reply::json(200, &page)?))
     })
 }

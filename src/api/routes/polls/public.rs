@@ -7,8 +7,8 @@ use crate::api::routes::polls::{PollListItem, parse_cursor, steps, to_poll_page}
 use crate::api::views::polls::PublicPoll;
 use crate::api::views::rolls::{RollChange, RollVoter, VotersFilter, VotersQuery, Weights};
 use crate::api::{
-    Call, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, PublicPollPath, QueryParams, Router, add_routes,
-    parse_cursor_key, reply, to_rfc3339,
+    Call, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, PublicPollPath, QueryParams, Router, SearchQuery,
+    add_routes, parse_cursor_key, reply, to_rfc3339,
 };
 use crate::assembly::course::Phase;
 use crate::election::roll::Change;
@@ -31,14 +31,17 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// List the public polls of all communities.
+///
+/// `q` is searched for in the community's name and the poll's title.
 #[utoipa::path(get, path = "/api/v1/public/polls",
-    tag = "public", operation_id = "list_polls", security(()), params(PageQuery),
+    tag = "public", operation_id = "list_polls", security(()), params(SearchQuery),
     responses((status = 200, description = "A page, newest first", body = inline(Page<PublicPollListItem>))))]
-fn list_all_polls(call: Call, page: QueryParams<PageQuery>) -> PendingAnswer {
+fn list_all_polls(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
+        let page = query.page();
         let (limit, [at, id]) = (page.fetch_limit()?, page.after_key()?);
         let at = parse_cursor_key(&at, i64::MAX)?;
-        let rows = polls::list_all_public_polls(ctx, (at, &id), limit)?;
+        let rows = polls::list_all_public_polls(ctx, query.q.as_deref(), (at, &id), limit)?;
         let to_item = |row: poll::PublicPoll| PublicPollListItem {
             id: row.id,
             title: row.title,

@@ -30,7 +30,7 @@ export interface paths {
         };
         /**
          * List communities.
-         * @description Returns the communities in which the caller has a role. Operators get all communities.
+         * @description Returns the communities in which the caller has a role, and those of the caller's offices. Operators get all communities.
          */
         get: operations["communities_list"];
         put?: never;
@@ -1156,6 +1156,31 @@ export interface paths {
          */
         post: operations["messages_try_out"];
         delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/office": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the offices whose staff supervise a community. */
+        get: operations["offices_list_offices_above"];
+        /**
+         * Put a community into a street office.
+         * @description The staff of its earlier office lose their access immediately. Only operators may do this.
+         */
+        put: operations["offices_assign_office"];
+        post?: never;
+        /**
+         * Take a community out of its street office.
+         * @description Only operators may do this.
+         */
+        delete: operations["offices_leave_office"];
         options?: never;
         head?: never;
         patch?: never;
@@ -4655,6 +4680,213 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/offices": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List offices.
+         * @description Returns those on whose staff the caller is, and the street offices of the caller's districts. Operators get all.
+         */
+        get: operations["offices_list_offices"];
+        put?: never;
+        /**
+         * Create a street office or a district.
+         * @description Only operators may do this.
+         */
+        post: operations["offices_create_office"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/offices/{office}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get an office. */
+        get: operations["offices_show_office"];
+        /**
+         * Change an office's name or district.
+         * @description Only operators may do this.
+         */
+        put: operations["offices_update_office"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/offices/{office}/communities": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Create a community that belongs to a street office.
+         * @description Operators, the office's staff and those of its district may do this.
+         */
+        post: operations["communities_create_in_office"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/offices/{office}/invitations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List an office's invitations, without their links.
+         * @description Only operators may do this.
+         */
+        get: operations["offices_list_office_invitations"];
+        put?: never;
+        /**
+         * Invite somebody to an office's staff.
+         * @description They become a supervisor of all its estates, also of later ones. Only operators may do this.
+         */
+        post: operations["offices_create_office_invitation"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/offices/{office}/invitations/{invitation}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Withdraw an office's unused invitation.
+         * @description Only operators may do this.
+         */
+        delete: operations["offices_withdraw_office_invitation"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/offices/{office}/overview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List where each estate of an office stands.
+         * @description Only the office's staff, and those of its district, may do this. `q` is searched for in the estate's name and address. A plain
+         *     page costs the same however many estates there are; a state, another order and a count read them all.
+         */
+        get: operations["offices_list_overview"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/offices/{office}/staff": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List an office's staff. */
+        get: operations["offices_list_office_staff"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/offices/{office}/staff/{account}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Take an account off an office's staff.
+         * @description This takes effect immediately in all its estates. Only operators may do this.
+         */
+        delete: operations["offices_remove_office_staff"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/offices/{office}/staff/{account}/reset": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Create a password reset link for somebody of an office's staff.
+         * @description Only operators may do this.
+         */
+        post: operations["offices_create_office_reset_link"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/offices/{office}/summary": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get an office's estates in numbers.
+         * @description Only the office's staff, and those of its district, may do this.
+         */
+        get: operations["offices_show_summary"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/public/claims/{number}": {
         parameters: {
             query?: never;
@@ -4723,7 +4955,7 @@ export interface paths {
         };
         /**
          * List the estates of this service.
-         * @description An owner finds the estate's page here even if its committee has published nothing.
+         * @description An owner finds the estate's page here even if its committee has published nothing. `q` is searched for in name and address.
          */
         get: operations["public_list_estates"];
         put?: never;
@@ -5643,7 +5875,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the public polls of all communities. */
+        /**
+         * List the public polls of all communities.
+         * @description `q` is searched for in the community's name and the poll's title.
+         */
         get: operations["public_list_polls"];
         put?: never;
         post?: never;
@@ -7778,6 +8013,8 @@ export interface components {
             group_formed_on?: string;
             id: string;
             name: string;
+            /** @description The id of its street office. */
+            office?: string;
             /** @description For a rehearsal: the id of the real community. Missing otherwise. */
             rehearsal_of?: string;
             /** @description The local rule set. */
@@ -7802,6 +8039,8 @@ export interface components {
              */
             group_until?: string;
             name: string;
+            /** @description Whether the caller is on the staff of the community's street office or district. Missing if not. */
+            office_staff?: boolean;
             /** @description The proposed schedule for an election. Present only before the first poll and before the preparatory group's deadline. */
             plan?: components["schemas"]["PlanStage"][];
             /** @description Polls that are not filed or cancelled, oldest first. */
@@ -8709,6 +8948,8 @@ export interface components {
             made_by?: string;
             /** @description The invited person's name, if the link's creator entered one. Clients should suggest it for the new account. */
             name?: string;
+            /** @description The street office or district whose staff the link's holder joins. */
+            office_name?: string;
             /**
              * @description The role that the link grants. Missing if the link resets a password.
              * @enum {string}
@@ -9153,6 +9394,8 @@ export interface components {
             id: string;
             login: string;
             name: string;
+            /** @description The offices on whose staff the account is. It supervises their communities, which `roles` does not list. */
+            offices?: components["schemas"]["SupervisingOffice"][];
             /** @description Whether this is an operator's account. */
             operator: boolean;
             roles: components["schemas"]["Held"][];
@@ -9633,7 +9876,8 @@ export interface components {
             property_staff?: boolean;
             /**
              * @description The role. Operators can invite a `chair` or `supervisor`; the chair a `member`, `teller`, `canvasser` or `auditor`,
-             *     or somebody of the `property_company`, who sees only the issues assigned to it.
+             *     or somebody of the `property_company`, who sees only the issues assigned to it. The staff of the community's office can
+             *     invite a `chair`, unless it has a committee that is able to work.
              * @example canvasser
              */
             role: string;
@@ -9911,6 +10155,23 @@ export interface components {
              * @example 绿园物业
              */
             name: string;
+        };
+        /** @description A new street office or district. */
+        NewOffice: {
+            /** @description The id of a street office's district. */
+            district?: string | null;
+            /**
+             * @description `street` or `district`.
+             * @example street
+             */
+            kind: string;
+            /** @example 湖滨街道 */
+            name: string;
+        };
+        /** @description An invitation to an office's staff. */
+        NewOfficeInvitation: {
+            /** @description The invited person's name. It is only a label: anyone who has the link can use it under any name. */
+            name?: string | null;
         };
         /** @description The chair's settings for opening the voting. */
         NewOpening: {
@@ -10407,6 +10668,22 @@ export interface components {
             /** @description The name as printed on the ballot. */
             name: string;
         };
+        /** @description The street office that a community belongs to. */
+        OfficeAssignment: {
+            /** @description The street office's id. */
+            office: string;
+        };
+        /** @description An office's name and district. */
+        OfficeUpdate: {
+            /** @description The id of a street office's district. Without it, the office belongs to none. */
+            district?: string | null;
+            name: string;
+        };
+        /** @description The offices whose staff supervise a community. */
+        OfficesAbove: {
+            /** @description Its street office, then the district of that. Empty if it belongs to none. */
+            offices: components["schemas"]["SupervisingOffice"][];
+        };
         /** @description A page that can be saved as a local file and used offline. */
         OfflinePage: {
             /** @description The file's name, which is also its path in the service. */
@@ -10545,6 +10822,47 @@ export interface components {
             period: "roll" | "candidates" | "notice" | "vote_window" | "result_publish" | "result_comment" | "filing";
             /** @description The chair's reason. */
             reason: string;
+        };
+        /** @description A day on which something happens, or by which it has to be done. */
+        OverviewDate: {
+            /** Format: date */
+            day: string;
+            /**
+             * @description A `duty` of `GET /api/v1/work`, or `voting_begins`, `voting_ends` or `publication_ends`. A publication ends later if its
+             *     notice was posted later.
+             */
+            kind: string;
+            words: components["schemas"]["Words"];
+        };
+        /** @description Sums over an office's estates. */
+        OverviewFigures: {
+            /** @description This and the following are the numbers of estates that the overview has for the `state` of that name. */
+            attention: number;
+            overdue: number;
+            /** Format: int64 */
+            owners: number;
+            /** @description Polls that are neither filed nor cancelled. */
+            polls: number;
+            voting: number;
+            waiting: number;
+        };
+        /** @description A poll in the overview. */
+        OverviewPoll: {
+            /** @description Who may vote. Missing before the voting. */
+            entitled?: components["schemas"]["Counted"];
+            id: string;
+            /** @enum {string} */
+            state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
+            title: string;
+            /** @description Who has voted. Missing before the voting. */
+            took_part?: components["schemas"]["Counted"];
+        };
+        /** @description An office's estates in numbers. */
+        OverviewSummary: {
+            /** Format: int64 */
+            estates: number;
+            /** @description Missing for more than 200 estates, unless `complete=true` was sent. */
+            figures?: components["schemas"]["OverviewFigures"];
         };
         /** @description The last line of a voter. */
         OwnLine: {
@@ -12685,6 +13003,15 @@ export interface components {
             name: string;
             reason?: string;
         };
+        /** @description A street office 街道 or a district 区. */
+        SupervisingOffice: {
+            /** @description The id of a street office's district. */
+            district?: string;
+            id: string;
+            /** @enum {string} */
+            kind: "street" | "district";
+            name: string;
+        };
         /** @description The result of one check. */
         SystemFinding: {
             advice?: components["schemas"]["Words"];
@@ -13414,10 +13741,12 @@ export interface components {
             en: string;
             zh: string;
         };
-        /** @description All pending tasks of the caller. */
+        /** @description The pending tasks of the caller. */
         Work: {
-            /** @description The communities in which the caller has a role. Operators get all communities, up to 200. */
+            /** @description A page of the communities in which the caller has a role, oldest first. Operators get all communities. */
             communities: components["schemas"]["CommunityWork"][];
+            /** @description `cursor` for the next page; missing on the last page. */
+            next?: string;
         };
     };
     responses: never;
@@ -13462,6 +13791,10 @@ export interface operations {
     communities_list: {
         parameters: {
             query?: {
+                /** @description Words of the name or the address. */
+                q?: string;
+                /** @description Only those of the street office with this id. */
+                office?: string;
                 /** @description The `next` value from the previous page. Omit it for the first page. */
                 cursor?: string;
                 /** @description Maximum number of items on the page: 1 to 200, by default 50. */
@@ -13492,6 +13825,8 @@ export interface operations {
                             group_formed_on?: string;
                             id: string;
                             name: string;
+                            /** @description The id of its street office. */
+                            office?: string;
                             /** @description For a rehearsal: the id of the real community. Missing otherwise. */
                             rehearsal_of?: string;
                             /** @description The local rule set. */
@@ -16538,6 +16873,108 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["Message"];
                 };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    offices_list_offices_above: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The offices */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OfficesAbove"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    offices_assign_office: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfficeAssignment"];
+            };
+        };
+        responses: {
+            /** @description Changed */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    offices_leave_office: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description It belongs to no office */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
             default: {
@@ -25278,6 +25715,592 @@ export interface operations {
             };
         };
     };
+    offices_list_offices: {
+        parameters: {
+            query?: {
+                /** @description The `next` value from the previous page. Omit it for the first page. */
+                cursor?: string;
+                /** @description Maximum number of items on the page: 1 to 200, by default 50. */
+                limit?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page, oldest first */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description The items, in a fixed order. */
+                        items: {
+                            /** @description The id of a street office's district. */
+                            district?: string;
+                            id: string;
+                            /** @enum {string} */
+                            kind: "street" | "district";
+                            name: string;
+                        }[];
+                        /** @description `cursor` for the next page; missing on the last page. */
+                        next?: string;
+                    };
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    offices_create_office: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewOffice"];
+            };
+        };
+        responses: {
+            /** @description Created */
+            201: {
+                headers: {
+                    ETag?: string;
+                    Location?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SupervisingOffice"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    offices_show_office: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The office's id. */
+                office: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The office */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SupervisingOffice"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    offices_update_office: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The ETag read last */
+                "If-Match": string;
+            };
+            path: {
+                /** @description The office's id. */
+                office: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfficeUpdate"];
+            };
+        };
+        responses: {
+            /** @description Changed */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SupervisingOffice"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    communities_create_in_office: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The office's id. */
+                office: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AboutCommunity"];
+            };
+        };
+        responses: {
+            /** @description Entered */
+            201: {
+                headers: {
+                    ETag?: string;
+                    Location?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Community"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    offices_list_office_invitations: {
+        parameters: {
+            query?: {
+                /** @description The `next` value from the previous page. Omit it for the first page. */
+                cursor?: string;
+                /** @description Maximum number of items on the page: 1 to 200, by default 50. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                /** @description The office's id. */
+                office: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page, oldest first */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description The items, in a fixed order. */
+                        items: {
+                            buildings: string[];
+                            /** Format: date-time */
+                            expires_at: string;
+                            id: string;
+                            /** @description The account that created the invitation. Missing if it was created on the command line. */
+                            invited_by?: string | null;
+                            /** @description The name of the invited person, if given. */
+                            name?: string;
+                            /** @enum {string} */
+                            role: "chair" | "member" | "supervisor" | "teller" | "canvasser" | "auditor" | "property_company" | "operator";
+                            /** @enum {string} */
+                            state: "open" | "used" | "withdrawn" | "expired";
+                        }[];
+                        /** @description `cursor` for the next page; missing on the last page. */
+                        next?: string;
+                    };
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    offices_create_office_invitation: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The office's id. */
+                office: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewOfficeInvitation"];
+            };
+        };
+        responses: {
+            /** @description The link */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Link"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    offices_withdraw_office_invitation: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The office's id. */
+                office: string;
+                /** @description The invitation's id. */
+                invitation: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Withdrawn */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    offices_list_overview: {
+        parameters: {
+            query?: {
+                /** @description Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
+                q?: string;
+                /** @description Only rows in this state: `attention`, `overdue`, `waiting`, `voting`, `all`. */
+                state?: string;
+                /** @description The order: `oldest`, `urgency`; by default `oldest`. */
+                order?: string;
+                /** @description Whether the answer has the number of all rows that fit. */
+                count?: boolean;
+                /** @description `next` of the previous page, with the same filter and order; omitted for the first page. */
+                cursor?: string;
+                /** @description Most items on the page: 1 to 200, by default 50. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                /** @description The office's id. */
+                office: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page; or all rows that fit as `.xlsx`, if `Accept` asks for it */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description The number of all matching rows, if `count=true` was sent. */
+                        count?: number;
+                        /** @description The items, in the requested order. */
+                        items: {
+                            /** @description The community's id. */
+                            community: string;
+                            has_chair: boolean;
+                            /** @description Whether a petition was handed in that the supervisors have not ticked as dealt with. */
+                            has_petition: boolean;
+                            name: string;
+                            /** @description The earliest date that has not passed. */
+                            next?: components["schemas"]["OverviewDate"];
+                            /**
+                             * Format: int64
+                             * @description The number of unanswered objections to these polls.
+                             */
+                            objections: number;
+                            /** @description What is overdue, the earliest first. */
+                            overdue: components["schemas"]["OverviewDate"][];
+                            /**
+                             * Format: int64
+                             * @description The number of owners on the newest roll. Missing without a roll.
+                             */
+                            owners?: number;
+                            /** @description The poll that is open for voting, or else the newest that is neither filed nor cancelled. */
+                            poll?: components["schemas"]["OverviewPoll"];
+                            /** @description The number of polls that are neither filed nor cancelled. */
+                            polls: number;
+                            /** @description The name of its street office. */
+                            street: string;
+                            /**
+                             * Format: date
+                             * @description The last day of the committee's term. Missing if the service knows of no committee.
+                             */
+                            term_ends_on?: string;
+                        }[];
+                        /** @description The `cursor` for the next page; use it with the same filter and order. Missing on the last page. */
+                        next?: string;
+                    };
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    offices_list_office_staff: {
+        parameters: {
+            query?: {
+                /** @description The `next` value from the previous page. Omit it for the first page. */
+                cursor?: string;
+                /** @description Maximum number of items on the page: 1 to 200, by default 50. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                /** @description The office's id. */
+                office: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page, ordered by account */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description The items, in a fixed order. */
+                        items: {
+                            /** @description The account's id. */
+                            account: string;
+                            login: string;
+                            name: string;
+                        }[];
+                        /** @description `cursor` for the next page; missing on the last page. */
+                        next?: string;
+                    };
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    offices_remove_office_staff: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The office's id. */
+                office: string;
+                /** @description The account's id. */
+                account: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Removed */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    offices_create_office_reset_link: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The office's id. */
+                office: string;
+                /** @description The account's id. */
+                account: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The link */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Link"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    offices_show_summary: {
+        parameters: {
+            query?: {
+                /** @description Whether to work out `figures` even for more than 200 estates. */
+                complete?: boolean;
+            };
+            header?: never;
+            path: {
+                /** @description The office's id. */
+                office: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The numbers */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OverviewSummary"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     claims_state: {
         parameters: {
             query?: never;
@@ -25432,6 +26455,8 @@ export interface operations {
     public_list_estates: {
         parameters: {
             query?: {
+                /** @description Words to search for. */
+                q?: string;
                 /** @description The `next` value from the previous page. Omit it for the first page. */
                 cursor?: string;
                 /** @description Maximum number of items on the page: 1 to 200, by default 50. */
@@ -27598,6 +28623,8 @@ export interface operations {
     public_list_polls: {
         parameters: {
             query?: {
+                /** @description Words to search for. */
+                q?: string;
                 /** @description The `next` value from the previous page. Omit it for the first page. */
                 cursor?: string;
                 /** @description Maximum number of items on the page: 1 to 200, by default 50. */
@@ -30070,7 +31097,16 @@ export interface operations {
     };
     me_list_work: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Words of the community's name or address. */
+                q?: string;
+                /** @description Only the community with this id, and its rehearsal. */
+                community?: string;
+                /** @description The `next` value from the previous page. Omit it for the first page. */
+                cursor?: string;
+                /** @description Maximum number of communities on the page: 1 to 200, by default 200. */
+                limit?: number;
+            };
             header?: never;
             path?: never;
             cookie?: never;

@@ -19,12 +19,14 @@ import ToldLine from './parts/ToldLine.vue';
 import WaitLine from './parts/WaitLine.vue';
 import type { Screen } from './screen.ts';
 import { resume, session, signOut } from './session.ts';
-import { loadWork, usePlace, work } from './work.ts';
+import { followPlace, isPlaceAwaited, loadWork, usePlace, work } from './work.ts';
 import { W } from './words.ts';
 
 // Most people see it once, so it is no part of every first load.
 const JoinScreen = defineAsyncComponent(() => import('./entry/JoinScreen.vue'));
 
+const route = useRoute();
+const router = useRouter();
 const problem = shallowRef<Refused>();
 async function attempt(task: () => Promise<void>): Promise<void> {
   problem.value = undefined;
@@ -38,8 +40,13 @@ const begin = (): Promise<void> =>
   attempt(async () => {
     // If somebody is signed in, the watcher below loads their work.
     if (session.state === 'unknown') await resume();
-    else if (session.state === 'in') await loadWork();
+    else if (session.state === 'in') await Promise.all([loadWork(), work.value ?? openOverview()]);
   });
+/** An office's staff begin with its overview, unless they also have a part in some estate. */
+async function openOverview(): Promise<void> {
+  await router.isReady();
+  if (route.path === '/' && session.me?.offices && session.me.roles.every(({ role }) => role === 'supervisor')) await router.replace('/overview');
+}
 const leave = (): Promise<void> => attempt(signOut);
 void begin();
 watch(
@@ -47,9 +54,8 @@ watch(
   (state) => state === 'in' && void begin(),
 );
 
-const route = useRoute();
-const router = useRouter();
 const { community } = usePlace();
+followPlace(() => attempt(loadWork));
 watch(
   () => route.path,
   async () => {
@@ -68,7 +74,7 @@ watch(
 
 function invited(): void {
   invitation.value = '';
-  void router.replace('/');
+  void router.replace(session.me?.offices && session.me.roles.length === 0 ? '/overview' : '/');
   void begin();
 }
 const T = {
@@ -83,7 +89,7 @@ const T = {
   <DeskFrame v-if="work && session.state === 'in' && !invitation" @leave="leave">
     <ToldLine />
     <ProblemNote v-if="problem" :problem="problem" @again="begin" />
-    <RouterView :key="route.path" />
+    <RouterView v-if="!isPlaceAwaited" :key="route.path" />
     <WaitLine />
   </DeskFrame>
   <EntryFrame v-else @leave="leave">

@@ -5,6 +5,8 @@ import type { Said } from '../audit/said.ts';
 export type Role = 'chair' | 'member' | 'supervisor' | 'teller' | 'canvasser' | 'auditor' | 'operator';
 /** What an invitation gives. The property company has no role, and so no screen in the menu. */
 export type Grant = Role | 'property_company';
+/** Whom a screen is for. `office` is the staff of a street office or a district. */
+export type Audience = Role | 'office';
 
 export interface Screen {
   /** Behind `/`, `/c/COMMUNITY/` or `/c/COMMUNITY/p/POLL/`: `roll/import`. The part of a path that begins with `:` becomes a property. */
@@ -12,7 +14,7 @@ export interface Screen {
   readonly of: 'service' | 'community' | 'poll';
   readonly name: Said;
   /** Whose menu it is in. The service decides what they may do there. */
-  readonly roles: readonly Role[];
+  readonly roles: readonly Audience[];
   /** The path of the tab that it lies below, if its own path does not begin with that. */
   readonly below?: string;
   /** Gets the properties `community` and `poll`, if they are in its address: their ids. */

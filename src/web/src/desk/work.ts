@@ -1,5 +1,5 @@
-/** What waits for whoever is signed in, over all communities and polls. Menu and first screen show it. */
-import { computed, shallowRef } from 'vue';
+/** What waits for whoever is signed in, in their first communities and in the one that is open. Menu and first screen show it. */
+import { computed, shallowRef, watch } from 'vue';
 import { useRoute } from 'vue-router';
 import type { Schema } from '../base/asked.ts';
 import { remember, remembered } from '../base/memory.ts';
@@ -9,9 +9,38 @@ import { session } from './session.ts';
 
 export const work = shallowRef<Schema<'Work'>>();
 
+/** Whoever has more communities finds the others by name. */
+const PAGE_SIZE = 20;
+/** The id of the community that the desk is to show, and of the one that `work` was read for. */
+const [wanted, readFor] = [shallowRef(''), shallowRef('')];
+
 /** Asks again. Call it after whatever may have finished a task. */
 export async function loadWork(): Promise<void> {
-  work.value = await read(api.GET('/api/v1/work'));
+  const first = await read(api.GET('/api/v1/work', { params: { query: { limit: PAGE_SIZE } } }));
+  const community = wanted.value;
+  const own = first.next && community ? (await read(api.GET('/api/v1/work', { params: { query: { community } } }))).communities : [];
+  // The reader has gone on to another community meanwhile.
+  if (community !== wanted.value) return loadWork();
+  work.value = { ...first, communities: [...own, ...first.communities.filter((one) => own.every((other) => other.community !== one.community))] };
+  readFor.value = community;
+}
+
+/** Whether the community that is open is still to be read. A screen would take another for it meanwhile. */
+export const isPlaceAwaited = computed(
+  () => work.value?.next !== undefined && readFor.value !== wanted.value && work.value.communities.every((one) => one.community !== wanted.value),
+);
+
+/** Calls `reload` whenever the reader opens a community that the first page of the work may not have. */
+export function followPlace(reload: () => unknown): void {
+  const route = useRoute();
+  watch(
+    () => String(route.params['community'] ?? chosen.value.community ?? ''),
+    (id) => {
+      wanted.value = id;
+      if (work.value?.next) reload();
+    },
+    { immediate: true },
+  );
 }
 
 const [COMMUNITY, POLL] = ['yepiao.desk.community', 'yepiao.desk.poll'];

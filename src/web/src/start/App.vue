@@ -1,14 +1,14 @@
 <script setup lang="ts">
 /** The front page of a service: what it is for, the polls that are public, and the way in for everybody. */
 import { Check, ChevronRight, ClipboardList, DoorOpen, House, KeyRound, Mail, MessageSquareText, ScanLine, ShieldCheck } from 'lucide';
-import { reactive, watch } from 'vue';
+import { reactive, ref, watch } from 'vue';
 import { json } from '../base/api.ts';
 import { wordsOf } from '../base/aloud.ts';
 import { lang, say } from '../base/lang.ts';
 import ReadingTools from '../base/ReadingTools.vue';
 import { service } from '../base/service.ts';
 import ServiceBanner from '../base/ServiceBanner.vue';
-import type { Answer } from '../base/asked.ts';
+import { query, type Answer } from '../base/asked.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
 import BrandMark from '../base/parts/BrandMark.vue';
 import MoreRows from '../base/parts/MoreRows.vue';
@@ -19,8 +19,11 @@ import houses from './houses.svg?inline';
 import TourCard from './TourCard.vue';
 import { T } from './words.ts';
 
-const page = (cursor: string | undefined): Promise<Answer<'/api/v1/public/polls'>> => json(`polls?limit=20${cursor ? `&cursor=${cursor}` : ''}`);
-const estates = (cursor: string | undefined): Promise<Answer<'/api/v1/public/communities'>> => json(`communities?limit=30${cursor ? `&cursor=${cursor}` : ''}`);
+/** What is typed, and the words that both lists were last searched for. */
+const [typed, words] = [ref(''), ref('')];
+const find = (): string => (words.value = typed.value.trim());
+const page = (cursor: string | undefined): Promise<Answer<'/api/v1/public/polls'>> => json(`polls${query({ limit: 20, q: words.value, cursor })}`);
+const estates = (cursor: string | undefined): Promise<Answer<'/api/v1/public/communities'>> => json(`communities${query({ limit: 12, q: words.value, cursor })}`);
 /** Polls whose helper somebody asked for. */
 const opened = reactive(new Set<string>());
 const unknown = !/^\/(?:[pe]\/?)?$/.test(location.pathname);
@@ -84,9 +87,17 @@ function enter(event: Event, inDemo: () => Promise<void>): void {
         </div>
       </section>
 
+      <form class="find" role="search" @submit.prevent="find">
+        <h2><label for="find">{{ say(T.find) }}</label></h2>
+        <div class="row">
+          <input id="find" v-model="typed" type="search" maxlength="60" :placeholder="say(T.findHint)" @search="find" />
+          <button type="submit" class="button main">{{ say(T.search) }}</button>
+        </div>
+      </form>
+
       <section aria-labelledby="polls-title">
         <h2 id="polls-title">{{ say(T.polls) }}</h2>
-        <MoreRows :page="page">
+        <MoreRows :key="words" :page="page">
           <template #default="{ rows }">
             <ul class="columns polls">
               <li v-for="poll in rows" :key="poll.id" class="card">
@@ -102,13 +113,13 @@ function enter(event: Event, inDemo: () => Promise<void>): void {
               </li>
             </ul>
           </template>
-          <template #none><p class="panel">{{ say(T.none) }}</p></template>
+          <template #none><p class="panel">{{ say(words ? T.noPollFound : T.none) }}</p></template>
         </MoreRows>
       </section>
 
       <section id="estates" aria-labelledby="estates-title">
         <h2 id="estates-title">{{ say(T.estates) }}</h2>
-        <MoreRows :page="estates">
+        <MoreRows :key="words" :page="estates">
           <template #default="{ rows }">
             <div class="columns polls">
               <a v-for="{ id, name, address } in rows" :key="id" class="card row" :href="`/e/${id}`" lang="zh-CN">
@@ -117,7 +128,7 @@ function enter(event: Event, inDemo: () => Promise<void>): void {
               </a>
             </div>
           </template>
-          <template #none><p class="panel">{{ say(T.noEstate) }}</p></template>
+          <template #none><p class="panel">{{ say(words ? T.noEstateFound : T.noEstate) }}</p></template>
         </MoreRows>
       </section>
     </div>

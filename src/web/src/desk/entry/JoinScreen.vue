@@ -119,7 +119,7 @@ const SELF = computed(() => {
   return said(`您现在以 ${called}（${own}）登录。`, `You are signed in as ${called} (${own}).`);
 });
 const invitation = computed(() => {
-  const { community_name: place, role = '' } = link.value ?? {};
+  const { community_name: estate, office_name: place = estate, role = '' } = link.value ?? {};
   const office = ROLES[role as Role];
   return place ? said(`${place}：${office.zh}`, `${place}: ${office.en}`) : office && said(`您将成为${office.zh}`, `You will be the ${office.en}`);
 });

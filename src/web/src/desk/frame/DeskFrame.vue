@@ -7,6 +7,7 @@ import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import type { Screen } from '../screen.ts';
+import { session } from '../session.ts';
 import { choosePlace, rolesIn, usePlace } from '../work.ts';
 import { W } from '../words.ts';
 import { helpLink } from './help.ts';
@@ -20,13 +21,17 @@ import TaskBadge from './TaskBadge.vue';
 
 defineEmits<{ leave: [] }>();
 const route = useRoute();
-const { community, poll: pollWork } = usePlace();
-const poll = useShownPoll();
-const roles = computed(() => rolesIn(community.value));
 const screen = computed(() => route.meta['screen'] as Screen | undefined);
+/** An office's screens are about all its estates, so the frame shows none of them. */
+const offices = computed(() => (screen.value?.path.startsWith('overview') ? session.me?.offices : undefined));
+const { community: place, poll: pollWork } = usePlace();
+const shownPoll = useShownPoll();
+const community = computed(() => (offices.value ? undefined : place.value));
+const poll = computed(() => (offices.value ? undefined : shownPoll.value));
+const roles = computed(() => rolesIn(community.value));
 const entries = computed(() =>
   buildMenu({
-    roles: roles.value,
+    roles: session.me?.offices ? [...roles.value, 'office'] : roles.value,
     community: community.value?.community ?? '',
     poll: poll.value,
     tasks: [...(community.value?.tasks ?? []), ...(pollWork.value?.tasks ?? [])],
@@ -65,17 +70,18 @@ const T = {
 <template>
   <div class="frame" :class="{ 'side-open': isSideOpen }" @keydown.esc="isSideOpen = false">
     <a class="skip" href="#content" @click.prevent="content?.focus()">{{ say(T.skip) }}</a>
-    <SideMenu :community="community" :entries="entries" @chosen="isSideOpen = false" />
+    <SideMenu :community="community" :offices="offices" :entries="entries" @chosen="isSideOpen = false" />
     <div v-if="isSideOpen" class="veil" @click="isSideOpen = false"></div>
     <div class="grow">
       <section class="topbar" :aria-label="say(T.bar)">
         <button type="button" class="tool menu-button" :aria-expanded="isSideOpen" aria-controls="menu" @click="openSide"><AppIcon :icon="Menu" />{{ say(W.menu) }}</button>
         <PollSwitch v-if="community && poll" :community="community" :poll="poll" />
+        <b v-else-if="offices" lang="zh-CN">{{ offices.map(({ name }) => name).join('、') }}</b>
         <div class="tools">
           <a v-if="poll && poll.state !== 'draft'" class="tool" :href="`/p/${poll.id}`" target="_blank" rel="noopener"><AppIcon :icon="ExternalLink" />{{ say(T.publicPage) }}</a>
           <a class="tool help-link" :href="helpLink(screen, roles[0] === 'operator')" target="_blank" rel="noopener"><AppIcon :icon="CircleQuestionMark" /><span class="label">{{ say(W.help) }}</span></a>
           <ReadingSwitches />
-          <PersonMenu :roles="roles" @leave="$emit('leave')" />
+          <PersonMenu :roles="offices ? ['supervisor', ...roles] : roles" @leave="$emit('leave')" />
         </div>
       </section>
       <main id="content" ref="content" class="page" tabindex="-1">

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The estate that the desk shows, and the way to the others, each with what waits there. */
-import { Check, ChevronsUpDown, Plus } from 'lucide';
+import { Check, ChevronsUpDown, Plus, Search } from 'lucide';
 import { computed } from 'vue';
 import { RouterLink, useRouter } from 'vue-router';
 import { said } from '../../audit/said.ts';
@@ -25,6 +25,7 @@ const estates = computed(() =>
   })),
 );
 const elsewhere = computed(() => {
+  if (work.value?.next) return said('还有很多小区', 'and many more');
   const others = estates.value.filter((estate) => estate.community !== community.community);
   const waiting = others.reduce((sum, estate) => sum + estate.waiting, 0);
   if (waiting > 0) return said(`别的小区有 ${waiting} 件待办`, `${waiting} to do elsewhere`);
@@ -38,6 +39,7 @@ async function choose(id: string): Promise<void> {
 }
 const SWITCH = said('切换小区：', 'Switch the estate: ');
 const REHEARSAL = said('彩排', 'rehearsal');
+const FIND = said('找别的小区', 'Find another estate');
 const NEW = said('新建小区', 'New estate');
 </script>
 
@@ -52,6 +54,7 @@ const NEW = said('新建小区', 'New estate');
       </span>
       <AppIcon :icon="ChevronsUpDown" />
     </template>
+    <RouterLink v-if="work?.next" :to="linkTo('estates')"><AppIcon :icon="Search" />{{ say(FIND) }}</RouterLink>
     <button v-for="estate in estates" :key="estate.community" type="button" :aria-current="estate.community === community.community" @click="choose(estate.community)">
       <AppIcon :icon="Check" class="mark" />
       <span class="grow" lang="zh-CN">{{ estate.name }}</span>

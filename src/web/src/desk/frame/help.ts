@@ -1,7 +1,7 @@
-import type { Role, Screen } from '../screen.ts';
+import type { Audience, Screen } from '../screen.ts';
 import { ESTATE_TABS } from '../screens.ts';
 
-const PARTS: Partial<Record<Role, string>> = { teller: 'tellers', operator: 'operator' };
+const PARTS: Partial<Record<Audience, string>> = { teller: 'tellers', operator: 'operator' };
 
 /**
  * The address of a screen's section in the manual (`docs/manual`). The screen's first role chooses the part, except for the tabs of 小区事务, and

@@ -1,9 +1,9 @@
-/** The menu: eight entries and one more for the operator, each with the screens that are its tabs. */
-import { Building2, ChartColumn, ClipboardList, House, Megaphone, Server, Settings, Users, Vote, type IconNode } from 'lucide';
+/** The menu: eight entries, and one more each for an office and the operator, each with the screens that are its tabs. */
+import { Building2, ChartColumn, ClipboardList, House, LayoutDashboard, Megaphone, Server, Settings, Users, Vote, type IconNode } from 'lucide';
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { linkTo } from '../link.ts';
-import type { Role, Screen } from '../screen.ts';
+import type { Audience, Screen } from '../screen.ts';
 import { ESTATE_TABS, SCREENS } from '../screens.ts';
 import { PLACES } from '../today/words.ts';
 import { W } from '../words.ts';
@@ -27,6 +27,7 @@ const BEFORE_VOTING = ['draft', 'roll_published', 'nominating', 'candidates_publ
 const TODAY = '/';
 
 export const ENTRIES: readonly Entry[] = [
+  { name: said('总览', 'Overview'), icon: LayoutDashboard, tabs: ['overview'] },
   { name: W.today, icon: House, tabs: [TODAY, ''] },
   { name: said('业主名册', 'Owners'), icon: Users, group: BEFORE, tabs: ['roll', 'roll/voters', 'roll/import', 'claims'] },
   { name: said('事项与候选人', 'Ballot'), icon: ClipboardList, group: BEFORE, tabs: ['items', 'nominations', 'polls/new'] },
@@ -52,12 +53,12 @@ export const ENTRIES: readonly Entry[] = [
     group: ALWAYS,
     tabs: ['people', 'staff', 'settings', 'messages', 'rehearsal', 'log', 'retention'],
   },
-  { name: said('系统', 'System'), icon: Server, group: ALWAYS, tabs: ['system'] },
+  { name: said('系统', 'System'), icon: Server, group: ALWAYS, tabs: ['system', 'offices'] },
 ];
 
 /** Who looks at the menu, and from where. */
 export interface Viewpoint {
-  readonly roles: readonly Role[];
+  readonly roles: readonly Audience[];
   /** Empty if there is none. */
   readonly community: string;
   /** `elects` is left out while it is not known. */

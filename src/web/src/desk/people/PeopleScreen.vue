@@ -2,6 +2,7 @@
 /** 人员与分工: who does what, the buildings that no canvasser has, and the invitations on their way. */
 import { UserPlus } from 'lucide';
 import { computed, shallowRef } from 'vue';
+import { said, type Said } from '../../audit/said.ts';
 import { ask, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -29,23 +30,31 @@ const place = usePlace();
 const own = computed(() => rolesIn(place.community.value));
 const has = (...roles: readonly Role[]): boolean => roles.some((role) => own.value.includes(role));
 const mayGrant = computed(() => grantable(own.value));
+/** An office's staff invite chairs, but take no role away. */
+const mayInvite = computed(() => (place.community.value?.office_staff ? [...new Set(['chair' as const, ...mayGrant.value])] : mayGrant.value));
 
 const asked = ask(async () => {
-  const [staff, company, invitations, buildings] = await Promise.all([
+  const [staff, company, invitations, buildings, { offices }] = await Promise.all([
     readStaff(community),
     readCompany(community),
-    mayGrant.value.length > 0 ? readInvitations(community) : [],
+    mayInvite.value.length > 0 ? readInvitations(community) : [],
     // Operators and auditors see no units.
     has('chair', 'member', 'supervisor', 'teller')
       ? read(api.GET('/api/v1/communities/{community}/roll/buildings', { params: { path: { community } } }))
       : { items: [] },
+    read(api.GET('/api/v1/communities/{community}/office', { params: { path: { community } } })),
   ]);
-  return { staff: [...staff, ...company], open: invitations.filter((one) => one.state === 'open'), buildings: buildings.items };
+  return { staff: [...staff, ...company], open: invitations.filter((one) => one.state === 'open'), buildings: buildings.items, offices };
 });
 const left = computed(() => (asked.value ? unassigned(asked.value.buildings, asked.value.staff) : []));
 
 const ORDER = Object.keys(JOBS) as (keyof typeof JOBS)[];
 const groups = (staff: readonly Colleague[]) => ORDER.map((role) => ({ role, people: staff.filter((one) => one.role === role) }));
+
+function officeStaff(offices: readonly Schema<'SupervisingOffice'>[]): Said {
+  const names = offices.map(({ name }) => name);
+  return said(`${names.join('、')}的全体工作人员`, `All staff of ${names.join(' and ')}`);
+}
 
 const inviting = shallowRef(false);
 const assigning = shallowRef<Colleague>();
@@ -77,8 +86,8 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
 
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
-  <AskedPart v-slot="{ value: { staff, open, buildings } }" :asked="asked">
-    <PageActions><button v-if="mayGrant.length > 0" type="button" class="button main" @click="inviting = true"><AppIcon :icon="UserPlus" />{{ say(T.invite) }}</button></PageActions>
+  <AskedPart v-slot="{ value: { staff, open, buildings, offices } }" :asked="asked">
+    <PageActions><button v-if="mayInvite.length > 0" type="button" class="button main" @click="inviting = true"><AppIcon :icon="UserPlus" />{{ say(T.invite) }}</button></PageActions>
     <FormProblem :problem="problem" />
     <div v-if="has('operator') && !staff.some(({ role }) => role === 'chair')" class="panel warn">
       <p>{{ say(T.noChair) }}</p>
@@ -97,7 +106,7 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
             <span v-else class="soft">{{ say(T.unnamed) }}</span>
             <p>{{ say(ROLES[one.role as Role]) }} {{ say(buildingsInWords(one.buildings)) }} · {{ say(T.until) }} {{ say(moment(one.expires_at)) }}</p>
           </div>
-          <button type="button" class="small-button" :disabled="sending" @click="withdraw(one)">{{ say(T.withdraw) }}</button>
+          <button v-if="mayGrant.length > 0 || one.role === 'chair'" type="button" class="small-button" :disabled="sending" @click="withdraw(one)">{{ say(T.withdraw) }}</button>
         </li>
       </ul>
     </section>
@@ -105,8 +114,9 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
     <div class="grid halves">
       <section v-for="{ role, people } in groups(staff)" :key="role" class="card job">
         <header><h2>{{ say(ROLES[role]) }}</h2><p>{{ say(JOBS[role]) }}</p></header>
-        <p v-if="people.length === 0" class="soft">{{ say(T.nobody) }}</p>
-        <ul v-else class="list">
+        <p v-if="role === 'supervisor' && offices.length > 0">{{ say(officeStaff(offices)) }}</p>
+        <p v-else-if="people.length === 0" class="soft">{{ say(T.nobody) }}</p>
+        <ul v-if="people.length > 0" class="list">
           <li v-for="one in people" :key="one.account">
             <span class="tile good minor" lang="zh-CN" aria-hidden="true">{{ [...one.name][0] }}</span>
             <div class="grow">
@@ -128,7 +138,7 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
       <p>{{ say(T.barredWhy) }}</p>
     </FoldPart>
 
-    <InviteDialog v-if="inviting" :community="community" :place="place.community.value?.name ?? ''" :roles="mayGrant" :buildings="buildings" :staff="staff" @close="inviting = false" @made="done" />
+    <InviteDialog v-if="inviting" :community="community" :place="place.community.value?.name ?? ''" :roles="mayInvite" :buildings="buildings" :staff="staff" @close="inviting = false" @made="done" />
     <AssignDialog v-if="assigning" :community="community" :colleague="assigning" :buildings="buildings" :others="staff.filter((one) => one.account !== assigning?.account)" @close="assigning = undefined" @done="done" @changed="asked.again()" />
     <PersonDialog v-if="managed" :community="community" :held="managed" :contact="has('chair', 'member', 'supervisor')" :may-take="mayGrant" :may-step-down="mayStepDown" @close="managed = undefined" @done="done" />
   </AskedPart>

@@ -26,6 +26,7 @@ const date = computed(() => {
   return said(`${name.zh} 星期${weekday.zh}`, `${weekday.en} ${name.en}`);
 });
 
+const ONLY_SOME = said('小区很多，这里只列了一部分。', 'There are many estates; these are only some of them.');
 /** The other estates and polls in which something waits. */
 const elsewhere = computed(() =>
   (work.value?.communities ?? [])
@@ -50,10 +51,11 @@ const elsewhere = computed(() =>
     <p>{{ say(T.noEstateHint) }}</p>
     <template #buttons><RouterLink class="button main" :to="linkTo('new')">{{ say(T.newCommunity) }}</RouterLink></template>
   </NextFrame>
+  <p v-else-if="session.me?.offices" class="empty">{{ say(T.noEstate) }}</p>
   <p v-else-if="!session.me?.company_of" class="empty">{{ say(T.noRole) }}</p>
   <CompanyIssues v-if="session.me?.company_of" />
   <section v-if="elsewhere.length > 0" class="card task-card">
-    <header><h2>{{ say(T.elsewhere) }}</h2></header>
+    <header><h2>{{ say(T.elsewhere) }}</h2><p v-if="work?.next">{{ say(ONLY_SOME) }}</p></header>
     <template v-for="{ id, name, tasks } in elsewhere" :key="id">
       <h3 lang="zh-CN">{{ name }}</h3>
       <TaskLines :tasks="tasks" />

@@ -19,7 +19,10 @@ const STEPS: readonly { kinds: readonly string[]; roles: readonly Role[]; done: 
 export const isFirstStep = ({ kind }: Schema<'Task'>): boolean => STEPS.some(({ kinds }) => kinds.includes(kind));
 
 export function listFirstSteps(estate: Schema<'CommunityWork'>, roles: readonly Role[], now: number): TaskLine[] {
-  const steps = STEPS.filter((step) => step.roles.some((role) => roles.includes(role))).map(({ kinds, done }): TaskLine => {
+  // An office's staff invite the chair, as the operator does.
+  const isOwn = ({ kinds, roles: doers }: (typeof STEPS)[number]): boolean =>
+    doers.some((role) => roles.includes(role)) || (estate.office_staff === true && kinds.includes('chair_missing'));
+  const steps = STEPS.filter(isOwn).map(({ kinds, done }): TaskLine => {
     const task = estate.tasks.find(({ kind }) => kinds.includes(kind));
     return (task && lineOf(task, estate.community, undefined, now)) ?? { kind: kinds.join(), icon: Check, name: done, hints: [], due: W.done, tone: 'good' };
   });

@@ -1,0 +1,318 @@
+//! The overview of an office's estates.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::api::list::{BilingualStr, Cell, Column, ListPage, ListQuery, ListRow, Order};
+use crate::api::views::PeopleAndArea;
+use crate::api::views::polls::BilingualText;
+use crate::api::{Call, OfficePath, PathParams, PendingAnswer, QueryParams, Router, add_routes, reply};
+use crate::assembly::course::Phase;
+use crate::assembly::duties::Duty;
+use crate::assembly::search::Search;
+use crate::flows::casting::turnout::Turnout;
+use crate::flows::overview::{self, Deadline, DeadlineKind, EstateOverview, PollOverview};
+use crate::flows::{access, offices};
+use crate::store::TextEnum as _;
+
+/// Up to this many estates, a summary reads them all without being asked to.
+const MAX_SUMMED_UP: i64 = 200;
+
+/// Where an estate stands.
+#[derive(Serialize, ToSchema)]
+struct OverviewRow {
+    /// The community's id.
+    community: String,
+    name: String,
+    /// The name of its street office.
+    street: String,
+    /// The number of owners on the newest roll. Missing without a roll.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    owners: Option<u64>,
+    has_chair: bool,
+    /// Whether a petition was handed in that the supervisors have not ticked as dealt with.
+    has_petition: bool,
+    /// The poll that is open for voting, or else the newest that is neither filed nor cancelled.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    poll: Option<OverviewPoll>,
+    /// The number of polls that are neither filed nor cancelled.
+    polls: usize,
+    /// The number of unanswered objections to these polls.
+    objections: i64,
+    /// The earliest date that has not passed.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    next: Option<OverviewDate>,
+    /// What is overdue, the earliest first.
+    overdue: Vec<OverviewDate>,
+    /// The last day of the committee's term. Missing if the service knows of no committee.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = Date))]
+    term_ends_on: Option<String>,
+}
+
+/// A poll in the overview.
+#[derive(Serialize, ToSchema)]
+struct OverviewPoll {
+    id: String,
+    title: String,
+    state: Phase,
+    /// Who has voted. Missing before the voting.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    took_part: Option<PeopleAndArea>,
+    /// Who may vote. Missing before the voting.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    entitled: Option<PeopleAndArea>,
+}
+
+/// A day on which something happens, or by which it has to be done.
+#[derive(Serialize, ToSchema)]
+struct OverviewDate {
+    /// A `duty` of `GET /api/v1/work`, or `voting_begins`, `voting_ends` or `publication_ends`. A publication ends later if its
+    /// notice was posted later.
+    kind: &'static str,
+    words: BilingualText,
+    #[schema(format = Date)]
+    day: String,
+}
+
+/// How much a summary reads.
+#[derive(Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+struct SummaryQuery {
+    /// Whether to work out `figures` even for more than 200 estates.
+    #[serde(default)]
+    #[param(required = false)]
+    complete: bool,
+}
+
+/// An office's estates in numbers.
+#[derive(Serialize, ToSchema)]
+struct OverviewSummary {
+    estates: i64,
+    /// Missing for more than 200 estates, unless `complete=true` was sent.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    figures: Option<OverviewFigures>,
+}
+
+/// Sums over an office's estates.
+#[derive(Serialize, ToSchema)]
+struct OverviewFigures {
+    owners: u64,
+    /// Polls that are neither filed nor cancelled.
+    polls: usize,
+    /// This and the following are the numbers of estates that the overview has for the `state` of that name.
+    attention: usize,
+    overdue: usize,
+    waiting: usize,
+    voting: usize,
+}
+
+const fn label_phase(phase: Phase) -> BilingualStr {
+    match phase {
+        Phase::Draft => ["准备中", "in preparation"],
+        Phase::RollPublished => ["名册公示", "roll published"],
+        Phase::Nominating => ["候选人报名", "nominations"],
+        Phase::CandidatesPublished => ["候选人公示", "candidates published"],
+        Phase::Announced => ["会议公告", "meeting announced"],
+        Phase::Open => ["投票中", "voting"],
+        Phase::Closed => ["已截止", "voting ended"],
+        Phase::Counted => ["已计票", "counted"],
+        Phase::Published => ["结果公示", "result published"],
+        Phase::Final => ["已生效", "final"],
+        Phase::Filed => ["已备案", "filed"],
+        Phase::Cancelled => ["已取消", "cancelled"],
+    }
+}
+
+const fn label_duty(duty: Duty) -> BilingualStr {
+    match duty {
+        Duty::PostResult => ["公布结果", "publish the result"],
+        Duty::FileResult | Duty::ReportDecision => ["备案", "filing"],
+        Duty::FirstMeeting => ["推选主任", "choose the director"],
+        Duty::HandOver => ["业委会交接", "hand-over"],
+        Duty::ReturnPapers => ["交回资料", "return papers"],
+        Duty::FillSeat => ["补足委员", "fill seats"],
+        Duty::FileChange => ["变动备案", "file a change"],
+        Duty::ElectAnew => ["重新选举", "elect anew"],
+        Duty::BeginRenewal => ["启动换届", "begin the renewal"],
+        Duty::PostAgenda | Duty::TellResidents | Duty::PostResolutions | Duty::RegularMeeting => ["业委会会议", "meeting"],
+        Duty::FormGroup => ["组建筹备组", "form a group"],
+        Duty::AnswerPetition => ["答复联名", "answer a petition"],
+        Duty::PostAccounts => ["公布账目", "post accounts"],
+        Duty::AnswerIssue => ["答复业主", "answer an owner"],
+    }
+}
+
+/// The word of the API, and the label.
+fn describe_kind(kind: DeadlineKind) -> (&'static str, BilingualStr) {
+    match kind {
+        DeadlineKind::Duty(duty) => (duty.as_str(), label_duty(duty)),
+        DeadlineKind::VotingBegins => ("voting_begins", ["开始投票", "voting begins"]),
+        DeadlineKind::VotingEnds => ("voting_ends", ["投票截止", "voting ends"]),
+        DeadlineKind::PublicationEnds => ("publication_ends", ["最早期满", "earliest end"]),
+    }
+}
+
+impl From<&Deadline> for OverviewDate {
+    fn from(deadline: &Deadline) -> Self {
+        let (kind, words) = describe_kind(deadline.kind);
+        Self { kind, words: words.into(), day: deadline.day.to_string() }
+    }
+}
+
+impl From<PollOverview> for OverviewPoll {
+    fn from(PollOverview { id, title, phase, turnout }: PollOverview) -> Self {
+        let (took_part, entitled) = turnout.map(|turnout| (turnout.took_part.into(), turnout.entitled.into())).unzip();
+        Self { id, title, state: phase, took_part, entitled }
+    }
+}
+
+impl From<EstateOverview> for OverviewRow {
+    fn from(row: EstateOverview) -> Self {
+        let overdue = row.overdue().map(OverviewDate::from).collect();
+        Self {
+            has_petition: row.has_petition(),
+            next: row.next_deadline().map(OverviewDate::from),
+            overdue,
+            community: row.id,
+            name: row.name,
+            street: row.street,
+            owners: row.owners,
+            has_chair: row.has_chair,
+            poll: row.poll.map(OverviewPoll::from),
+            polls: row.poll_count,
+            objections: row.objection_count,
+            term_ends_on: row.term_ends_on.map(|day| day.to_string()),
+        }
+    }
+}
+
+/// Sorts what is overdue first, then what waits for the office or for an answer, then by the earliest date.
+fn rank_urgency(row: &EstateOverview) -> String {
+    let ranks = [row.is_overdue(), row.waits_for_office(), row.needs_attention(), row.is_voting(), row.poll.is_some(), true];
+    let rank = ranks.iter().position(|applies| *applies).unwrap_or_default();
+    format!("{rank} {}", row.deadlines.first().map_or_else(|| "none".to_owned(), |deadline| deadline.day.to_string()))
+}
+
+fn count_cell(count: impl TryInto<i64>) -> Cell {
+    Cell::from_option(count.try_into().ok(), Cell::Number)
+}
+
+fn turnout_cell(row: &EstateOverview, to_cell: fn(Turnout) -> Cell) -> Cell {
+    Cell::from_option(row.poll.as_ref().and_then(|poll| poll.turnout), to_cell)
+}
+
+fn day_cell(deadline: Option<&Deadline>) -> Cell {
+    Cell::from_option(deadline, |deadline| Cell::Text(deadline.day.to_string()))
+}
+
+fn kind_cell(deadline: Option<&Deadline>) -> Cell {
+    Cell::from_option(deadline, |deadline| Cell::Label(describe_kind(deadline.kind).1))
+}
+
+fn waiting_cell(row: &EstateOverview) -> Cell {
+    match (row.has_petition(), row.has_chair) {
+        (true, _) => Cell::Label(["联名已递交", "petition handed in"]),
+        (false, false) => Cell::Label(["还没有组长", "no chair yet"]),
+        (false, true) => Cell::Empty,
+    }
+}
+
+impl ListRow for EstateOverview {
+    const NAME: &'static str = "overview";
+    const TITLE: BilingualStr = ["各小区", "Estates"];
+    const STATES: &'static [(&'static str, BilingualStr)] = &[
+        ("attention", ["要关注", "Need attention"]),
+        ("overdue", ["有逾期事项", "Overdue"]),
+        ("waiting", ["等街道处理", "Waiting for the office"]),
+        ("voting", ["投票中", "Voting"]),
+    ];
+    const ORDERS: &'static [Order<Self>] = &[Order::Natural("oldest"), Order::Asc("urgency", rank_urgency)];
+    const COLUMNS: &'static [Column<Self>] = &[
+        Column(["街道", "Street office"], |row| Cell::text(&row.street)),
+        Column(["小区", "Estate"], |row| Cell::text(&row.name)),
+        Column(["业主", "Owners"], |row| Cell::from_option(row.owners, count_cell)),
+        Column(["事项", "Vote"], |row| Cell::from_option(row.poll.as_ref(), |poll| Cell::text(&poll.title))),
+        Column(["进行到", "Stage"], |row| Cell::from_option(row.poll.as_ref(), |poll| Cell::Label(label_phase(poll.phase)))),
+        Column(["参与人数", "People who voted"], |row| turnout_cell(row, |turnout| count_cell(turnout.took_part.people))),
+        Column(["总人数", "All people"], |row| turnout_cell(row, |turnout| count_cell(turnout.entitled.people))),
+        Column(["参与面积（㎡）", "Area that voted (m²)"], |row| {
+            turnout_cell(row, |turnout| Cell::Area(turnout.took_part.area))
+        }),
+        Column(["总面积（㎡）", "All area (m²)"], |row| turnout_cell(row, |turnout| Cell::Area(turnout.entitled.area))),
+        Column(["最近的期限", "Next date"], |row| day_cell(row.next_deadline())),
+        Column(["到期的事", "What is next"], |row| kind_cell(row.next_deadline())),
+        Column(["逾期件数", "Overdue"], |row| count_cell(row.overdue().count())),
+        Column(["最早逾期的事", "Longest overdue"], |row| kind_cell(row.overdue().next())),
+        Column(["原定期限", "Was due on"], |row| day_cell(row.overdue().next())),
+        Column(["等街道处理", "Waiting for the office"], waiting_cell),
+        Column(["待答复的异议", "Unanswered objections"], |row| Cell::Number(row.objection_count)),
+        Column(["业委会任期到", "Term ends"], |row| Cell::from_option(row.term_ends_on, |day| Cell::Text(day.to_string()))),
+    ];
+
+    fn key(&self) -> Vec<String> {
+        vec![self.id.clone()]
+    }
+
+    fn is_in_state(&self, state: &str) -> bool {
+        match state {
+            "overdue" => self.is_overdue(),
+            "waiting" => self.waits_for_office(),
+            "voting" => self.is_voting(),
+            _ => self.needs_attention(),
+        }
+    }
+
+    /// The database has searched already.
+    fn matches(&self, _: &Search) -> bool {
+        true
+    }
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_overview, show_summary);
+}
+
+/// List where each estate of an office stands.
+///
+/// Only the office's staff, and those of its district, may do this. `q` is searched for in the estate's name and address. A plain
+/// page costs the same however many estates there are; a state, another order and a count read them all.
+#[utoipa::path(get, path = "/api/v1/offices/{office}/overview",
+    tag = "offices", params(OfficePath, ListQuery<EstateOverview>),
+    responses((status = 200, description = "A page", body = inline(ListPage<OverviewRow>))))]
+fn list_overview(call: Call, path: PathParams<OfficePath>, query: QueryParams<ListQuery<EstateOverview>>) -> PendingAnswer {
+    call.list_impersonal(query.into_inner(), OverviewRow::from, move |ctx, caller, reader| {
+        let access = access::authorize_office(ctx, caller, &path.office)?;
+        access.require_staff()?;
+        reader.read_rows(ctx, |ctx, [after], limit| Ok(overview::page(ctx, &access, reader.search_text(), &after, limit)?))
+    })
+}
+
+/// Get an office's estates in numbers.
+///
+/// Only the office's staff, and those of its district, may do this.
+#[utoipa::path(get, path = "/api/v1/offices/{office}/summary",
+    tag = "offices", params(OfficePath, SummaryQuery),
+    responses((status = 200, description = "The numbers", body = OverviewSummary)))]
+fn show_summary(call: Call, path: PathParams<OfficePath>, query: QueryParams<SummaryQuery>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize_office(ctx, caller, &path.office)?;
+        access.require_staff()?;
+        let estates = offices::count_estates(ctx, &access)?;
+        let is_summed_up = query.complete || estates <= MAX_SUMMED_UP;
+        let rows = is_summed_up.then(|| overview::page(ctx, &access, None, "", i64::MAX)).transpose()?;
+        reply::json(200, &OverviewSummary { estates, figures: rows.as_deref().map(sum_up) })
+    })
+}
+
+fn sum_up(rows: &[EstateOverview]) -> OverviewFigures {
+    let count = |applies: fn(&EstateOverview) -> bool| rows.iter().filter(|row| applies(row)).count();
+    OverviewFigures {
+        owners: rows.iter().filter_map(|row| row.owners).sum(),
+        polls: rows.iter().map(|row| row.poll_count).sum(),
+        attention: count(EstateOverview::needs_attention),
+        overdue: count(EstateOverview::is_overdue),
+        waiting: count(EstateOverview::waits_for_office),
+        voting: count(EstateOverview::is_voting),
+    }
+}

@@ -1,0 +1,63 @@
+//! Invitations, to a community or to an office.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::api::service::Service;
+use crate::api::to_rfc3339;
+use crate::flows::invite::{self, InvitationLink, InvitationState};
+use crate::flows::staff;
+use crate::store::Millis;
+use crate::store::invitation::{self, Grant};
+
+/// A one-time link. It cannot be shown again.
+#[derive(Serialize, ToSchema)]
+pub(in crate::api) struct Link {
+    /// The invitation's id.
+    id: String,
+    /// The link. Send it to the person privately, so that nobody else can read it.
+    link: String,
+    #[schema(format = DateTime)]
+    expires_at: String,
+}
+
+/// An entry in the list of invitations.
+#[derive(Serialize, ToSchema)]
+pub(in crate::api) struct Invitation {
+    id: String,
+    role: Grant,
+    buildings: Vec<String>,
+    /// The name of the invited person, if given.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    name: Option<String>,
+    /// The account that created the invitation. Missing if it was created on the command line.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    invited_by: Option<String>,
+    #[schema(format = DateTime)]
+    expires_at: String,
+    state: InvitationState,
+}
+
+impl Link {
+    pub(in crate::api) fn new(service: &Service, invitation: InvitationLink) -> Self {
+        Self {
+            id: invitation.id,
+            link: service.invitation_link(&invitation.secret).to_string(),
+            expires_at: to_rfc3339(invitation.expires_at),
+        }
+    }
+}
+
+impl Invitation {
+    pub(in crate::api) fn new(row: invitation::Invitation, now: Millis) -> Self {
+        Self {
+            state: invite::state(&row, now),
+            id: row.id,
+            role: row.role,
+            buildings: staff::parse_buildings(&row.buildings).unwrap_or_default(),
+            name: row.name,
+            invited_by: row.invited_by,
+            expires_at: to_rfc3339(row.expires_at),
+        }
+    }
+}

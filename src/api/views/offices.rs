@@ -1,0 +1,24 @@
+//! Street offices and districts.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::store::office::{Office, OfficeKind};
+
+/// A street office 街道 or a district 区.
+#[derive(Serialize, ToSchema)]
+#[schema(as = SupervisingOffice)]
+pub(in crate::api) struct OfficeView {
+    id: String,
+    kind: OfficeKind,
+    name: String,
+    /// The id of a street office's district.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    district: Option<String>,
+}
+
+impl From<&Office> for OfficeView {
+    fn from(office: &Office) -> Self {
+        Self { id: office.id.clone(), kind: office.kind, name: office.name.clone(), district: office.district_id.clone() }
+    }
+}

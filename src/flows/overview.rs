@@ -1,0 +1,207 @@
+//! The overview of an office's estates: where each stands, and which of them need help.
+//!
+//! A batch of estates takes a fixed number of statements. So this reads no notices, meetings or accounts: an estate's own
+//! [`tasks`] have those.
+
+use std::collections::HashMap;
+
+use jiff::civil::Date;
+
+use crate::assembly::course::Phase;
+use crate::assembly::duties::Duty;
+use crate::election::weight::Weight;
+use crate::flows::access::OfficeAccess;
+use crate::flows::casting::turnout::Turnout;
+use crate::flows::duties::{self, EstateFacts};
+use crate::flows::polls::{self, Poll};
+use crate::flows::terms::StoredTerm;
+use crate::flows::{Context, Error, Result, communities, fields, tasks};
+use crate::store::community::{self, Community, Filter};
+use crate::store::overview::{self, TurnoutRow};
+use crate::store::roll::Version;
+use crate::store::{Millis, office};
+
+/// Number of estates whose polls are in memory at once.
+const BATCH_SIZE: usize = 201;
+/// How long after its announced time a voting counts as late, in milliseconds. Many polls that open together take a while.
+const OPENING_GRACE_MS: Millis = 15 * 60 * 1000;
+
+/// What a date is for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum DeadlineKind {
+    Duty(Duty),
+    VotingBegins,
+    VotingEnds,
+    /// The earliest end of a publication. It ends later if its notice was posted later.
+    PublicationEnds,
+}
+
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Deadline {
+    pub(crate) kind: DeadlineKind,
+    pub(crate) day: Date,
+    pub(crate) is_overdue: bool,
+}
+
+pub(crate) struct PollOverview {
+    pub(crate) id: String,
+    pub(crate) title: String,
+    pub(crate) phase: Phase,
+    /// `None` before the voting.
+    pub(crate) turnout: Option<Turnout>,
+}
+
+pub(crate) struct EstateOverview {
+    pub(crate) id: String,
+    pub(crate) name: String,
+    /// The name of its street office.
+    pub(crate) street: String,
+    /// The number of owners on the newest roll.
+    pub(crate) owners: Option<u64>,
+    pub(crate) has_chair: bool,
+    /// The active poll that is open for voting, or else the newest.
+    pub(crate) poll: Option<PollOverview>,
+    pub(crate) poll_count: usize,
+    pub(crate) objection_count: i64,
+    /// The earliest first.
+    pub(crate) deadlines: Vec<Deadline>,
+    pub(crate) term_ends_on: Option<Date>,
+}
+
+impl EstateOverview {
+    pub(crate) fn overdue(&self) -> impl Iterator<Item = &Deadline> {
+        self.deadlines.iter().filter(|deadline| deadline.is_overdue)
+    }
+
+    pub(crate) fn is_overdue(&self) -> bool {
+        self.overdue().next().is_some()
+    }
+
+    pub(crate) fn next_deadline(&self) -> Option<&Deadline> {
+        self.deadlines.iter().find(|deadline| !deadline.is_overdue)
+    }
+
+    /// Whether a petition was handed in that the office has not ticked as dealt with.
+    pub(crate) fn has_petition(&self) -> bool {
+        self.deadlines.iter().any(|deadline| matches!(deadline.kind, DeadlineKind::Duty(Duty::FormGroup | Duty::AnswerPetition)))
+    }
+
+    pub(crate) fn waits_for_office(&self) -> bool {
+        !self.has_chair || self.has_petition()
+    }
+
+    pub(crate) fn needs_attention(&self) -> bool {
+        self.is_overdue() || self.waits_for_office() || self.objection_count > 0
+    }
+
+    pub(crate) fn is_voting(&self) -> bool {
+        self.poll.as_ref().is_some_and(|poll| poll.phase == Phase::Open)
+    }
+}
+
+/// Up to `limit` of an office's estates after the id `after`, whose name or address has the words of `search`.
+pub(crate) fn page(
+    ctx: &mut Context<'_>,
+    access: &OfficeAccess,
+    search: Option<&str>,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<EstateOverview>> {
+    access.require_staff()?;
+    let streets: HashMap<String, String> =
+        office::list_streets(ctx.conn, &access.office().id)?.into_iter().map(|street| (street.id, street.name)).collect();
+    let filter =
+        Filter { offices: Some(streets.keys().cloned().collect()), search: fields::search(search)?, ..Filter::default() };
+    let mut rows = Vec::new();
+    for batch in community::page(ctx.conn, &filter, after, limit)?.chunks(BATCH_SIZE) {
+        rows.extend(load_batch(ctx, batch, &streets)?);
+    }
+    Ok(rows)
+}
+
+fn group_by<T>(rows: Vec<T>, key: impl Fn(&T) -> &String) -> HashMap<String, Vec<T>> {
+    let mut groups: HashMap<String, Vec<T>> = HashMap::new();
+    for row in rows {
+        groups.entry(key(&row).clone()).or_default().push(row);
+    }
+    groups
+}
+
+fn load_batch(ctx: &mut Context<'_>, estates: &[Community], streets: &HashMap<String, String>) -> Result<Vec<EstateOverview>> {
+    let ids: Vec<&str> = estates.iter().map(|estate| estate.id.as_str()).collect();
+    let poll_rows = overview::active_polls(ctx.conn, &ids)?;
+    let poll_ids: Vec<&str> = poll_rows.iter().map(|row| row.id.as_str()).collect();
+    let turnouts = overview::poll_turnouts(ctx.conn, &poll_ids)?;
+    let objections: HashMap<String, i64> = overview::unanswered_objections(ctx.conn, &poll_ids)?.into_iter().collect();
+    let issue_days: HashMap<String, Option<String>> = overview::earliest_issue_days(ctx.conn, &ids)?.into_iter().collect();
+    let (rolls, with_chair) = (overview::newest_rolls(ctx.conn, &ids)?, overview::with_chair(ctx.conn, &ids)?);
+    let mut poll_rows = group_by(poll_rows, |row| &row.community_id);
+    let mut terms = group_by(overview::newest_terms(ctx.conn, &ids)?, |row| &row.community_id);
+    let mut petitions = group_by(overview::handed_in_petitions(ctx.conn, &ids)?, |row| &row.community_id);
+    let mut ticks = group_by(overview::ticks(ctx.conn, &ids)?, |row| &row.community_id);
+    let mut rows = Vec::new();
+    for estate in estates {
+        let id = &estate.id;
+        let facts = EstateFacts {
+            polls: poll_rows.remove(id).into_iter().flatten().map(Poll::from_row).collect::<Result<_>>()?,
+            term: terms.remove(id).into_iter().flatten().next().map(|row| StoredTerm::open(ctx, row)).transpose()?,
+            petitions: petitions.remove(id).unwrap_or_default(),
+            ticks: ticks.remove(id).unwrap_or_default(),
+        };
+        let issue_day = issue_days.get(id).and_then(|day| day.as_deref()?.parse::<Date>().ok());
+        let shown = facts.polls.iter().max_by_key(|poll| (poll.phase() == Phase::Open, poll.row.created_at, poll.row.id.clone()));
+        let roll_total = rolls.iter().find(|roll| roll.community_id == *id).map(Version::total).transpose()?;
+        rows.push(EstateOverview {
+            id: id.clone(),
+            name: estate.name.clone(),
+            street: estate.office_id.as_ref().and_then(|office| streets.get(office)).cloned().unwrap_or_default(),
+            owners: roll_total.map(|total| total.people),
+            has_chair: with_chair.contains(id),
+            poll: shown.map(|poll| describe_poll(poll, &turnouts)).transpose()?,
+            poll_count: facts.polls.len(),
+            objection_count: facts.polls.iter().filter_map(|poll| objections.get(&poll.row.id)).sum(),
+            deadlines: list_deadlines(estate, &facts, issue_day, ctx.now)?,
+            term_ends_on: facts.term.map(|stored| stored.term.ends_on),
+        });
+    }
+    Ok(rows)
+}
+
+fn describe_poll(poll: &Poll, turnouts: &[TurnoutRow]) -> Result<PollOverview> {
+    let weight = |people: i64, area: i64| Ok::<_, Error>(Weight { people: u64::try_from(people)?, area: u64::try_from(area)? });
+    let turnout = match turnouts.iter().find(|row| row.poll_id == poll.row.id && poll.phase() >= Phase::Open) {
+        Some(row) => {
+            Some(Turnout { took_part: weight(row.people, row.area)?, entitled: weight(row.entitled_people, row.entitled_area)? })
+        }
+        None => None,
+    };
+    Ok(PollOverview { id: poll.row.id.clone(), title: poll.row.title.clone(), phase: poll.phase(), turnout })
+}
+
+fn list_deadlines(estate: &Community, facts: &EstateFacts, issue_day: Option<Date>, now: Millis) -> Result<Vec<Deadline>> {
+    let today = communities::local_date(estate, now)?;
+    let open_duties = duties::list_for_overview(estate, facts, today)?.into_iter().map(|open| (open.duty, open.due.value));
+    let mut deadlines: Vec<Deadline> = open_duties
+        .chain(issue_day.map(|day| (Duty::AnswerIssue, day)))
+        .map(|(duty, day)| Deadline { kind: DeadlineKind::Duty(duty), day, is_overdue: day < today })
+        .collect();
+    for poll in &facts.polls {
+        deadlines.extend(find_poll_date(poll, now)?);
+    }
+    deadlines.sort_by_key(|deadline| deadline.day);
+    Ok(deadlines)
+}
+
+/// The next date in a poll's own course. Those after the count are duties.
+fn find_poll_date(poll: &Poll, now: Millis) -> Result<Option<Deadline>> {
+    // A period ends at the first moment that is too late, which is usually on the next day.
+    let last_moment = tasks::current_period_end(poll, now).map(|end| end.saturating_sub(1));
+    let (kind, at) = match poll.phase() {
+        Phase::Announced => (DeadlineKind::VotingBegins, poll.course.announced().map(|announced| announced.opens)),
+        Phase::Open => (DeadlineKind::VotingEnds, last_moment),
+        Phase::RollPublished | Phase::CandidatesPublished | Phase::Published => (DeadlineKind::PublicationEnds, last_moment),
+        _ => return Ok(None),
+    };
+    let Some(at) = at else { return Ok(None) };
+    Ok(Some(Deadline { kind, day: polls::local_day(poll, at)?, is_overdue: at.saturating_add(OPENING_GRACE_MS) < now }))
+}

@@ -1,0 +1,61 @@
+<script setup lang="ts">
+/** The overview's table: a line for each estate. */
+import { computed } from 'vue';
+import { said, type Said } from '../../audit/said.ts';
+import { count, shortPercent } from '../../base/figures.ts';
+import { say } from '../../base/lang.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
+import ShareMeter from '../../base/parts/ShareMeter.vue';
+import { serviceNow } from '../../base/service.ts';
+import { twoThirds } from '../../public/turnout/quorum.ts';
+import { dayNamed } from '../calendar.ts';
+import { dayAt } from '../road/dates.ts';
+import { STATES } from '../words.ts';
+import { choosePlace } from '../work.ts';
+import { describeStatus, STEP_COUNT, STEPS, type EstateRow } from './status.ts';
+import { T } from './words.ts';
+
+const { rows } = defineProps<{ rows: readonly EstateRow[]; withStreet: boolean }>();
+const lines = computed(() => rows.map((row) => ({ ...row, status: describeStatus(row, dayAt(serviceNow())) })));
+const SIDES = ['people', 'area'] as const;
+const others = (number: number): Said => said(`另有 ${number} 场`, `and ${number} more`);
+</script>
+
+<template>
+  <div class="scroll">
+    <table class="list">
+      <thead>
+        <tr>
+          <th scope="col">{{ say(T.estate) }}</th>
+          <th scope="col" class="number">{{ say(T.owners) }}</th>
+          <th v-for="name in [T.matter, T.stage, T.people, T.area, T.next, T.status]" :key="name.en" scope="col">{{ say(name) }}</th>
+        </tr>
+      </thead>
+      <tbody>
+        <tr v-for="{ community, name, street, owners, poll, polls, next, term_ends_on: termEnd, status } in lines" :key="community">
+          <td class="estate" lang="zh-CN"><RouterLink to="/" :aria-current="undefined" @click="choosePlace(community, poll?.id)">{{ name }}</RouterLink><small v-if="withStreet">{{ street }}</small></td>
+          <td class="number">{{ owners === undefined ? '' : count(owners) }}</td>
+          <template v-if="poll">
+            <td class="matter"><span lang="zh-CN" :title="poll.title">{{ poll.title }}</span><small v-if="polls > 1">{{ say(others(polls - 1)) }}</small></td>
+            <td class="keep"><span class="pips" aria-hidden="true"><b v-for="step in STEP_COUNT" :key="step" :class="{ done: step <= STEPS[poll.state] }" /></span>{{ say(STATES[poll.state]) }}</td>
+          </template>
+          <td v-else colspan="2" class="soft">{{ say(T.noPoll) }}</td>
+          <td v-for="side in SIDES" :key="side">
+            <div v-if="poll?.took_part && poll.entitled" class="row">
+              <ShareMeter :part="poll.took_part[side]" :whole="poll.entitled[side]" :needed="twoThirds(poll.entitled[side])" />
+              {{ shortPercent(poll.took_part[side], poll.entitled[side]) }}
+            </div>
+          </td>
+          <td class="keep">
+            <template v-if="next">{{ say(dayNamed(next.day)) }} {{ say(next.words) }}</template>
+            <small v-if="termEnd">{{ say(dayNamed(termEnd)) }} {{ say(T.termEnds) }}</small>
+          </td>
+          <td class="keep">
+            <RouterLink v-if="status.step" class="tag" :class="status.tone" :to="status.step.to"><AppIcon :icon="status.icon" />{{ say(status.tag) }}</RouterLink>
+            <span v-else class="tag good"><AppIcon :icon="status.icon" />{{ say(status.tag) }}</span>
+          </td>
+        </tr>
+      </tbody>
+    </table>
+  </div>
+</template>

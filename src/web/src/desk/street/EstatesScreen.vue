@@ -1,0 +1,30 @@
+<script setup lang="ts">
+/** 找小区: all estates of somebody who has more than the switch in the menu holds. */
+import { ref } from 'vue';
+import { say } from '../../base/lang.ts';
+import MoreRows from '../../base/parts/MoreRows.vue';
+import { choosePlace } from '../work.ts';
+import FindForm from './FindForm.vue';
+import { findEstates } from './offices.ts';
+import { T } from './words.ts';
+
+const words = ref('');
+const page = (cursor: string | undefined) => findEstates(words.value, cursor);
+</script>
+
+<template>
+  <h1>{{ say(T.find) }}</h1>
+  <section class="card">
+    <FindForm v-model="words" />
+    <MoreRows :key="words" :page="page">
+      <template #default="{ rows }">
+        <ul class="list">
+          <li v-for="{ id, name, address } in rows" :key="id" lang="zh-CN">
+            <div class="grow"><RouterLink to="/" @click="choosePlace(id)">{{ name }}</RouterLink><p>{{ address }}</p></div>
+          </li>
+        </ul>
+      </template>
+      <template #none><p class="empty">{{ say(T.noMatch) }}</p></template>
+    </MoreRows>
+  </section>
+</template>

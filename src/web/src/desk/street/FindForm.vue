@@ -1,0 +1,17 @@
+<script setup lang="ts">
+/** A search for estates. Its words change when they are sent or cleared, not with every key. */
+import { ref } from 'vue';
+import { say } from '../../base/lang.ts';
+import { T } from './words.ts';
+
+const words = defineModel<string>({ required: true });
+const typed = ref(words.value);
+const find = (): string => (words.value = typed.value.trim());
+</script>
+
+<template>
+  <form class="filters" role="search" @submit.prevent="find">
+    <input v-model="typed" type="search" :placeholder="say(T.find)" :aria-label="say(T.find)" maxlength="60" @search="find" />
+    <button type="submit" class="small-button">{{ say(T.search) }}</button>
+  </form>
+</template>

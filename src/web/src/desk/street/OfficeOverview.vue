@@ -1,0 +1,107 @@
+<script setup lang="ts">
+/** One office's overview: what to see to first, four figures, and the estates with filter and search. */
+import { Building2, CircleAlert, Clock, Download, Vote } from 'lucide';
+import { computed, ref, shallowRef } from 'vue';
+import { useRoute, useRouter } from 'vue-router';
+import { said } from '../../audit/said.ts';
+import { ask, query } from '../../base/asked.ts';
+import { count } from '../../base/figures.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import MoreRows from '../../base/parts/MoreRows.vue';
+import { serviceNow } from '../../base/service.ts';
+import { api, read } from '../client.ts';
+import { saveSheet } from '../file.ts';
+import PageActions from '../parts/PageActions.vue';
+import { dayAt } from '../road/dates.ts';
+import NextFrame from '../road/NextFrame.vue';
+import { W } from '../words.ts';
+import EstateTable from './EstateTable.vue';
+import FindForm from './FindForm.vue';
+import type { Office } from './offices.ts';
+import { describeStatus, type Status } from './status.ts';
+import { T } from './words.ts';
+
+const { office } = defineProps<{ office: Office }>();
+const path = { office: office.id };
+const [route, router] = [useRoute(), useRouter()];
+const param = (name: string): string => String(route.query[name] ?? '');
+const withParam = (name: string, value: string) => ({ query: { ...route.query, [name]: value || undefined } });
+
+const complete = ref(false);
+const summary = ask(() => read(api.GET('/api/v1/offices/{office}/summary', { params: { path, query: { complete: complete.value } } })));
+const figures = computed(() => summary.value?.figures);
+function sumUp(): Promise<void> {
+  complete.value = true;
+  return summary.again();
+}
+
+/** The order by urgency reads every estate, so it is asked for only where the summary has done so too. */
+const chosen = computed(() => {
+  const [q, state] = [param('q'), param('state')];
+  return { ...(q && { q }), ...(state && { state }), ...(figures.value && { order: 'urgency' }) };
+});
+const nextStep = shallowRef<Status['step']>();
+async function page(cursor: string | undefined) {
+  const { q, state, order } = chosen.value;
+  const found = await read(api.GET('/api/v1/offices/{office}/overview', { params: { path, query: { ...chosen.value, limit: 20, ...(cursor && { cursor }) } } }));
+  if (order && !q && !state && !cursor) nextStep.value = found.items[0] && describeStatus(found.items[0], dayAt(serviceNow())).step;
+  return found;
+}
+
+const tiles = computed(() => {
+  if (!summary.value || !figures.value) return [];
+  const { owners, polls, voting, waiting, overdue } = figures.value;
+  const estates = said('个小区', 'estates');
+  return [
+    { state: '', name: T.ownEstates, icon: Building2, tone: 'good', value: summary.value.estates, rest: said(`个，${count(owners)} 位业主`, `with ${count(owners)} owners`) },
+    { state: 'voting', name: T.polls, icon: Vote, tone: 'good', value: polls, rest: said(`场，${voting} 个小区正在投票`, `${voting} estates voting`) },
+    { state: 'waiting', name: T.waiting, icon: Clock, tone: waiting > 0 ? 'warn' : '', value: waiting, rest: estates },
+    { state: 'overdue', name: T.overdue, icon: CircleAlert, tone: overdue > 0 ? 'bad' : '', value: overdue, rest: estates },
+  ];
+});
+/** The filters of the last two figures get a tab only while they are chosen. */
+const tabs = computed(() => [
+  { state: '', name: T.all, value: summary.value?.estates },
+  ...(['attention', 'voting', 'waiting', 'overdue'] as const)
+    .filter((state) => ['attention', 'voting', param('state')].includes(state))
+    .map((state) => ({ state, name: T[state], value: figures.value?.[state] })),
+]);
+
+const { sending, problem, send } = useForm();
+const save = (): Promise<void> => send(() => saveSheet(`/api/v1/offices/${office.id}/overview${query(chosen.value)}`, `${office.name} ${say(T.overview)}`));
+</script>
+
+<template>
+  <PageActions><button type="button" class="button" :disabled="sending" @click="save"><AppIcon :icon="Download" />{{ say(W.saveSheet) }}</button></PageActions>
+  <FormProblem :problem="problem" />
+  <AskedPart :asked="summary">
+    <NextFrame v-if="nextStep" class="office-step" :heading="say(nextStep.heading)">
+      <p>{{ say(nextStep.hint) }}</p>
+      <template #buttons><RouterLink class="button main" :to="nextStep.to">{{ say(T.go) }}</RouterLink></template>
+    </NextFrame>
+    <div v-if="figures" class="grid office-figures">
+      <RouterLink v-for="{ state, name, icon, tone, value, rest } in tiles" :key="state" class="card row" :to="withParam('state', state)" replace :aria-current="undefined">
+        <span class="tile" :class="tone"><AppIcon :icon="icon" /></span>
+        <span class="grow"><small>{{ say(name) }}</small><br /><strong>{{ count(value) }}</strong> <small>{{ say(rest) }}</small></span>
+      </RouterLink>
+    </div>
+    <p v-else class="panel">{{ say(T.many) }} <button type="button" class="small-button" :disabled="summary.waiting" @click="sumUp">{{ say(T.sumUp) }}</button></p>
+    <section class="card office-estates">
+      <header>
+        <h2>{{ say(T.estates) }}</h2>
+        <nav class="tabs" :aria-label="say(T.estates)">
+          <RouterLink v-for="{ state, name, value } in tabs" :key="state" :to="withParam('state', state)" replace :aria-current="state === param('state') ? 'page' : undefined">{{ say(name) }} {{ value }}</RouterLink>
+        </nav>
+        <FindForm :model-value="param('q')" @update:model-value="router.replace(withParam('q', $event))" />
+      </header>
+      <MoreRows :key="JSON.stringify(chosen)" :page="page">
+        <template #default="{ rows }"><EstateTable :rows="rows" :with-street="office.kind === 'district'" /></template>
+        <template #none><p class="empty">{{ say(summary.value?.estates ? T.noMatch : T.noEstate) }}</p></template>
+      </MoreRows>
+    </section>
+  </AskedPart>
+</template>

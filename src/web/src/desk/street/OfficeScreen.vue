@@ -1,0 +1,52 @@
+<script setup lang="ts">
+/** One office, for the operator: its staff, its name and district, and its estates. */
+import { reactive } from 'vue';
+import { ask } from '../../base/asked.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import TextField from '../../base/parts/TextField.vue';
+import { api, read, readVersion } from '../client.ts';
+import { tell } from '../told.ts';
+import { W } from '../words.ts';
+import OfficeEstates from './OfficeEstates.vue';
+import { readOffices } from './offices.ts';
+import OfficeSelect from './OfficeSelect.vue';
+import OfficeStaff from './OfficeStaff.vue';
+import { T } from './words.ts';
+
+const { office } = defineProps<{ office: string }>();
+const path = { office };
+const fields = reactive({ name: '', district: '' });
+const asked = ask(async () => {
+  const [{ value: own, version }, all] = await Promise.all([readVersion(api.GET('/api/v1/offices/{office}', { params: { path } })), readOffices()]);
+  Object.assign(fields, { name: own.name, district: own.district ?? '' });
+  return { own, version, all };
+});
+
+const { sending, problem, wrong, send } = useForm();
+const save = (version: string): Promise<void> =>
+  send(async () => {
+    const body = { name: fields.name.trim(), ...(fields.district && { district: fields.district }) };
+    await read(api.PUT('/api/v1/offices/{office}', { params: { path, header: { 'If-Match': version } }, body }));
+    await asked.again();
+    tell(T.saved);
+  });
+</script>
+
+<template>
+  <AskedPart v-slot="{ value: { own, version, all } }" :asked="asked">
+    <h1 lang="zh-CN">{{ own.name }}</h1>
+    <div class="grid halves">
+      <OfficeStaff :office="own" />
+      <form class="card" novalidate @submit.prevent="save(version)">
+        <FormProblem :problem="problem" />
+        <TextField v-model="fields.name" :label="say(T.name)" :most="60" :wrong="wrong['name']" />
+        <OfficeSelect v-if="own.kind === 'street'" v-model="fields.district" :label="say(T.inDistrict)" :offices="all.filter(({ kind }) => kind === 'district')" optional />
+        <button type="submit" class="button" :disabled="sending">{{ say(W.save) }}</button>
+      </form>
+    </div>
+    <OfficeEstates v-if="own.kind === 'street'" :office="office" :offices="all" />
+  </AskedPart>
+</template>

@@ -1,0 +1,21 @@
+<script setup lang="ts">
+/** A choice among offices, which may be many. */
+import { useId } from 'vue';
+import { say } from '../../base/lang.ts';
+import type { Office } from './offices.ts';
+import { T } from './words.ts';
+
+defineProps<{ label: string; offices: readonly Office[]; optional?: boolean }>();
+const chosen = defineModel<string>({ required: true });
+const id = useId();
+</script>
+
+<template>
+  <div class="field">
+    <label :for="id">{{ label }}</label>
+    <select :id="id" v-model="chosen">
+      <option v-if="optional" value="">{{ say(T.none) }}</option>
+      <option v-for="office in offices" :key="office.id" :value="office.id" lang="zh-CN">{{ office.name }}</option>
+    </select>
+  </div>
+</template>

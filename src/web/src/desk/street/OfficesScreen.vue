@@ -1,0 +1,59 @@
+<script setup lang="ts">
+/** 街道和区: the operator's list of offices, and the form for a new one. */
+import { reactive } from 'vue';
+import { useRouter } from 'vue-router';
+import { ask } from '../../base/asked.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import ChoiceField from '../../base/parts/ChoiceField.vue';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import TextField from '../../base/parts/TextField.vue';
+import { api, read } from '../client.ts';
+import { linkTo } from '../link.ts';
+import { tell } from '../told.ts';
+import { readOffices, type Office } from './offices.ts';
+import OfficeSelect from './OfficeSelect.vue';
+import { T } from './words.ts';
+
+const router = useRouter();
+const asked = ask(readOffices);
+const districts = (): Office[] => asked.value?.filter(({ kind }) => kind === 'district') ?? [];
+const KINDS = ['street', 'district'] as const;
+const fields = reactive<{ kind: Office['kind'] | ''; name: string; district: string }>({ kind: 'street', name: '', district: '' });
+
+const { sending, problem, wrong, key, send } = useForm();
+const create = (): Promise<void> =>
+  send(async () => {
+    const { kind, name, district } = fields;
+    const body = { kind, name: name.trim(), ...(kind === 'street' && district && { district }) };
+    const { id } = await read(api.POST('/api/v1/offices', { params: { header: key(body) }, body }));
+    await router.push(linkTo(`offices/${id}`));
+    tell(T.created);
+  });
+</script>
+
+<template>
+  <h1 class="unseen">{{ say(T.offices) }}</h1>
+  <p class="soft">{{ say(T.officesHint) }}</p>
+  <AskedPart v-slot="{ value: offices }" :asked="asked">
+    <div class="grid halves">
+      <section v-if="offices.length > 0" class="card">
+        <ul class="list">
+          <li v-for="{ id, kind, name, district } in offices" :key="id">
+            <span class="grow" lang="zh-CN"><RouterLink :to="linkTo(`offices/${id}`)">{{ name }}</RouterLink> <small>{{ offices.find((other) => other.id === district)?.name }}</small></span>
+            <span class="tag">{{ say(T[kind]) }}</span>
+          </li>
+        </ul>
+      </section>
+      <form class="card" novalidate @submit.prevent="create">
+        <h2>{{ say(T.newOffice) }}</h2>
+        <FormProblem :problem="problem" />
+        <ChoiceField v-model="fields.kind" class="inline" :label="say(T.kind)" :choices="KINDS.map((value) => ({ value, name: say(T[value]) }))" />
+        <TextField v-model="fields.name" :label="say(T.name)" :most="60" :wrong="wrong['name']" />
+        <OfficeSelect v-if="fields.kind === 'street' && districts().length > 0" v-model="fields.district" :label="say(T.inDistrict)" :offices="districts()" optional />
+        <button type="submit" class="button main" :disabled="sending">{{ say(T.create) }}</button>
+      </form>
+    </div>
+  </AskedPart>
+</template>

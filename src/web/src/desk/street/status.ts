@@ -1,0 +1,84 @@
+/** What the overview says about an estate, and where the reader goes to deal with it. */
+import { Check, CircleAlert, Clock, type IconNode } from 'lucide';
+import type { Phase } from '../../api/enums.ts';
+import { said, type Said } from '../../audit/said.ts';
+import type { RowOf } from '../../base/asked.ts';
+import { twoThirds } from '../../public/turnout/quorum.ts';
+import { dayNamed } from '../calendar.ts';
+import { linkTo } from '../link.ts';
+import { dayFrom } from '../road/dates.ts';
+
+export type EstateRow = RowOf<'/api/v1/offices/{office}/overview'>;
+
+export interface Status {
+  readonly tone: 'bad' | 'warn' | 'good';
+  readonly icon: IconNode;
+  readonly tag: Said;
+  /** Only if the estate needs attention. */
+  readonly step?: { readonly heading: Said; readonly hint: Said; readonly to: string };
+}
+
+export const STEP_COUNT = 8;
+/** How far a poll has come, of `STEP_COUNT`. */
+export const STEPS: Readonly<Record<Phase, number>> = {
+  draft: 0,
+  roll_published: 1,
+  nominating: 2,
+  candidates_published: 3,
+  announced: 4,
+  open: 5,
+  closed: 6,
+  counted: 6,
+  published: 7,
+  final: 8,
+  filed: 8,
+  cancelled: 0,
+};
+
+/** The screens of what can be overdue. The rest concerns the committee's term. */
+function findScreen(kind: string, { community, poll }: EstateRow): string {
+  if (kind === 'answer_issue') return linkTo('issues', community);
+  if (['form_group', 'answer_petition'].includes(kind)) return linkTo('petitions', community);
+  const isOfPoll = ['voting_begins', 'post_result', 'file_result', 'report_decision'].includes(kind);
+  return isOfPoll ? linkTo('', community, poll?.id) : linkTo('term', community);
+}
+
+function hasQuorum({ took_part: part, entitled }: NonNullable<EstateRow['poll']>): boolean {
+  return part !== undefined && entitled !== undefined && part.people >= twoThirds(entitled.people) && part.area >= twoThirds(entitled.area);
+}
+
+/** `today` counts days as `dayAt` does. */
+export function describeStatus(row: EstateRow, today: number): Status {
+  const { community, name, poll, objections } = row;
+  const [late] = row.overdue;
+  if (late) {
+    const [{ zh, en }, days, due] = [late.words, today - dayFrom(late.day), dayNamed(late.day)];
+    const tag = days > 0 ? said(`${zh}逾期 ${days} 天`, `${en}: ${days} d late`) : said(`${zh}逾期`, `${en}: late`);
+    const hint = said(`期限是${due.zh}。这个小区共有 ${row.overdue.length} 件事逾期。`, `It was due on ${due.en}. Overdue in this estate: ${row.overdue.length}.`);
+    return { tone: 'bad', icon: CircleAlert, tag, step: { heading: said(`${name}：${tag.zh}`, `${name}, ${tag.en}`), hint, to: findScreen(late.kind, row) } };
+  }
+  const waiting = (tag: Said, heading: Said, hint: Said, to: string): Status => ({ tone: 'warn', icon: Clock, tag, step: { heading, hint, to } });
+  if (row.has_petition)
+    return waiting(
+      said('联名等您处理', 'a petition waits'),
+      said(`处理${name}业主的联名`, `Deal with the petition in ${name}`),
+      said('办完以后，在这个小区的“今天”里标为已办。', 'Afterwards, tick it as done under the estate’s Today.'),
+      linkTo('petitions', community),
+    );
+  if (!row.has_chair)
+    return waiting(
+      said('等您邀请组长', 'invite a chair'),
+      said(`为${name}邀请组长`, `Invite a chair for ${name}`),
+      said('有了组长，小区才能导入名册、开始表决。', 'Only with a chair can the estate import its roll and begin a vote.'),
+      linkTo('people', community),
+    );
+  if (objections > 0)
+    return waiting(
+      said(`${objections} 条异议待答复`, `objections: ${objections}`),
+      said(`${name}有 ${objections} 条异议还没有答复`, `Unanswered objections in ${name}: ${objections}`),
+      said('异议由小区的组长或成员答复。', 'The estate’s chair or members answer them.'),
+      linkTo('objections', community, poll?.id),
+    );
+  const isQuorate = poll?.state === 'open' && hasQuorum(poll);
+  return { tone: 'good', icon: Check, tag: isQuorate ? said('已到三分之二', 'two thirds reached') : said('正常', 'on course') };
+}

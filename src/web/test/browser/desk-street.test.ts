@@ -1,0 +1,78 @@
+/** A street office, from its creation to its overview; and one estate among many, found by staff and by an owner. */
+import type { Browser } from 'playwright-core';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { inspect, open, openTab, sitDown } from './desk.ts';
+import { PASSWORD, Program } from './program.ts';
+import { launch } from './site.ts';
+
+let browser: Browser;
+let program: Program;
+
+beforeAll(async () => {
+  [browser, program] = await Promise.all([launch(), Program.start()]);
+});
+afterAll(async () => {
+  await browser.close();
+  program.stop();
+});
+
+it('the operator sets a street office up, whose staff enter an estate, invite its chair and find it among many', async () => {
+  const operator = await program.accepts(program.operatorLink(), {});
+  const about = (name: string) => ({ body: { name, address: '湖滨路', rules: 'national' } });
+  await operator.ok('POST', '/api/v1/communities', about('柳岸新村'));
+  const desk = await sitDown(browser, program, operator);
+  await openTab(desk.page, '街道和区');
+  await desk.page.getByLabel('名称').fill('湖滨街道');
+  await desk.page.getByRole('button', { name: '新建', exact: true }).click();
+  await desk.page.getByRole('searchbox').fill('柳岸');
+  await desk.page.keyboard.press('Enter');
+  await desk.page.getByRole('button', { name: '划入' }).click();
+  await desk.page.getByText('已划入').waitFor();
+  await inspect(desk.page, 'street-office');
+  await desk.page.getByLabel('邀请谁？').fill('李明远');
+  await desk.page.getByRole('button', { name: '生成邀请链接' }).click();
+  const link = /\/invite\S+/.exec(await desk.page.getByLabel('要发的话').inputValue())?.[0] ?? '';
+  const office = desk.page.url().split('/').pop() ?? '';
+  await desk.close();
+  // More than the desk reads at once.
+  for (let number = 1; number <= 20; number += 1) await operator.ok('POST', `/api/v1/offices/${office}/communities`, about(`春晖里${number}区`));
+
+  const { page, complaints, close } = await open(browser, program, link);
+  await page.getByText('湖滨街道：街道社区监督').waitFor();
+  await page.getByLabel('登录名').fill('li.mingyuan');
+  await page.getByLabel('密码', { exact: true }).fill(PASSWORD);
+  await page.getByRole('button', { name: '加入', exact: true }).click();
+  await page.getByRole('heading', { name: '为柳岸新村邀请组长' }).waitFor();
+  await inspect(page, 'street-overview');
+
+  await page.getByRole('link', { name: '新建小区' }).click();
+  await page.getByLabel('小区名称').fill('松涛苑');
+  await page.getByLabel('地址').fill('松涛路 8 号');
+  await page.getByLabel('其他地方：全国规定').check();
+  await page.getByRole('button', { name: '新建', exact: true }).click();
+  await page.getByText('湖滨街道的全体工作人员').waitFor();
+  // The newest estate is on no first page, and has its name and menu after a reload too.
+  await page.reload();
+  await page.getByRole('button', { name: /^切换小区.*松涛苑/ }).waitFor();
+  await page.getByRole('button', { name: '邀请人员' }).click();
+  await page.getByRole('button', { name: '生成邀请链接' }).click();
+  const message = await page.getByLabel('要发的话').inputValue();
+  expect(message).toMatch(/松涛苑.*组长/);
+  await page.getByRole('button', { name: '发好了' }).click();
+  await operator.ok('POST', '/api/v1/invitations/join', { body: { secret: /#(\S+)/.exec(message)?.[1] ?? '' } });
+
+  await page.locator('.menu').getByRole('link', { name: '总览' }).click();
+  await page.getByRole('link', { name: '要关注 21' }).waitFor();
+  await page.getByRole('searchbox').fill('松涛');
+  await page.keyboard.press('Enter');
+  await expect.poll(() => page.locator('tbody tr').allInnerTexts()).toEqual([expect.stringMatching(/松涛苑[^]*正常/)]);
+  const [saved] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: '存为 Excel' }).click()]);
+  expect(saved.suggestedFilename()).toMatch(/\.xlsx$/);
+
+  await page.goto(program.url);
+  await page.getByLabel('找您的小区').fill('松涛');
+  await page.keyboard.press('Enter');
+  await expect.poll(() => page.locator('#estates a').allInnerTexts()).toEqual([expect.stringContaining('松涛苑')]);
+  expect([...desk.complaints, ...complaints]).toEqual([]);
+  await close();
+});
