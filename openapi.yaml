@@ -16018,6 +16018,9 @@ paths:
                         next:
                           $ref: '#/components/schemas/OverviewDate'
                           description: The earliest date that has not passed.
+                        objected_poll:
+                          type: string
+                          description: The id of the oldest of these polls that has an unanswered objection.
                         objections:
                           type: integer
                           format: int64
@@ -29488,6 +29491,9 @@ components:
           description: |-
             A `duty` of `GET /api/v1/work`, or `voting_begins`, `voting_ends` or `publication_ends`. A publication ends later if its
             notice was posted later.
+        poll:
+          type: string
+          description: The id of the poll that it belongs to, which need not be the row's `poll`.
         words:
           $ref: '#/components/schemas/Words'
     OverviewFigures:

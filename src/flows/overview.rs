@@ -36,11 +36,13 @@ pub(crate) enum DeadlineKind {
     PublicationEnds,
 }
 
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug)]
 pub(crate) struct Deadline {
     pub(crate) kind: DeadlineKind,
     pub(crate) day: Date,
     pub(crate) is_overdue: bool,
+    /// The id of the poll that it belongs to.
+    pub(crate) poll: Option<String>,
 }
 
 pub(crate) struct PollOverview {
@@ -63,6 +65,8 @@ pub(crate) struct EstateOverview {
     pub(crate) poll: Option<PollOverview>,
     pub(crate) poll_count: usize,
     pub(crate) objection_count: i64,
+    /// The id of a poll with unanswered objections.
+    pub(crate) objected_poll: Option<String>,
     /// The earliest first.
     pub(crate) deadlines: Vec<Deadline>,
     pub(crate) term_ends_on: Option<Date>,
@@ -160,6 +164,7 @@ fn load_batch(ctx: &mut Context<'_>, estates: &[Community], streets: &HashMap<St
             poll: shown.map(|poll| describe_poll(poll, &turnouts)).transpose()?,
             poll_count: facts.polls.len(),
             objection_count: facts.polls.iter().filter_map(|poll| objections.get(&poll.row.id)).sum(),
+            objected_poll: facts.polls.iter().map(|poll| &poll.row.id).filter(|id| objections.contains_key(*id)).min().cloned(),
             deadlines: list_deadlines(estate, &facts, issue_day, ctx.now)?,
             term_ends_on: facts.term.map(|stored| stored.term.ends_on),
         });
@@ -180,10 +185,13 @@ fn describe_poll(poll: &Poll, turnouts: &[TurnoutRow]) -> Result<PollOverview> {
 
 fn list_deadlines(estate: &Community, facts: &EstateFacts, issue_day: Option<Date>, now: Millis) -> Result<Vec<Deadline>> {
     let today = communities::local_date(estate, now)?;
-    let open_duties = duties::list_for_overview(estate, facts, today)?.into_iter().map(|open| (open.duty, open.due.value));
+    let open_duties = duties::list_for_overview(estate, facts, today)?.into_iter().map(|open| {
+        let is_of_poll = facts.polls.iter().any(|poll| poll.row.id == open.subject);
+        (open.duty, open.due.value, is_of_poll.then_some(open.subject))
+    });
     let mut deadlines: Vec<Deadline> = open_duties
-        .chain(issue_day.map(|day| (Duty::AnswerIssue, day)))
-        .map(|(duty, day)| Deadline { kind: DeadlineKind::Duty(duty), day, is_overdue: day < today })
+        .chain(issue_day.map(|day| (Duty::AnswerIssue, day, None)))
+        .map(|(duty, day, poll)| Deadline { kind: DeadlineKind::Duty(duty), day, is_overdue: day < today, poll })
         .collect();
     for poll in &facts.polls {
         deadlines.extend(find_poll_date(poll, now)?);
@@ -203,5 +211,6 @@ fn find_poll_date(poll: &Poll, now: Millis) -> Result<Option<Deadline>> {
         _ => return Ok(None),
     };
     let Some(at) = at else { return Ok(None) };
-    Ok(Some(Deadline { kind, day: polls::local_day(poll, at)?, is_overdue: at.saturating_add(OPENING_GRACE_MS) < now }))
+    let is_overdue = at.saturating_add(OPENING_GRACE_MS) < now;
+    Ok(Some(Deadline { kind, day: polls::local_day(poll, at)?, is_overdue, poll: Some(poll.row.id.clone()) }))
 }

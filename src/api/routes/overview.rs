@@ -39,6 +39,9 @@ struct OverviewRow {
     polls: usize,
     /// The number of unanswered objections to these polls.
     objections: i64,
+    /// The id of the oldest of these polls that has an unanswered objection.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    objected_poll: Option<String>,
     /// The earliest date that has not passed.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     next: Option<OverviewDate>,
@@ -72,6 +75,9 @@ struct OverviewDate {
     words: BilingualText,
     #[schema(format = Date)]
     day: String,
+    /// The id of the poll that it belongs to, which need not be the row's `poll`.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    poll: Option<String>,
 }
 
 /// How much a summary reads.
@@ -156,7 +162,7 @@ fn describe_kind(kind: DeadlineKind) -> (&'static str, BilingualStr) {
 impl From<&Deadline> for OverviewDate {
     fn from(deadline: &Deadline) -> Self {
         let (kind, words) = describe_kind(deadline.kind);
-        Self { kind, words: words.into(), day: deadline.day.to_string() }
+        Self { kind, words: words.into(), day: deadline.day.to_string(), poll: deadline.poll.clone() }
     }
 }
 
@@ -182,6 +188,7 @@ impl From<EstateOverview> for OverviewRow {
             poll: row.poll.map(OverviewPoll::from),
             polls: row.poll_count,
             objections: row.objection_count,
+            objected_poll: row.objected_poll,
             term_ends_on: row.term_ends_on.map(|day| day.to_string()),
         }
     }

@@ -82,6 +82,7 @@ fn a_stair_names_its_canvassers_who_count_only_their_buildings(server: &Server) 
     let row = crate::offices::read_first_row(server, &crate::offices::supervise(server, &open.poll.community));
     let whole = server.get(&open.path("turnout")).ok(200);
     assert_eq!((&row["poll"]["state"], &row["next"]["kind"]), (&json!("open"), &json!("voting_ends")), "{row}");
+    assert_eq!(row["next"]["poll"], row["poll"]["id"]);
     assert_eq!(
         (&row["poll"]["took_part"], &row["poll"]["entitled"]),
         (&whole["turnout"]["took_part"], &whole["turnout"]["entitled"])

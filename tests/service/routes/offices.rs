@@ -116,6 +116,11 @@ fn a_street_office_supervises_its_own_estates_and_sees_nothing_of_anothers(serve
     assert!(!is_secret(&overview(&neighbour, &next_door).ok(200).to_string()));
     overview(&neighbour, &world.office.district).problem(403, "forbidden");
 
+    // An objection is found in its own poll, whichever the row shows.
+    let row = overview(own, &world.office.id).ok(200)["items"][0].take();
+    let objected = format!("/api/v1/communities/{}/polls/{}/objections", world.community, row["objected_poll"].as_str().unwrap());
+    assert_ne!(own.get(&objected).ok(200)["items"], json!([]));
+
     // A petition waits for the office from when it is handed in until the office ticks it.
     let has_petition = || overview(own, &world.office.id).ok(200)["items"][0]["has_petition"].take();
     let (community, (petition, pass)) = (&world.community, &world.petition);

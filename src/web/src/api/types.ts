@@ -10832,6 +10832,8 @@ export interface components {
              *     notice was posted later.
              */
             kind: string;
+            /** @description The id of the poll that it belongs to, which need not be the row's `poll`. */
+            poll?: string;
             words: components["schemas"]["Words"];
         };
         /** @description Sums over an office's estates. */
@@ -26099,6 +26101,8 @@ export interface operations {
                             name: string;
                             /** @description The earliest date that has not passed. */
                             next?: components["schemas"]["OverviewDate"];
+                            /** @description The id of the oldest of these polls that has an unanswered objection. */
+                            objected_poll?: string;
                             /**
                              * Format: int64
                              * @description The number of unanswered objections to these polls.

@@ -23,7 +23,8 @@ import { T } from './words.ts';
 const [typed, words] = [ref(''), ref('')];
 const find = (): string => (words.value = typed.value.trim());
 const page = (cursor: string | undefined): Promise<Answer<'/api/v1/public/polls'>> => json(`polls${query({ limit: 20, q: words.value, cursor })}`);
-const estates = (cursor: string | undefined): Promise<Answer<'/api/v1/public/communities'>> => json(`communities${query({ limit: 12, q: words.value, cursor })}`);
+const estates = (cursor: string | undefined): Promise<Answer<'/api/v1/public/communities'>> =>
+  json(`communities${query({ limit: 12, q: words.value, cursor })}`);
 /** Polls whose helper somebody asked for. */
 const opened = reactive(new Set<string>());
 const unknown = !/^\/(?:[pe]\/?)?$/.test(location.pathname);

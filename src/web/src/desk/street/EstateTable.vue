@@ -18,6 +18,8 @@ import { T } from './words.ts';
 const { rows } = defineProps<{ rows: readonly EstateRow[]; withStreet: boolean }>();
 const lines = computed(() => rows.map((row) => ({ ...row, status: describeStatus(row, dayAt(serviceNow())) })));
 const SIDES = ['people', 'area'] as const;
+/** A title often begins with the estate's name, which would fill its narrow cell. */
+const shortTitle = (title: string, estate: string): string => (title.startsWith(estate) && title.slice(estate.length)) || title;
 const others = (number: number): Said => said(`另有 ${number} 场`, `and ${number} more`);
 </script>
 
@@ -36,7 +38,7 @@ const others = (number: number): Said => said(`另有 ${number} 场`, `and ${num
           <td class="estate" lang="zh-CN"><RouterLink to="/" :aria-current="undefined" @click="choosePlace(community, poll?.id)">{{ name }}</RouterLink><small v-if="withStreet">{{ street }}</small></td>
           <td class="number">{{ owners === undefined ? '' : count(owners) }}</td>
           <template v-if="poll">
-            <td class="matter"><span lang="zh-CN" :title="poll.title">{{ poll.title }}</span><small v-if="polls > 1">{{ say(others(polls - 1)) }}</small></td>
+            <td class="matter"><span lang="zh-CN" :title="poll.title">{{ shortTitle(poll.title, name) }}</span><small v-if="polls > 1">{{ say(others(polls - 1)) }}</small></td>
             <td class="keep"><span class="pips" aria-hidden="true"><b v-for="step in STEP_COUNT" :key="step" :class="{ done: step <= STEPS[poll.state] }" /></span>{{ say(STATES[poll.state]) }}</td>
           </template>
           <td v-else colspan="2" class="soft">{{ say(T.noPoll) }}</td>

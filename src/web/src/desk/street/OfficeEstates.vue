@@ -22,7 +22,9 @@ const { sending, problem, send } = useForm();
 const toggle = (estate: Schema<'Community'>): Promise<void> =>
   send(async () => {
     const [params, isIn] = [{ path: { community: estate.id } }, officeOf(estate) === office];
-    await (isIn ? api.DELETE('/api/v1/communities/{community}/office', { params }) : api.PUT('/api/v1/communities/{community}/office', { params, body: { office } }));
+    await (isIn
+      ? api.DELETE('/api/v1/communities/{community}/office', { params })
+      : api.PUT('/api/v1/communities/{community}/office', { params, body: { office } }));
     moved.set(estate.id, isIn ? '' : office);
   });
 </script>

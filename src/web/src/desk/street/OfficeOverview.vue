@@ -47,7 +47,9 @@ const chosen = computed(() => {
 const nextStep = shallowRef<Status['step']>();
 async function page(cursor: string | undefined) {
   const { q, state, order } = chosen.value;
-  const found = await read(api.GET('/api/v1/offices/{office}/overview', { params: { path, query: { ...chosen.value, limit: 20, ...(cursor && { cursor }) } } }));
+  const found = await read(
+    api.GET('/api/v1/offices/{office}/overview', { params: { path, query: { ...chosen.value, limit: 20, ...(cursor && { cursor }) } } }),
+  );
   if (order && !q && !state && !cursor) nextStep.value = found.items[0] && describeStatus(found.items[0], dayAt(serviceNow())).step;
   return found;
 }
@@ -57,7 +59,14 @@ const tiles = computed(() => {
   const { owners, polls, voting, waiting, overdue } = figures.value;
   const estates = said('个小区', 'estates');
   return [
-    { state: '', name: T.ownEstates, icon: Building2, tone: 'good', value: summary.value.estates, rest: said(`个，${count(owners)} 位业主`, `with ${count(owners)} owners`) },
+    {
+      state: '',
+      name: T.ownEstates,
+      icon: Building2,
+      tone: 'good',
+      value: summary.value.estates,
+      rest: said(`个，${count(owners)} 位业主`, `with ${count(owners)} owners`),
+    },
     { state: 'voting', name: T.polls, icon: Vote, tone: 'good', value: polls, rest: said(`场，${voting} 个小区正在投票`, `${voting} estates voting`) },
     { state: 'waiting', name: T.waiting, icon: Clock, tone: waiting > 0 ? 'warn' : '', value: waiting, rest: estates },
     { state: 'overdue', name: T.overdue, icon: CircleAlert, tone: overdue > 0 ? 'bad' : '', value: overdue, rest: estates },

@@ -36,11 +36,10 @@ export const STEPS: Readonly<Record<Phase, number>> = {
 };
 
 /** The screens of what can be overdue. The rest concerns the committee's term. */
-function findScreen(kind: string, { community, poll }: EstateRow): string {
+function findScreen({ kind, poll }: EstateRow['overdue'][number], community: string): string {
   if (kind === 'answer_issue') return linkTo('issues', community);
   if (['form_group', 'answer_petition'].includes(kind)) return linkTo('petitions', community);
-  const isOfPoll = ['voting_begins', 'post_result', 'file_result', 'report_decision'].includes(kind);
-  return isOfPoll ? linkTo('', community, poll?.id) : linkTo('term', community);
+  return poll ? linkTo('', community, poll) : linkTo('term', community);
 }
 
 function hasQuorum({ took_part: part, entitled }: NonNullable<EstateRow['poll']>): boolean {
@@ -54,8 +53,11 @@ export function describeStatus(row: EstateRow, today: number): Status {
   if (late) {
     const [{ zh, en }, days, due] = [late.words, today - dayFrom(late.day), dayNamed(late.day)];
     const tag = days > 0 ? said(`${zh}逾期 ${days} 天`, `${en}: ${days} d late`) : said(`${zh}逾期`, `${en}: late`);
-    const hint = said(`期限是${due.zh}。这个小区共有 ${row.overdue.length} 件事逾期。`, `It was due on ${due.en}. Overdue in this estate: ${row.overdue.length}.`);
-    return { tone: 'bad', icon: CircleAlert, tag, step: { heading: said(`${name}：${tag.zh}`, `${name}, ${tag.en}`), hint, to: findScreen(late.kind, row) } };
+    const hint = said(
+      `期限是${due.zh}。这个小区共有 ${row.overdue.length} 件事逾期。`,
+      `It was due on ${due.en}. Overdue in this estate: ${row.overdue.length}.`,
+    );
+    return { tone: 'bad', icon: CircleAlert, tag, step: { heading: said(`${name}：${tag.zh}`, `${name}, ${tag.en}`), hint, to: findScreen(late, community) } };
   }
   const waiting = (tag: Said, heading: Said, hint: Said, to: string): Status => ({ tone: 'warn', icon: Clock, tag, step: { heading, hint, to } });
   if (row.has_petition)
@@ -77,7 +79,7 @@ export function describeStatus(row: EstateRow, today: number): Status {
       said(`${objections} 条异议待答复`, `objections: ${objections}`),
       said(`${name}有 ${objections} 条异议还没有答复`, `Unanswered objections in ${name}: ${objections}`),
       said('异议由小区的组长或成员答复。', 'The estate’s chair or members answer them.'),
-      linkTo('objections', community, poll?.id),
+      linkTo('objections', community, row.objected_poll),
     );
   const isQuorate = poll?.state === 'open' && hasQuorum(poll);
   return { tone: 'good', icon: Check, tag: isQuorate ? said('已到三分之二', 'two thirds reached') : said('正常', 'on course') };

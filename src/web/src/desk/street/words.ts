@@ -9,7 +9,10 @@ export const T = {
   polls: said('进行中的表决', 'Votes under way'),
   waiting: said('等街道处理', 'Waiting for the office'),
   overdue: said('有逾期事项', 'Overdue'),
-  many: said('小区很多，没有自动统计。统计以后，要关注的小区排在前面。', 'There are too many estates to sum up each time. Once summed up, those that need attention come first.'),
+  many: said(
+    '小区很多，没有自动统计。统计以后，要关注的小区排在前面。',
+    'There are too many estates to sum up each time. Once summed up, those that need attention come first.',
+  ),
   sumUp: said('统计全部小区', 'Sum up all estates'),
   estates: said('各小区', 'Estates'),
   all: said('全部', 'All'),
@@ -59,7 +62,10 @@ export const T = {
   remove: said('移出', 'Remove'),
   removeStaff: said('移出以后，他马上看不到这里的小区。要再加入，得重新邀请。', 'They lose these estates at once, and need a new invitation to come back.'),
   linkReady: said('链接好了', 'The link is ready'),
-  estatesHint: said('查找已有的小区，把它划入这个街道。原来街道的人马上就看不到它了。', 'Find an existing estate to put it into this office. The staff of its earlier office lose it at once.'),
+  estatesHint: said(
+    '查找已有的小区，把它划入这个街道。原来街道的人马上就看不到它了。',
+    'Find an existing estate to put it into this office. The staff of its earlier office lose it at once.',
+  ),
   assign: said('划入', 'Put in'),
   assigned: said('已划入', 'In this office'),
   leave: said('划出', 'Take out'),

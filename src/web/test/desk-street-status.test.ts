@@ -1,0 +1,29 @@
+/** What a street office's overview says about an estate, and where it leads. */
+import { expect, it } from 'vitest';
+import { dayFrom } from '../src/desk/road/dates.ts';
+import { describeStatus, type EstateRow } from '../src/desk/street/status.ts';
+
+const POLL = { id: 'new', title: '选聘物业', state: 'open', entitled: { people: 9, area: 900 } } as const;
+const ROW: EstateRow = {
+  community: 'c1',
+  name: '湖光小区',
+  street: '湖滨街道',
+  has_chair: true,
+  has_petition: false,
+  poll: POLL,
+  polls: 2,
+  objections: 0,
+  overdue: [],
+};
+const describeRow = (changes: Partial<EstateRow>) => describeStatus({ ...ROW, ...changes }, dayFrom('2027-05-17'));
+
+it('leads to the poll that needs help, which need not be the one that the row shows', () => {
+  const late = describeRow({ overdue: [{ kind: 'file_result', words: { zh: '备案', en: 'filing' }, day: '2027-05-14', poll: 'old' }] });
+  expect([late.tag.zh, late.step?.to]).toEqual(['备案逾期 3 天', '/c/c1/p/old']);
+  expect(describeRow({ objections: 1, objected_poll: 'old' }).step?.to).toBe('/c/c1/p/old/objections');
+});
+
+it('says that two thirds are reached only when people and area both are', () => {
+  const tagOf = (people: number, area: number): string => describeRow({ poll: { ...POLL, took_part: { people, area } } }).tag.zh;
+  expect([tagOf(6, 600), tagOf(6, 599), tagOf(5, 600)]).toEqual(['已到三分之二', '正常', '正常']);
+});
