@@ -49,12 +49,17 @@ itOn('SQLite', 'accounts go from the desk to the phone, and a file with personal
     期末余额: '16000',
   };
   for (const [label, value] of Object.entries(typed)) await page.getByLabel(label).fill(value);
+  // All that is wrong is said at once, and before the preview.
+  await presses(page, '看一遍再发布');
+  await page.getByText('期初余额加收入减支出是 16,200.00 元').waitFor();
+  expect([await page.getByText('请附上收支明细').count(), await page.getByRole('dialog').count()]).toEqual([1, 0]);
+  await inspect(page, 'board-form');
   await page.locator('input[type=file]').setInputFiles({ ...SCAN, name: '带电话的明细.pdf' });
   await page.getByLabel('附件名称 1').waitFor();
-  await post(page);
-  await page.getByText('期初余额加收入减支出是 16,200.00 元').waitFor();
-  await inspect(page, 'board-form');
   await page.getByLabel('期末余额').fill('16200');
+  await presses(page, '看一遍再发布');
+  expect(await page.getByRole('dialog').locator('.issuer').innerText()).toBe('湖光示范小区业主委员会');
+  await presses(page, '回去修改');
   await post(page);
   expect(await readOnePage(page, '打印公告')).toMatch(/期末余额：16,200\.00 元[^]*湖光示范小区业主委员会/);
   await inspect(page, 'board-entry');

@@ -3,7 +3,8 @@
 import { Stamp } from 'lucide';
 import { computed, ref, useId, watch } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
-import { FIGURES, KINDS, type Entry } from '../../base/board.ts';
+import { Refused } from '../../base/api.ts';
+import { describePeriod, FIGURES, KINDS, type Entry } from '../../base/board.ts';
 import { CONVENERS } from '../../base/conveners.ts';
 import { day } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
@@ -12,19 +13,22 @@ import { money } from '../../base/money.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { serviceNow } from '../../base/service.ts';
+import { W as FORM } from '../../public/objections/words.ts';
 import AnnexField from '../annexes/AnnexField.vue';
 import AnnexLinks from '../annexes/AnnexLinks.vue';
 import { api, read } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import AmountField from '../items/AmountField.vue';
 import { linkTo } from '../link.ts';
+import { toLocal } from '../local-time.ts';
+import { addDays } from '../meetings/meeting.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import NoticeText from '../parts/NoticeText.vue';
 import { tell } from '../told.ts';
-import { loadWork } from '../work.ts';
+import { loadWork, usePlace } from '../work.ts';
 import './board.css';
-import { beginFields, continueAccounts, toEntry, toWorkKey, type Defaults } from './fields.ts';
-import { toParts } from './paper.ts';
+import { beginAccounts, beginFields, computeClosing, findDuePeriod, findFaults, toEntry, toWorkKey, type Defaults } from './fields.ts';
+import { toParts, toSignature } from './paper.ts';
 import { EXAMPLES, T } from './words.ts';
 
 const { community, defaults, corrected } = defineProps<{ community: string; defaults: Defaults; corrected: Entry | undefined }>();
@@ -36,22 +40,51 @@ const work = computed(() => defaults.works.find((one) => fields.kind === 'fund' 
 const body = computed(() => toEntry(fields, work.value, corrected?.id));
 const DAYS = ['from', 'until'] as const;
 
+const estate = usePlace().community;
+const last = corrected ? undefined : defaults.last_accounts;
+const due = corrected ? undefined : findDuePeriod(estate.value?.duties ?? []);
+const begun = beginAccounts(last, due);
+function proposeAccounts(): void {
+  for (const end of DAYS) if (fields[end] === '') fields[end] = begun[end];
+  fields.opening ??= begun.opening;
+}
 watch(isAccounts, () => {
-  if (!defaults.last_accounts) return;
-  const next = continueAccounts(defaults.last_accounts);
-  if (isAccounts.value) Object.assign(fields, next);
-  else if (fields.from === next.from) fields.from = '';
+  if (isAccounts.value) proposeAccounts();
+  else for (const end of DAYS) if (fields[end] === begun[end]) fields[end] = '';
 });
-if (useRoute().query['kind'] === 'accounts') fields.kind = 'accounts';
+if (useRoute().query['kind'] === 'accounts') {
+  fields.kind = 'accounts';
+  proposeAccounts();
+}
+
+/** Later accounts follow these, so nothing would ask for the days before them again. */
+const leftOut = computed(() => (isAccounts.value && due && !last && fields.from > due.from ? { from: due.from, until: addDays(fields.from, -1) } : undefined));
+const closingHint = computed(() => {
+  const closing = computeClosing(fields);
+  return closing === undefined || closing < 0 || closing === fields.closing ? '' : say(T.computed(money(closing)));
+});
 
 const parts = computed(() => {
   const settlement = work.value && { ...work.value, final_sum: fields.finalSum ?? 0 };
   const date = day(new Date(serviceNow()).toISOString()).zh;
-  return toParts({ ...body.value, text: fields.text, signature: CONVENERS[fields.signer].zh, date, ...(settlement && { settlement }) });
+  return toParts({
+    ...body.value,
+    text: fields.text,
+    signature: toSignature(fields.signer, estate.value?.name ?? ''),
+    date,
+    ...(settlement && { settlement }),
+  });
 });
 
 const isReading = ref(false);
 const { sending, problem, wrong, key, send } = useForm();
+const preview = (): Promise<void> =>
+  send(() => {
+    const faults = Object.entries(findFaults(fields, work.value, last, toLocal(new Date(serviceNow()).toISOString()).day));
+    const found = faults.map(([field, words]) => ({ pointer: `/${field}`, detail: say(words) }));
+    isReading.value = found.length === 0;
+    return isReading.value ? Promise.resolve() : Promise.reject(new Refused('fields', say(FORM.fix), 422, 0, '', found));
+  });
 const post = (): Promise<void> =>
   send(async () => {
     const request = api.POST('/api/v1/communities/{community}/board', { params: { path: { community } }, headers: key(body.value), body: body.value });
@@ -64,7 +97,7 @@ const post = (): Promise<void> =>
 </script>
 
 <template>
-  <form class="card entry-form" @submit.prevent="isReading = true">
+  <form class="card entry-form" @submit.prevent="preview">
     <p v-if="corrected" class="panel">{{ say(T.correcting(corrected.number)) }}</p>
     <div v-else class="field">
       <label :for="`${id}-kind`">{{ say(T.kind) }}</label>
@@ -83,9 +116,11 @@ const post = (): Promise<void> =>
         <p v-if="wrong[`period/${end}`]" class="complaint">✗ {{ wrong[`period/${end}`] }}</p>
       </div>
       <template v-if="isAccounts">
-        <AmountField v-for="[figure, name] in FIGURES" :key="figure" v-model="fields[figure]" :label="say(name)" :wrong="wrong[`accounts/${figure}`]" balance />
+        <AmountField v-for="[figure, name] in FIGURES" :key="figure" v-model="fields[figure]" :label="say(name)" :hint="figure === 'closing' ? closingHint : ''" :wrong="wrong[`accounts/${figure}`]" balance />
       </template>
     </div>
+
+    <p v-if="leftOut" class="panel warn">{{ say(T.leftOut(describePeriod(leftOut))) }}</p>
 
     <template v-if="fields.kind === 'fund'">
       <p v-if="defaults.works.length === 0" class="panel">{{ say(T.noWorks) }}</p>

@@ -1,11 +1,23 @@
 /** An entry in the parts of a notice, as the service prints it (`src/assembly/board.rs`). */
-import { said } from '../../audit/said.ts';
+import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { describePeriod, FIGURES } from '../../base/board.ts';
+import { CONVENERS, type Convener } from '../../base/conveners.ts';
 import { money } from '../../base/money.ts';
 import type { NoticePart } from '../../base/notice.ts';
 
-export type Wording = Pick<Schema<'BoardContent'>, 'title' | 'text' | 'signature' | 'date' | 'period' | 'accounts' | 'settlement'>;
+export type Wording = Pick<Schema<'BoardContent'>, 'title' | 'text' | 'signature' | 'date' | 'settlement'> &
+  Pick<Schema<'NewBoardEntry'>, 'period' | 'accounts'>;
+
+/** What stands between the estate's name and the signer's (`src/assembly/convener.rs`). */
+const LINKS: Readonly<Partial<Record<Convener, Said>>> = {
+  preparatory_group: said('业主大会', 'of the assembly'),
+  renewal_group: said('业主委员会', 'of the committee'),
+  residents_committee: said('所在社区', 'of its neighbourhood'),
+  street_office: said('所在地', 'of its place'),
+};
+
+export const toSignature = (signer: Convener, estate: string): string => `${estate}${LINKS[signer]?.zh ?? ''}${CONVENERS[signer].zh}`;
 
 export function toParts({ title, text, signature, date, period, accounts, settlement }: Wording): NoticePart[] {
   const lines = [

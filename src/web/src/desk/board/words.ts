@@ -43,7 +43,13 @@ export const T = {
   finalSum: said('结算金额（元）', 'Final sum (yuan)'),
   aboveVote: said('超过了表决通过的金额。超出的，要重新表决。', 'This is more than was carried; more needs a new vote.'),
   signer: said('落款', 'Signed by'),
-  details: said('收支明细', 'The detailed accounts'),
+  details: said('收支明细（必须附上）', 'The detailed accounts (required)'),
+  computed: ({ zh, en }: Said): Said => said(`按前三个数算是 ${zh}`, `The other three give ${en}`),
+  leftOut: ({ zh, en }: Said): Said =>
+    said(
+      `${zh}的账目也该公布，但不在这一份里。请把开始日期改早，或者另发一份。`,
+      `The accounts from ${en} are due too, and are not in these. Begin earlier, or post them separately.`,
+    ),
   filesPublic: said(
     '发布后任何人都能打开附件。PDF 按原样公开，包括批注和作者信息；请先下载查看，确认没有身份证号、手机号、银行账号等个人信息。',
     'Once it is posted, anybody can open the files. A PDF is published as it is, with its comments and author: download it first, and see that it has no ID numbers, phone numbers, bank accounts or other personal data.',
@@ -83,6 +89,18 @@ export const T = {
   ),
   onlyFiles: said('只撤下附件', 'Take down only the files'),
   whole: said('撤下整份公告', 'Take down the whole entry'),
+};
+
+export const FAULTS = {
+  order: said('截止日期不能早于开始日期', 'The period ends before it begins'),
+  notOver: said('这一期还没有结束，截止日期不能晚于今天', 'The period is not over; it ends today at the latest'),
+  gap: ({ zh, en }: Said): Said => said(`上一期到${zh}为止，这一期要从第二天开始`, `The last period ended on ${en}; this one begins on the next day`),
+  opening: ({ zh, en }: Said): Said =>
+    said(`期初余额要等于上一期的期末余额 ${zh}。上一期有错的，请先更正上一期`, `The last period closed with ${en}. If that is wrong, correct it first`),
+  overspent: said('支出比期初余额加收入还多，请核对', 'More was spent than the opening balance and the income; check the figures'),
+  closing: ({ zh, en }: Said): Said =>
+    said(`四个数对不上：期初余额加收入减支出是 ${zh}，请核对`, `The figures do not add up: opening balance + income − spent is ${en}`),
+  noDetails: said('请附上收支明细（PDF 或照片）', 'Attach the detailed accounts (PDF or photo)'),
 };
 
 /** What belongs under each kind. */

@@ -1,0 +1,34 @@
+/** What the form of the accounts finds before the service is asked. */
+import { expect, it } from 'vitest';
+import { beginFields, findFaults, type Fields } from '../src/desk/board/fields.ts';
+
+const LAST = { entry: 'e', period: { from: '2025-01-01', until: '2025-12-31' }, accounts: { opening: 0, income: 1_200_000, spent: 0, closing: 1_200_000 } };
+const SOUND: Fields = {
+  ...beginFields({ signer: 'owners_committee', works: [] }),
+  kind: 'accounts',
+  from: '2026-01-01',
+  until: '2026-06-30',
+  opening: 1_200_000,
+  income: 850_000,
+  spent: 430_000,
+  closing: 1_620_000,
+  annexes: [{ title: '收支明细', sha256: '', bytes: 1 }],
+};
+const listWrong = (changes: Partial<Fields>): string[] => Object.keys(findFaults({ ...SOUND, ...changes }, undefined, LAST, '2026-06-30'));
+
+it('all faults of the accounts are found at once', () => {
+  expect(listWrong({})).toEqual([]);
+  expect(listWrong({ from: '2026-01-02', until: '2026-07-01', opening: 0, annexes: [] })).toEqual([
+    'period/until',
+    'period/from',
+    'accounts/opening',
+    'accounts/closing',
+    'annexes',
+  ]);
+  expect([listWrong({ spent: 2_050_001 }), listWrong({ spent: 2_050_000, closing: 0 })]).toEqual([['accounts/spent'], []]);
+});
+
+it('earlier accounts need not continue the last ones, and other entries need only an orderly period', () => {
+  expect(listWrong({ from: '2024-01-01', until: '2024-12-31', opening: 0, closing: 420_000 })).toEqual([]);
+  expect(listWrong({ kind: 'contract', from: '2027-01-02', until: '2027-01-01', annexes: [] })).toEqual(['period/until']);
+});
