@@ -103,9 +103,35 @@ itOnBothEngines('a member sells the flat', async (program) => {
 
   await goTo(page, '小区事务', '业委会');
   await button(rowOf(page, FIFTH), '登记离任').click();
-  await page.getByLabel('辞职').check();
+  await page.getByLabel('卖房').check();
+  const sentence = `${FIFTH}自2026年3月2日起不再是本小区业主，资格终止。`;
+  // Nobody's role is said to end where no account is known.
+  expect(await page.getByRole('dialog').innerText()).toSatisfy((text: string) => text.includes(sentence) && !text.includes('随即取消'));
+  await shoot(page, 'desk-term-leave');
   await submit(page, '登记并公告');
+  await button(page, '打印公告').click();
+  await page.locator('.sheet-paper').getByText(sentence).waitFor();
+  await button(page, '关闭').click();
+
+  // Only this sale is unknown to the roll.
+  await page.getByText('把名册上的3栋1单元201改成新业主').waitFor();
+  await page.getByText('到期以前公示名册就可以').waitFor();
+  await inspect(page, 'term-left');
+  await page.getByRole('link', { name: '去更正名册' }).click();
+  await page.getByText('更正名册上的这一户').click();
+  await page.getByLabel('业主，一行一位').fill('上官云');
+  await page.getByLabel('依据').fill('不动产权证');
+  await button(page, '更正').click();
+  await page.getByRole('heading', { name: /201 上/ }).waitFor();
+  const compared = page.waitForResponse(/roll\/card\?unit=3-1-201/);
+  await goTo(page, '小区事务', '业委会');
+  await (await compared).finished();
+
   await button(page, '发起补选').click();
+  await page.getByRole('dialog').getByText('补选要由全体业主投票').waitFor();
+  expect(await page.getByText('改成新业主').count()).toBe(0);
+  await shoot(page, 'desk-term-by-election');
+  await submit(page, '建好草稿');
   await page.waitForURL(/items$/);
   await page.getByText('补选业主委员会委员', { exact: false }).last().waitFor();
   expect([...group.complaints, ...complaints, ...owner.complaints]).toEqual([]);

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** Records that a member leaves, or that an alternate steps in. */
 import { computed, ref } from 'vue';
+import { dayNamed } from '../../base/figures.ts';
 import type { Form } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
@@ -9,7 +10,7 @@ import { session } from '../session.ts';
 import DayField from './DayField.vue';
 import FormDialog from './FormDialog.vue';
 import type { Member, Outlook, TermEvent } from './term.ts';
-import { describeStepIn, EVENTS, T } from './words.ts';
+import { describeStepIn, EVENTS, quoteChange, T } from './words.ts';
 
 const {
   community,
@@ -32,6 +33,7 @@ const causes = computed(() =>
     .filter((cause) => cause !== 'recalled' || member.standing === 'sitting')
     .map((value) => ({ value, name: say(EVENTS[value]) })),
 );
+const preview = computed(() => (kind.value && day.value ? say(quoteChange(member.name, kind.value, dayNamed(day.value))) : ''));
 
 async function submit(key: Form['key']): Promise<void> {
   if (!kind.value) return;
@@ -43,11 +45,15 @@ async function submit(key: Form['key']): Promise<void> {
 <template>
   <FormDialog v-if="given === 'stepped_in'" v-slot="{ wrong }" :heading="say(describeStepIn(member.name))" :hint="say(T.stepInEffect)" :button="say(T.stepIn)" :submit="submit">
     <DayField v-model="day" :label="say(T.day)" :latest="outlook.today" :wrong="wrong['day']" />
+    <p v-if="preview" class="panel">{{ preview }}</p>
   </FormDialog>
   <FormDialog v-else v-slot="{ wrong }" :heading="`${say(T.leave)} · ${member.name}`" :hint="say(T.leaveEffect)" :button="say(T.enterAndPost)" :submit="submit">
     <ChoiceField v-model="kind" :label="say(T.cause)" :choices="causes" :hint="(kind === 'recalled' ? outlook.recall : outlook.seat_ends).source" />
     <DayField v-model="day" :label="say(T.day)" :latest="outlook.today" :wrong="wrong['day']" />
+    <p v-if="preview" class="panel">{{ preview }}</p>
+    <p v-if="kind === 'sold_flat' && !member.in_doubt" class="hint">{{ say(T.saleNext) }}</p>
     <p v-if="!member.account" class="hint">{{ say(T.leaveUnlinked) }}</p>
     <p v-else-if="member.account === session.me?.id" class="panel warn">{{ say(T.leaveSelf) }}</p>
+    <p v-else class="hint">{{ say(T.leaveLinked) }}</p>
   </FormDialog>
 </template>

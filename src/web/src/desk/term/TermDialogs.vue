@@ -13,7 +13,7 @@ import RecallDialog from './RecallDialog.vue';
 import { findMember, type Action, type Outlook, type Term } from './term.ts';
 import { EVENTS, listNames, T } from './words.ts';
 
-const { community, term } = defineProps<{
+const { community, term, begin } = defineProps<{
   community: string;
   /** The estate's name. */
   place: string;
@@ -23,6 +23,11 @@ const { community, term } = defineProps<{
   begin: (body: Schema<'NewTermPoll'>, key: Form['key']) => Promise<void>;
 }>();
 
+const ELECTIONS = { by_election: { heading: T.byElection, what: T.byElectionWhat }, renewal: { heading: T.renewal, what: T.renewalWhat } };
+const elect =
+  (purpose: keyof typeof ELECTIONS) =>
+  (key: Form['key']): Promise<void> =>
+    begin({ purpose }, key);
 const handOver = (): Promise<unknown> => api.POST('/api/v1/communities/{community}/terms/{term}/hand-over', { params: { path: { community, term: term.id } } });
 const withdraw = (event: string) => (): Promise<unknown> =>
   api.DELETE('/api/v1/communities/{community}/terms/{term}/events/{event}', { params: { path: { community, term: term.id, event } } });
@@ -37,6 +42,10 @@ const withdraw = (event: string) => (): Promise<unknown> =>
   <EventDialog v-else-if="action.kind === 'leave'" :community="community" :term="term.id" :outlook="outlook" :member="action.member" :given="action.cause" />
   <EventDialog v-else-if="action.kind === 'step_in'" :community="community" :term="term.id" :outlook="outlook" :member="action.member" given="stepped_in" />
   <RecallDialog v-else-if="action.kind === 'recall'" :term="term" :begin="begin" />
+  <FormDialog v-else-if="action.kind === 'by_election' || action.kind === 'renewal'" :heading="say(ELECTIONS[action.kind].heading)" :button="say(T.makeDraft)" :submit="elect(action.kind)">
+    <p>{{ say(ELECTIONS[action.kind].what) }}</p>
+    <p class="hint">{{ say(T.onlyDraft) }}</p>
+  </FormDialog>
   <FormDialog v-else-if="action.kind === 'withdraw'" :heading="say(T.withdrawHeading)" :hint="say(T.withdrawEffect)" :button="say(T.withdrawAndPost)" :submit="withdraw(action.event.id)">
     <p>{{ findMember(term, action.event.member)?.name }} · {{ say(EVENTS[action.event.kind]) }}</p>
   </FormDialog>

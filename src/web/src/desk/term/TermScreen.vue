@@ -1,19 +1,21 @@
 <script setup lang="ts">
 /** 业委会: the current term with what comes next, its members and changes, and the earlier terms. */
-import { computed, shallowRef } from 'vue';
+import { computed, shallowRef, watch } from 'vue';
 import { useRouter } from 'vue-router';
 import { ask, type Schema } from '../../base/asked.ts';
 import { COMMITTEE, describeSeats, describeTerm, TERM_ENDED } from '../../base/committee.ts';
-import { useForm, type Form } from '../../base/form.ts';
+import type { Form } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
-import FormProblem from '../../base/parts/FormProblem.vue';
+import PrintButton from '../board/PrintButton.vue';
 import { dayNamed } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
+import { tell } from '../told.ts';
 import { loadWork, rolesIn, usePlace, work } from '../work.ts';
 import EnterDialog from './EnterDialog.vue';
 import MembersCard from './MembersCard.vue';
+import { listUnenteredSales } from './sales.ts';
 import StepsCard from './StepsCard.vue';
 import './term.css';
 import { findMember, listSitting, type Action } from './term.ts';
@@ -25,7 +27,12 @@ const [place, router] = [usePlace(), useRouter()];
 const terms = ask(async () => (await read(api.GET('/api/v1/communities/{community}/terms', { params: { path: { community } } }))).items);
 const current = computed(() => terms.value?.[0]);
 const action = shallowRef<Action>();
-const { problem, key, send } = useForm();
+const sales = ask(() => listUnenteredSales(community, current.value));
+watch(current, () => void sales.again());
+/** The notice that the last dialog has posted. */
+const posted = shallowRef<string>();
+const toPrint = (notice: string): string => `/api/v1/communities/${community}/board/${notice}/print`;
+const listNotices = (): (string | undefined)[] => [current.value?.notice, ...(current.value?.events ?? []).map(({ notice }) => notice)];
 
 function may(kind: Action['kind']): boolean {
   const has = (...roles: string[]): boolean => rolesIn(place.community.value).some((role) => roles.includes(role));
@@ -45,11 +52,7 @@ async function begin(body: Schema<'NewTermPoll'>, toHeader: Form['key']): Promis
   await router.push(linkTo('items', community, poll.id));
 }
 
-function act(chosen: Action): void {
-  const { kind } = chosen;
-  if (kind === 'by_election' || kind === 'renewal') void send(() => begin({ purpose: kind }, key));
-  else action.value = chosen;
-}
+const act = (chosen: Action): void => void (action.value = chosen);
 
 /** Whoever has just left or handed over no longer has this estate. */
 async function finish(): Promise<void> {
@@ -57,6 +60,14 @@ async function finish(): Promise<void> {
   await loadWork();
   if (work.value?.communities.some((one) => one.community === community)) await terms.again();
   else await router.push(linkTo(''));
+}
+
+async function showPosted(): Promise<void> {
+  const [before, kind] = [listNotices(), action.value?.kind];
+  await finish();
+  posted.value = listNotices().find((notice) => notice && !before.includes(notice));
+  if (kind === 'withdraw') tell(T.withdrawn);
+  if (posted.value || kind === 'withdraw') window.scrollTo(0, 0);
 }
 
 const OTHER_ACTIONS = [
@@ -69,9 +80,12 @@ const OTHER_ACTIONS = [
 <template>
   <h1 class="unseen">{{ say(COMMITTEE) }}</h1>
   <AskedPart v-slot="{ value }" :asked="terms">
-    <FormProblem :problem="problem" />
+    <div v-if="posted" class="panel good" role="status">
+      <p>✓ {{ say(T.printNotices) }}</p>
+      <PrintButton :path="toPrint(posted)" :name="say(T.print)" main />
+    </div>
     <template v-if="current?.outlook">
-      <StepsCard :community="community" :term="current" :outlook="current.outlook" :may="may" @act="act" />
+      <StepsCard :community="community" :term="current" :outlook="current.outlook" :sales="sales.value ?? []" :may="may" @act="act" />
       <section class="card">
         <h2>{{ say(T.members) }} <span v-if="current.has_ended" class="tag warn">{{ say(TERM_ENDED) }}</span></h2>
         <p class="soft">{{ say(describeTerm(current)) }} · {{ say(describeSeats(current.seats, listSitting(current).length)) }}</p>
@@ -112,7 +126,7 @@ const OTHER_ACTIONS = [
       <button v-if="may('enter')" type="button" class="button main" @click="act({ kind: 'enter' })">{{ say(T.enter) }}</button>
     </section>
   </AskedPart>
-  <EnterDialog v-if="action?.kind === 'enter'" :community="community" :replaces="current !== undefined" @close="action = undefined" @done="finish" />
+  <EnterDialog v-if="action?.kind === 'enter'" :community="community" :replaces="current !== undefined" @close="action = undefined" @done="showPosted" />
   <TermDialogs
     v-else-if="action && current?.outlook"
     :community="community"
@@ -122,6 +136,6 @@ const OTHER_ACTIONS = [
     :action="action"
     :begin="begin"
     @close="finish"
-    @done="finish"
+    @done="showPosted"
   />
 </template>

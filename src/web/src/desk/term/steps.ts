@@ -1,8 +1,11 @@
 /** What is to be done next about a term, in the order in which it should be done. */
 import type { Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
+import { room } from '../../base/figures.ts';
+import { ELECTION_DUE } from '../today/duties.ts';
+import type { Sale } from './sales.ts';
 import { findMember, listSitting, type Action, type Outlook, type Term } from './term.ts';
-import { describeDoubt, describeFiling, describePapers, describeStepIn, describeVacancies, listNames, STEPS, T } from './words.ts';
+import { describeDoubt, describeFiling, describePapers, describeSale, describeStepIn, describeVacancies, listNames, STEPS, T } from './words.ts';
 
 export interface Step {
   readonly title: Said;
@@ -12,6 +15,10 @@ export interface Step {
   readonly buttons: readonly (readonly [Said, Action])[];
   /** The poll in which it is done. */
   readonly poll?: string;
+  /** The flat of the roll at which it is done. */
+  readonly flat?: Sale['flat'];
+  /** What has to be done by the duty's day, if not all. */
+  readonly byThen?: Said;
 }
 
 /** The renewal is shown so many days before it is due, as in 今天. */
@@ -30,8 +37,8 @@ const readFillSeat: DutyReader = (_, term, { vacancies, next_alternate }) => {
   const member = findMember(term, next_alternate);
   const byElection = [T.byElection, { kind: 'by_election' }] as const;
   const title = describeVacancies(vacancies);
-  if (!member) return { title, hint: STEPS.noAlternate, buttons: [byElection] };
-  return { title, hint: STEPS.alternateFirst, buttons: [[describeStepIn(member.name), { kind: 'step_in', member }], byElection] };
+  if (!member) return { title, hint: STEPS.noAlternate, byThen: ELECTION_DUE, buttons: [byElection] };
+  return { title, hint: STEPS.alternateFirst, byThen: ELECTION_DUE, buttons: [[describeStepIn(member.name), { kind: 'step_in', member }], byElection] };
 };
 
 const DUTIES: Readonly<Partial<Record<Schema<'TermDuty'>['duty'], DutyReader>>> = {
@@ -41,7 +48,7 @@ const DUTIES: Readonly<Partial<Record<Schema<'TermDuty'>['duty'], DutyReader>>> 
   elect_anew: (_, term, { next_alternate }) => {
     const member = findMember(term, next_alternate);
     const stepIn = member ? [[describeStepIn(member.name), { kind: 'step_in', member }] as const] : [];
-    return { ...STEPS.tooFew, buttons: [[T.renewal, { kind: 'renewal' }], ...stepIn] };
+    return { ...STEPS.tooFew, byThen: ELECTION_DUE, buttons: [[T.renewal, { kind: 'renewal' }], ...stepIn] };
   },
   begin_renewal: ({ due }, _, { today }) =>
     Date.parse(due) - Date.parse(today) <= RENEWAL_LEAD_DAYS * DAY_MS ? { ...STEPS.renewal, buttons: [[T.renewal, { kind: 'renewal' }]] } : undefined,
@@ -69,8 +76,10 @@ function listTroubles(term: Term, outlook: Outlook): Step[] {
   return steps;
 }
 
-export function listSteps(term: Term, outlook: Outlook): Step[] {
+export function listSteps(term: Term, outlook: Outlook, sales: readonly Sale[]): Step[] {
   const steps = listTroubles(term, outlook);
+  // Before any election, which would take the roll as it is.
+  for (const { flat, names } of sales) steps.push({ ...describeSale(room(flat), names), flat, buttons: [] });
   for (const duty of outlook.duties) {
     const step = DUTIES[duty.duty]?.(duty, term, outlook);
     if (step) steps.push({ ...step, duty, citation: duty.citation });

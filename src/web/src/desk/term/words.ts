@@ -59,13 +59,19 @@ export const T = {
   leave: said('登记离任', 'Record a departure'),
   cause: said('原因', 'Cause'),
   day: said('从哪天起', 'From which day'),
-  leaveEffect: said(
-    '变动会马上发布到小区主页，这位在这里的组长或成员角色随即取消。登记错了可以撤销。',
-    'The change goes on the estate’s page at once, and the person’s role as chair or member ends. A mistake can be taken back.',
+  leaveEffect: said('变动会马上发布到小区主页。', 'The change goes on the estate’s page at once.'),
+  leaveLinked: said(
+    '这位在这里的组长或成员角色随即取消。登记错了可以撤销。',
+    'The person’s role as chair or member ends with it. A mistake can be taken back.',
   ),
+  saleNext: said(
+    '这里只结束委员资格，不改业主名册。登记以后，请把名册上这一户改成新业主。',
+    'This ends the seat and leaves the roll as it is. Put the buyer on the roll afterwards.',
+  ),
+  toRoll: said('去更正名册', 'Correct the roll'),
   leaveUnlinked: said(
-    '系统不知道这位的账号。如果本人能登录工作台，请另外到“人员与分工”里取消角色。',
-    'This person’s account is not known. If they can sign in at the desk, remove their role among the staff as well.',
+    '系统不知道这位的账号。如果本人能登录工作台，请另外到“人员与分工”里取消角色。登记错了可以撤销。',
+    'This person’s account is not known. If they can sign in at the desk, remove their role among the staff as well. A mistake can be taken back.',
   ),
   leaveSelf: said(
     '这是您本人：登记以后您就不能再进入这个小区的工作台，也不能自己撤销。',
@@ -107,9 +113,23 @@ export const T = {
   makeDraft: said('建好草稿', 'Create the draft'),
   byElection: said('发起补选', 'Begin a by-election'),
   renewal: said('发起换届', 'Begin the renewal'),
+  byElectionWhat: said(
+    '补选要由全体业主投票，和选举业委会一样，要公示名册、报名、公告、投票，通常要两个多月。当选的人任期到本届结束。',
+    'All owners vote in a by-election. Like the committee’s election it has a roll, nominations, a notice and voting, and usually takes over two months. The winner serves for the rest of the term.',
+  ),
+  renewalWhat: said(
+    '换届是由全体业主重新选举全部委员，通常要两个多月。请先报告街道，成立换届小组。',
+    'All owners elect all members anew, which usually takes over two months. First tell the street office, which forms the renewal group.',
+  ),
+  onlyDraft: said(
+    '现在只是建好一次表决的草稿，公示名册以前业主看不到。',
+    'This only creates the draft of a vote. Owners see nothing until its roll is published.',
+  ),
   openPoll: said('去办理', 'Open'),
   changes: said('本届的变动', 'Changes in this term'),
-  notice: said('公告', 'Notice'),
+  notice: said('查看、打印公告', 'See and print the notice'),
+  print: said('打印公告', 'Print the notice'),
+  withdrawn: said('已经公告更正。请到“公告栏”里打印出来张贴。', 'A correction is posted. Print it from the board and hang it up.'),
   listNotice: said('任期和分工的公告', 'Notice of dates and offices'),
   withdraw: said('撤销', 'Take back'),
   withdrawHeading: said('撤销这项变动', 'Take this change back'),
@@ -184,8 +204,31 @@ export const EVENTS: Readonly<Record<TermEvent['kind'], Said>> = {
   elected: said('当选委员', 'Elected'),
 };
 
+const CHANGES: Readonly<Record<TermEvent['kind'], Said>> = {
+  resigned: said('辞职，资格终止', 'has resigned and has no seat'),
+  sold_flat: said('不再是本小区业主，资格终止', 'is no longer an owner and has no seat'),
+  incapacity: said('因故不能继续履职，资格终止', 'can no longer act and has no seat'),
+  recalled: said('经业主大会表决罢免，资格终止', 'is recalled by the assembly and has no seat'),
+  stepped_in: said('按候补顺序递补为委员', 'steps in as the next alternate'),
+  elected: said('经业主大会表决当选委员', 'is elected by the assembly'),
+};
+
 export const listNames = (names: readonly string[]): Said => said(names.join('、'), names.join(', '));
-export const describeDue = (day: Said): Said => said(`最迟 ${day.zh}`, `By ${day.en}`);
+export const describeSale = (flat: Said, names: string): { title: Said; hint: Said } => ({
+  title: said(`把名册上的${flat.zh}改成新业主`, `Put the buyer of ${flat.en} on the roll`),
+  hint: said(
+    `名册上这一户写的是 ${names}。不更正的话，这一户的票还归原来的业主`,
+    `The roll has ${names} for this flat. Until it is corrected, the seller keeps the flat’s vote`,
+  ),
+});
+/** The first sentence of a change's notice, as `src/assembly/term/notices.rs` writes it. */
+export function quoteChange(name: string, kind: TermEvent['kind'], day: Said): Said {
+  const { zh, en } = CHANGES[kind];
+  return said(
+    `公告会写：“${name}自${day.zh}起${zh}。”后面列出现任委员。`,
+    `The notice will say, in Chinese, that from ${day.en} ${name} ${en}. It then lists the members.`,
+  );
+}
 export const describeDoubt = (name: string): Said => said(`名册上找不到${name}了`, `The roll no longer has ${name}`);
 export const describeVacancies = (count: number): Said => said(`空缺 ${count} 个席位`, `${count} ${count === 1 ? 'seat is' : 'seats are'} vacant`);
 export const describeStepIn = (name: string): Said => said(`请${name}递补`, `Let ${name} step in`);

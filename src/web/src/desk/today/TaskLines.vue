@@ -14,7 +14,7 @@ defineProps<{ tasks: readonly TaskLine[] }>();
   <ul class="list tasks">
     <li v-for="(task, index) in tasks" :key="index">
       <span class="tile" :class="task.tone"><AppIcon :icon="task.icon" /></span>
-      <div class="grow">
+      <div class="grow" :class="{ 'beside-two': task.tick }">
         <b>{{ say(task.name) }}</b>
         <p v-for="hint in task.hints" :key="hint.en">{{ say(hint) }}</p>
       </div>

@@ -16,7 +16,14 @@ interface Wording {
   readonly place: string;
   /** Whether that screen is one of the poll that the subject names. */
   readonly isOfPoll?: true;
+  readonly hint?: Said;
 }
+
+/** An election takes longer than its duty's period. The service ends the duty when the poll becomes public. */
+export const ELECTION_DUE = said(
+  '要选举的，到期以前公示名册就可以，投票按选举自己的日程',
+  'For an election it is enough to publish its roll by then; voting follows its own dates',
+);
 
 export const DUTIES: Readonly<Record<OpenDuty['duty'], Wording>> = {
   post_result: { name: said('公布表决结果', 'Publish the result'), place: '', isOfPoll: true },
@@ -25,9 +32,9 @@ export const DUTIES: Readonly<Record<OpenDuty['duty'], Wording>> = {
   first_meeting: { name: said('开会推选主任、副主任，并登记', 'Meet to choose the offices, and enter them'), place: 'term' },
   hand_over: { name: said('向新一届业委会移交印章、资料和财物', 'Hand seals, papers and money over to the new committee'), place: 'term' },
   return_papers: { name: said('收回离任委员保管的资料和财物', 'Take back what a former member kept'), place: 'term' },
-  fill_seat: { name: said('递补或者补选，补足委员', 'Fill the empty seats'), place: 'term' },
+  fill_seat: { name: said('递补委员，或者启动补选', 'Seat an alternate, or begin a by-election'), place: 'term', hint: ELECTION_DUE },
   file_change: { name: said('把委员的变动报街道备案', 'File the change of members with the street office'), place: 'term' },
-  elect_anew: { name: said('委员不足半数：重新选举业委会', 'Too few members are left: elect a new committee'), place: 'term' },
+  elect_anew: { name: said('委员不足半数：启动重新选举', 'Too few members are left: begin a new election'), place: 'term', hint: ELECTION_DUE },
   begin_renewal: { name: said('开始业委会换届', 'Begin the election of the next committee'), place: 'term' },
   post_agenda: { name: said('公告会议议程', 'Post the agenda'), place: 'meetings/ID' },
   tell_residents: { name: said('把会议议程告知居委会', 'Tell the residents’ committee the agenda'), place: 'meetings/ID' },
@@ -67,12 +74,12 @@ export function listDuties(community: string, duties: readonly OpenDuty[], now: 
     .filter(({ duty }) => duty in DUTIES)
     .map((open) => {
       const { duty, subject, about, law } = open;
-      const { name, place, isOfPoll } = DUTIES[duty];
+      const { name, place, isOfPoll, hint } = DUTIES[duty];
       return {
         kind: duty,
         icon: CalendarClock,
         name: about ? labelled(name, about) : name,
-        hints: [citeLaw(law)],
+        hints: [citeLaw(law), ...(hint ? [hint] : [])],
         button: { name: GO, to: linkTo(place.replace('ID', subject), community, isOfPoll ? subject : '') },
         tick: open.takes_tick ? { community, duty, subject } : undefined,
         ...describeUrgency(open, now),
