@@ -35,6 +35,7 @@ itOn('SQLite', 'a meeting is called, held, signed and posted, and its duties com
   await inspect(page, 'meeting-agenda');
   await confirm();
   await page.getByRole('heading', { name: '等待开会' }).waitFor();
+  await page.locator('.next-step').getByText('还要把议程告知居委会，最晚 3月4日').waitFor();
   await inspect(page, 'meeting-called');
 
   await follow(/^今天/);
@@ -46,7 +47,9 @@ itOn('SQLite', 'a meeting is called, held, signed and posted, and its duties com
   await presses(page, '撤销');
   await tell.waitFor();
   await follow(/^去办理：公布公共收益的账目/);
-  await page.getByLabel('期初余额').waitFor();
+  expect([await page.getByLabel('开始日期').inputValue(), await page.getByLabel('截止日期').inputValue()]).toEqual(['2025-01-01', '2025-12-31']);
+  await page.getByLabel('开始日期').fill('2025-07-01');
+  await page.getByText('2025年1月1日至2025年6月30日的账目也该公布').waitFor();
   await planner.close();
 
   await program.wait(7 * 86_400);
@@ -57,6 +60,10 @@ itOn('SQLite', 'a meeting is called, held, signed and posted, and its duties com
   for (const name of ['赵一', '钱二', '孙三', '李四']) await page.getByRole('group', { name: '到会的委员' }).getByLabel(name).check();
   for (const item of ['修理东门的门禁', '补种草坪']) await presses(page, `+ 表决：${item}`);
   const [gate, lawn] = [page.locator('.resolution').first(), page.locator('.resolution').last()];
+  // The agenda's words are no resolution.
+  expect([await gate.getByLabel('第 1 项决定的内容').inputValue(), await gate.getByText('议程：修理东门的门禁').count()]).toEqual(['', 1]);
+  await gate.getByLabel('第 1 项决定的内容').fill('请物业在月底前修好东门的门禁。');
+  await lawn.getByLabel('第 2 项决定的内容').fill('四月补种中心花园的草坪。');
   await gate.getByRole('button', { name: '到会的都同意' }).click();
   for (const name of ['赵一', '钱二']) await lawn.getByLabel(name).check();
   expect([await gate.locator('.tag').innerText(), await lawn.locator('.tag').innerText()]).toEqual(['通过', '未通过']);
@@ -82,7 +89,7 @@ itOn('SQLite', 'a meeting is called, held, signed and posted, and its duties com
   await page.getByRole('row', { name: '周五 缺席达到一半 1 1' }).waitFor();
   await inspect(page, 'meetings');
   await follow(/^今天/);
-  await page.getByText('递补或者补选，补足委员').waitFor();
+  await page.getByText('递补委员，或者启动补选').waitFor();
   expect(await page.getByText('填好会议记录').count()).toBe(0);
   await page.goto(`${program.url}${estate.page}#/board`);
   await follow('2026年3月9日业主委员会会议决定');

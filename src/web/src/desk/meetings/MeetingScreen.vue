@@ -16,7 +16,7 @@ import MinutesCard from './MinutesCard.vue';
 import NeededNote from './NeededNote.vue';
 import ScanButton from './ScanButton.vue';
 import StepDialog, { type Step } from './StepDialog.vue';
-import { STATES, T } from './words.ts';
+import { remindOfResidents, STATES, T } from './words.ts';
 
 const { community, id } = defineProps<{ community: string; id: string }>();
 const place = usePlace();
@@ -34,22 +34,37 @@ function findNext({ state, day, today, scans, resolutions }: Meeting): 'agenda' 
   return scans.length === 0 && resolutions.some(({ verdict }) => hasPassed(verdict)) ? 'sign' : 'notice';
 }
 const next = computed(() => (writes.value && asked.value ? findNext(asked.value) : undefined));
+
+const findDue = (wanted: Meeting['deadlines'][number]['duty']): string | undefined => asked.value?.deadlines.find(({ duty }) => duty === wanted)?.due;
+const when = computed(() => {
+  const due = findDue(next.value === 'agenda' ? 'post_agenda' : 'post_resolutions');
+  return due && say(byDay(due));
+});
+/** It is done outside the program, so nothing else would bring it to mind. */
+const toTell = computed(() => {
+  const due = findDue('tell_residents');
+  const isOpen = next.value === 'agenda' || place.community.value?.duties?.some(({ duty, subject }) => duty === 'tell_residents' && subject === id);
+  return due && isOpen ? remindOfResidents(byDay(due)) : undefined;
+});
 </script>
 
 <template>
   <AskedPart v-slot="{ value: meeting }" :asked="asked">
     <h1><span lang="zh-CN">{{ meeting.title }}</span> <span class="tag" :class="{ good: meeting.state === 'posted' }">{{ say(STATES[meeting.state]) }}</span></h1>
     <div v-if="next" class="grid">
-      <NextFrame v-if="next === 'agenda' || next === 'notice'" :heading="say(next === 'agenda' ? T.postAgenda : T.postResolutions)">
+      <NextFrame v-if="next === 'agenda' || next === 'notice'" :heading="say(next === 'agenda' ? T.postAgenda : T.postResolutions)" :when="when">
         <p>{{ say(T.readFirst) }}</p>
+        <p v-if="toTell"><b>{{ say(toTell) }}</b></p>
         <template #buttons><button type="button" class="button main" @click="step = next">{{ say(next === 'agenda' ? T.postAgenda : T.postResolutions) }}</button></template>
       </NextFrame>
       <NextFrame v-else-if="next === 'wait'" :heading="say(T.waitForDay)" is-wait>
         <p>{{ say(T.waitForDayWhat) }}</p>
+        <p v-if="toTell"><b>{{ say(toTell) }}</b></p>
         <template #buttons><PrintButton :path="`${base}/board/${meeting.agenda_entry}/print`" :name="say(T.printAgenda)" main /></template>
       </NextFrame>
       <NextFrame v-else-if="next === 'record'" :heading="say(T.record)">
         <p>{{ say(T.recordWhat) }}</p>
+        <p v-if="toTell"><b>{{ say(toTell) }}</b></p>
         <template #buttons><RouterLink class="button main" :to="toMinutes">{{ say(T.record) }}</RouterLink></template>
       </NextFrame>
       <NextFrame v-else :heading="say(T.sign)">

@@ -9,7 +9,7 @@ import TextField from '../../base/parts/TextField.vue';
 import { api } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { linkTo } from '../link.ts';
-import { W } from '../words.ts';
+import { labelled, W } from '../words.ts';
 import { loadWork } from '../work.ts';
 import { decide, type Meeting } from './meeting.ts';
 import { toParams } from './requests.ts';
@@ -33,7 +33,8 @@ const present = computed(() => meeting.members.filter(({ id }) => fields.present
 const keepPresent = (ids: readonly string[]): string[] => toIds(present.value).filter((id) => ids.includes(id));
 const judge = (agreed: readonly string[]): (typeof VERDICTS)['passed'] => VERDICTS[decide(meeting.needed, present.value.length, keepPresent(agreed).length)];
 const unvoted = computed(() => meeting.agenda.filter((item) => fields.resolutions.every((resolution) => resolution.item !== item)));
-const addVote = (item: string): void => void fields.resolutions.push({ item, text: item, agreed: [] });
+// An item names a subject, such as a leak; as a resolution it would say nothing.
+const addVote = (item: string): void => void fields.resolutions.push({ item, text: '', agreed: [] });
 
 const { sending, problem, wrong, send } = useForm();
 const save = (): Promise<void> =>
@@ -65,6 +66,7 @@ const save = (): Promise<void> =>
     <h2>{{ say(T.votes) }}</h2>
     <p class="panel">{{ say(T.powers) }}</p>
     <div v-for="(resolution, index) in fields.resolutions" :key="index" class="resolution">
+      <p v-if="meeting.agenda.includes(resolution.item)" class="soft">{{ say(labelled(T.agenda, resolution.item)) }}</p>
       <TextField v-model="resolution.text" :label="say(nameResolution(index + 1))" :hint="say(T.resolutionHint)" :lines="2" :most="500" :wrong="wrong[`resolutions/${index}/text`]" />
       <fieldset class="field inline">
         <legend>{{ say(T.agreed) }}</legend>

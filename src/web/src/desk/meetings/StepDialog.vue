@@ -61,8 +61,8 @@ const confirm = (): Promise<void> =>
       <p v-else-if="step !== 'discard'" class="panel text" lang="zh-CN">{{ meeting.next_notice }}</p>
       <FormProblem :problem="problem" />
       <div class="actions">
-        <button type="button" class="button" @click="$emit('close')">{{ say(W.back) }}</button>
         <button class="button" :class="step === 'discard' ? 'danger' : 'main'" :disabled="sending">{{ say(WORDS[step].button) }}</button>
+        <button type="button" class="button" @click="$emit('close')">{{ say(W.back) }}</button>
       </div>
     </form>
   </DialogFrame>

@@ -69,8 +69,8 @@ export const T = {
   votesHint: said('会上表决了哪一项，就点哪一项；只是讨论的不用点。', 'Add each item that was put to a vote, and none that was only discussed.'),
   other: said('表决别的事', 'A vote on something else'),
   resolutionHint: said(
-    '写清楚决定做什么。这段话会公开，请不要写业主的姓名、房号和电话。',
-    'Say what is to be done. It is published: name no owner, flat or phone.',
+    '写清楚谁、在哪天以前、做什么，例如：请物业在 1 月 20 日前修好 8 栋屋顶。这段话会公开，请不要写业主的姓名、房号和电话。',
+    'Say who does what by when, such as: the company mends the roof of building 8 by 20 January. It is published: name no owner, flat or phone.',
   ),
   agreed: said('同意的委员', 'Members who agreed'),
   allAgreed: said('到会的都同意', 'All present agreed'),
@@ -141,6 +141,11 @@ export const TOO_FEW = said(
   '委员已经不足半数，应当重新选举业委会。现在作出的决定可能无效，请先问街道。',
   'Under half of the members are left, so a new committee is due. What is resolved now may be void: ask the street office first.',
 );
+export const remindOfResidents = (by: Said): Said =>
+  said(
+    `还要把议程告知居委会，${by.zh}。告知以后，在“今天”里标为已办。`,
+    `Also tell the residents’ committee the agenda, ${by.en}. Then mark it as done in “Today”.`,
+  );
 export const noticeHint = (days: number): Said => said(`议程要在开会 ${days} 天前公告。`, `The agenda is posted ${days} days before the meeting.`);
 export const warnOfShortNotice = (due: Said): Said =>
   said(
