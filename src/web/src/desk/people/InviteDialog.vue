@@ -86,7 +86,7 @@ const job = (own: Grant): string => (own === 'operator' ? '' : say(JOBS[own]));
       <FormProblem :problem="problem" />
       <fieldset class="field">
         <legend>{{ say(T.role) }}</legend>
-        <p class="hint">{{ say(T.secretary) }}</p>
+        <p v-if="roles.includes('chair')" class="hint">{{ say(T.secretary) }}</p>
         <div>
           <label v-for="own in roles" :key="own" class="choice">
             <input v-model="role" type="radio" name="role" :value="own" required /><span><strong>{{ say(ROLES[own]) }}</strong> <small>{{ job(own) }}</small></span>

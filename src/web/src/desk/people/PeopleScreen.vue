@@ -119,6 +119,7 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
             </div>
             <button v-if="role === 'canvasser' && canAssign(buildings)" type="button" class="small-button" @click="assigning = one">{{ say(T.assign) }}</button>
             <button v-if="manageable && one.account !== session.me?.id" type="button" class="small-button" @click="manage(one, staff)">{{ say(T.manage) }}</button>
+            <button v-else-if="role === 'chair' && mayStepDown && one.account === session.me?.id" type="button" class="small-button" @click="manage(one, staff)">{{ say(T.stepDown) }}</button>
           </li>
         </ul>
       </section>

@@ -73,20 +73,20 @@ const remove = ({ account, name, role, version }: Colleague): Promise<void> =>
     </LinkCard>
     <template v-else>
       <p>{{ say(labelled(T.login, person.login)) }}</p>
-      <template v-if="contact && person.role !== 'property_company'">
+      <template v-if="contact && !isSelf && person.role !== 'property_company'">
         <h3>{{ say(T.phone) }}</h3>
         <p v-if="phone === null">{{ say(T.noPhone) }}</p>
         <p v-else-if="phone"><a :href="`tel:${phone}`">{{ phone }}</a></p>
         <button v-else type="button" class="button" :disabled="sending" @click="look">{{ say(T.look) }}</button>
       </template>
-      <template v-if="held.every((own) => mayTake.includes(own.role))">
+      <template v-if="!isSelf && held.every((own) => mayTake.includes(own.role))">
         <h3>{{ say(T.forgot) }}</h3>
         <p class="hint">{{ say(T.resetHint) }}</p>
         <button type="button" class="button" :disabled="sending" @click="reset">{{ say(T.reset) }}</button>
       </template>
       <template v-if="takeable.length > 0">
         <h3>{{ say(T.remove) }}</h3>
-        <p class="hint">{{ say(T.removeHint) }}</p>
+        <p class="hint">{{ say(isSelf ? T.stepDownHint : T.removeHint) }}</p>
         <button v-for="own in takeable" :key="own.role" type="button" class="button danger" :disabled="sending" @click="remove(own)">{{ say(labelled(T.remove, ROLES[own.role])) }}</button>
       </template>
     </template>

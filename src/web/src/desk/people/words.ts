@@ -81,6 +81,11 @@ export const T = {
     '马上生效：这个人看不到这个小区的内容了。做过的事都留在记录里。要恢复，请重新邀请。',
     'Works at once: they no longer see this estate. What they did stays in the log. To bring them back, invite them again.',
   ),
+  stepDown: said('不再当组长', 'Step down'),
+  stepDownHint: said(
+    '这是您本人。马上生效，自己不能恢复；没有别的身份的，就不能再进入这个小区的工作台。',
+    'This is you. It works at once and you cannot undo it. Without another role you can no longer open this estate’s desk.',
+  ),
 
   serving: said('监票、计票和三长', 'Tellers and canvassers'),
   servingWhy: said(
