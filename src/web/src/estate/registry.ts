@@ -27,13 +27,15 @@ export const SCREENS: Readonly<Record<string, Screen>> = {
 };
 
 /** A card gets the prop `estate`, asks for its own data, and draws nothing if there are none. */
-export const CARDS: Readonly<Record<'committee' | 'running' | 'latest' | 'votes', readonly Loader[]>> = {
+export const CARDS: Readonly<Record<'committee' | 'running' | 'latest' | 'last' | 'votes', readonly Loader[]>> = {
   // At the top of the first screen.
   committee: [() => import('./committee/CommitteeCard.vue')],
   // On the first screen, below the polls that run.
-  running: [() => import('./lists/RunningCard.vue')],
+  running: [() => import('./lists/RunningCard.vue'), () => import('./issues/RaiseCard.vue')],
+  // Below the newest notices.
+  latest: [() => import('./issues/LatestIssues.vue')],
   // At the end of the first screen.
-  latest: [() => import('./issues/LatestIssues.vue'), () => import('./petitions/PetitionsCard.vue')],
+  last: [() => import('./petitions/PetitionsCard.vue')],
   // On the tab of votes, between the polls that run and those that are decided.
   votes: [() => import('./lists/ListsCard.vue')],
 };

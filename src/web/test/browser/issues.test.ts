@@ -1,11 +1,13 @@
 /** 议事厅: a leak goes from an owner's phone to the chair's desk and the property company's phone, and its answer comes back. */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect } from 'vitest';
+import type { Schema } from '../../src/base/asked.ts';
 import { goTo, inspect, open as openDesk, sitDown } from './desk.ts';
 import { itOnBothEngines } from './engines.ts';
 import { Estate } from './estate.ts';
 import { PASSWORD } from './program.ts';
 import { axeViolations, launch, open, shoot } from './site.ts';
+import { SCAN } from './story.ts';
 
 let browser: Browser;
 beforeAll(async () => {
@@ -19,17 +21,33 @@ async function inspectPhone(page: Page, name: string): Promise<void> {
   expect(await axeViolations(page), name).toEqual([]);
 }
 
+const RESOLUTION = '请物业在月底前重做 3 栋屋顶的防水。';
+
+/** All members come and agree, and the outcome is posted. */
+async function holdMeeting({ chair, path }: Estate, id: string): Promise<void> {
+  const address = `${path}/meetings/${id}`;
+  const read = (): Promise<Schema<'CommitteeMeeting'>> => chair.ok<Schema<'CommitteeMeeting'>>('GET', address);
+  const ifMatch = async (): Promise<Record<string, string>> => ({ 'If-Match': `"${(await read()).version}"` });
+  const present = (await read()).members.map((member) => member.id);
+  const body = { present, guests: '', resolutions: [{ text: RESOLUTION, agreed: present }] };
+  await chair.ok('PUT', `${address}/minutes`, { body, headers: await ifMatch() });
+  await chair.ok('POST', `${address}/scans`, { raw: SCAN.buffer });
+  await chair.ok('POST', `${address}/notice`, { headers: await ifMatch() });
+}
+
 itOnBothEngines('a leak is raised and answered', async (program) => {
   const estate = await Estate.create(program);
   const { name, phone } = estate.findOwner('3', '601');
 
   const owner = await open(browser, program.url + estate.page);
-  await owner.page.getByRole('link', { name: '议事', exact: true }).click();
-  await owner.page.getByRole('link', { name: '提问题' }).click();
+  await owner.page.getByRole('link', { name: '报修、提问题' }).click();
   await owner.page.getByLabel('什么事').fill(`我是${name}，卧室顶上一下雨就滴水。`);
   await owner.page.getByLabel('拍照').setInputFiles({ name: 'leak.png', mimeType: 'image/png', buffer: await owner.page.screenshot() });
   await owner.page.getByLabel('您的姓名').fill(name);
   await owner.page.getByLabel('您家的房号').fill('3-1-601');
+  await owner.page.getByLabel('怎么联系您').fill(phone.slice(0, 10));
+  await owner.page.getByRole('button', { name: '提交' }).click();
+  await owner.page.getByText('手机号是 11 位').waitFor();
   await owner.page.getByLabel('怎么联系您').fill(phone);
   await owner.page.getByRole('checkbox', { name: '房号' }).check();
   await inspectPhone(owner.page, 'form');
@@ -50,6 +68,8 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   await dialog.getByRole('img', { name: '照片 1' }).waitFor();
   await dialog.getByLabel('提的是什么').fill(`${name}家屋顶漏水`);
   await dialog.getByLabel('物业', { exact: true }).check();
+  await dialog.getByText('物业还没有账号，看不到这个问题').waitFor();
+  await dialog.getByText(/对物业公示内容的异议，最晚 3月9日要答复.*第 81 条/).waitFor();
   await dialog.getByLabel('答复期限').fill('2026-03-20');
   await dialog.getByRole('button', { name: '受理并公开' }).click();
   await dialog.getByText('这里有提出人的姓名或电话').waitFor();
@@ -73,9 +93,11 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   await estate.chair.ok('POST', `${estate.path}/terms`, { body: { starts_on: '2025-01-01', ends_on: '2029-12-31', seats: 5, members } });
   await lead('提交业委会会议');
   expect(await chair.page.getByLabel('议程', { exact: true }).inputValue()).toBe('3 栋屋顶漏水\n');
+  await chair.page.getByLabel('开会日期').fill('2026-03-13');
   await chair.page.getByLabel('地点').fill('社区活动室');
   await chair.page.getByRole('button', { name: '保存，下一步' }).click();
   await chair.page.getByRole('button', { name: '公告议程' }).waitFor();
+  await holdMeeting(estate, chair.page.url().split('/').pop() ?? '');
   await lead('发起意见调查');
   await chair.page.getByRole('button', { name: '您认为这件事要不要办？' }).click();
   await chair.page.getByRole('button', { name: '下一步：预览' }).click();
@@ -86,9 +108,16 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   await chair.page.waitForURL(/\/items$/);
   await chair.page.getByText('3 栋屋顶漏水').first().waitFor();
 
-  await chair.page.goto(`${program.url}/desk#/c/${estate.community}/people`);
+  await goTo(chair.page, '小区事务', '议事厅');
+  await chair.page.getByRole('button', { name: '看全文，答复' }).click();
+  await dialog.getByText(`${RESOLUTION} 通过`).waitFor();
+  await shoot(chair.page, 'desk-issue-outcome');
+  await dialog.getByRole('link', { name: '去邀请' }).click();
+  await dialog.waitFor({ state: 'detached' });
   await chair.page.getByRole('button', { name: /邀请/ }).click();
   await dialog.getByRole('radio', { name: /^物业/ }).check();
+  // A chair cannot invite one.
+  expect(await dialog.innerText()).not.toContain('请当组长');
   const invited = chair.page.waitForResponse((response) => response.url().endsWith('/invitations') && response.status() === 201);
   await dialog.locator('.button.main').click();
   const link = new URL(((await (await invited).json()) as { link: string }).link);
@@ -107,6 +136,7 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   await company.page.getByRole('img', { name: '照片 1' }).waitFor();
   const seen = await company.page.locator('body').innerText();
   expect(['3-1-601', name, phone].map((detail) => seen.includes(detail))).toEqual([true, false, false]);
+  expect(seen).toContain('提出人的联系方式、姓名不显示');
   await company.page.getByLabel('进展或答复').fill('已修好，住户已验收。');
   await company.page.getByLabel('办结这个问题').check();
   await inspectPhone(company.page, 'company-dialog');
@@ -136,6 +166,18 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   await company.page.reload();
   await company.page.locator('p.empty').waitFor();
   expect(await company.page.getByText('交给物业办的问题').count()).toBe(0);
+
+  // A chair can step down once there is another.
+  expect(await chair.page.getByRole('button', { name: '不再当组长' }).count()).toBe(0);
+  await estate.operator.signIn();
+  await estate.operator.brings(estate.community, 'chair');
+  await chair.page.reload();
+  await chair.page.getByRole('button', { name: '不再当组长' }).click();
+  await dialog.getByText('这是您本人').waitFor();
+  await shoot(chair.page, 'desk-step-down');
+  await dialog.getByRole('button', { name: '撤销身份：组长' }).click();
+  await chair.page.locator('p.empty').waitFor();
+  expect((await estate.chair.ask('GET', estate.path)).status).toBe(404);
 
   expect([owner.complaints, chair.complaints, company.complaints]).toEqual([[], [], []]);
   await Promise.all([owner.context.close(), chair.close(), company.close()]);

@@ -7,7 +7,7 @@ import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { nameNumber, type Detail } from '../../estate/issues/issue.ts';
 import ShareTicks from '../../estate/issues/ShareTicks.vue';
-import { emptyStatement, trimStatement } from '../../public/objections/statement.ts';
+import { emptyStatement, readStatement } from '../../public/objections/statement.ts';
 import StatementFields from '../../public/objections/StatementFields.vue';
 import { api, read } from '../client.ts';
 import { ON_PAPER, T as OBJECTION } from '../objections/words.ts';
@@ -25,7 +25,7 @@ const { sending, problem, wrong, key, send } = useForm();
 
 const submit = (): Promise<void> =>
   send(async () => {
-    const body = { ...trimStatement(statement), shares: shares.value, ...(list && { list }) };
+    const body = { ...readStatement(statement), shares: shares.value, ...(list && { list }) };
     const { number } = await read(api.POST('/api/v1/public/communities/{community}/issues', { params: { path: { community } }, headers: key(body), body }));
     emit('done');
     tell(said(`${nameNumber(number).zh}：${T.entered.zh}`, `${nameNumber(number).en}: ${T.entered.en}`));

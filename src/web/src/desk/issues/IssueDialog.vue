@@ -10,7 +10,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
-import { nameNumber, nameSpeaker, type Party } from '../../estate/issues/issue.ts';
+import { nameNumber, nameSpeaker, type Detail, type Party } from '../../estate/issues/issue.ts';
 import { DETAILS, PARTIES, T as PUBLIC } from '../../estate/issues/words.ts';
 import { W as FORM } from '../../public/objections/words.ts';
 import { day } from '../calendar.ts';
@@ -25,7 +25,8 @@ import { listed, W } from '../words.ts';
 import { isInGroup, usePlace } from '../work.ts';
 import IssueLeads from './IssueLeads.vue';
 import IssuePhoto from './IssuePhoto.vue';
-import { T } from './words.ts';
+import PartyWarning from './PartyWarning.vue';
+import { describeHidden, T } from './words.ts';
 
 type Issue = Schema<'HandledIssue'>;
 const { community, issue, isCompany } = defineProps<{ community: string; issue: Issue; isCompany: boolean }>();
@@ -64,7 +65,11 @@ const parties = computed(() =>
 const { sending, problem, wrong, key, send } = useForm();
 
 function describeShares({ shares }: Schema<'IssueDetails'>): string {
-  if (isCompany) return shares.length < Object.keys(DETAILS).length ? say(T.companyHidden) : '';
+  if (isCompany) {
+    const hidden = (Object.keys(DETAILS) as Detail[]).filter((detail) => !shares.includes(detail));
+    if (hidden.length === 0) return '';
+    return say(describeHidden(listed(hidden.map((detail) => DETAILS[detail])))) + (hidden.includes('contact') ? say(T.askCommittee) : '');
+  }
   if (issue.list) return '';
   const names = listed(shares.map((detail) => DETAILS[detail]));
   const more =
@@ -76,7 +81,9 @@ function describeShares({ shares }: Schema<'IssueDetails'>): string {
 
 function describeDisclosure(due: Schema<'DueDay'>): string {
   const [by, law] = [byDay(due.day), citeLaw(due.citation)];
-  return say(said(`如果是对物业公示内容的异议，${by.zh}要答复（${law.zh}）。`, `An objection to what the company has disclosed is answered ${by.en} (${law.en}).`));
+  return say(
+    said(`如果是对物业公示内容的异议，${by.zh}要答复（${law.zh}）。`, `An objection to what the company has disclosed is answered ${by.en} (${law.en}).`),
+  );
 }
 
 async function assign(): Promise<void> {
@@ -151,10 +158,11 @@ const takeDown = (reply: number): Promise<void> =>
       </ol>
     </template>
     <IssueLeads v-if="!isCompany && current.state !== 'new'" :community="community" :issue="current" :prepares="isGroup" />
-    <form v-if="handles" novalidate @submit.prevent="publish">
+    <form v-if="handles" class="issue-form" novalidate @submit.prevent="publish">
       <template v-if="!isCompany">
         <TextField v-model="fields.summary" :label="say(OBJECTION.summary)" :hint="say(T.summaryHint)" :most="200" :wrong="wrong['summary']" />
         <ChoiceField v-model="fields.party" class="inline" :label="say(PUBLIC.party)" :choices="parties" :wrong="wrong['party']" />
+        <PartyWarning v-if="!fields.closes" :community="community" :party="fields.party" />
         <div class="field" :class="{ wrong: wrong['due'] }">
           <label for="issue-due">{{ say(PUBLIC.due) }}</label>
           <input id="issue-due" v-model="fields.due" type="date" :aria-invalid="wrong['due'] ? true : undefined" />

@@ -6,6 +6,7 @@ import { say } from '../../base/lang.ts';
 import { LINKS, STAGES } from '../../estate/issues/words.ts';
 import { linkTo } from '../link.ts';
 import { offerLead, type LeadKind } from './lead.ts';
+import MeetingOutcome from './MeetingOutcome.vue';
 import { T } from './words.ts';
 
 const { community, issue } = defineProps<{
@@ -25,7 +26,10 @@ async function lead(kind: LeadKind): Promise<void> {
 </script>
 
 <template>
-  <p v-for="link in issue.links" :key="link.id"><RouterLink :to="addressOf(link)">{{ say(LINKS[link.kind]) }}</RouterLink> · {{ say(STAGES[link.stage]) }}</p>
+  <template v-for="link in issue.links" :key="link.id">
+    <p><RouterLink :to="addressOf(link)">{{ say(LINKS[link.kind]) }}</RouterLink> · {{ say(STAGES[link.stage]) }}</p>
+    <MeetingOutcome v-if="link.kind === 'meeting' && link.stage === 'ended'" :id="link.id" :community="community" />
+  </template>
   <p v-if="prepares && issue.state === 'open'">
     <span class="soft">{{ say(T.leads) }}</span>
     <template v-for="(_, kind) in FOLDERS" :key="kind">{{ ' ' }}<button type="button" class="small-button" @click="lead(kind)">{{ say(T[kind]) }}</button></template>

@@ -19,10 +19,10 @@ export const T = {
   enterSave: said('记下', 'Record it'),
   entered: said('已记下，请把编号告诉提出人', 'recorded; tell them the number'),
   companySees: said('交给物业办的话，物业能看到原文和照片', 'If it goes to the property company, it sees the text and the photos'),
-  companyHidden: said(
-    '提出人没有同意告诉物业的信息，这里不显示。要联系本人，请找业委会。',
-    'What the raiser did not agree to share is not shown. To reach them, ask the committee.',
-  ),
+  askCommittee: said('要联系本人，请找业委会。', ' To reach them, ask the committee.'),
+  invite: said('去邀请', 'Invite somebody'),
+  chairInvites: said('账号由组长邀请。', 'The chair can invite somebody.'),
+  operatorInvites: said('账号由系统管理员邀请。', 'The operator can invite somebody.'),
   companyHeading: said('交给物业办的问题', 'Issues for the property company'),
   summaryHint: said('例如：8 栋屋顶漏水。不写姓名、房号、电话。', 'For example: the roof of building 8 leaks. No names, flats or phone numbers.'),
   reply: said('进展或答复（会公开）', 'Progress or answer (published)'),
@@ -45,3 +45,10 @@ export const T = {
   list: said('发起意见调查', 'Begin a survey'),
   poll: said('发起表决', 'Begin a vote'),
 } satisfies Record<string, Said>;
+
+export const describeHidden = ({ zh, en }: Said): Said => said(`提出人的${zh}不显示：本人没有同意告诉物业。`, `Not shown, as the raiser did not agree: ${en}.`);
+export const warnOfNoAccount = ({ zh, en }: Said): Said =>
+  said(
+    `${zh}还没有账号，看不到这个问题。请另外通知对方，答复由您代录。`,
+    `${en}: nobody has an account, so they will not see this issue. Tell them yourself, and enter their answer.`,
+  );

@@ -5,7 +5,7 @@ import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
-import { emptyStatement, trimStatement } from '../../public/objections/statement.ts';
+import { emptyStatement, readStatement } from '../../public/objections/statement.ts';
 import StatementFields from '../../public/objections/StatementFields.vue';
 import { ABOUT } from '../../public/objections/words.ts';
 import { api, read } from '../client.ts';
@@ -20,7 +20,7 @@ const { sending, problem, wrong, key, send } = useForm();
 
 const submit = (): Promise<void> =>
   send(async () => {
-    const body = { about: fields.about, ...trimStatement(fields) };
+    const body = { about: fields.about, ...readStatement(fields) };
     const { number } = await read(api.POST('/api/v1/public/polls/{poll}/objections', { params: { path: { poll } }, headers: key(body), body }));
     emit('done', number);
   });

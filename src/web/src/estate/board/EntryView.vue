@@ -36,6 +36,8 @@ const T = {
     said(`工作人员于${zh}撤下了附件，理由是含有个人信息。`, `The staff took its files down on ${en}, for holding personal data.`),
   otherOpening: ({ zh, en }: Said): Said =>
     said(`上一期现在的期末余额是 ${zh}，和这里的期初余额不一致。`, `The period before now closes with ${en}, which differs from this opening balance.`),
+  period: said('期间：', 'Period: '),
+  hangs: said('公示期：', 'On display: '),
   voted: said('表决通过', 'Voted'),
   final: said('结算金额', 'Final sum'),
   toPoll: said('看这次表决的结果', 'See the result of the vote'),
@@ -55,7 +57,7 @@ const T = {
     <template v-if="entry.content">
       <article class="card">
         <AccountsTable v-if="entry.content.accounts && entry.content.period" :period="entry.content.period" :accounts="entry.content.accounts" />
-        <p v-else-if="entry.content.period" class="small soft">{{ say(describePeriod(entry.content.period)) }}</p>
+        <p v-else-if="entry.content.period" class="small soft">{{ say(entry.content.link === 'committee' ? T.hangs : T.period) }}{{ say(describePeriod(entry.content.period)) }}</p>
         <p v-if="entry.content.previous_closing !== undefined" class="panel warn">{{ say(T.otherOpening(money(entry.content.previous_closing))) }}</p>
         <template v-if="entry.content.settlement">
           <p lang="zh-CN"><b>{{ entry.content.settlement.name }}</b></p>

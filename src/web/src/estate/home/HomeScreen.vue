@@ -18,7 +18,7 @@ import RunningPolls from '../votes/RunningPolls.vue';
 import { W } from '../words.ts';
 
 const { estate } = defineProps<{ estate: Estate }>();
-const latest = ask(() => json<Page<Line>>(path('board?limit=3')));
+const latest = ask(() => json<Page<Line>>(path('board?limit=2')));
 
 // As a sentence, because “2 栋” behind an address is read as building 2.
 const size = computed(() => {
@@ -31,7 +31,6 @@ const size = computed(() => {
 
 const T = {
   latest: said('最新公告', 'Latest notices'),
-  none: said('还没有公告。', 'Nothing is posted yet.'),
   accounts: said('公共收益', 'Common income'),
   details: said('看明细', 'Details'),
 };
@@ -46,16 +45,16 @@ const T = {
   <component :is="toComponent(card)" v-for="(card, index) in CARDS.committee" :key="index" :estate="estate" />
   <RunningPolls :estate="estate" />
   <component :is="toComponent(card)" v-for="(card, index) in CARDS.running" :key="index" :estate="estate" />
-  <section class="card lines">
+  <section v-if="latest.value?.items.length !== 0" class="card lines">
     <div class="card-head"><h2>{{ say(T.latest) }}</h2><a class="quiet" :href="linkTo('board')">{{ say(W.all) }}</a></div>
     <AskedPart v-slot="{ value }" :asked="latest">
       <BoardLines :lines="value.items" />
-      <p v-if="value.items.length === 0" class="soft">{{ say(T.none) }}</p>
     </AskedPart>
   </section>
+  <component :is="toComponent(card)" v-for="(card, index) in CARDS.latest" :key="index" :estate="estate" />
   <section v-if="estate.last_accounts" class="card lines">
     <div class="card-head"><h2>{{ say(T.accounts) }}</h2><a class="quiet" :href="linkTo('board', estate.last_accounts.entry)">{{ say(T.details) }}</a></div>
     <AccountsTable :period="estate.last_accounts.period" :accounts="estate.last_accounts.accounts" />
   </section>
-  <component :is="toComponent(card)" v-for="(card, index) in CARDS.latest" :key="index" :estate="estate" />
+  <component :is="toComponent(card)" v-for="(card, index) in CARDS.last" :key="index" :estate="estate" />
 </template>

@@ -10,7 +10,7 @@ import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import PrivacyNote from '../../base/parts/PrivacyNote.vue';
-import { emptyStatement, trimStatement } from '../../public/objections/statement.ts';
+import { emptyStatement, readStatement } from '../../public/objections/statement.ts';
 import StatementFields from '../../public/objections/StatementFields.vue';
 import { W } from '../../public/objections/words.ts';
 import { prepared } from '../../public/parts/photo.ts';
@@ -42,7 +42,7 @@ onBeforeUnmount(() => photos.value.forEach(({ address }) => dropPhoto(address)))
 
 const raised = shallowRef<Schema<'RaisedIssue'>>();
 async function raise(): Promise<Schema<'RaisedIssue'>> {
-  const body: Schema<'IssueBody'> = { ...trimStatement(statement), shares: shares.value, ...(list && { list }) };
+  const body: Schema<'IssueBody'> = { ...readStatement(statement), shares: shares.value, ...(list && { list }) };
   const made = await json<Schema<'RaisedIssue'>>(path, { body, headers: key(body) });
   forget();
   keepOwn(community, made.number);
@@ -82,6 +82,7 @@ const submit = (): Promise<void> =>
       <StatementFields :model-value="statement" :words="words" :wrong="wrong" is-own>
         <fieldset class="field">
           <legend>{{ say(T.photos) }}</legend>
+          <p class="hint">{{ say(T.photosHint) }}</p>
           <ul class="issue-photos">
             <li v-for="({ address }, index) in photos" :key="address">
               <img :src="address" :alt="`${say(T.photo)} ${index + 1}`" />

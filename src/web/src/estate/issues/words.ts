@@ -39,6 +39,7 @@ export const STAGES: Readonly<Record<Link['stage'], Said>> = {
 export const T = {
   heading: said('议事', 'Issues'),
   raise: said('提问题', 'Raise an issue'),
+  report: said('报修、提问题', 'Report a fault or raise an issue'),
   none: said(
     '小区里有事要办，点“提问题”。办到哪一步、怎么答复，都在这里公开。',
     'If something needs doing in the estate, raise an issue. Progress and answer are published here.',
@@ -69,7 +70,8 @@ export const T = {
   ),
   object: said('我有异议', 'Object'),
   toList: said('看异议针对的事项', 'See what it objects to'),
-  photos: said('照片（可以不加，最多 3 张，不公开）', 'Photos (optional, three at most, not published)'),
+  photos: said('照片（可以不加）', 'Photos (optional)'),
+  photosHint: said('最多 3 张，不公开。', 'Three at most; not published.'),
   photo: said('照片', 'Photo'),
   removePhoto: said('去掉', 'Remove'),
   shares: said('如果交给物业办，可以告诉物业哪些？', 'If it goes to the property company, what may it be told?'),

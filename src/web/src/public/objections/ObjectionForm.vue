@@ -14,7 +14,7 @@ import AppIcon from '../../base/parts/AppIcon.vue';
 import { linkTo } from '../place.ts';
 import { path, type Poll } from '../poll.ts';
 import { objectable } from '../states.ts';
-import { emptyStatement, trimStatement } from './statement.ts';
+import { emptyStatement, readStatement } from './statement.ts';
 import StatementFields from './StatementFields.vue';
 import { ABOUT, W } from './words.ts';
 
@@ -30,7 +30,7 @@ const { sending, problem, wrong, key, send } = useForm();
 
 const submit = (): Promise<void> =>
   send(async () => {
-    const body: Schema<'NewObjection'> = { about: about.value, ...trimStatement(statement) };
+    const body: Schema<'NewObjection'> = { about: about.value, ...readStatement(statement) };
     const taken = await json<Schema<'ObjectionTaken'>>(path('objections'), { body, headers: key(body) });
     forget();
     number.value = taken.number;

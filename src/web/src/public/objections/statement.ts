@@ -1,4 +1,10 @@
 /** What somebody writes in an objection or an issue. None of it is published. */
+import { said } from '../../audit/said.ts';
+import { Refused } from '../../base/api.ts';
+import { say } from '../../base/lang.ts';
+import { isMistypedPhone } from './phone.ts';
+import { W } from './words.ts';
+
 export interface Statement {
   text: string;
   name: string;
@@ -8,9 +14,10 @@ export interface Statement {
 
 export const emptyStatement = (): Statement => ({ text: '', name: '', room: '', contact: '' });
 
-export const trimStatement = ({ text, name, room, contact }: Statement): Statement => ({
-  text: text.trim(),
-  name: name.trim(),
-  room: room.trim(),
-  contact: contact.trim(),
-});
+const WRONG_PHONE = said('号码的位数不对，请核对：手机号是 11 位', 'Count the digits: a mobile number has 11');
+
+/** The statement as it is sent. It throws what a form shows at the field. */
+export function readStatement({ text, name, room, contact }: Statement): Statement {
+  if (isMistypedPhone(contact)) throw new Refused('fields', say(W.fix), 422, 0, '', [{ pointer: '/contact', detail: say(WRONG_PHONE) }]);
+  return { text: text.trim(), name: name.trim(), room: room.trim(), contact: contact.trim() };
+}
