@@ -24524,6 +24524,9 @@ components:
       - id
       - stage
       properties:
+        entry:
+          type: string
+          description: 'For a meeting, its newest entry on the board: the agenda, the resolutions or the cancellation.'
         id:
           type: string
         kind:
@@ -29406,8 +29409,12 @@ components:
       - has_roll
       - entitled
       - threshold
+      - area_is_rounded
       - tells_owner
       properties:
+        area_is_rounded:
+          type: boolean
+          description: Whether the area in `signed` is rounded down to a whole per cent. Only the initiator and supervisors get it exact.
         closes_at:
           type: string
           format: date-time
@@ -29493,6 +29500,7 @@ components:
       - petition
       - signatures
       - readers
+      - has_supervisor
       properties:
         check:
           $ref: '#/components/schemas/PetitionCheck'
@@ -29500,6 +29508,9 @@ components:
         csv:
           type: string
           description: The table that was handed in. Its SHA-256 in UTF-8 is the petition's `digest`.
+        has_supervisor:
+          type: boolean
+          description: Whether the estate has a supervisor, who would see the petition at the desk.
         petition:
           $ref: '#/components/schemas/Petition'
         readers:

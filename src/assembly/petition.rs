@@ -42,3 +42,23 @@ impl PetitionKind {
         }
     }
 }
+
+/// Rounds `signed` down to a whole per cent of `entitled`, which keeps it on its side of every threshold. The committee has the
+/// roll, and could find the few flats that add up to an exact area.
+pub(crate) fn round_area(signed: u64, entitled: u64) -> u64 {
+    let percent = signed.saturating_mul(100).checked_div(entitled).unwrap_or(0);
+    percent.saturating_mul(entitled).div_ceil(100)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::round_area;
+
+    #[test]
+    fn a_rounded_area_stays_on_its_side_of_the_threshold() {
+        // A fifth of 157,621 takes 31,525.
+        let rounded = [31_524, 31_525, 33_100, 157_621].map(|signed| round_area(signed, 157_621));
+        assert_eq!(rounded, [29_948, 31_525, 31_525, 157_621]);
+        assert_eq!(round_area(0, 0), 0);
+    }
+}

@@ -24,7 +24,7 @@ fn with(mut body: Value, field: &str, value: Value) -> Value {
 /// An issue, with its addresses for the staff and for the public.
 pub(crate) struct Raised {
     pub(crate) path: String,
-    public: String,
+    pub(crate) public: String,
     pub(crate) secret: String,
 }
 

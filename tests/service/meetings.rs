@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 
+use super::issues::{Raised, assign, leak};
 use super::opening::DAY;
 use super::pictures::PAPER;
 use super::privacy::nowhere;
@@ -159,7 +160,12 @@ fn a_meeting_goes_from_its_agenda_to_its_notice(server: &Server) {
     let scans = scan(chair, &meeting).ok(201)["scans"].as_array().unwrap().clone();
     assert_eq!(scans.len(), 1);
     record(chair, &meeting, 7, &[7]).problem(409, "minutes_signed");
-    let notice = estate.entry(&step(chair, &meeting, "notice").ok(200)["notice_entry"]);
+    let posted = step(chair, &meeting, "notice").ok(200);
+    let issue = Raised::new(server, estate.path.rsplit('/').next().unwrap(), &leak());
+    assign(chair, &issue, "owners_committee").ok(200);
+    chair.post(&format!("{}/links", issue.path), &json!({ "kind": "meeting", "id": posted["id"] })).ok(200);
+    assert_eq!(server.get(&issue.public).ok(200)["links"][0]["entry"], posted["notice_entry"]);
+    let notice = estate.entry(&posted["notice_entry"]);
     assert!(notice.contains("缺席：周五、吴六、郑七") && notice.contains("4 人同意，通过"), "{notice}");
     assert_eq!(due(chair), [""; 0]);
     step(chair, &meeting, "notice").problem(409, "meeting_state");

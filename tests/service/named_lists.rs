@@ -394,7 +394,9 @@ fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Serve
     print(&estate, "form").problem(409, "list_ended");
     // The estimate binds nobody: it is not handed in, and 201, which voted against, is no longer suggested.
     let table = print(&estate, "table").text;
-    assert!(table.contains("同意的占参与人数的 79.16%"), "{table}");
+    assert!(table.contains("同意的占参与人数的 79.16%") && !table.contains("没有填写的"), "{table}");
+    let of_nobody = estate.chair.get(&estate.path(&format!("{failed}/sheets/table"))).text;
+    assert!(of_nobody.contains("没有填写的：3栋1单元101、3栋1单元102"), "{of_nobody}");
     assert!(
         table.contains("表决通过；没有收到异议") && table.contains("加装&lt;电梯&gt;") && !table.contains("出资人"),
         "{table}"

@@ -263,7 +263,9 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
     // Now the committee and the public learn the totals and the date, and still no name.
     let handed = estate.chair.get(&estate.path("petitions")).ok(200)["items"][0].clone();
     assert_eq!(handed, server.get(&estate.public("petitions")).ok(200)["items"][0]);
-    assert_eq!((&handed["signed"], &handed["entitled"]), (&counted(4, 40_000), &counted(20, 120_000)));
+    assert_eq!((&handed["signed"], &handed["entitled"]), (&counted(4, 39_600), &counted(20, 120_000)));
+    let own = estate.as_initiator("GET", &petition, "").ok(200);
+    assert_eq!((&own["petition"]["signed"], &own["has_supervisor"]), (&counted(4, 40_000), &json!(true)));
     assert_eq!((&handed["threshold"]["of"], &handed["state"]), (&json!("both"), &json!("handed_in")));
     let today = server.now().to_zoned(jiff::tz::TimeZone::fixed(jiff::tz::offset(8))).date();
     assert_eq!(handed["due"]["day"], today.checked_add(jiff::Span::new().days(30)).unwrap().to_string());
@@ -283,7 +285,7 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
     run_erasure(&estate.chair, &estate.path("retention/hold"));
     let supervisor = server.signs_in(&estate.supervisor.login, PASSWORD);
     supervisor.get(&estate.path(&format!("petitions/{id}"))).problem(410, "erased");
-    assert_eq!(supervisor.get(&estate.path("petitions")).ok(200)["items"], json!([handed]));
+    assert_eq!(supervisor.get(&estate.path("petitions")).ok(200)["items"], json!([own["petition"]]));
     let rows = tables(server.database(), "SELECT 1");
     assert_eq!(["list_lines", "list_tables", "petition_readings"].map(|table| rows[table]), [0; 3]);
     assert!(!estate.chair.get(&estate.path("audit?limit=200")).text.contains(id.as_str()));

@@ -50,7 +50,7 @@ const ORGANISERS: Words = [
 const OPERATOR_UNKNOWN: Words =
     ["还没有填写，请问小区的工作人员或居委会", "Not stated yet; ask your estate's staff or the residents' committee"];
 
-const PROCESSING: [Words; 6] = [
+const PROCESSING: [Words; 7] = [
     [
         "信息来自工作人员导入的业主名册、送达和收票的记录，以及您自己填写、上传的内容。",
         "The data come from the roll that the staff import, their records of deliveries and papers, and what you type or upload.",
@@ -60,8 +60,12 @@ const PROCESSING: [Words; 6] = [
         "Names and phone numbers on the roll, and papers that you upload, are stored encrypted on this site's server. When staff look at them, that is logged.",
     ],
     [
-        "意见调查、草案意见和记名表决不保密：组长、成员和街道、社区能看到您的姓名和答复，汇总表可以交给主管部门。公开的只有合计，以及答复过的草案意见，都不写姓名。",
-        "Surveys, comments on drafts and signed votes are not secret: the chair, the members and the supervisors see your name with your answer, and the table may be handed to an office. Only totals and answered comments are published, without names.",
+        "意见调查、草案意见和记名表决不保密：组长、成员和街道、社区能看到您的姓名和答复，汇总表可以交给主管部门。公开的只有合计，以及答复过的草案意见，都不写姓名；人少时，从面积合计可能推算出个别住户的选择。",
+        "Surveys, comments on drafts and signed votes are not secret: the chair, the members and the supervisors see your name with your answer, and the table may be handed to an office. Only totals and answered comments are published, without names. Among few homes, totals by area can show what one chose.",
+    ],
+    [
+        "联名的名单，只有发起人和街道、社区的监督人能看到，业委会和物业看不到。递交以后只公布合计。",
+        "Only its initiator and the supervisors see the names on a petition; the committee and the property company do not. Once it is handed in, only totals are published.",
     ],
     [
         "证件号码是敏感信息，只用来分清同名的业主、核对身份。名册导入以后，只留末四位和一段用来比对的摘要。",

@@ -43,23 +43,33 @@ pub(crate) struct Link {
     pub(crate) id: String,
 }
 
-/// `None` if the community has no such thing.
-pub(super) fn find_stage(ctx: &mut Context<'_>, community: &str, link: &Link) -> Result<Option<LinkStage>> {
-    match link.kind {
-        LinkKind::Meeting => find_meeting_stage(ctx, community, &link.id),
-        LinkKind::List => find_list_stage(ctx, community, &link.id),
-        LinkKind::Poll => find_poll_stage(ctx, community, &link.id),
-    }
+/// What has become of it.
+pub(crate) struct LinkTarget {
+    pub(crate) stage: LinkStage,
+    /// The newest entry of a meeting on the board.
+    pub(crate) entry: Option<String>,
 }
 
-fn find_meeting_stage(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<Option<LinkStage>> {
-    Ok(meeting::find(ctx.conn, community, id)?.map(|row| match row.state {
+/// `None` if the community has no such thing.
+pub(super) fn find_target(ctx: &mut Context<'_>, community: &str, link: &Link) -> Result<Option<LinkTarget>> {
+    let stage = match link.kind {
+        LinkKind::Meeting => return find_meeting(ctx, community, &link.id),
+        LinkKind::List => find_list_stage(ctx, community, &link.id)?,
+        LinkKind::Poll => find_poll_stage(ctx, community, &link.id)?,
+    };
+    Ok(stage.map(|stage| LinkTarget { stage, entry: None }))
+}
+
+fn find_meeting(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<Option<LinkTarget>> {
+    let Some(row) = meeting::find(ctx.conn, community, id)? else { return Ok(None) };
+    let stage = match row.state {
         MeetingState::Called => LinkStage::Running,
         MeetingState::Held if row.called_on.is_some() => LinkStage::Running,
         MeetingState::Draft | MeetingState::Held => LinkStage::Preparing,
         MeetingState::Posted => LinkStage::Ended,
         MeetingState::Cancelled => LinkStage::Cancelled,
-    }))
+    };
+    Ok(Some(LinkTarget { stage, entry: row.notice_entry.or(row.agenda_entry) }))
 }
 
 /// A petition is not found, because the staff may not learn of it.
@@ -99,7 +109,7 @@ pub(crate) fn add(ctx: &mut Context<'_>, access: &CommunityAccess, mut row: Issu
     if row.party.is_none() {
         return Err(Refusal::IssueNotAssigned.into());
     }
-    if find_stage(ctx, access.community(), &link)?.is_none() {
+    if find_target(ctx, access.community(), &link)?.is_none() {
         return Err(Refusal::Field { field: "id", reason: FieldFault::Unknown }.into());
     }
     let mut handling = Handling::parse(&row)?;

@@ -69,7 +69,7 @@ pub(crate) struct IssueProgress {
     pub(crate) row: Issue,
     pub(crate) is_overdue: bool,
     pub(crate) replies: Vec<Reply>,
-    pub(crate) links: Vec<(links::Link, links::LinkStage)>,
+    pub(crate) links: Vec<(links::Link, links::LinkTarget)>,
 }
 
 /// How many issues there are.
@@ -157,8 +157,8 @@ pub(crate) fn load_progress(ctx: &mut Context<'_>, row: Issue) -> Result<IssuePr
     let mut staged = Vec::new();
     for link in links {
         // A draft that was discarded leaves no link.
-        if let Some(stage) = links::find_stage(ctx, &row.community_id, &link)? {
-            staged.push((link, stage));
+        if let Some(target) = links::find_target(ctx, &row.community_id, &link)? {
+            staged.push((link, target));
         }
     }
     Ok(IssueProgress { row, is_overdue, replies, links: staged })

@@ -9,7 +9,7 @@ use crate::flows::owners::Owner;
 use crate::flows::petitions::{self, Petition, signatures};
 use crate::flows::roles::Role;
 use crate::flows::{CommunityAccess, Context, Refusal, Result, Right, rolls};
-use crate::store::petition;
+use crate::store::{membership, petition};
 
 /// The stated signatures of a petition, compared with the newest roll.
 pub(crate) struct RollCheck {
@@ -23,6 +23,10 @@ pub(crate) struct RollCheck {
 /// A supervisor who also sits on the committee is one of those whom a petition may be against.
 pub(crate) fn may_read_names(access: &CommunityAccess) -> bool {
     access.has_right(Right::SeePetitioners) && !access.roles().iter().any(|role| matches!(role, Role::Chair | Role::Member))
+}
+
+pub(crate) fn has_supervisor(ctx: &mut Context<'_>, petition: &Petition) -> Result<bool> {
+    Ok(membership::count(ctx.conn, &petition.list.row.community_id, Role::Supervisor)? > 0)
 }
 
 /// The petitions that the caller may know of, newest first.

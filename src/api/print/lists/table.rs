@@ -1,5 +1,7 @@
 //! The table of a closed list that is handed in, on paper and as a spreadsheet.
 
+use std::collections::HashSet;
+
 use rust_xlsxwriter::XlsxError;
 
 use crate::api::list::{Cell, build_table_xlsx};
@@ -14,7 +16,9 @@ use crate::election::weight::Weight;
 use crate::flows::lists::NamedList;
 use crate::flows::lists::comments::{self, Comment};
 use crate::flows::lists::shares::{self, AgreedShare};
-use crate::flows::{Context, Error};
+use crate::flows::lists::voters::Electorate;
+use crate::flows::{Context, Error, issues};
+use crate::store::issue::{Issue, IssueState};
 
 const TITLE: &str = "汇总表";
 const SHARE_HEADINGS: &[&str] = &["房号", "姓名", "份数", "分摊（元）", "出资人签字"];
@@ -22,6 +26,10 @@ const SHARE_HEADINGS: &[&str] = &["房号", "姓名", "份数", "分摊（元）
 /// What the table says beside the list itself.
 pub(in crate::api) struct TableData {
     rows: Vec<TableRow>,
+    /// The flats of the voters who have no row. Only a signed vote names them.
+    silent: Vec<String>,
+    /// Those that are taken up, newest first.
+    objections: Vec<Issue>,
     shares: Vec<AgreedShare>,
     received_comments: usize,
     answered_comments: Vec<Comment>,
@@ -31,8 +39,21 @@ impl TableData {
     /// The caller has checked who may see `rows`.
     pub(in crate::api) fn load(ctx: &mut Context<'_>, list: &NamedList, rows: Vec<TableRow>) -> Result<Self, Error> {
         let (received_comments, answered_comments) = comments::list_published(ctx, list)?;
-        Ok(Self { rows, shares: shares::list_agreed(ctx, list)?, received_comments, answered_comments })
+        let silent = if list.row.purpose == Purpose::SignedVote { list_silent(ctx, list, &rows)? } else { Vec::new() };
+        let objections = issues::page(ctx, &list.row.community_id, Some(&list.row.id), i64::MAX, i64::MAX)?;
+        Ok(Self { rows, silent, objections, shares: shares::list_agreed(ctx, list)?, received_comments, answered_comments })
     }
+}
+
+fn list_silent(ctx: &mut Context<'_>, list: &NamedList, rows: &[TableRow]) -> Result<Vec<String>, Error> {
+    let answered: HashSet<_> = rows.iter().flat_map(|row| &row.units).collect();
+    let voters = Electorate::for_list(ctx, list)?.voters;
+    Ok(voters.iter().flat_map(|voter| &voter.units).filter(|unit| !answered.contains(unit)).map(label_unit).collect())
+}
+
+fn to_objection_row(objection: &Issue) -> Vec<Cell> {
+    let state = if objection.state == IssueState::Closed { "已解决" } else { "未解决" };
+    vec![Cell::Number(objection.number), Cell::text(objection.summary.as_deref().unwrap_or_default()), Cell::text(state)]
 }
 
 fn to_totals_row(name: &str, weight: Weight, entitled: Weight) -> Vec<Cell> {
@@ -97,6 +118,7 @@ impl ListSheets<'_> {
             if let Some(sentence) = describe_favour(totals) {
                 report.add_text(sentence);
             }
+            report.add_notes(vec!["百分比只舍不入，相加可能不到 100%。".to_owned()]);
         }
         if data.received_comments > 0 {
             report.add_heading(format!("收到意见 {} 条，已答复 {} 条", data.received_comments, data.answered_comments.len()));
@@ -105,6 +127,13 @@ impl ListSheets<'_> {
         report.add_heading("各户");
         let to_row = |row: &TableRow| self.to_row(row, vec![Cell::Text(self.list_answers(row).join("／"))]);
         report.add_table(&["房号", "姓名", "面积㎡", "回答", "日期", "方式"], data.rows.iter().map(to_row).collect());
+        if !data.silent.is_empty() {
+            report.add_text(format!("没有填写的：{}。", data.silent.join("、")));
+        }
+        if !data.objections.is_empty() {
+            report.add_heading("已受理的异议");
+            report.add_table(&["编号", "内容", "情况"], data.objections.iter().rev().map(to_objection_row).collect());
+        }
         report.add_notes(vec![self.describe_digest()]);
         let mut report = report.with_signatures(&[&content.convener.seal_label(), "经办人"]);
         if !data.shares.is_empty() {
@@ -161,6 +190,8 @@ impl ListSheets<'_> {
 
     fn describe_digest(&self) -> String {
         let digest = self.list.figures.digest.as_ref().map(|digest| shorten_digest(&digest.to_string())).unwrap_or_default();
-        format!("汇总表校验码 {digest}，是原始数据（CSV 文件）的 SHA-256 的前 32 位，应与公布的一致。本表有姓名，不要张贴。")
+        format!(
+            "汇总表校验码 {digest}。它应与小区页面上公布的一致，表示结束以后数据没有改过（取自原始 CSV 文件的 SHA-256）。本表有姓名，不要张贴。"
+        )
     }
 }

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::api::{Page, Router, to_rfc3339};
-use crate::flows::issues::links::{LinkKind, LinkStage};
+use crate::flows::issues::links::{Link, LinkKind, LinkStage, LinkTarget};
 use crate::flows::issues::{self, IssueCount, IssueProgress};
 use crate::flows::{Context, Error};
 use crate::store::issue::{Issue, IssueState, Party};
@@ -84,6 +84,9 @@ struct IssueLink {
     id: String,
     /// While it is `preparing`, only the staff can open it.
     stage: LinkStage,
+    /// For a meeting, its newest entry on the board: the agenda, the resolutions or the cancellation.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    entry: Option<String>,
 }
 
 /// How many issues there are, on all pages.
@@ -121,7 +124,10 @@ impl From<IssueProgress> for PublicIssue {
             due: row.due,
             overdue: is_overdue,
             replies: replies.into_iter().map(to_reply).collect(),
-            links: links.into_iter().map(|(link, stage)| IssueLink { kind: link.kind, id: link.id, stage }).collect(),
+            links: links
+                .into_iter()
+                .map(|(Link { kind, id }, LinkTarget { stage, entry })| IssueLink { kind, id, stage, entry })
+                .collect(),
         }
     }
 }

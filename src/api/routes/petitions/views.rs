@@ -11,7 +11,7 @@ use crate::api::views::law::{Citation, DueDay};
 use crate::api::views::rolls::Address;
 use crate::assembly::duties::{Measure, Threshold};
 use crate::assembly::list::Way;
-use crate::assembly::petition::PetitionKind;
+use crate::assembly::petition::{PetitionKind, round_area};
 use crate::election::rules::Ruled;
 use crate::election::weight::Weight;
 use crate::flows::lists::table;
@@ -108,6 +108,8 @@ pub(super) struct PetitionView {
     /// Until the petition is handed in, only for the initiator and supervisors: a running total of area would show who signed.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     signed: Option<PeopleAndArea>,
+    /// Whether the area in `signed` is rounded down to a whole per cent. Only the initiator and supervisors get it exact.
+    area_is_rounded: bool,
     /// Whether enough have signed. Present with `signed`.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     reached: Option<bool>,
@@ -127,6 +129,8 @@ impl PetitionView {
         let (Petition { row, list }, law, entitled) = (petition, petition.law()?, petition.entitled());
         let sum = signatures::count(ctx, petition)?;
         let signed = (reader != Reader::Anybody || row.handed_in_at.is_some()).then_some(sum);
+        let area_is_rounded = reader == Reader::Anybody;
+        let area = if area_is_rounded { round_area(sum.area, entitled.area) } else { sum.area };
         let due = petition.find_due_day(ctx)?.zip(law.duty(row.kind.duty()));
         Ok(Self {
             id: row.id.clone(),
@@ -139,7 +143,8 @@ impl PetitionView {
             entitled: entitled.into(),
             threshold: PetitionThreshold::new(row.kind.threshold(law), Some(entitled)),
             signers: (petition.has_roll() || signed.is_some()).then_some(sum.people),
-            signed: signed.map(PeopleAndArea::from),
+            signed: signed.map(|signed| Weight { area, ..signed }.into()),
+            area_is_rounded,
             reached: signed.map(|signed| petition.is_reached(signed, entitled)).transpose()?,
             handed_in_at: row.handed_in_at.map(to_rfc3339),
             due: due.map(|(day, rule)| DueDay::new(day, rule)),
@@ -199,6 +204,8 @@ pub(super) struct PetitionDetails {
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     check: Option<PetitionCheck>,
     readers: Vec<PetitionReader>,
+    /// Whether the estate has a supervisor, who would see the petition at the desk.
+    has_supervisor: bool,
     /// The table that was handed in. Its SHA-256 in UTF-8 is the petition's `digest`.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     csv: Option<String>,
@@ -231,6 +238,7 @@ impl PetitionDetails {
             signatures,
             check: check.map(to_view).transpose()?,
             readers: readers.map(|(name, at)| PetitionReader { name, at: to_rfc3339(at) }).collect(),
+            has_supervisor: supervision::has_supervisor(ctx, petition)?,
             csv: if is_handed_in { Some(table::open(ctx, &petition.list)?.csv) } else { None },
         })
     }

@@ -8586,6 +8586,8 @@ export interface components {
         };
         /** @description A meeting, named list or poll that an issue led to. */
         IssueLink: {
+            /** @description For a meeting, its newest entry on the board: the agenda, the resolutions or the cancellation. */
+            entry?: string;
             id: string;
             /** @enum {string} */
             kind: "meeting" | "list" | "poll";
@@ -11010,6 +11012,8 @@ export interface components {
         };
         /** @description A petition (联名), without names. */
         Petition: {
+            /** @description Whether the area in `signed` is rounded down to a whole per cent. Only the initiator and supervisors get it exact. */
+            area_is_rounded: boolean;
             /**
              * Format: date-time
              * @description When it lapses, unless it is handed in before.
@@ -11063,6 +11067,8 @@ export interface components {
             check?: components["schemas"]["PetitionCheck"];
             /** @description The table that was handed in. Its SHA-256 in UTF-8 is the petition's `digest`. */
             csv?: string;
+            /** @description Whether the estate has a supervisor, who would see the petition at the desk. */
+            has_supervisor: boolean;
             petition: components["schemas"]["Petition"];
             readers: components["schemas"]["PetitionReader"][];
             /** @description In the order of arrival. */

@@ -155,7 +155,7 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await tap(neighbour, '撤回签名');
   await neighbour.getByRole('alert').getByText('已经递交或结束').waitFor();
   await chair.reload();
-  expect(await readProgress(chair)).toEqual(byBoth);
+  expect(await readProgress(chair)).toEqual([byBoth[0], '面积 至少 676.54 ㎡ 28.0% 已够']);
   expect(await chair.locator('main').innerText()).not.toMatch(new RegExp(`${initiator.name}|查看名单`));
   await inspect(chair, 'petitions-chair');
 });

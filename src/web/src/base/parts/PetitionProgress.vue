@@ -19,6 +19,10 @@ const T = {
   ),
 };
 
+function formatLeast(value: number): Said {
+  return said(`至少 ${area(value).zh}`, `at least ${area(value).en}`);
+}
+
 function describeGap(part: number, needed: number | undefined, format: (value: number) => Said): Said {
   if (needed === undefined) return T.notCounted;
   return part >= needed ? T.enough : said(`还差 ${format(needed - part).zh}`, `${format(needed - part).en} short`);
@@ -27,8 +31,8 @@ function describeGap(part: number, needed: number | undefined, format: (value: n
 const sides = computed(() => {
   const { signers, signed, entitled, threshold } = petition;
   const all = [
-    { name: T.people, part: signers, whole: entitled.people, needed: threshold.people, format: people },
-    { name: T.area, part: signed?.area, whole: entitled.area, needed: threshold.area, format: area },
+    { name: T.people, part: signers, whole: entitled.people, needed: threshold.people, format: people, show: people },
+    { name: T.area, part: signed?.area, whole: entitled.area, needed: threshold.area, format: area, show: petition.area_is_rounded ? formatLeast : area },
   ];
   return all.flatMap(({ part, ...side }) => (part === undefined ? [] : [{ ...side, part, gap: describeGap(part, side.needed, side.format) }]));
 });
@@ -40,9 +44,9 @@ const need = computed(() => {
 </script>
 
 <template>
-  <div v-for="{ name, part, whole, needed, format, gap } in sides" :key="name.en">
+  <div v-for="{ name, part, whole, needed, show, gap } in sides" :key="name.en">
     <p class="row small">
-      <span class="grow">{{ say(name) }} <b>{{ say(format(part)) }}</b> <span class="soft">{{ shortPercent(part, whole) }}</span></span>
+      <span class="grow">{{ say(name) }} <b>{{ say(show(part)) }}</b> <span class="soft">{{ shortPercent(part, whole) }}</span></span>
       <b class="keep" :class="needed === undefined ? 'soft' : part < needed ? 'is-warn' : 'is-good'">{{ say(gap) }}</b>
     </p>
     <ShareMeter :part="part" :whole="needed === undefined ? whole : 1.25 * needed" :needed="needed" :pale="needed === undefined" />
