@@ -53,6 +53,15 @@ export function describeDue({ kind }: Petition, day: string): Said {
       );
 }
 
+/** Stands for the source of a period that no statute of the place sets, which alone would read as if nothing had to be done. */
+export const DEFAULT_PERIODS = {
+  answer_petition: said(
+    '开会是法定义务（《物业管理条例》第 13 条）。只有天数是本系统定的，当地另有规定的，按当地的。',
+    'The law requires the assembly (Property Management Regulation, article 13). Only the number of days is this program’s; a local rule goes first.',
+  ),
+  form_group: said('期限的天数是本系统定的，当地另有规定的，按当地的。', 'The number of days is this program’s; a local rule goes first.'),
+};
+
 export function describeCheck({ signed, reached }: NonNullable<Details['check']>): Said {
   const [heads, floor] = [people(signed.people), area(signed.area)];
   return said(

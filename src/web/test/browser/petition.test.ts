@@ -1,6 +1,6 @@
 /** Petitions as their initiator, a neighbour, the chair and the street office meet them. */
 import { readFile } from 'node:fs/promises';
-import type { Browser, Page } from 'playwright-core';
+import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished } from 'vitest';
 import { goTo, inspect, open, sitDown, type Clerk } from './desk.ts';
 import { PHONE, tap } from './doors.ts';
@@ -44,6 +44,16 @@ async function look(page: Page, name: string): Promise<void> {
   expect([await axeViolations(page), await tooSmall(page)], name).toEqual([[], []]);
 }
 
+/** Whether all of it shows above the fixed buttons of a small phone, without scrolling. */
+async function isInSight(page: Page, part: Locator): Promise<boolean> {
+  await page.setViewportSize({ width: 360, height: 640 });
+  await page.evaluate(() => scrollTo(0, 0));
+  const [box, foot] = [await part.boundingBox(), page.locator('.foot')];
+  const limit = (await foot.count()) > 0 ? (await foot.boundingBox())?.y : 640;
+  await page.setViewportSize({ width: 390, height: 844 });
+  return box !== null && box.y + box.height <= (limit ?? 0);
+}
+
 const follow = (page: Page, name: string | RegExp): Promise<void> => page.getByRole('link', { name }).first().click();
 
 async function readProgress(page: Page): Promise<string[]> {
@@ -51,13 +61,17 @@ async function readProgress(page: Page): Promise<string[]> {
   return (await page.locator('p:has(+ .meter)').allInnerTexts()).map((text) => text.replace(/\s+/g, ' '));
 }
 
-async function enter(page: Page, { unit, name }: Owner): Promise<void> {
+async function fillIn(page: Page, { unit, name }: Owner): Promise<void> {
   await page.getByLabel('楼栋').fill(unit.building);
   await page.getByLabel('单元').fill(unit.stair);
   await page.getByLabel('房号').fill(unit.room);
   await page.getByLabel('业主姓名').fill(name);
+}
+
+async function enter(page: Page, owner: Owner): Promise<void> {
+  await fillIn(page, owner);
   await tap(page, '登记');
-  await page.getByText(new RegExp(`已登记：.*${unit.room} ${name}`)).waitFor();
+  await page.getByText(new RegExp(`已登记：.*${owner.unit.room} ${owner.name}`)).waitFor();
 }
 
 itOnBothEngines('a petition that reaches 20 % by area and not by people', async (program) => {
@@ -73,9 +87,12 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await look(phone, 'new');
   await tap(phone, '下一步');
   await look(phone, 'who');
+  expect(await isInSight(phone, phone.getByLabel('业主姓名'))).toBe(true);
+  await phone.getByText('页面上不写您的房号和姓名').waitFor();
   await proveOwner(phone, program, initiator, '签名并发起');
   await phone.getByRole('img', { name: '联名的二维码' }).waitFor();
   await look(phone, 'opened');
+  expect(await isInSight(phone, phone.getByRole('heading', { name: '发起成功' }))).toBe(true);
   const link = phone.url().replace(program.url, '');
   const sheet = await takePhone(program, (await phone.getByRole('link', { name: '打印签名纸' }).getAttribute('href')) ?? '');
   await sheet.getByText(DEMAND).waitFor();
@@ -85,20 +102,32 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   // The address that the initiator has open is the neighbours' link, and shows them neither names nor areas.
   const neighbour = await takePhone(program, link);
   expect(await readProgress(neighbour)).toEqual(['人数 1 人 3.3% 还差 5 人']);
-  await neighbour.getByText(/只有发起人和街道、社区的监督人员能看到.*运营方/).waitFor();
+  await neighbour.getByText(/业委会看不到谁发起、谁签名.*只有发起人和街道、社区的监督人员能看到.*运营方/).waitFor();
   expect(await neighbour.locator('main').innerText()).not.toContain(initiator.name);
   await look(neighbour, 'link');
   await follow(neighbour, '我要签名');
+  expect(await isInSight(neighbour, neighbour.getByLabel('业主姓名'))).toBe(true);
   await proveOwner(neighbour, program, estate.findOwner('5', '201'), '确定签名');
   await tap(neighbour, '撤回签名');
   await neighbour.getByText('已撤回').waitFor();
   await tap(neighbour, '确定签名');
   await neighbour.getByText('已记下您的签名').waitFor();
   await look(neighbour, 'signed');
+  await follow(neighbour, '完成');
+  await follow(neighbour, '您已签名');
 
   await follow(phone, '登记上门或纸上的签名');
   await phone.getByLabel('已经签在纸上').check();
-  await enter(phone, estate.findOwner('5', '301'));
+  expect(await isInSight(phone, phone.getByLabel('业主姓名'))).toBe(true);
+  const onPaper = estate.findOwner('5', '301');
+  await fillIn(phone, { ...onPaper, name: '张三丰' });
+  await follow(phone, '完成');
+  await phone.getByRole('alert').getByText('还没有登记').waitFor();
+  await look(phone, 'pending');
+  await tap(phone, '登记');
+  await phone.getByRole('alert').getByText('没有登记上：5栋1单元301 张三丰').waitFor();
+  await enter(phone, onPaper);
+  expect(await phone.getByLabel('楼栋').inputValue()).toBe('');
   await phone.getByLabel('现在在这部手机上签').check();
   await phone.locator('.pad').evaluate((pad) => pad.scrollIntoView({ block: 'center' }));
   await phone.locator('.pad').hover({ position: { x: 30, y: 30 } });
@@ -137,7 +166,9 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await follow(later, '登记上门或纸上的签名');
   await later.getByLabel('已经签在纸上').check();
   for (const room of ['101', '102', '103']) await enter(later, estate.findOwner('3', room));
+  await fillIn(later, estate.findOwner('3', '104'));
   await follow(later, '完成');
+  await follow(later, '不要了');
   await later.getByText('签名的业主').click();
   await later.getByText(/监督人员.*看过名单/).waitFor();
   await later.getByRole('button', { name: '去掉' }).last().click();
@@ -148,7 +179,16 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await tap(later, '递交联名');
   await tap(later, '确定递交');
   await later.getByText('请业委会在 2026年4月1日以前').waitFor();
+  await later.getByText('开会是法定义务').waitFor();
   await look(later, 'handed-in');
+  expect(await isInSight(later, later.getByRole('button', { name: '查看、打印签名册' }))).toBe(true);
+  await later.getByText('系统不会替您送').waitFor();
+  await later.getByRole('button', { name: '复制链接' }).waitFor();
+  await tap(later, '查看、打印签名册');
+  await later.getByRole('cell', { name: initiator.name }).waitFor();
+  await shoot(later, 'petition-table-phone');
+  await tap(later, '关闭');
+  await later.getByText('存成文件').click();
   const [download] = await Promise.all([later.waitForEvent('download'), tap(later, '保存签名册')]);
   expect(await readFile(await download.path(), 'utf8')).toContain('签名 6 人，691.35 ㎡，已达到');
 
@@ -158,6 +198,23 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   expect(await readProgress(chair)).toEqual([byBoth[0], '面积 至少 676.54 ㎡ 28.0% 已够']);
   expect(await chair.locator('main').innerText()).not.toMatch(new RegExp(`${initiator.name}|查看名单`));
   await inspect(chair, 'petitions-chair');
+  await tap(chair, '按这份联名新建表决');
+  await chair.getByLabel('选票上怎么问').waitFor();
+  await shoot(chair, 'petition-poll');
+  expect(await chair.locator('textarea').first().inputValue()).toBe(`业主 6 人于2026年3月2日递交联名，提议召开业主大会临时会议。联名的内容：${DEMAND}`);
+
+  // One click does not take the duty off the list.
+  await goTo(chair, '今天');
+  await chair.getByText('开会是法定义务').waitFor();
+  const tick = chair.getByRole('button', { name: /^标为已办/ });
+  await tick.click();
+  await chair.getByRole('dialog').getByText('发出了业主大会的会议通知，才算办完').waitFor();
+  await shoot(chair, 'petition-tick');
+  await tap(chair, '取消');
+  await chair.reload();
+  await tick.click();
+  await tap(chair, '确实办完了');
+  await tick.waitFor({ state: 'detached' });
 });
 
 itOn('SQLite', 'a first assembly is asked for without a roll, and checked once there is one', async (program) => {

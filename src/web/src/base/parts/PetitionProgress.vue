@@ -4,7 +4,7 @@ import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { area, people, shortPercent } from '../figures.ts';
 import { say } from '../lang.ts';
-import { describeDue, describeNeed, type Petition } from '../petition.ts';
+import { DEFAULT_PERIODS, describeDue, describeNeed, type Petition } from '../petition.ts';
 import ShareMeter from './ShareMeter.vue';
 
 const { petition } = defineProps<{ petition: Petition }>();
@@ -53,5 +53,9 @@ const need = computed(() => {
   </div>
   <p class="small">{{ say(need) }}<br /><span class="soft" lang="zh-CN">{{ petition.threshold.citation.source }}</span></p>
   <p v-if="!petition.has_roll" class="panel warn small">{{ say(T.stated) }}</p>
-  <p v-if="petition.due"><b>{{ say(describeDue(petition, petition.due.day)) }}</b><br /><span class="soft small" lang="zh-CN">{{ petition.due.citation.source }}</span></p>
+  <p v-if="petition.due">
+    <b>{{ say(describeDue(petition, petition.due.day)) }}</b><br />
+    <span v-if="petition.due.citation.basis === 'A'" class="soft small">{{ say(DEFAULT_PERIODS[petition.kind === 'first_meeting' ? 'form_group' : 'answer_petition']) }}</span>
+    <span v-else class="soft small" lang="zh-CN">{{ petition.due.citation.source }}</span>
+  </p>
 </template>

@@ -1,4 +1,4 @@
-/** Carries an issue to the screen that makes a meeting, a list or a poll of it. */
+/** Carries an issue to the screen that makes a meeting, a list or a poll of it, and a petition to that of a poll. */
 import { api, read } from '../client.ts';
 
 export type LeadKind = 'meeting' | 'list' | 'poll';
@@ -6,6 +6,8 @@ export type LeadKind = 'meeting' | 'list' | 'poll';
 export interface Lead {
   /** The issue's public summary. */
   readonly title: string;
+  /** What a poll that answers a petition says of it. Its questions are still to be written. */
+  readonly text?: string;
   /** Links the issue to what was made. It does not fail: the caller would offer to make that thing a second time. */
   readonly link: (id: string) => Promise<void>;
 }
@@ -22,6 +24,11 @@ export function offerLead(kind: LeadKind, community: string, issue: number, titl
       .catch(console.error);
   }
   pending = { kind, lead: { title, link } };
+}
+
+/** Call it just before opening the screen. The service keeps no link from a petition. */
+export function offerPetition(title: string, text: string): void {
+  pending = { kind: 'poll', lead: { title, text, link: () => Promise.resolve() } };
 }
 
 /** The issue that led to this screen, if one did. It is given once, so that what somebody makes later is not linked to it. */

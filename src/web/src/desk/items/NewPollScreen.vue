@@ -70,10 +70,11 @@ function begin(usual: Convener, text: Partial<PollText> = {}): void {
 
 const lead = takeLead('poll');
 if (lead) {
-  const questions = [...own.fields.questions, { ...newQuestion('other_major', own.fields.questions), title: lead.title }];
+  const questions = [...own.fields.questions, { ...newQuestion('other_major', own.fields.questions), title: lead.text ? '' : lead.title }];
   // What somebody has begun to write here stays, and the issue becomes one more question.
   if (own.fields.begun) own.fields.questions = questions;
   else begin('owners_committee', { title: titleFor(said(lead.title, lead.title)), questions: questions.slice(-1) });
+  if (lead.text && !own.fields.text.includes(lead.text)) own.fields.text = `${own.fields.text}\n${lead.text}`.trim();
 }
 
 function electAgain(): void {

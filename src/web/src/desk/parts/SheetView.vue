@@ -6,6 +6,7 @@
 import { onBeforeUnmount, onMounted, ref, useTemplateRef } from 'vue';
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
+import './sheet.css';
 
 const { html, name } = defineProps<{
   html: string;

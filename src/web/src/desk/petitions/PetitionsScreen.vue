@@ -1,21 +1,29 @@
 <script setup lang="ts">
 /** 联名: what was handed in and, for a supervisor, what still runs. */
+import { useRouter } from 'vue-router';
 import { ask } from '../../base/asked.ts';
 import { day } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import PetitionProgress from '../../base/parts/PetitionProgress.vue';
-import { STATES, TITLES } from '../../base/petition.ts';
+import { STATES, TITLES, type Petition } from '../../base/petition.ts';
 import { api, read } from '../client.ts';
+import { offerPetition } from '../issues/lead.ts';
 import { linkTo } from '../link.ts';
 import { isInGroup, usePlace } from '../work.ts';
 import './petitions.css';
 import SignatureTable from './SignatureTable.vue';
-import { T } from './words.ts';
+import { citePetition, T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const place = usePlace();
 const asked = ask(() => read(api.GET('/api/v1/communities/{community}/petitions', { params: { path: { community } } })));
+const router = useRouter();
+
+function callAssembly(petition: Petition): void {
+  offerPetition(T.extraordinary.zh, citePetition(petition));
+  void router.push(linkTo('polls/new', community));
+}
 </script>
 
 <template>
@@ -32,7 +40,9 @@ const asked = ask(() => read(api.GET('/api/v1/communities/{community}/petitions'
       <div class="progress"><PetitionProgress :petition="petition" /></div>
       <SignatureTable v-if="may_read_names" :community="community" :petition="petition.id" />
       <div v-else-if="isInGroup(place.community.value)" class="actions">
-        <RouterLink class="button" :to="linkTo('polls/new', community)">{{ say(T.newPoll) }}</RouterLink>
+        <button v-if="petition.kind === 'meeting'" type="button" class="button main" @click="callAssembly(petition)">{{ say(T.callAssembly) }}</button>
+        <RouterLink v-else-if="petition.kind === 'recall'" class="button main" :to="linkTo('term', community)">{{ say(T.toRecall) }}</RouterLink>
+        <RouterLink v-else class="button" :to="linkTo('polls/new', community)">{{ say(T.newPoll) }}</RouterLink>
       </div>
     </section>
   </AskedPart>

@@ -1,4 +1,6 @@
 import { said, type Said } from '../../audit/said.ts';
+import { day, people } from '../../base/figures.ts';
+import type { Petition } from '../../base/petition.ts';
 
 export const T = {
   heading: said('业主联名', 'Petitions'),
@@ -15,6 +17,9 @@ export const T = {
   opened: said('发起', 'opened'),
   handedIn: said('递交', 'handed in'),
   newPoll: said('新建表决', 'New poll'),
+  callAssembly: said('按这份联名新建表决', 'Begin a poll on this petition'),
+  extraordinary: said('临时会议', 'Extraordinary assembly'),
+  toRecall: said('到“业委会”发起罢免表决', 'Begin the recall under “Committee”'),
   read: said('查看名单', 'Read the names'),
   readNote: said('发起人会看到您查看过。', 'The initiator is shown that you did.'),
   print: said('打印签名册', 'Print the table'),
@@ -32,3 +37,8 @@ export const T = {
     'The initiator entered what was signed at doors and on paper; compare the printed signatures and the original sheets.',
   ),
 } satisfies Record<string, Said>;
+
+/** For the text of a poll, in Chinese like it. */
+export const citePetition = ({ handed_in_at: at = '', signers = 0, text }: Petition): string =>
+  said(`业主 ${people(signers).zh}于${day(at).zh}递交联名，提议召开业主大会临时会议。联名的内容：${text}`, `Owners have petitioned for this assembly: ${text}`)
+    .zh;

@@ -1,29 +1,41 @@
 <script setup lang="ts">
-/** Takes a duty off the list that was done outside the program. */
+/** Takes a duty off the list that was done outside the program, once somebody has confirmed that it was. */
+import { computed, defineAsyncComponent, ref } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
-import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import { api } from '../client.ts';
 import { tell } from '../told.ts';
 import { labelled } from '../words.ts';
 import { loadWork } from '../work.ts';
 
+const ReasonDialog = defineAsyncComponent(() => import('../roll/ReasonDialog.vue'));
+
 const { path, name } = defineProps<{ path: { community: string; duty: string; subject: string }; name: Said }>();
 const ROUTE = '/api/v1/communities/{community}/duties/{duty}/{subject}/tick';
-const [TICK, TICKED] = [said('标为已办', 'Mark as done'), said('已标为已办', 'Marked as done')];
+const T = {
+  tick: said('标为已办', 'Mark as done'),
+  ticked: said('已标为已办', 'Marked as done'),
+  confirm: said('确实办完了', 'It is done'),
+  note: said('标为已办只是不再提醒，不能代替办理。', 'The mark only ends the reminder; it does not do the work.'),
+  petitionNote: said(
+    '发出了业主大会的会议通知，才算办完。标为已办只是不再提醒，业主仍然看得到这份联名和期限。',
+    'It is done once the assembly is called. The mark only ends the reminder: owners still see the petition and its period.',
+  ),
+};
+const note = computed(() => (path.duty === 'answer_petition' ? T.petitionNote : T.note));
+const isAsking = ref(false);
 
-const { sending, problem, send } = useForm();
-const tick = (): Promise<void> =>
-  send(async () => {
-    // Another duty takes this line's place.
-    const params = { path: { ...path } };
-    await api.PUT(ROUTE, { params });
-    tell(labelled(TICKED, name), () => api.DELETE(ROUTE, { params }).then(loadWork));
-    await loadWork();
-  });
+async function tick(): Promise<void> {
+  // Another duty takes this line's place.
+  const params = { path: { ...path } };
+  await api.PUT(ROUTE, { params });
+  isAsking.value = false;
+  tell(labelled(T.ticked, name), () => api.DELETE(ROUTE, { params }).then(loadWork));
+  await loadWork();
+}
 </script>
 
 <template>
-  <button type="button" class="small-button" :disabled="sending" :aria-label="say(labelled(TICK, name))" @click="tick">{{ say(TICK) }}</button>
-  <span v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</span>
+  <button type="button" class="small-button" :aria-label="say(labelled(T.tick, name))" @click="isAsking = true">{{ say(T.tick) }}</button>
+  <ReasonDialog v-if="isAsking" :heading="name" :note="note" :reasons="[{ value: 'done', name: T.confirm }]" :name="T.confirm" :act="tick" @close="isAsking = false" />
 </template>

@@ -2,6 +2,7 @@
 import { CalendarClock } from 'lucide';
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
+import { DEFAULT_PERIODS } from '../../base/petition.ts';
 import { dayNamed } from '../calendar.ts';
 import { linkTo } from '../link.ts';
 import { dayAt, dayFrom } from '../road/dates.ts';
@@ -79,7 +80,7 @@ export function listDuties(community: string, duties: readonly OpenDuty[], now: 
         kind: duty,
         icon: CalendarClock,
         name: about ? labelled(name, about) : name,
-        hints: [citeLaw(law), ...(hint ? [hint] : [])],
+        hints: [law.basis === 'A' && (duty === 'answer_petition' || duty === 'form_group') ? DEFAULT_PERIODS[duty] : citeLaw(law), ...(hint ? [hint] : [])],
         button: { name: GO, to: linkTo(place.replace('ID', subject), community, isOfPoll ? subject : '') },
         tick: open.takes_tick ? { community, duty, subject } : undefined,
         ...describeUrgency(open, now),

@@ -2,6 +2,7 @@
 /**
  * An owner shows who they are: flat and name, then the code that went to the phone on the roll. The service answers strangers alike, so no
  * sentence here may claim that a code was sent. The default slot holds a form's own fields, `no-code` the other ways to take part.
+ * Whatever can wait goes into `after`, or a small phone hides the name under the button.
  */
 import { computed, nextTick, reactive, ref, useTemplateRef, watch } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -35,11 +36,9 @@ const { draft, sendCode, resendCode, submit, check, phone } = defineProps<{
 }>();
 
 const T = {
-  intro: said(
-    '请填您家的房号和业主姓名。验证码会发到业主名册上登记的手机。',
-    'Enter your flat and the owner’s name. A code goes to the phone on the roll of owners.',
-  ),
-  introWithoutRoll: said('请填您家的房号和业主姓名。验证码会发到上面填的手机。', 'Enter your flat and the owner’s name. A code goes to the phone above.'),
+  intro: said('请填您家的房号和业主姓名。', 'Enter your flat and the owner’s name.'),
+  recipient: said('验证码会发到业主名册上登记的手机。', 'A code goes to the phone on the roll of owners.'),
+  recipientWithoutRoll: said('验证码会发到上面填的手机。', 'A code goes to the phone above.'),
   sentWithoutRoll: said('请看短信里的验证码。您填的是：', 'Look for the code on your phone. You entered: '),
   name: said('业主姓名', 'Owner’s name'),
   nameHint: said('和房产证上的一样', 'As on the title deed'),
@@ -127,9 +126,11 @@ async function prove(): Promise<void> {
   </form>
   <form v-else ref="form" class="task" @submit.prevent="send(goToCode)">
     <slot :wrong="wrong" />
-    <p class="small">{{ say(phone === undefined ? T.intro : T.introWithoutRoll) }}</p>
+    <p class="small">{{ say(T.intro) }}</p>
     <UnitFields v-model:building="typed.building" v-model:stair="typed.stair" v-model:room="typed.room" :wrong="unitComplaints(wrong, 'unit/')" />
     <TextField v-model="typed.name" :label="say(T.name)" :hint="say(T.nameHint)" :most="60" autocomplete="name" :wrong="wrong['name']" />
+    <p class="small">{{ say(phone === undefined ? T.recipient : T.recipientWithoutRoll) }}</p>
+    <slot name="after" />
     <PrivacyNote />
     <FormProblem :problem="problem" />
     <div class="foot"><button type="submit" class="button main" :disabled="sending">{{ say(T.send) }}</button></div>

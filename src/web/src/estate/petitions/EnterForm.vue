@@ -1,8 +1,9 @@
 <script setup lang="ts">
 /** The initiator enters one signature after another. The screen shows no names, because the phone goes to the neighbour. */
-import { nextTick, reactive, ref, shallowRef, useTemplateRef, watch } from 'vue';
+import { computed, nextTick, reactive, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
+import { keepDraft } from '../../base/draft.ts';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -18,7 +19,7 @@ import { linkTo } from '../../public/place.ts';
 import { askWith, initiatorPass } from './passes.ts';
 import ReadersNote from './ReadersNote.vue';
 import { parseArea } from './stated.ts';
-import { describeEntry, T } from './words.ts';
+import { describeEntry, describeFailure, T } from './words.ts';
 
 const { petition } = defineProps<{ petition: Petition }>();
 const emit = defineEmits<{ outdated: [] }>();
@@ -26,30 +27,44 @@ watch(initiatorPass, () => emit('outdated'));
 
 const way = ref<'paper' | 'door' | ''>('');
 const typed = reactive({ building: '', stair: '', room: '', name: '', area: '', signature: '' });
+const forget = keepDraft(`petition.${petition.id}.entry`, typed);
 const { sending, problem, wrong, key, send } = useForm();
 const lacks = reactive({ area: false, signature: false });
 const told = shallowRef<Said>();
 const status = useTemplateRef<HTMLElement>('status');
+/** Flat and name of the last attempt, which a refusal repeats because the fields are out of sight by then. */
+const attempted = shallowRef(said('', ''));
+const isPending = computed(() => [typed.room, typed.name, typed.area, typed.signature].some((value) => value.trim() !== ''));
+const asksToDiscard = ref(false);
+watch(typed, () => (asksToDiscard.value = false));
 
 async function enter(): Promise<void> {
   told.value = undefined;
+  asksToDiscard.value = false;
   const area = petition.has_roll ? undefined : parseArea(typed.area);
   lacks.area = !petition.has_roll && area === undefined;
   lacks.signature = way.value === 'door' && !typed.signature;
   if (lacks.area || lacks.signature) return;
   const [unit, name] = [{ building: typed.building.trim(), stair: typed.stair.trim(), room: typed.room.trim() }, typed.name.trim()];
   const body = { unit, name, area, signature: way.value === 'door' ? typed.signature : undefined };
+  attempted.value = said(`${room(unit).zh} ${name}`, `${name}, ${room(unit).en}`);
   const entered = await askWith<Schema<'EnteredSignature'>>(initiatorPass, `initiator/petitions/${petition.id}/signatures`, { body, headers: key(body) });
-  told.value = describeEntry(said(`${room(unit).zh} ${name}`, `${name}, ${room(unit).en}`), entered.is_new);
-  // The next one is most likely in the same stair.
-  Object.assign(typed, { room: '', name: '', area: '', signature: '' });
+  told.value = describeEntry(attempted.value, entered.is_new);
+  // The next door is most likely in the same stair, but a sheet has its lines in any order.
+  Object.assign(typed, { room: '', name: '', area: '', signature: '' }, way.value === 'paper' && { building: '', stair: '' });
   await nextTick();
   status.value?.focus();
+}
+
+function leave(event: Event): void {
+  if (!isPending.value || asksToDiscard.value) return forget();
+  event.preventDefault();
+  asksToDiscard.value = true;
 }
 </script>
 
 <template>
-  <form class="task" @submit.prevent="send(enter)">
+  <form class="task petition-entry" @submit.prevent="send(enter)">
     <p v-if="told" ref="status" class="panel good" role="status" tabindex="-1">{{ say(told) }}</p>
     <ChoiceField v-model="way" :label="say(T.way)" :choices="[{ value: 'paper', name: say(T.onPaper) }, { value: 'door', name: say(T.onScreen) }]" />
     <UnitFields v-model:building="typed.building" v-model:stair="typed.stair" v-model:room="typed.room" :wrong="unitComplaints(wrong, 'unit/')" />
@@ -64,9 +79,11 @@ async function enter(): Promise<void> {
     <p v-else class="small">{{ say(T.keepPaper) }}</p>
     <p v-if="petition.tells_owner" class="small">{{ say(T.ownerIsTold) }}</p>
     <PrivacyNote />
-    <FormProblem :problem="problem" />
-    <div class="foot two">
-      <a class="button" :href="linkTo('petitions', petition.id)">{{ say(T.done) }}</a>
+    <p v-if="problem && problem.fields.length === 0" class="panel bad" role="alert" tabindex="-1"><b>{{ say(describeFailure(attempted)) }}</b><br />{{ problem.message }}</p>
+    <FormProblem v-else :problem="problem" />
+    <div class="foot two petition-foot">
+      <p v-if="asksToDiscard" class="panel warn" role="alert">{{ say(T.notEntered) }}</p>
+      <a class="button" :href="linkTo('petitions', petition.id)" @click="leave">{{ say(asksToDiscard ? T.discard : T.done) }}</a>
       <button type="submit" class="button main" :disabled="sending">{{ say(T.record) }}</button>
     </div>
   </form>

@@ -2,18 +2,17 @@
 /** What only the initiator sees: the link to pass on, the names, and the steps that end a petition. */
 import { computed, shallowRef } from 'vue';
 import type { Said } from '../../audit/said.ts';
-import { text } from '../../base/api.ts';
 import { area, count, room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
-import { describeCheck, DIGEST, TABLE, UNCHECKED, WAYS, type Details } from '../../base/petition.ts';
+import { UNCHECKED, WAYS, type Details } from '../../base/petition.ts';
 import QrCode from '../../base/QrCode.vue';
-import { saveBytes } from '../../base/save.ts';
 import CopyButton from '../../desk/parts/CopyButton.vue';
 import { linkTo } from '../../public/place.ts';
 import { address } from '../estate.ts';
+import { toSharedLink } from './link.ts';
 import { askWith, initiatorPass } from './passes.ts';
 import { describeReading, T } from './words.ts';
 
@@ -32,7 +31,7 @@ const ABANDON: Step = { question: T.abandonAsk, button: T.abandonNow, method: 'P
 const { details } = defineProps<{ details: Details }>();
 const emit = defineEmits<{ outdated: [] }>();
 const { id } = details.petition;
-const link = `${location.origin}${location.pathname}${linkTo('petitions', id)}`;
+const link = toSharedLink(id);
 const isOpen = computed(() => details.petition.state === 'open');
 const step = shallowRef<Step>();
 const { sending, problem, send } = useForm();
@@ -52,12 +51,6 @@ async function take({ method, route }: Step): Promise<void> {
   emit('outdated');
 }
 
-async function saveTable(): Promise<void> {
-  saveBytes(new Blob([await askWith(initiatorPass, `initiator/petitions/${id}/table`, {}, text)], { type: 'text/html' }), `${TABLE.zh}.html`);
-}
-
-const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/csv' }), `${TABLE.zh}.csv`);
-
 function leave(): void {
   initiatorPass.value = '';
   emit('outdated');
@@ -72,15 +65,6 @@ function leave(): void {
     <QrCode :text="link" :label="say(T.qr)" />
     <a class="button" :href="address(`petitions/${id}/sheet`)" target="_blank" rel="noopener">{{ say(T.print) }}</a>
     <a class="button" :href="`${linkTo('petitions', id)}/enter`">{{ say(T.enter) }}</a>
-  </section>
-  <section v-else-if="details.csv" class="card petition-actions">
-    <h2>{{ say(TABLE) }}</h2>
-    <p>{{ say(T.nextStep) }}</p>
-    <p v-if="details.check" class="panel small">{{ say(describeCheck(details.check)) }}</p>
-    <button type="button" class="button main" :disabled="sending" @click="send(saveTable)">{{ say(T.saveTable) }}</button>
-    <button type="button" class="button" @click="saveCsv(details.csv)">{{ say(T.saveCsv) }}</button>
-    <p class="small soft">{{ say(T.noFiles) }}</p>
-    <p class="small">{{ say(DIGEST) }} <code class="digest">{{ details.petition.digest }}</code></p>
   </section>
   <FoldPart :title="say(T.names)" :hint="count(details.signatures.length)">
     <ul class="history petition-names">

@@ -62,11 +62,13 @@ async function open(proof: object, key: Form['key']): Promise<void> {
   <h1 tabindex="-1">{{ say(T.start) }}</h1>
   <AskedPart v-slot="{ value: { kinds, has_roll } }" :asked="asked">
     <PetitionerForm v-if="typed.isWritten && terms" :has-roll="has_roll" code-path="petition-code" :label="say(T.open)" :advice="say(T.noCodeToOpen)" :submit="open">
-      <div class="card">
-        <p><b>{{ say(TITLES[terms.kind]) }}</b></p>
-        <p class="small">{{ say(T.firstSigner) }} <button type="button" class="quiet" @click="typed.isWritten = false">{{ say(T.changeText) }}</button></p>
-      </div>
       <ReadersNote is-brief />
+      <template #after>
+        <div class="card">
+          <p><b>{{ say(TITLES[terms.kind]) }}</b></p>
+          <p class="small">{{ say(T.firstSigner) }} <button type="button" class="quiet" @click="typed.isWritten = false">{{ say(T.changeText) }}</button></p>
+        </div>
+      </template>
     </PetitionerForm>
     <form v-else class="task" @submit.prevent="goOn">
       <ReadersNote />

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A petition. Its initiator sees more at the same address, so that whatever they pass on is the link for neighbours. */
 import { json, Refused } from '../../base/api.ts';
-import { ask, orNone } from '../../base/asked.ts';
+import { ask, orNone, type Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import PetitionProgress from '../../base/parts/PetitionProgress.vue';
@@ -10,12 +10,13 @@ import { linkTo } from '../../public/place.ts';
 import { path } from '../estate.ts';
 import EnterForm from './EnterForm.vue';
 import InitiatorPart from './InitiatorPart.vue';
+import NextStep from './NextStep.vue';
 import OwnSignature from './OwnSignature.vue';
-import { askWith, initiatorPass } from './passes.ts';
+import { askWith, initiatorPass, keepPass } from './passes.ts';
 import ReadersNote from './ReadersNote.vue';
 import { describeEnd, T } from './words.ts';
 
-const { id } = defineProps<{ id: string; part: string }>();
+const { id, part } = defineProps<{ id: string; part: string }>();
 const route = `petitions/${encodeURIComponent(id)}`;
 const link = linkTo('petitions', id);
 
@@ -27,6 +28,12 @@ async function findDetails(): Promise<Details | undefined> {
     throw reason;
   }
 }
+
+/** Known only while the tab has the signer's pass. */
+const own = ask(async () => {
+  const pass = keepPass(id);
+  return part === '' && pass.value ? askWith<Schema<'OwnSignature'>>(pass, `${route}/signature`) : undefined;
+});
 
 const asked = ask(async () => {
   const details = await findDetails();
@@ -41,11 +48,12 @@ const asked = ask(async () => {
       <p class="card">{{ say(T.unknown) }}</p>
     </template>
     <template v-else>
-      <p class="petition-state"><span class="tag" :class="{ lamp: petition.state === 'open' }">{{ say(STATES[petition.state]) }}</span> {{ say(describeEnd(petition)) }}</p>
+      <p v-if="part === '' || petition.state !== 'open'" class="petition-state"><span class="tag" :class="{ lamp: petition.state === 'open' }">{{ say(STATES[petition.state]) }}</span> {{ say(describeEnd(petition)) }}</p>
       <h1 tabindex="-1" class="petition-title">{{ say(TITLES[petition.kind]) }}</h1>
       <OwnSignature v-if="part === 'sign' || part === 'own'" :petition="petition" :signs="part === 'sign' && petition.state === 'open'" @outdated="asked.again()" />
       <EnterForm v-else-if="part === 'enter' && details && petition.state === 'open'" :petition="petition" @outdated="asked.again()" />
       <template v-else>
+        <NextStep v-if="details" :details="details" />
         <p v-if="petition.text" class="card text" lang="zh-CN">{{ petition.text }}</p>
         <section class="card petition-progress"><PetitionProgress :petition="petition" /></section>
         <InitiatorPart v-if="details" :details="details" @outdated="asked.again()" />
@@ -54,7 +62,10 @@ const asked = ask(async () => {
           <p class="small">{{ say(T.noVote) }} <template v-if="petition.state === 'open'">{{ say(T.mayWithdraw) }} {{ say(T.trustInitiator) }}</template></p>
           <a class="button" :href="`${link}/own`">{{ say(petition.state === 'open' ? T.lookOrWithdraw : T.lookUp) }}</a>
           <p><a class="quiet" :href="linkTo('petitions', 'mine')">{{ say(T.amInitiator) }}</a></p>
-          <div v-if="petition.state === 'open'" class="foot"><a class="button main" :href="`${link}/sign`">{{ say(T.sign) }}</a></div>
+          <div v-if="petition.state === 'open'" class="foot">
+            <a v-if="own.value?.signed" class="button" :href="`${link}/own`">{{ say(T.seeSigned) }}</a>
+            <a v-else class="button main" :href="`${link}/sign`">{{ say(T.sign) }}</a>
+          </div>
         </template>
       </template>
     </template>

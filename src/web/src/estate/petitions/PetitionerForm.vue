@@ -53,6 +53,7 @@ async function prove(proof: Proof, key: Form['key']): Promise<void> {
         <TextField v-model="stated.area" :label="say(T.area)" :hint="say(T.areaHint)" :most="20" :wrong="isChecked && area === undefined ? say(T.notArea) : wrong['area']" />
       </template>
     </template>
+    <template #after><slot name="after" /></template>
     <template #no-code>
       <p>{{ say(T.spacing) }}</p>
       <p v-if="hasRoll">{{ advice }}</p>

@@ -9,6 +9,6 @@ defineProps<{ isBrief?: boolean }>();
 </script>
 
 <template>
-  <p v-if="isBrief" class="small"><b>{{ say(T.notSecret) }}</b> {{ say(T.readersInBrief) }}</p>
-  <p v-else class="note warn"><AppIcon :icon="Eye" /><span><b>{{ say(T.notSecret) }}</b> {{ say(T.readers) }} {{ say(T.operator) }}</span></p>
+  <p v-if="isBrief" class="small"><b>{{ say(T.notSecret) }}</b> {{ say(T.readersInBrief) }} <b>{{ say(T.hiddenInBrief) }}</b></p>
+  <p v-else class="note warn"><AppIcon :icon="Eye" /><span><b>{{ say(T.hidden) }}</b><br /><b>{{ say(T.notSecret) }}</b> {{ say(T.readers) }} {{ say(T.operator) }}</span></p>
 </template>

@@ -13,10 +13,9 @@ export const T = {
   unknown: said('没有这份联名。也许链接不完整，或者它结束以后已经删除。', 'There is no such petition. The link may be cut short, or it ended and was erased.'),
 
   notSecret: said('记名，不保密。', 'Not secret.'),
-  readers: said(
-    '只有发起人和街道、社区的监督人员能看到房号和姓名。业委会看不到，也不能叫停。',
-    'Only the initiator and the supervisor see flats and names. The committee can neither read them nor stop it.',
-  ),
+  hidden: said('业委会看不到谁发起、谁签名，也不能叫停。', 'The committee sees neither who opened it nor who signed, and cannot stop it.'),
+  hiddenInBrief: said('业委会看不到。', 'The committee cannot read it.'),
+  readers: said('只有发起人和街道、社区的监督人员能看到房号和姓名。', 'Only the initiator and the supervisor see flats and names.'),
   readersInBrief: said('发起人、街道社区、运营方可见。', 'The initiator, the supervisor and the operator can read it.'),
   operator: said('本网站的运营方在技术上能看到，信得过再签。', 'Whoever runs this site could technically read them, so you have to trust the operator.'),
   trustInitiator: said(
@@ -41,7 +40,10 @@ export const T = {
   allArea: said('全小区各户面积合计（㎡）', 'Area of all flats (m²)'),
   next: said('下一步', 'Next'),
   changeText: said('改一下内容', 'Change the text'),
-  firstSigner: said('您是第一个签名的人。发起以后，内容不能再改。', 'You are the first to sign. The text cannot be changed afterwards.'),
+  firstSigner: said(
+    '您是第一个签名的人，联名的页面上不写您的房号和姓名。发起以后，内容不能再改。',
+    'You are the first to sign; the petition’s page shows neither your flat nor your name. The text cannot be changed afterwards.',
+  ),
   open: said('签名并发起', 'Sign and open it'),
 
   phone: said('您的手机号', 'Your mobile number'),
@@ -63,6 +65,7 @@ export const T = {
   signNow: said('确定签名', 'Sign it'),
   look: said('查看', 'Look'),
   lookOrWithdraw: said('查看或撤回我的签名', 'See or withdraw my signature'),
+  seeSigned: said('您已签名：查看或撤回', 'You have signed: see or withdraw it'),
   lookUp: said('查我家的记录', 'See my own entry'),
   amInitiator: said('我是发起人', 'I am the initiator'),
   signed: said('已记下您的签名', 'Your signature is recorded'),
@@ -89,6 +92,8 @@ export const T = {
     '您是发起人。以后在小区页面点“我发起的联名”，用同一个手机收验证码，就能回来。',
     'You are the initiator. To come back, choose “Petitions that I opened” on the estate’s page and get a code on the same phone.',
   ),
+  opened: said('发起成功', 'Your petition is open'),
+  openedNext: said('下一步：把链接发给邻居，请他们签名。', 'Next, send the link to your neighbours and ask them to sign.'),
   share: said('请邻居签名', 'Ask your neighbours'),
   shareHow: said('把链接发给邻居，或者请他们扫这个码。别人打开看不到名单。', 'Send the link, or let them scan this code. It shows them no names.'),
   qr: said('联名的二维码', 'QR code of the petition'),
@@ -103,21 +108,31 @@ export const T = {
   short: said('签名还不够，够了才能递交。', 'There are too few signatures to hand it in.'),
   handIn: said('递交联名', 'Hand it in'),
   handInAsk: said(
-    '递交以后，不能再签名或撤回，办理的期限开始计算。业委会和其他业主能看到内容和总数，仍然看不到名单。',
-    'Then nobody can sign or withdraw, and the period for the answer begins. The committee and other owners see text and totals, but no names.',
+    '递交以后，不能再签名或撤回，办理的期限开始计算。业委会和其他业主能看到内容和总数，仍然看不到名单。签名册要您自己送到街道。',
+    'Then nobody can sign or withdraw, and the period for the answer begins. The committee and other owners see text and totals, but no names. You take the table to the subdistrict office yourself.',
   ),
   handInNow: said('确定递交', 'Hand it in now'),
   abandon: said('放弃这份联名', 'Give it up'),
   abandonAsk: said('放弃以后，已有的签名全部作废，不能恢复。', 'All signatures will be void. This cannot be undone.'),
   abandonNow: said('确定放弃', 'Give it up now'),
   cancel: said('取消', 'Cancel'),
+  deliver: said('还差一步：把签名册送到街道', 'One more step: take the table to the subdistrict office'),
   nextStep: said(
     '请把签名册打印出来，连同签名纸的原件交给街道，不要交给业委会。',
     'Print the table and take it with the signed sheets to the subdistrict office, not to the committee.',
   ),
+  notSent: said(
+    '系统不会替您送：街道不一定有人使用本系统，也就看不到这份联名。',
+    'The service does not deliver it: the office may have nobody who uses this service, and would never see the petition.',
+  ),
+  showTable: said('查看、打印签名册', 'See and print the table'),
+  files: said('存成文件', 'Save as a file'),
   saveTable: said('保存签名册', 'Save the table'),
   saveCsv: said('保存电子表格', 'Save the spreadsheet'),
-  noFiles: said('微信里存不了文件，请用电脑打开这一页。', 'WeChat saves no files; open this page on a computer.'),
+  noFiles: said(
+    '微信里不能打印，也存不了文件。请复制链接，在电脑上打开，点“我是发起人”。',
+    'WeChat neither prints nor saves files. Copy the link, open it on a computer and press “I am the initiator”.',
+  ),
 
   way: said('业主在哪里签', 'Where the owner signs'),
   onPaper: said('已经签在纸上', 'Signed on paper'),
@@ -127,6 +142,8 @@ export const T = {
   ownerIsTold: said('名册上有手机的业主，会收到一条短信通知。', 'An owner with a phone on the roll is told by SMS.'),
   drawFirst: said('请业主先在框里签名。', 'The owner has to sign in the box first.'),
   record: said('登记', 'Enter'),
+  notEntered: said('刚填的这个签名还没有登记。要算上它，请点“登记”。', 'The signature that you filled in is not entered yet. Press “Enter” to make it count.'),
+  discard: said('不要了', 'Drop it'),
 } satisfies Record<string, Said>;
 
 export function describeEnd({ state, closes_at, handed_in_at }: Petition): Said {
@@ -137,6 +154,8 @@ export function describeEnd({ state, closes_at, handed_in_at }: Petition): Said 
 
 export const describeEntry = (who: Said, isNew: boolean): Said =>
   isNew ? said(`已登记：${who.zh}`, `Entered: ${who.en}`) : said(`${who.zh} 已经签过，不重复计算`, `${who.en} has signed already, and counts once`);
+
+export const describeFailure = (who: Said): Said => said(`没有登记上：${who.zh}`, `Not entered: ${who.en}`);
 
 export function describeReading({ name, at }: { name: string; at: string }): Said {
   const { zh, en } = short(moment(at));

@@ -1,0 +1,62 @@
+<script setup lang="ts">
+/** What the initiator has to do now, above all else: spread a petition that is new, or deliver the table of one that is handed in. */
+import { Check } from 'lucide';
+import { shallowRef } from 'vue';
+import { text } from '../../base/api.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
+import FoldPart from '../../base/parts/FoldPart.vue';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import { describeCheck, DIGEST, TABLE, type Details } from '../../base/petition.ts';
+import { saveBytes } from '../../base/save.ts';
+import CopyButton from '../../desk/parts/CopyButton.vue';
+import SheetView from '../../desk/parts/SheetView.vue';
+import { toSharedLink } from './link.ts';
+import { askWith, initiatorPass } from './passes.ts';
+import { T } from './words.ts';
+
+const { details } = defineProps<{ details: Details }>();
+const { id } = details.petition;
+const link = toSharedLink(id);
+const table = shallowRef<string>();
+const { sending, problem, send } = useForm();
+
+const fetchTable = (): Promise<string> => askWith(initiatorPass, `initiator/petitions/${id}/table`, {}, text);
+
+async function showTable(): Promise<void> {
+  table.value = await fetchTable();
+}
+
+async function saveTable(): Promise<void> {
+  saveBytes(new Blob([await fetchTable()], { type: 'text/html' }), `${TABLE.zh}.html`);
+}
+
+const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/csv' }), `${TABLE.zh}.csv`);
+</script>
+
+<template>
+  <section v-if="details.petition.state === 'open' && details.signatures.length === 1" class="card petition-actions">
+    <h2 class="is-good"><AppIcon :icon="Check" /> {{ say(T.opened) }}</h2>
+    <p>{{ say(T.openedNext) }}</p>
+    <CopyButton class="button main" :text="link">{{ say(T.copy) }}</CopyButton>
+  </section>
+  <template v-else-if="details.csv">
+    <section class="card petition-actions">
+      <h2 class="is-warn">{{ say(T.deliver) }}</h2>
+      <p>{{ say(T.nextStep) }}</p>
+      <p class="small">{{ say(T.notSent) }}</p>
+      <button type="button" class="button main" :disabled="sending" @click="send(showTable)">{{ say(T.showTable) }}</button>
+      <p v-if="details.check" class="panel small">{{ say(describeCheck(details.check)) }}</p>
+      <p class="small">{{ say(T.noFiles) }}</p>
+      <CopyButton class="button" :text="link">{{ say(T.copy) }}</CopyButton>
+      <FormProblem :problem="problem" />
+    </section>
+    <FoldPart :title="say(T.files)">
+      <button type="button" class="button" :disabled="sending" @click="send(saveTable)">{{ say(T.saveTable) }}</button>
+      <button type="button" class="button" @click="saveCsv(details.csv)">{{ say(T.saveCsv) }}</button>
+      <p class="small">{{ say(DIGEST) }} <code class="digest">{{ details.petition.digest }}</code></p>
+    </FoldPart>
+    <SheetView v-if="table" :html="table" :name="say(TABLE)" @close="table = undefined" />
+  </template>
+</template>
