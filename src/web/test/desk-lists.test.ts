@@ -1,7 +1,7 @@
 /** The desk's forms for named lists: finding a flat as it is typed, the moment of a signature on paper, and what a poll hands over. */
 import { expect, it } from 'vitest';
 import { emptyPoll, newQuestion } from '../src/desk/items/questions.ts';
-import { bodyOf, emptyList, fromPoll, TEMPLATES } from '../src/desk/lists/form.ts';
+import { bodyOf, emptyList, findAmount, fromPoll, TEMPLATES } from '../src/desk/lists/form.ts';
 import { findHouseholds } from '../src/desk/lists/households.ts';
 import { findSigningDays, findSigningMoment } from '../src/desk/lists/signed-at.ts';
 
@@ -31,6 +31,13 @@ it('dates a paper at the end of its day, but never after the list’s end', () =
 it('fills the gaps of a template with what was typed, as it was typed', () => {
   const { text } = bodyOf({ ...emptyList(), ...TEMPLATES.lift.fill(), values: { 电梯装在哪里: '北侧$&' } });
   expect(text).toContain('拟在北侧$&加装电梯一部，预计总费用【请填写：');
+});
+
+it('gives a price its unit, and finds it again for the shares', () => {
+  const write = (price: string): string => bodyOf({ ...emptyList(), ...TEMPLATES.lift.fill(), values: { 预计总费用是多少元: price } }).text;
+  for (const price of ['480000', '48万', '４８ 万元']) expect(write(price), price).toContain('预计总费用480,000.00 元。');
+  expect(write('约 48 万元')).toContain('预计总费用约 48 万元。');
+  expect([write('480000'), write('约 48 万元'), write(''), '共 48 万元，补贴 20 万元'].map(findAmount)).toEqual([48_000_000, 48_000_000, null, null]);
 });
 
 it('takes over from a poll all that owners would have read of its matter', () => {

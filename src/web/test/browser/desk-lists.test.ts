@@ -82,13 +82,17 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
   await goTo(page, '小区事务');
   await press(page, /^加装电梯/);
   await page.getByLabel('电梯装在哪里').fill('3栋1单元北侧');
-  await page.getByLabel('预计总费用是多少元').fill('50 万元');
-  await page.getByLabel(/^3栋/).check();
-  const { list, link } = await publish(page, estate, 'lift');
+  await page.getByLabel('预计总费用是多少元').fill('500000');
+  await page.getByLabel('联系人和电话').fill('王师傅 13900000000');
+  await page.getByLabel(/^3栋 整栋只有1单元/).check();
+  const { list, link, preview } = await publish(page, estate, 'lift');
+  expect(preview).toMatch(/至少提前15天通知业主.*可能推算出某一户的选择/);
   expect(link).toBe(`${program.url}${estate.page}#/lists/${list.id}`);
   expect([list.state, list.entitled]).toEqual(['published', { people: 24, area: 157_620 }]);
   expect(await page.getByRole('button', { name: '录入纸质签名表' }).count()).toBe(0);
-  expect(await print(page, '打印公告', 'lift-notice')).toMatch(/3栋业主： 拟在3栋1单元北侧加装电梯一部，预计总费用50 万元。.*四分之三以上同意/);
+  expect(await print(page, '打印公告', 'lift-notice')).toMatch(
+    /3栋业主： 拟在3栋1单元北侧加装电梯一部，预计总费用500,000.00 元。.*有疑问请联系：王师傅 13900000000.*四分之三以上同意/,
+  );
   expect(await print(page, '打印纸质签名表', 'lift-paper')).toContain('□ 同意 □ 反对 □ 弃权');
 
   const { name, phone: contact } = estate.findOwner('3', '101');
@@ -107,10 +111,17 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
     body: { id: 'f'.repeat(32), answers: [0] },
   });
 
+  await goTo(page, '今天');
+  await page.getByRole('link', { name: /^看进展.*是否同意加装电梯/ }).waitFor();
+  await shoot(page, 'desk-today-lift');
+  await page.getByRole('link', { name: /^看进展/ }).click();
   await press(page, '录入纸质签名表');
   for (const flat of ['101', '3-1-102', '3栋1单元103', '104']) await enterPaper(page, flat, () => page.getByRole('dialog').getByLabel('反对').check());
-  await inspect(page, 'list-lift-entry');
+  await page.getByRole('dialog').getByLabel('房号').fill('204');
   await press(page, '关闭');
+  await page.getByText('这一张还没有录入').waitFor();
+  await inspect(page, 'list-lift-entry');
+  await press(page, '不录这一张，关闭');
   const path = `${estate.path}/lists/${list.id}`;
   const { id: scan } = await estate.chair.ok<{ id: string }>('POST', `${path}/scans`, { raw: SCAN.buffer });
   const { items: homes } = await estate.chair.ok<{ items: Household[] }>('GET', `${path}/households`);
@@ -127,7 +138,7 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
       '弃权 0 人 0.0% 0.00 ㎡ 0.0%',
     ]);
   expect(await page.getByRole('columnheader', { name: /^人数 ·/ }).allInnerTexts()).toEqual(['人数 · 占全体 24 人', '人数 · 占已填写的 23 人']);
-  expect(await page.locator('main').innerText()).toContain('同意的人数和面积都到四分之三');
+  expect(await page.locator('main').innerText()).toMatch(/同意的人数和面积都到四分之三[^]*加起来可能不正好是 100%/);
   expect(await page.getByRole('button', { name: '结束并公布合计' }).count()).toBe(0);
   await inspect(page, 'list-lift-running');
 
@@ -146,7 +157,7 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
 
   // Of those in favour, one will not pay.
   await page.getByRole('link', { name: '算各户分摊' }).click();
-  await page.getByLabel('要分摊的金额').fill('50万');
+  expect(await page.getByLabel('要分摊的金额').inputValue()).toBe('500000');
   expect(await page.getByRole('checkbox', { checked: true }).count()).toBe(19);
   await page.getByRole('checkbox', { name: '3栋1单元203' }).uncheck();
   await page.getByLabel('6 楼').fill('5.5');
@@ -180,97 +191,105 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
   expect(await phone.locator('main').innerText()).not.toMatch(new RegExp(`${name}|\\b[1-6]0[1-4]\\b`));
 });
 
-itOn(
-  'SQLite',
-  'a survey is begun from 今天 and edited, a draft gets its answers, and a small poll becomes a signed vote that is cancelled',
-  async (program) => {
-    const estate = await Estate.create(program);
-    const page = track(await sitDown(browser, program, estate.chair));
-    await page.getByRole('heading', { name: '平时可以办的事' }).waitFor();
-    await shoot(page, 'desk-today-offers');
-    await page.getByRole('link', { name: /^问问业主/ }).click();
-    await press(page, /^意见调查/);
-    await page.getByLabel('标题').fill('小区事务意见调查');
-    expect(await page.getByLabel('第 1 题', { exact: true }).inputValue()).toBe('');
-    await shoot(page, 'desk-list-survey-empty');
-    await press(page, '您对小区现在的管理和服务满意吗？');
-    await press(page, '下一步：预览');
-    await page.getByRole('link', { name: '修改', exact: true }).click();
-    await press(page, '+ 再加一题');
-    await page.getByLabel('第 2 题', { exact: true }).fill('要不要装充电桩？');
-    await press(page, '赞成 / 不赞成 / 无所谓');
-    const survey = await publish(page, estate, 'survey');
-    expect(survey.list.questions.map(({ options }) => options.join())).toEqual(['满意,一般,不满意', '赞成,不赞成,无所谓']);
-    const phone = track(await open(browser, program, survey.link.slice(program.url.length)));
-    await phone.getByRole('heading', { name: '要问的' }).waitFor();
-    expect(await readText(phone.locator('main'))).toContain(survey.preview);
-    await press(page, '录入纸质签名表');
-    await enterPaper(page, '5-1-101', async () => {
-      await page.getByRole('dialog').getByLabel('不满意').check();
-      await page.getByLabel('这一题没答').last().check();
-    });
-    await press(page, '关闭');
-    await expect
-      .poll(() => readRows(page, '.list-totals'))
-      .toEqual(expect.arrayContaining(['不满意 1 人 3.3% 140.00 ㎡ 5.7%', '没有填写 29 人 96.6% 2,276.20 ㎡ 94.2%']));
-    await page.getByText('每户填了什么').click();
-    await page.getByText('不满意 / —').waitFor();
-    await inspect(page, 'list-survey-running');
-    const sheets = [await print(page, '打印公告', 'survey-notice'), await print(page, '打印纸质签名表', 'survey-paper')];
-    await close(page);
-    sheets.push(await print(page, '打印公告', 'survey-result'), await print(page, '打印汇总表', 'survey-table'), await page.locator('main').innerText());
-    for (const sheet of sheets) expect([sheet.includes('不是表决，不产生决定'), /通过|三分之二/.test(sheet)]).toEqual([true, false]);
+itOn('SQLite', 'a survey is begun from 今天 and edited, a draft gets its answers, and a small poll becomes a signed vote that fails', async (program) => {
+  const estate = await Estate.create(program);
+  const page = track(await sitDown(browser, program, estate.chair));
+  await page.getByRole('heading', { name: '平时可以办的事' }).waitFor();
+  await shoot(page, 'desk-today-offers');
+  await page.getByRole('link', { name: /^问问业主/ }).click();
+  await press(page, /^意见调查/);
+  await page.getByLabel('标题').fill('小区事务意见调查');
+  expect(await page.getByLabel('第 1 题', { exact: true }).inputValue()).toBe('');
+  await shoot(page, 'desk-list-survey-empty');
+  await press(page, '您对小区现在的管理和服务满意吗？');
+  await press(page, '下一步：预览');
+  await page.getByRole('link', { name: '修改', exact: true }).click();
+  await press(page, '+ 再加一题');
+  await page.getByLabel('第 2 题', { exact: true }).fill('要不要装充电桩？');
+  await press(page, '赞成 / 不赞成 / 无所谓');
+  const survey = await publish(page, estate, 'survey');
+  expect(survey.list.questions.map(({ options }) => options.join())).toEqual(['满意,一般,不满意', '赞成,不赞成,无所谓']);
+  const phone = track(await open(browser, program, survey.link.slice(program.url.length)));
+  await phone.getByRole('heading', { name: '要问的' }).waitFor();
+  expect(await readText(phone.locator('main'))).toContain(survey.preview);
+  await press(page, '录入纸质签名表');
+  await enterPaper(page, '5-1-101', async () => {
+    await page.getByRole('dialog').getByLabel('不满意').check();
+    await page.getByLabel('这一题没答').last().check();
+  });
+  await press(page, '关闭');
+  await expect
+    .poll(() => readRows(page, '.list-totals'))
+    .toEqual(expect.arrayContaining(['不满意 1 人 3.3% 140.00 ㎡ 5.7%', '没有填写 29 人 96.6% 2,276.20 ㎡ 94.2%']));
+  await page.getByText('每户填了什么').click();
+  await page.getByText('不满意 / —').waitFor();
+  await inspect(page, 'list-survey-running');
+  const sheets = [await print(page, '打印公告', 'survey-notice'), await print(page, '打印纸质签名表', 'survey-paper')];
+  await close(page);
+  sheets.push(await print(page, '打印公告', 'survey-result'), await print(page, '打印汇总表', 'survey-table'), await page.locator('main').innerText());
+  for (const sheet of sheets) expect([sheet.includes('不是表决，不产生决定'), /通过|三分之二/.test(sheet)]).toEqual([true, false]);
 
-    await goTo(page, '小区事务');
-    await page.getByRole('link', { name: '小区事务意见调查' }).waitFor();
-    await inspect(page, 'lists');
-    await press(page, /^草案意见/);
-    await page.getByLabel('标题').fill('停车办法草案');
-    await page.getByLabel('草案全文').fill('　　第一条　车位先到先得。\n\n\n第二条　每月收费<b>一百元</b>。\n');
-    await publish(page, estate, 'draft');
-    expect(await print(page, '打印公告', 'draft-notice')).toContain('〔1〕第一条 车位先到先得。 〔2〕第二条 每月收费<b>一百元</b>。');
-    await press(page, '录入纸质签名表');
-    await enterPaper(page, '3-1-201', async () => {
-      await page.getByLabel('针对哪一段').selectOption('2');
-      await page.getByLabel('业主写的意见').fill('我是201的老王，太贵了。');
-    });
-    await press(page, '关闭');
-    await page.getByText('1 条还没有答复').waitFor();
-    await press(page, '答复');
-    await page.getByLabel('公布的意见内容').fill('太贵了。');
-    await page.getByLabel('不采纳').check();
-    await page.getByLabel('理由或说明').fill('和周边小区一样。');
-    await inspect(page, 'list-draft-answer');
-    await press(page, '公布答复');
-    await page.getByRole('dialog').waitFor({ state: 'detached' });
-    const { items } = await program.ok<{ items: NamedList[] }>('GET', `${estate.publicPath}/lists`);
-    expect(await program.ok('GET', `${estate.publicPath}/lists/${items[0]?.id}/comments`)).toMatchObject({
-      items: [{ paragraph: 2, text: '太贵了。', answer: { adopted: false, reason: '和周边小区一样。' } }],
-    });
+  await goTo(page, '小区事务');
+  await page.getByRole('link', { name: '小区事务意见调查' }).waitFor();
+  await inspect(page, 'lists');
+  await press(page, /^草案意见/);
+  await page.getByLabel('标题').fill('停车办法草案');
+  await page.getByLabel('草案全文').fill('　　第一条　车位先到先得。\n\n\n第二条　每月收费<b>一百元</b>。\n');
+  await publish(page, estate, 'draft');
+  expect(await print(page, '打印公告', 'draft-notice')).toContain('〔1〕第一条 车位先到先得。 〔2〕第二条 每月收费<b>一百元</b>。');
+  await press(page, '录入纸质签名表');
+  await enterPaper(page, '3-1-201', async () => {
+    await page.getByLabel('针对哪一段').selectOption('2');
+    await page.getByLabel('业主写的意见').fill('我是201的老王，太贵了。');
+  });
+  await press(page, '关闭');
+  await page.getByText('1 条还没有答复').waitFor();
+  await press(page, '答复');
+  await page.getByLabel('公布的意见内容').fill('太贵了。');
+  await page.getByLabel('不采纳').check();
+  await page.getByLabel('理由或说明').fill('和周边小区一样。');
+  await inspect(page, 'list-draft-answer');
+  await press(page, '公布答复');
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+  const { items } = await program.ok<{ items: NamedList[] }>('GET', `${estate.publicPath}/lists`);
+  expect(await program.ok('GET', `${estate.publicPath}/lists/${items[0]?.id}/comments`)).toMatchObject({
+    items: [{ paragraph: 2, text: '太贵了。', answer: { adopted: false, reason: '和周边小区一样。' } }],
+  });
 
-    await goTo(page, '小区事务');
-    await page.getByRole('link', { name: '新建表决' }).click();
-    await press(page, '自己写');
-    await press(page, '+ 加一项');
-    await press(page, /^使用维修资金/);
-    await page.getByLabel('选票上怎么问').fill('是否修5栋屋顶');
-    await page.getByLabel(/^金额/).fill('3万');
-    await press(page, '改为只由5栋表决');
-    await press(page, '改为记名表决');
-    await page.getByRole('heading', { name: '记名表决' }).waitFor();
-    const { list, link } = await publish(page, estate, 'roof');
-    expect(list).toMatchObject({
-      purpose: 'signed_vote',
-      title: '是否修5栋屋顶',
-      text: '金额：30,000.00 元。',
-      extent: [{ building: '5' }],
-      subject: 'use_of_fund',
-    });
-    await press(page, '取消这一份');
-    await page.getByLabel('取消的原因').fill('报价有误。');
-    await press(page, '取消这一份');
-    await page.getByText('取消的原因：报价有误。').waitFor();
-    await phone.goto(link);
-    await phone.getByText('已经取消，不公布结果。理由：报价有误。').waitFor();
-  },
-);
+  await goTo(page, '小区事务');
+  await page.getByRole('link', { name: '新建表决' }).click();
+  await press(page, '自己写');
+  await press(page, '+ 加一项');
+  await press(page, /^使用维修资金/);
+  await page.getByLabel('选票上怎么问').fill('是否修5栋屋顶');
+  await page.getByLabel(/^金额/).fill('3万');
+  await press(page, '改为只由5栋表决');
+  await press(page, '改为记名表决');
+  await page.getByRole('heading', { name: '记名表决' }).waitFor();
+  await page.getByLabel('联系人和电话').fill('李主任');
+  const { list, link } = await publish(page, estate, 'roof');
+  expect(list).toMatchObject({
+    purpose: 'signed_vote',
+    title: '是否修5栋屋顶',
+    text: '金额：30,000.00 元。\n有疑问请联系：李主任',
+    extent: [{ building: '5' }],
+    subject: 'use_of_fund',
+  });
+
+  // Nobody takes part, and the second attempt is cancelled.
+  const later = await waitUntil(program, estate, list.closes_at, list);
+  await close(later);
+  await phone.goto(link);
+  await phone.getByText('可以请发起方重新表决').waitFor();
+  await shoot(later, 'desk-list-failed');
+  await press(later, '照这一份重新起草');
+  expect(await later.getByLabel('联系人和电话').inputValue()).toBe('李主任');
+  const second = await publish(later, estate, 'roof-again');
+  expect(second.list).toMatchObject({ state: 'published', text: list.text, extent: list.extent, subject: list.subject });
+  await press(later, '取消这一份');
+  await later.getByLabel('取消的原因').fill('报价有误。');
+  await press(later, '取消这一份');
+  await later.getByText('取消的原因：报价有误。').waitFor();
+  await phone.goto(second.link);
+  await phone.getByText('已经取消，不公布结果。理由：报价有误。').waitFor();
+});

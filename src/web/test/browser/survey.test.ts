@@ -231,6 +231,14 @@ itOn('SQLite', 'a signed vote waits for its notice, takes no owner of another bu
   await look(phone, 'vote');
   await tap(phone, '记名投出');
   await phone.getByText('已记下您的表决').waitFor();
+  await look(phone, 'voted');
+  await follow(phone, '我有异议');
+  expect([await phone.getByLabel('您的姓名').inputValue(), await phone.getByLabel('您家的房号').inputValue()]).toEqual([OWNERS[0]?.name, '3栋1单元101']);
+  expect((await readTexts(phone, '.field > label')).slice(0, 2)).toEqual(['您的异议', '怎么联系您']);
+  await shoot(phone, 'list-objection');
+  await phone.goBack();
+  await follow(phone, '完成');
+  await follow(phone, '您已表决');
 
   await estate.chair.signIn();
   await estate.chair.change('POST', `${estate.path}/lists/${id}/close`, {});

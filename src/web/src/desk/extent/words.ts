@@ -34,6 +34,7 @@ export const T = {
       `范围内不到 ${limit} 位业主：从公布的面积合计，可能推算出谁投了什么。请事先告诉业主，不要承诺保密。`,
       `Fewer than ${limit} owners: the published totals of area can show who chose what. Tell the owners beforehand, and promise no secrecy.`,
     ),
+  onlyStair: (stair: Said): Said => said(`整栋只有${stair.zh}`, `its only stair is ${stair.en}`),
   weight: (own: { people: number; area: number }): Said =>
     said(`${people(own.people).zh} · ${area(own.area).zh}`, `${people(own.people).en} · ${area(own.area).en}`),
   named: (extent: readonly Part[]): Said => said(`表决范围：${extentSaid(extent).zh}`, `Who decides: ${extentSaid(extent).en}`),

@@ -4,6 +4,7 @@ import { computed, ref } from 'vue';
 import { useRouter } from 'vue-router';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
+import { isShared } from '../../base/money.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
@@ -40,6 +41,7 @@ async function remove(): Promise<void> {
   </section>
   <template v-if="mayAct">
     <FormProblem :problem="problem" />
+    <p v-if="isShared(list.subject)">{{ say(T.sharesLater) }}</p>
     <p class="panel warn">{{ say(hasGaps ? T.gapsLeft : T.frozen) }}</p>
     <div class="actions">
       <button type="button" class="button main" :disabled="sending || hasGaps" @click="publish">{{ say(T.publish) }}</button>

@@ -85,6 +85,7 @@ async function leave(): Promise<void> {
           <p>{{ say(T.gapsHint) }}</p>
           <TextField v-for="gap in gaps" :key="gap" lang="zh-CN" :model-value="fields.values[gap] ?? ''" :label="gap" @update:model-value="fields.values[gap] = $event" />
         </div>
+        <TextField v-if="fields.purpose !== 'comments'" v-model="fields.contact" :label="say(T.contact)" :hint="say(T.contactHint)" :most="100" :optional="!isVote" />
         <div v-if="isVote" class="field">
           <label :for="`${id}-subject`">{{ say(T.subject) }}</label>
           <p class="hint">{{ say(majorityOf(fields.subject)) }}</p>

@@ -43,7 +43,7 @@ async function reload(): Promise<void> {
     <template v-else>
       <p v-if="list.state === 'cancelled'" class="panel warn text">{{ say(labelled(T.cancelled, list.cancel_reason ?? '')) }}</p>
       <template v-else-if="list.totals">
-        <ResultCard :path="path" :list="list" :totals="list.totals" />
+        <ResultCard :path="path" :list="list" :totals="list.totals" :may-act="mayAct" />
         <CommentsPart v-if="list.purpose === 'comments'" :path="path" :list="list" :may-act="mayAct" />
         <VoteParts :path="path" :list="list" />
         <SpreadCard :path="path" :list="list" />

@@ -95,10 +95,17 @@ const enter = (): Promise<void> =>
     await nextTick();
     form.value?.querySelector('input')?.focus();
   });
+
+const asksToDiscard = ref(false);
+watch(fields, () => (asksToDiscard.value = false));
+function close(): void {
+  if (asksToDiscard.value || !fields.flat.trim()) emit('close');
+  else asksToDiscard.value = true;
+}
 </script>
 
 <template>
-  <DialogFrame :heading="say(T.enter)" :hint="say(T.enterHint)" @close="$emit('close')">
+  <DialogFrame :heading="say(T.enter)" :hint="say(T.enterHint)" @close="close">
     <form ref="form" @submit.prevent="enter">
       <div role="status"><p v-if="done.length > 0" class="panel good">{{ done.map(say).join(' ') }}</p></div>
       <TextField v-model="fields.flat" :label="say(T.flat)" :hint="say(T.enterFlat)" :wrong="flatFault" />
@@ -131,7 +138,8 @@ const enter = (): Promise<void> =>
       <FormProblem :problem="problem" />
       <div class="actions">
         <button type="submit" class="button main" :disabled="sending || flatFault !== ''">{{ say(T.enterNext) }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ say(W.close) }}</button>
+        <button type="button" class="button" @click="close">{{ say(asksToDiscard ? T.discard : W.close) }}</button>
+        <span v-if="asksToDiscard" class="complaint" role="alert">{{ say(T.notEntered) }}</span>
       </div>
     </form>
   </DialogFrame>

@@ -1,21 +1,31 @@
 <script setup lang="ts">
 /** A closed list: its totals, the verdict if it is a vote, and the table to hand in. */
+import { useRouter } from 'vue-router';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import { describeMajority } from '../../estate/lists/words.ts';
 import { download } from '../client.ts';
+import { saveDraft } from '../draft.ts';
 import { saveBytes, saveSheet } from '../file.ts';
+import { linkTo } from '../link.ts';
 import { COLON } from '../words.ts';
+import { nameDraft, textOf } from './form.ts';
 import { addressOf, type ListPath, type NamedList, type Totals } from './list.ts';
 import PrintButton from './PrintButton.vue';
 import TotalsTable from './TotalsTable.vue';
 import VerdictLine from './VerdictLine.vue';
 import { T } from './words.ts';
 
-const { path, list } = defineProps<{ path: ListPath; list: NamedList; totals: Totals }>();
+const { path, list } = defineProps<{ path: ListPath; list: NamedList; totals: Totals; mayAct: boolean }>();
+const router = useRouter();
 const { sending, problem, send } = useForm();
 const save = (): Promise<void> => send(() => saveSheet(addressOf(path, 'table.xlsx'), `${list.title} ${say(T.table)}`));
 const saveSource = (): Promise<void> => send(async () => saveBytes(await download(addressOf(path, 'table.csv')), `${list.title}.csv`));
+
+function draftAgain(): void {
+  saveDraft(nameDraft(path.community), textOf(list));
+  void router.push(linkTo('lists/new', path.community));
+}
 </script>
 
 <template>
@@ -25,6 +35,10 @@ const saveSource = (): Promise<void> => send(async () => saveBytes(await downloa
       <VerdictLine :path="path" :verdict="totals.verdict" />
       <p>{{ say(describeMajority(list.subject)) }}</p>
       <p v-if="totals.verdict === 'carried' && list.subject === 'rebuilding'" class="panel warn">{{ say(T.noPermit) }}</p>
+      <div v-else-if="totals.verdict !== 'carried' && mayAct" class="panel">
+        <p>{{ say(T.afterFailure) }}</p>
+        <button type="button" class="button" @click="draftAgain">{{ say(T.voteAgain) }}</button>
+      </div>
     </template>
     <p v-else><strong>{{ say(T.noDecision) }}</strong></p>
     <div class="actions">

@@ -14,6 +14,7 @@ import AmountField from '../items/AmountField.vue';
 import { linkTo } from '../link.ts';
 import { tell } from '../told.ts';
 import { isInGroup, usePlace } from '../work.ts';
+import { findAmount } from './form.ts';
 import { readList } from './list.ts';
 import './lists.css';
 import { T } from './words.ts';
@@ -28,7 +29,7 @@ const amount = ref<number | null>(null);
 const flats = ref<Flat[]>([]);
 const asked = ask(async () => {
   const [list, plan] = await Promise.all([readList(path), read(api.GET('/api/v1/communities/{community}/lists/{list}/shares', { params: { path } }))]);
-  amount.value = plan.published?.amount ?? null;
+  amount.value = plan.published?.amount ?? findAmount(list.text);
   flats.value = plan.flats.map((flat) => ({ ...flat, parts: flat.weight / 100 }));
   return { list, isAgreed: plan.published?.agreed === true };
 });

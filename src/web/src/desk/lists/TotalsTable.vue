@@ -7,6 +7,7 @@ import { computed } from 'vue';
 import { area, people, shortPercent } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import ShareMeter from '../../base/parts/ShareMeter.vue';
+import { T as PUBLIC } from '../../estate/lists/words.ts';
 import type { NamedList, Totals } from './list.ts';
 import { T } from './words.ts';
 
@@ -53,5 +54,6 @@ const MEASURES = [
       </tbody>
     </table>
   </div>
+  <p class="soft small">{{ say(PUBLIC.cutOff) }}</p>
   <p v-if="totals.lapsed > 0" class="soft small">{{ say(T.lapsed(totals.lapsed)) }}</p>
 </template>

@@ -4,6 +4,7 @@ import type { Annex } from '../../base/annex.ts';
 import type { Convener } from '../../base/conveners.ts';
 import type { Part } from '../../base/extent.ts';
 import { money } from '../../base/money.ts';
+import { readAmount } from '../items/amount.ts';
 import { trimAnnexes } from '../items/offers.ts';
 import type { PollText, Question } from '../items/questions.ts';
 import { findGaps, GAP_START } from '../next-vote/leftovers.ts';
@@ -17,6 +18,8 @@ export interface ListText {
   text: string;
   /** What was typed for the gaps of the text, by their names. */
   values: Record<string, string>;
+  /** Whom owners can ask. The service has it as the last line of the text. */
+  contact: string;
   extent: readonly Part[];
   annexes: readonly Annex[];
   /** Of a survey. Each option is a line. */
@@ -33,6 +36,7 @@ export const emptyList = (): ListText => ({
   title: '',
   text: '',
   values: {},
+  contact: '',
   extent: [],
   annexes: [],
   questions: [],
@@ -114,15 +118,33 @@ export function fromPoll(poll: PollText, matter: Question | undefined): ListText
   };
 }
 
+const CONTACT = said('有疑问请联系：', 'Ask: ').zh;
+const YUAN = said('元', 'yuan').zh;
+
 export function textOf({ purpose, title, text, extent, annexes, questions, subject, convener, days }: NamedList): ListText {
   const typed = questions.map((question) => ({ text: question.text, options: question.options.join('\n') }));
-  return { ...emptyList(), purpose, title, text, extent, annexes, questions: typed, ...(subject && { subject }), convener, days };
+  const lines = text.split('\n');
+  const contact = purpose !== 'comments' && lines[lines.length - 1]?.startsWith(CONTACT) ? (lines.pop() ?? '').slice(CONTACT.length) : '';
+  return { ...emptyList(), purpose, title, text: lines.join('\n'), contact, extent, annexes, questions: typed, ...(subject && { subject }), convener, days };
+}
+
+/** A gap that asks for yuan gets a figure with its unit. What is no plain figure stays as it was typed. */
+function writeValue(gap: string, typed: string): string {
+  const reading = gap.endsWith(YUAN) ? readAmount(typed) : undefined;
+  return reading && 'fen' in reading && reading.fen !== null ? money(reading.fen).zh : typed.trim();
+}
+
+/** The one sum of money that a text names, in fen. `null` if it names none, or several. */
+export function findAmount(text: string): number | null {
+  const sums = text.normalize('NFKC').match(/\d[\d,.]*\s*[\u4e07\u4ebf]?\s*\u5143/g) ?? [];
+  const [only, ...others] = new Set(sums.map(readAmount).map((reading) => ('fen' in reading ? reading.fen : null)));
+  return others.length === 0 ? (only ?? null) : null;
 }
 
 /** A gap for which nothing was typed stays. */
 export function fillGaps(text: string, values: ListText['values']): string {
   const fill = (filled: string, name: string): string => {
-    const [gap, value] = [`${GAP_START}${name}\u3011`, values[name]?.trim()];
+    const [gap, value] = [`${GAP_START}${name}\u3011`, writeValue(name, values[name] ?? '')];
     return value ? filled.split(gap).join(value) : filled;
   };
   return findGaps(text).reduce(fill, text);
@@ -130,11 +152,11 @@ export function fillGaps(text: string, values: ListText['values']): string {
 
 const toOptions = (lines: string): string[] => lines.split('\n').flatMap((line) => line.trim() || []);
 
-export function bodyOf({ purpose, title, text, values, extent, annexes, questions, subject, convener, days }: ListText) {
+export function bodyOf({ purpose, title, text, values, contact, extent, annexes, questions, subject, convener, days }: ListText) {
   return {
     purpose: purpose || 'opinion',
     title: title.trim(),
-    text: fillGaps(text, values).trim(),
+    text: `${fillGaps(text, values).trim()}\n${contact.trim() && CONTACT + contact.trim()}`.trim(),
     extent: [...extent],
     annexes: trimAnnexes(annexes),
     days,

@@ -40,13 +40,15 @@ export const T = {
   heading: said('意见与签名', 'Asking owners'),
   begin: said('要问业主什么？', 'What do you want to ask?'),
   notSecret: said(
-    '这里办的都是记名的，不保密：组长、成员和街道社区监督人看得到每户填了什么，对外只公布合计。',
-    'All of these are by name and not secret: chair, members and supervisors see what each home answered. Only totals are published.',
+    '这里办的都是记名的，不保密：组长、成员和街道社区监督人看得到每户填了什么，对外只公布合计；人少的时候，从面积合计可能推算出某一户的选择。',
+    'All of these are by name and not secret: chair, members and supervisors see what each home answered. Only totals are published; where few take part, those by area can give a home’s choice away.',
   ),
   noDecision: said('不是表决，不产生决定。', 'It is no vote and decides nothing.'),
   newPoll: said('新建表决', 'New vote'),
   none: said('还没有办过。', 'There are none yet.'),
   all: said('办过的和正在办的', 'Running and past'),
+  running: said('正在问业主的事', 'What owners are being asked'),
+  toProgress: said('看进展', 'See progress'),
   back: said('返回列表', 'Back to all'),
   title: said('标题', 'Title'),
   kind: said('类别', 'Kind'),
@@ -59,6 +61,8 @@ export const T = {
   draftText: said('草案全文', 'The whole draft'),
   draftHint: said('从 Word 或微信里复制，贴在这里。每一行算一段，系统自动编号。', 'Paste it from Word or WeChat. Each line becomes a numbered paragraph.'),
   gapsHint: said('下面几项会填进说明里。', 'These go into the text.'),
+  contact: said('联系人和电话', 'Whom to ask, and their phone'),
+  contactHint: said('业主有疑问找谁。会写在说明的末尾，对外公开。', 'It goes at the end of the text, and is public.'),
   subject: said('属于哪类事项', 'Kind of matter'),
   question: (number: number): Said => said(`第 ${number} 题`, `Question ${number}`),
   options: (number: number): Said => said(`第 ${number} 题的选项`, `Options of question ${number}`),
@@ -68,7 +72,10 @@ export const T = {
   addQuestion: said('再加一题', 'Add a question'),
   removeQuestion: (number: number): Said => said(`删去第 ${number} 题`, `Remove question ${number}`),
   days: said('给业主几天填写', 'Days for owners to answer'),
-  daysHint: said('记名表决要先公示，公示期满才开始。下一步会显示具体日期。', 'A signed vote is on notice first. The next step shows the dates.'),
+  daysHint: said(
+    '这些天从公示期满算起：按规定，表决要至少提前 15 天通知业主。下一步会显示具体日期。',
+    'They begin after the notice of at least 15 days that the law asks for. The next step shows the dates.',
+  ),
   toPreview: said('下一步：预览', 'Next: preview'),
   annexWarning: said(
     '发布以后，任何人都能打开附件，不能再更换或撤下。请先下载查看，确认没有身份证号、手机号等个人信息。',
@@ -85,8 +92,8 @@ export const T = {
   secondScreen: said('验证身份以后填写（在这里试填不会保存）', 'Then, after showing who they are (what you try here is not saved)'),
   content: said('全文和附件', 'Text and annexes'),
   frozen: said(
-    '发布以后，内容、范围和时间都不能再改。标题、说明、题目和附件是公开的；谁填了什么不公开。',
-    'Once it is published, text, extent and dates are fixed. Title, text, questions and annexes are public; who answered what is not.',
+    '发布以后，内容、范围和时间都不能再改。标题、说明、题目和附件是公开的；各户的回答只公布合计，但人少的时候，从面积合计可能推算出某一户的选择。',
+    'Once it is published, text, extent and dates are fixed. Title, text, questions and annexes are public; of the answers only totals are, but where few take part, those by area can give a home’s choice away.',
   ),
   gapsLeft: said('说明里还有没填的空，请先点“修改”。', 'The text still has gaps. Edit it first.'),
   publish: said('发布', 'Publish'),
@@ -128,6 +135,11 @@ export const T = {
   ofAll: (whole: Said): Said => said(`占全体 ${whole.zh}`, `of all ${whole.en}`),
   ofTakingPart: (whole: Said): Said => said(`占已填写的 ${whole.zh}`, `of the ${whole.en} that took part`),
   lapsed: (lines: number): Said => said(`另有 ${lines} 条因房屋过户或名册更正而失效。`, `${lines} more have lapsed, after a sale or a correction of the roll.`),
+  afterFailure: said(
+    '下一步：打印公告，把结果告诉业主；问问没有参与和不同意的住户，答复异议。商量好了可以重新表决，要重新公示，这一次的票不带过去。',
+    'Next, post the result, talk to those who stayed away or disagreed, and answer the objections. Then you can vote again, with a new notice; no vote is carried over.',
+  ),
+  voteAgain: said('照这一份重新起草', 'Draft a new vote from this one'),
   noPermit: said(
     '表决结果和异议是两件事。通过不等于可以开工，还要按本地的规定处理异议、办理手续。',
     'The verdict and the objections are two things. A passed vote is no permit: objections and the local procedure remain.',
@@ -175,6 +187,8 @@ export const T = {
   agentHint: said('代签的，扫描件里要有委托书。', 'If an agent signed, the scan has to include the mandate.'),
   scanField: said('照片或扫描件', 'Photo or scan'),
   scanHint: said('要看得清签名。许多张扫成一个 PDF 的，选一次就行。', 'The signature has to be legible. A PDF with many forms is chosen once.'),
+  notEntered: said('这一张还没有录入。要算上它，请点“录入”。', 'This form is not entered yet. Enter it to make it count.'),
+  discard: said('不录这一张，关闭', 'Drop it and close'),
   enterNext: said('录入，接着录下一张', 'Enter, and go on to the next'),
   entered: (flat: Said): Said => said(`已录入：${flat.zh}。`, `Entered: ${flat.en}.`),
   superseded: said('这一户后来又填过，以后来的为准。', 'The home has answered again since, and that counts.'),
@@ -196,6 +210,10 @@ export const T = {
   replySend: said('公布答复', 'Publish the answer'),
 
   shares: said('费用分摊', 'Shares of the cost'),
+  sharesLater: said(
+    '各户分摊在发布以后算：公示期间就能公布，业主表决以前看得到。',
+    'Shares are worked out after publishing. Do it during the notice, and owners see them before they vote.',
+  ),
   toShares: said('算各户分摊', 'Work out the shares'),
   sharesHint: said('算出每户出多少，公布各楼层的金额。', 'Work out what each flat pays, and publish the amounts by floor.'),
   estimate: said(
@@ -208,7 +226,7 @@ export const T = {
   ),
   notCarried: said('表决没有通过，不用分摊。', 'The vote did not pass, so there is nothing to share.'),
   amount: said('要分摊的金额（元）', 'Amount to share, in yuan'),
-  amountHint: said('有补贴的，先减去补贴。', 'Take subsidies off first.'),
+  amountHint: said('请核对：要的是总费用，有补贴的先减去补贴。', 'Check that it is the whole cost, less any subsidy.'),
   byFloor: said('每层的份数', 'Weight of each floor'),
   byFloorHint: said(
     '先按一楼不出、每高一层多一份填好了，请按业主的约定修改。',

@@ -6,11 +6,12 @@ import { say } from '../../base/lang.ts';
 import { serviceNow } from '../../base/service.ts';
 import { linkTo } from '../link.ts';
 import PageActions from '../parts/PageActions.vue';
+import { mayOpen } from '../road/access.ts';
 import { dayAt, nameDay, weekdayOf } from '../road/dates.ts';
 import NextFrame from '../road/NextFrame.vue';
 import { session } from '../session.ts';
 import SystemAlert from '../system/SystemAlert.vue';
-import { isInGroup, usePlace, work } from '../work.ts';
+import { isInGroup, rolesIn, usePlace, work } from '../work.ts';
 import EstateToday from './EstateToday.vue';
 import PollToday from './PollToday.vue';
 import TaskLines from './TaskLines.vue';
@@ -18,6 +19,7 @@ import { listTasks } from './tasks.ts';
 import { T, WEEKDAYS } from './words.ts';
 
 const CompanyIssues = defineAsyncComponent(() => import('../issues/CompanyIssues.vue'));
+const RunningLists = defineAsyncComponent(() => import('../lists/RunningLists.vue'));
 
 const { community: estate, poll } = usePlace();
 const date = computed(() => {
@@ -44,6 +46,7 @@ const elsewhere = computed(() =>
     <RouterLink v-if="estate && isInGroup(estate) && ['published', 'final'].includes(poll?.state ?? '')" class="small-button" :to="linkTo('polls/new', estate.community)">{{ say(T.nextVote) }}</RouterLink>
   </PageActions>
   <SystemAlert v-if="session.me?.operator" />
+  <RunningLists v-if="estate && mayOpen('lists', rolesIn(estate))" :key="estate.community" :community="estate.community" />
   <PollToday v-if="estate && poll" :key="`${poll.poll} ${poll.state}`" :estate="estate" :poll="poll" />
   <EstateToday v-else-if="estate" :estate="estate" />
   <NextFrame v-else-if="session.me?.operator" :heading="say(T.noEstate)">

@@ -15,6 +15,7 @@ import StatementFields from '../../public/objections/StatementFields.vue';
 import { W } from '../../public/objections/words.ts';
 import { prepared } from '../../public/parts/photo.ts';
 import PhotoPick from '../../public/parts/PhotoPick.vue';
+import { recallOwner } from '../lists/owner.ts';
 import type { Detail } from './issue.ts';
 import { keepOwn } from './own.ts';
 import ShareTicks from './ShareTicks.vue';
@@ -26,7 +27,9 @@ const MAX_PHOTOS = 3;
 const { community, list = '' } = defineProps<{ community: string; list?: string }>();
 const path = `communities/${community}/issues`;
 const words = list ? OBJECTION_FORM : ISSUE_FORM;
-const statement = reactive(emptyStatement());
+// Who objects has often just voted, and said who they are for that.
+const { name, room } = recallOwner();
+const statement = reactive({ ...emptyStatement(), name, room });
 const forget = keepDraft(`issue${list}`, statement);
 const shares = ref<Detail[]>([]);
 const { sending, problem, wrong, key, send } = useForm();
@@ -79,19 +82,18 @@ const submit = (): Promise<void> =>
   <template v-else>
     <p class="small">{{ say(words.readers) }}</p>
     <form class="task" @submit.prevent="submit">
-      <StatementFields :model-value="statement" :words="words" :wrong="wrong" is-own>
-        <fieldset class="field">
-          <legend>{{ say(T.photos) }}</legend>
-          <p class="hint">{{ say(T.photosHint) }}</p>
-          <ul class="issue-photos">
-            <li v-for="({ address }, index) in photos" :key="address">
-              <img :src="address" :alt="`${say(T.photo)} ${index + 1}`" />
-              <button type="button" class="quiet" @click="dropPhoto(address)">{{ say(T.removePhoto) }}</button>
-            </li>
-          </ul>
-          <PhotoPick v-if="photos.length < MAX_PHOTOS" camera="environment" @picked="addPhoto" />
-        </fieldset>
-      </StatementFields>
+      <StatementFields :model-value="statement" :words="words" :wrong="wrong" is-own />
+      <fieldset class="field">
+        <legend>{{ say(T.photos) }}</legend>
+        <p class="hint">{{ say(T.photosHint) }}</p>
+        <ul class="issue-photos">
+          <li v-for="({ address }, index) in photos" :key="address">
+            <img :src="address" :alt="`${say(T.photo)} ${index + 1}`" />
+            <button type="button" class="quiet" @click="dropPhoto(address)">{{ say(T.removePhoto) }}</button>
+          </li>
+        </ul>
+        <PhotoPick v-if="photos.length < MAX_PHOTOS" camera="environment" @picked="addPhoto" />
+      </fieldset>
       <ShareTicks v-if="!list" v-model="shares" />
       <PrivacyNote />
       <FormProblem :problem="problem" />

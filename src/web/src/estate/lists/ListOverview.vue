@@ -1,17 +1,19 @@
 <script setup lang="ts">
 /** What a list is about, and what came of it. */
 import { computed, shallowRef } from 'vue';
-import type { Schema } from '../../base/asked.ts';
+import { json } from '../../base/api.ts';
+import { ask, type Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import AnnexList from '../../base/parts/AnnexList.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { linkTo } from '../../public/place.ts';
-import { address, estateId } from '../estate.ts';
+import { address, estateId, path } from '../estate.ts';
 import ListObjections from '../issues/ListObjections.vue';
 import DraftComments from './DraftComments.vue';
-import type { NamedList } from './list.ts';
+import type { NamedList, OwnLines } from './list.ts';
 import ListShares from './ListShares.vue';
 import ListWording from './ListWording.vue';
+import { recallOwner } from './owner.ts';
 import TotalsPart from './TotalsPart.vue';
 import { ACTS, T } from './words.ts';
 
@@ -19,6 +21,13 @@ const { list } = defineProps<{ list: NamedList }>();
 const isCancelled = computed(() => list.state === 'cancelled');
 const objections = shallowRef<Schema<'IssueFigures'>>();
 const ownLink = computed(() => `${linkTo('lists', list.id)}/own`);
+/** Known only while the tab has an owner's pass. */
+const hasTakenPart = ask(async () => {
+  const { pass } = recallOwner();
+  if (!pass || !list.takes_lines) return false;
+  const { line, comments } = await json<OwnLines>(path(`lists/${list.id}/own`), { headers: { 'Yepiao-Secret': pass }, fresh: true });
+  return line ? !line.withdrawn : comments.length > 0;
+});
 </script>
 
 <template>
@@ -38,6 +47,6 @@ const ownLink = computed(() => `${linkTo('lists', list.id)}/own`);
     <code class="digest">{{ list.digest }}</code>
     <p class="small">{{ say(T.digestHint) }}</p>
   </FoldPart>
-  <div v-if="list.takes_lines" class="foot"><a class="button main" :href="ownLink">{{ say(ACTS[list.purpose].begin) }}</a></div>
+  <div v-if="list.takes_lines" class="foot"><a class="button" :class="{ main: !hasTakenPart.value }" :href="ownLink">{{ say(ACTS[list.purpose][hasTakenPart.value ? 'again' : 'begin']) }}</a></div>
   <a v-else-if="list.state !== 'published' && !isCancelled" class="button" :href="ownLink">{{ say(T.lookUp) }}</a>
 </template>

@@ -19,6 +19,7 @@ const isUndecided = computed(() => !list.totals && list.state !== 'cancelled');
   <p class="list-fact soft">{{ say(T.convener) }}{{ say(CONVENERS[list.convener]) }}</p>
   <p class="list-fact soft">{{ say(describeAsked(list)) }}</p>
   <p v-if="list.state === 'cancelled'" class="panel warn">{{ say(T.cancelled) }}<span lang="zh-CN">{{ list.cancel_reason }}</span></p>
+  <p v-if="list.state === 'published'" class="small">{{ say(T.waiting) }}</p>
   <ReadersNote :list="list" />
   <slot name="result" />
   <slot v-if="list.purpose === 'comments'" name="draft" />

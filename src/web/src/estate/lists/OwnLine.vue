@@ -13,6 +13,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { linkTo } from '../../public/place.ts';
 import { path } from '../estate.ts';
+import { T as ISSUES } from '../issues/words.ts';
 import AnswerFields from './AnswerFields.vue';
 import { checkEntry, createEntry, toLine, type Entry } from './answers.ts';
 import CommentPart from './CommentPart.vue';
@@ -40,6 +41,7 @@ const intent = ref<'change' | 'withdraw'>();
 const hasEntry = computed(() => Boolean(line.value ?? own.value?.comments.length));
 const step = computed(() => (!list.takes_lines ? 'read' : hasEntry.value ? (intent.value ?? 'read') : 'change'));
 const isDraft = computed(() => list.purpose === 'comments');
+const mayObject = computed(() => list.purpose === 'signed_vote' && list.state !== 'cancelled');
 
 const top = useTemplateRef<HTMLElement>('top');
 watch([step, line], async () => {
@@ -116,7 +118,11 @@ function change(): void {
           <button type="button" class="button" @click="change">{{ say(isDraft ? T.another : T.change) }}</button>
           <button v-if="!isDraft" type="button" class="button" @click="intent = 'withdraw'">{{ say(T.withdraw) }}</button>
         </div>
-        <div class="foot"><a class="button main" :href="linkTo('lists', list.id)">{{ say(T.done) }}</a></div>
+        <p v-if="mayObject" class="small">{{ say(T.objectApart) }}</p>
+        <div class="foot" :class="{ two: mayObject }">
+          <a v-if="mayObject" class="button" :href="`#/issues/list/${list.id}`">{{ say(ISSUES.object) }}</a>
+          <a class="button main" :href="linkTo('lists', list.id)">{{ say(T.done) }}</a>
+        </div>
       </template>
     </template>
   </AskedPart>

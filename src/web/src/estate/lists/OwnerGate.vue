@@ -4,10 +4,10 @@ import { ref } from 'vue';
 import { json } from '../../base/api.ts';
 import type { Form } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
-import { forget, remember, remembered } from '../../base/memory.ts';
-import { estateId, path } from '../estate.ts';
+import { path } from '../estate.ts';
 import { UPDATE_PHONE, type Claim, type Proof } from '../parts/owner.ts';
 import OwnerForm from '../parts/OwnerForm.vue';
+import { forgetOwner, recallOwner, rememberOwner } from './owner.ts';
 import { T } from './words.ts';
 
 const emit = defineEmits<{ otherOwner: [] }>();
@@ -16,8 +16,7 @@ defineSlots<{
   default(given: { pass: string; leave: (reason: 'expired' | 'other_owner') => void }): unknown;
 }>();
 
-const storageKey = `yepiao.pass.${estateId}`;
-const pass = ref(remembered(storageKey) ?? '');
+const pass = ref(recallOwner().pass);
 const hasExpired = ref(false);
 
 const post = <Answer>(route: string, body: Claim, key: Form['key']): Promise<Answer> => json(path(`owner/${route}`), { body, headers: key(body) });
@@ -26,11 +25,11 @@ const resendCode = (claim: Claim, key: Form['key']): Promise<{ challenge: string
 
 async function fetchPass(proof: Proof, key: Form['key']): Promise<void> {
   pass.value = (await post<{ secret: string }>('pass', proof, key)).secret;
-  remember(storageKey, pass.value);
+  rememberOwner(pass.value, proof);
 }
 
 function leave(reason: 'expired' | 'other_owner'): void {
-  forget(storageKey);
+  forgetOwner();
   pass.value = '';
   hasExpired.value = reason === 'expired';
   if (reason === 'other_owner') emit('otherOwner');

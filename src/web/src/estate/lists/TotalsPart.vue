@@ -22,6 +22,7 @@ const whole = computed(() => (outcome.value ? totals.answered : totals.entitled)
       <div class="row"><h2 class="grow">{{ say(T.result) }}</h2><OutcomeTag :outcome="outcome" /></div>
       <p v-if="objections?.open" class="panel warn">{{ say(T.besides) }}{{ say(countObjections(objections)) }}</p>
       <p v-if="meaning" class="small">{{ say(meaning) }}</p>
+      <p v-if="totals.verdict !== 'carried'" class="small"><b>{{ say(T.failed) }}</b></p>
       <p v-if="list.subject" class="small">{{ say(describeMajority(list.subject)) }}</p>
       <p class="small soft">{{ say(T.ofAll) }}</p>
       <ShareRow :name="T.tookPart" :part="totals.answered" :whole="totals.entitled" />
@@ -33,5 +34,6 @@ const whole = computed(() => (outcome.value ? totals.answered : totals.entitled)
     <ShareRow v-if="skipped.people > 0" :name="T.skipped" :part="skipped" :whole="whole" pale />
     <ShareRow v-if="!outcome" :name="T.silent" :part="totals.silent" :whole="whole" pale />
   </section>
+  <p class="small soft">{{ say(T.cutOff) }}</p>
   <p v-if="totals.lapsed > 0" class="small">{{ say(countLapsed(totals.lapsed)) }}</p>
 </template>

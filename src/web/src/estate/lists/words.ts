@@ -36,6 +36,10 @@ export const T = {
   comment: said('您的意见', 'Your comment'),
   remark: said('还有什么想说的（可以不填）', 'Anything to add (optional)'),
   noObjection: said('这里写的不算异议；异议要另外提。', 'This is not an objection, which is made separately.'),
+  objectApart: said(
+    '投反对票不算提异议。受到影响、要求处理的，请点“我有异议”。',
+    'A vote against is no objection. If you are affected and want that dealt with, object as well.',
+  ),
   skipped: said('没选', 'No answer'),
 
   change: said('修改', 'Change'),
@@ -60,6 +64,16 @@ export const T = {
   silent: said('没有回答', 'Did not answer'),
   ofAll: said('百分比按范围内的全体业主计算。', 'Per cents are of all owners who were asked.'),
   ofTakingPart: said('同意、反对、弃权的百分比，按参与的业主计算。', 'Per cents of the answers are of those who took part.'),
+  cutOff: said('百分比只留一位小数，加起来可能不正好是 100%。', 'Per cents have one decimal, so they may not add up to exactly 100.'),
+  inferable: said('人少的时候，从面积的总数可能推算出某一户的选择。', 'Where few take part, the totals by area can give a home’s choice away.'),
+  waiting: said(
+    '表决要至少提前 15 天通知业主（《物业管理条例》第 14 条），发布当天不算，所以先公示，期满才开始。',
+    'Owners get at least 15 days’ notice of a vote (Property Management Regulation, article 14), not counting the day of publication. It opens after that.',
+  ),
+  failed: said(
+    '这次没有通过，不能照这个方案办。商量以后，可以请发起方重新表决。',
+    'It did not pass, so this plan cannot go ahead. After more talks, its convener can put it to a new vote.',
+  ),
   tookPart: said('参与', 'Took part'),
   absent: said('没有参与', 'Did not take part'),
   apart: said(
@@ -74,11 +88,26 @@ export const T = {
   all: said('意见调查和记名表决', 'Surveys and signed votes'),
 } satisfies Record<string, Said>;
 
-/** The button that leads to the form, the one that sends it, and what is said afterwards. */
-export const ACTS: Readonly<Record<Purpose, Readonly<Record<'begin' | 'send' | 'taken', Said>>>> = {
-  opinion: { begin: said('我要回答', 'Answer'), send: said('提交回答', 'Send my answer'), taken: said('已记下您的回答', 'Your answer is recorded') },
-  comments: { begin: said('我要提意见', 'Comment'), send: said('提交意见', 'Send my comment'), taken: said('已收到您的意见', 'Your comment is received') },
-  signed_vote: { begin: said('我要表决', 'Vote'), send: said('记名投出', 'Cast it under my name'), taken: said('已记下您的表决', 'Your vote is recorded') },
+/** The button that leads to the form, the one that sends it, what is said afterwards, and the button that leads back. */
+export const ACTS: Readonly<Record<Purpose, Readonly<Record<'begin' | 'send' | 'taken' | 'again', Said>>>> = {
+  opinion: {
+    begin: said('我要回答', 'Answer'),
+    send: said('提交回答', 'Send my answer'),
+    taken: said('已记下您的回答', 'Your answer is recorded'),
+    again: said('您已回答：查看或修改', 'You have answered: see or change it'),
+  },
+  comments: {
+    begin: said('我要提意见', 'Comment'),
+    send: said('提交意见', 'Send my comment'),
+    taken: said('已收到您的意见', 'Your comment is received'),
+    again: said('查看我的意见，或再提一条', 'See my comments, or add one'),
+  },
+  signed_vote: {
+    begin: said('我要表决', 'Vote'),
+    send: said('记名投出', 'Cast it under my name'),
+    taken: said('已记下您的表决', 'Your vote is recorded'),
+    again: said('您已表决：查看或修改', 'You have voted: see or change it'),
+  },
 };
 
 export const WAYS: Readonly<Record<Line['way'], Said>> = {
@@ -102,9 +131,10 @@ export function describeReaders({ purpose, convener }: NamedList): Said {
     comments: said('意见和答复会公布，不带房号和姓名。', 'Comments and answers are published without flat or name.'),
     signed_vote: said('各户的选择会交给有关部门，对外只公布总数。', 'Each home’s choice is handed to the authorities; only totals are published.'),
   }[purpose];
+  const caveat = purpose === 'comments' ? said('', '') : T.inferable;
   return said(
-    `${staff.zh}的工作人员和街道、社区的监督人员能看到您的房号、姓名和所填内容。${published.zh}`,
-    `${staff.en}’s staff and the supervisor see your flat, your name and what you enter. ${published.en}`,
+    `${staff.zh}的工作人员和街道、社区的监督人员能看到您的房号、姓名和所填内容。${published.zh}${caveat.zh}`,
+    `${staff.en}’s staff and the supervisor see your flat, your name and what you enter. ${published.en} ${caveat.en}`,
   );
 }
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What somebody writes in an objection or an issue: the text, and who they are. The slot stands between the two. */
+/** What somebody writes in an objection or an issue: the text, and who they are. */
 import type { Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
@@ -13,6 +13,8 @@ const { words, isOwn = false } = defineProps<{
   isOwn?: boolean;
 }>();
 const fields = defineModel<Statement>({ required: true });
+// What is still to be typed comes first, where a phone shows it.
+const parts = isOwn && fields.value.name ? ['contact', 'who'] : ['who', 'contact'];
 function hint(field: keyof Statement): string {
   const own = words[`${field}Hint`];
   return own ? say(own) : '';
@@ -21,8 +23,11 @@ function hint(field: keyof Statement): string {
 
 <template>
   <TextField v-model="fields.text" :label="say(words.text)" :hint="hint('text')" :lines="5" :most="2000" :wrong="wrong['text']" />
-  <slot />
-  <TextField v-model="fields.name" :label="say(words.name)" :hint="hint('name')" :most="40" :autocomplete="isOwn ? 'name' : 'off'" :wrong="wrong['name']" />
-  <TextField v-model="fields.room" :label="say(words.room)" :hint="hint('room')" :most="60" :wrong="wrong['room']" />
-  <TextField v-model="fields.contact" :label="say(words.contact)" :hint="hint('contact')" :most="100" v-bind="isOwn ? { type: 'tel', inputmode: 'tel', autocomplete: 'tel' } : {}" :wrong="wrong['contact']" />
+  <template v-for="part in parts" :key="part">
+    <TextField v-if="part === 'contact'" v-model="fields.contact" :label="say(words.contact)" :hint="hint('contact')" :most="100" v-bind="isOwn ? { type: 'tel', inputmode: 'tel', autocomplete: 'tel' } : {}" :wrong="wrong['contact']" />
+    <template v-else>
+      <TextField v-model="fields.name" :label="say(words.name)" :hint="hint('name')" :most="40" :autocomplete="isOwn ? 'name' : 'off'" :wrong="wrong['name']" />
+      <TextField v-model="fields.room" :label="say(words.room)" :hint="hint('room')" :most="60" :wrong="wrong['room']" />
+    </template>
+  </template>
 </template>
