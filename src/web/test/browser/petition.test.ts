@@ -232,6 +232,7 @@ itOn('SQLite', 'a first assembly is asked for without a roll, and checked once t
   await proveOwner(phone, program, initiator, '签名并发起');
   expect(await readProgress(phone)).toEqual(['人数 1 人 3.3% 还差 1 人', '面积 60.00 ㎡ 2.5% 还差 60.00 ㎡']);
   await phone.getByText(/^未核对：/).waitFor();
+  await phone.getByText('还没有人在本系统里监督这个小区').waitFor();
 
   await estate.importRoll(OWNERS);
   const office = await openTab(program, await estate.operator.brings(estate.community, 'supervisor'));

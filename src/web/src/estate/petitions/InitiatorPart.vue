@@ -66,6 +66,7 @@ function leave(): void {
     <a class="button" :href="address(`petitions/${id}/sheet`)" target="_blank" rel="noopener">{{ say(T.print) }}</a>
     <a class="button" :href="`${linkTo('petitions', id)}/enter`">{{ say(T.enter) }}</a>
   </section>
+  <p v-if="isOpen && !details.has_supervisor" class="panel warn small">{{ say(T.noSupervisor) }}</p>
   <FoldPart :title="say(T.names)" :hint="count(details.signatures.length)">
     <ul class="history petition-names">
       <li v-for="signature in details.signatures" :key="signature.id" class="row spread">

@@ -45,7 +45,8 @@ const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/c
     <section class="card petition-actions">
       <h2 class="is-warn">{{ say(T.deliver) }}</h2>
       <p>{{ say(T.nextStep) }}</p>
-      <p class="small">{{ say(T.notSent) }}</p>
+      <p v-if="details.has_supervisor" class="small">{{ say(T.notSent) }}</p>
+      <p v-else class="small"><b>{{ say(T.noSupervisor) }}</b></p>
       <button type="button" class="button main" :disabled="sending" @click="send(showTable)">{{ say(T.showTable) }}</button>
       <p v-if="details.check" class="panel small">{{ say(describeCheck(details.check)) }}</p>
       <p class="small">{{ say(T.noFiles) }}</p>

@@ -121,9 +121,10 @@ export const T = {
     '请把签名册打印出来，连同签名纸的原件交给街道，不要交给业委会。',
     'Print the table and take it with the signed sheets to the subdistrict office, not to the committee.',
   ),
-  notSent: said(
-    '系统不会替您送：街道不一定有人使用本系统，也就看不到这份联名。',
-    'The service does not deliver it: the office may have nobody who uses this service, and would never see the petition.',
+  notSent: said('街道、社区的监督人员在系统里看得到，但系统不会替您送。', 'The supervisor sees it in this service, but nothing delivers it for you.'),
+  noSupervisor: said(
+    '街道、社区还没有人在本系统里监督这个小区。您不把签名册送去，他们就收不到。',
+    'Nobody of the subdistrict office supervises this estate in this service. Unless you take the table there, they never get it.',
   ),
   showTable: said('查看、打印签名册', 'See and print the table'),
   files: said('存成文件', 'Save as a file'),
