@@ -111,7 +111,11 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   await goTo(chair.page, '小区事务', '议事厅');
   await chair.page.getByRole('button', { name: '看全文，答复' }).click();
   await dialog.getByText(`${RESOLUTION} 通过`).waitFor();
+  await dialog.getByRole('button', { name: '写进答复' }).click();
   await shoot(chair.page, 'desk-issue-outcome');
+  await dialog.getByRole('button', { name: '保存并公开' }).click();
+  await dialog.waitFor({ state: 'detached' });
+  await chair.page.getByRole('button', { name: '看全文，答复' }).click();
   await dialog.getByRole('link', { name: '去邀请' }).click();
   await dialog.waitFor({ state: 'detached' });
   await chair.page.getByRole('button', { name: /邀请/ }).click();
@@ -152,6 +156,7 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   await again.getByRole('link', { name: /3 栋屋顶漏水.*物业：已修好，住户已验收。.*已办结/ }).click();
   await again.getByText('已提交业主大会表决').waitFor();
   await again.getByText('已提交业委会会议').waitFor();
+  await again.getByText(`2026年3月13日业主委员会会议表决（通过）：${RESOLUTION}`).waitFor();
   await inspectPhone(again, 'one');
   await again.getByRole('link', { name: /已发起意见调查.*进行中/ }).click();
   await again.getByRole('heading', { name: '3 栋屋顶漏水', level: 1 }).waitFor();

@@ -134,6 +134,9 @@ itOnBothEngines('a member sells the flat', async (program) => {
   await submit(page, '建好草稿');
   await page.waitForURL(/items$/);
   await page.getByText('补选业主委员会委员', { exact: false }).last().waitFor();
+  await page.getByRole('link', { name: /^今天/ }).first().click();
+  await page.getByText('到期以前公示名册就可以').waitFor();
+  await shoot(page, 'desk-term-today');
   expect([...group.complaints, ...complaints, ...owner.complaints]).toEqual([]);
   await Promise.all([group.close(), close(), owner.close()]);
 });

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** One issue with its text, and what everybody will read about it. Opening it is a look that the service records. */
-import { computed, ref, shallowRef } from 'vue';
+import { computed, ref, shallowRef, useTemplateRef, type ComponentPublicInstance } from 'vue';
 import { said } from '../../audit/said.ts';
 import { Refused } from '../../base/api.ts';
 import { ask, type Schema } from '../../base/asked.ts';
@@ -124,6 +124,14 @@ const publish = (): Promise<void> =>
     emit('done', issue);
   });
 
+const answer = useTemplateRef<ComponentPublicInstance>('answer');
+function quote(resolution: string): void {
+  if (!fields.text.includes(resolution)) fields.text = `${fields.text}\n${resolution}`.trim();
+  // The field is out of sight.
+  const field: unknown = answer.value?.$el;
+  if (field instanceof HTMLElement) field.querySelector('textarea')?.focus();
+}
+
 /** The reply whose button was pressed once. */
 const doomed = ref(0);
 const takeDown = (reply: number): Promise<void> =>
@@ -157,7 +165,7 @@ const takeDown = (reply: number): Promise<void> =>
         </li>
       </ol>
     </template>
-    <IssueLeads v-if="!isCompany && current.state !== 'new'" :community="community" :issue="current" :prepares="isGroup" />
+    <IssueLeads v-if="!isCompany && current.state !== 'new'" :community="community" :issue="current" :prepares="isGroup" @quote="quote" />
     <form v-if="handles" class="issue-form" novalidate @submit.prevent="publish">
       <template v-if="!isCompany">
         <TextField v-model="fields.summary" :label="say(OBJECTION.summary)" :hint="say(T.summaryHint)" :most="200" :wrong="wrong['summary']" />
@@ -170,7 +178,7 @@ const takeDown = (reply: number): Promise<void> =>
           <p v-if="wrong['due']" class="complaint">✗ {{ wrong['due'] }}</p>
         </div>
       </template>
-      <TextField v-model="fields.text" :label="say(T.reply)" :hint="say(T.replyHint)" :lines="3" :most="2000" optional :wrong="wrong['text']" />
+      <TextField ref="answer" v-model="fields.text" :label="say(T.reply)" :hint="say(T.replyHint)" :lines="3" :most="2000" optional :wrong="wrong['text']" />
       <ChoiceField v-if="!isCompany && fields.text" v-model="fields.speaker" class="inline" :label="say(T.speaker)" :choices="parties" />
       <label class="tick"><input v-model="fields.closes" type="checkbox" />{{ say(issue.list ? T.resolves : T.closes) }}</label>
       <FormProblem :problem="problem" />

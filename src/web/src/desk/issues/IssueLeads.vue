@@ -15,6 +15,7 @@ const { community, issue } = defineProps<{
   /** Whether the reader may make such things. */
   prepares: boolean;
 }>();
+defineEmits<{ quote: [string] }>();
 const router = useRouter();
 const FOLDERS: Readonly<Record<LeadKind, string>> = { meeting: 'meetings', list: 'lists', poll: 'polls' };
 
@@ -28,7 +29,7 @@ async function lead(kind: LeadKind): Promise<void> {
 <template>
   <template v-for="link in issue.links" :key="link.id">
     <p><RouterLink :to="addressOf(link)">{{ say(LINKS[link.kind]) }}</RouterLink> · {{ say(STAGES[link.stage]) }}</p>
-    <MeetingOutcome v-if="link.kind === 'meeting' && link.stage === 'ended'" :id="link.id" :community="community" />
+    <MeetingOutcome v-if="link.kind === 'meeting' && link.stage === 'ended'" :id="link.id" :community="community" @quote="$emit('quote', $event)" />
   </template>
   <p v-if="prepares && issue.state === 'open'">
     <span class="soft">{{ say(T.leads) }}</span>

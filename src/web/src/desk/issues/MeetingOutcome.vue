@@ -1,12 +1,19 @@
 <script setup lang="ts">
-/** What the meeting to which an issue was brought has resolved. */
+/** What the meeting to which an issue was brought has resolved. It may have had other items, so the staff choose what answers the issue. */
+import { said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import type { Meeting } from '../meetings/meeting.ts';
 import { readMeeting } from '../meetings/requests.ts';
 import { T, VERDICTS } from '../meetings/words.ts';
 
 const { community, id } = defineProps<{ community: string; id: string }>();
+const emit = defineEmits<{ quote: [string] }>();
+const QUOTE = said('写进答复', 'Put it in the answer');
+/** Answers are in Chinese for everybody. */
+const quote = (title: string, { text, verdict }: Meeting['resolutions'][number]): void =>
+  emit('quote', said(`${title}表决（${VERDICTS[verdict].name.zh}）：${text}`, 'a resolution').zh);
 const asked = ask(() => readMeeting(community, id));
 </script>
 
@@ -15,8 +22,9 @@ const asked = ask(() => readMeeting(community, id));
     <div class="panel">
       <p lang="zh-CN"><b>{{ title }}</b></p>
       <p v-if="resolutions.length === 0">{{ say(T.noVotes) }}</p>
-      <p v-for="({ text, verdict }, index) in resolutions" :key="index">
-        <span lang="zh-CN">{{ text }}</span> <span class="tag" :class="VERDICTS[verdict].tone">{{ say(VERDICTS[verdict].name) }}</span>
+      <p v-for="(resolution, index) in resolutions" :key="index">
+        <span lang="zh-CN">{{ resolution.text }}</span> <span class="tag" :class="VERDICTS[resolution.verdict].tone">{{ say(VERDICTS[resolution.verdict].name) }}</span>{{ ' ' }}
+        <button type="button" class="small-button" @click="quote(title, resolution)">{{ say(QUOTE) }}</button>
       </p>
     </div>
   </AskedPart>

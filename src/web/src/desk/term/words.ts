@@ -217,8 +217,8 @@ export const listNames = (names: readonly string[]): Said => said(names.join('�
 export const describeSale = (flat: Said, names: string): { title: Said; hint: Said } => ({
   title: said(`把名册上的${flat.zh}改成新业主`, `Put the buyer of ${flat.en} on the roll`),
   hint: said(
-    `名册上这一户写的是 ${names}。不更正的话，这一户的票还归原来的业主`,
-    `The roll has ${names} for this flat. Until it is corrected, the seller keeps the flat’s vote`,
+    `名册上这一户写的是 ${names}。如果还是原来的业主，请更正，否则这一户的票还归卖房的人`,
+    `The roll has ${names} for this flat. If that is still the seller, correct it, or the seller keeps the flat’s vote`,
   ),
 });
 /** The first sentence of a change's notice, as `src/assembly/term/notices.rs` writes it. */
