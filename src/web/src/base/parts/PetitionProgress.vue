@@ -4,7 +4,7 @@ import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { area, people, shortPercent } from '../figures.ts';
 import { say } from '../lang.ts';
-import { describeDue, describeNeed, type Petition } from '../petition.ts';
+import { DEFAULT_PERIODS, describeDue, describeNeed, type Petition } from '../petition.ts';
 import ShareMeter from './ShareMeter.vue';
 
 const { petition } = defineProps<{ petition: Petition }>();
@@ -19,6 +19,10 @@ const T = {
   ),
 };
 
+function formatLeast(value: number): Said {
+  return said(`至少 ${area(value).zh}`, `at least ${area(value).en}`);
+}
+
 function describeGap(part: number, needed: number | undefined, format: (value: number) => Said): Said {
   if (needed === undefined) return T.notCounted;
   return part >= needed ? T.enough : said(`还差 ${format(needed - part).zh}`, `${format(needed - part).en} short`);
@@ -27,8 +31,8 @@ function describeGap(part: number, needed: number | undefined, format: (value: n
 const sides = computed(() => {
   const { signers, signed, entitled, threshold } = petition;
   const all = [
-    { name: T.people, part: signers, whole: entitled.people, needed: threshold.people, format: people },
-    { name: T.area, part: signed?.area, whole: entitled.area, needed: threshold.area, format: area },
+    { name: T.people, part: signers, whole: entitled.people, needed: threshold.people, format: people, show: people },
+    { name: T.area, part: signed?.area, whole: entitled.area, needed: threshold.area, format: area, show: petition.area_is_rounded ? formatLeast : area },
   ];
   return all.flatMap(({ part, ...side }) => (part === undefined ? [] : [{ ...side, part, gap: describeGap(part, side.needed, side.format) }]));
 });
@@ -40,14 +44,18 @@ const need = computed(() => {
 </script>
 
 <template>
-  <div v-for="{ name, part, whole, needed, format, gap } in sides" :key="name.en">
+  <div v-for="{ name, part, whole, needed, show, gap } in sides" :key="name.en">
     <p class="row small">
-      <span class="grow">{{ say(name) }} <b>{{ say(format(part)) }}</b> <span class="soft">{{ shortPercent(part, whole) }}</span></span>
+      <span class="grow">{{ say(name) }} <b>{{ say(show(part)) }}</b> <span class="soft">{{ shortPercent(part, whole) }}</span></span>
       <b class="keep" :class="needed === undefined ? 'soft' : part < needed ? 'is-warn' : 'is-good'">{{ say(gap) }}</b>
     </p>
     <ShareMeter :part="part" :whole="needed === undefined ? whole : 1.25 * needed" :needed="needed" :pale="needed === undefined" />
   </div>
   <p class="small">{{ say(need) }}<br /><span class="soft" lang="zh-CN">{{ petition.threshold.citation.source }}</span></p>
   <p v-if="!petition.has_roll" class="panel warn small">{{ say(T.stated) }}</p>
-  <p v-if="petition.due"><b>{{ say(describeDue(petition, petition.due.day)) }}</b><br /><span class="soft small" lang="zh-CN">{{ petition.due.citation.source }}</span></p>
+  <p v-if="petition.due">
+    <b>{{ say(describeDue(petition, petition.due.day)) }}</b><br />
+    <span v-if="petition.due.citation.basis === 'A'" class="soft small">{{ say(DEFAULT_PERIODS[petition.kind === 'first_meeting' ? 'form_group' : 'answer_petition']) }}</span>
+    <span v-else class="soft small" lang="zh-CN">{{ petition.due.citation.source }}</span>
+  </p>
 </template>

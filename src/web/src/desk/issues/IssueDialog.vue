@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** One issue with its text, and what everybody will read about it. Opening it is a look that the service records. */
-import { computed, ref, shallowRef } from 'vue';
+import { computed, ref, shallowRef, useTemplateRef, type ComponentPublicInstance } from 'vue';
 import { said } from '../../audit/said.ts';
 import { Refused } from '../../base/api.ts';
 import { ask, type Schema } from '../../base/asked.ts';
@@ -10,7 +10,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
-import { nameNumber, nameSpeaker, type Party } from '../../estate/issues/issue.ts';
+import { nameNumber, nameSpeaker, type Detail, type Party } from '../../estate/issues/issue.ts';
 import { DETAILS, PARTIES, T as PUBLIC } from '../../estate/issues/words.ts';
 import { W as FORM } from '../../public/objections/words.ts';
 import { day } from '../calendar.ts';
@@ -25,7 +25,8 @@ import { listed, W } from '../words.ts';
 import { isInGroup, usePlace } from '../work.ts';
 import IssueLeads from './IssueLeads.vue';
 import IssuePhoto from './IssuePhoto.vue';
-import { T } from './words.ts';
+import PartyWarning from './PartyWarning.vue';
+import { describeHidden, T } from './words.ts';
 
 type Issue = Schema<'HandledIssue'>;
 const { community, issue, isCompany } = defineProps<{ community: string; issue: Issue; isCompany: boolean }>();
@@ -64,7 +65,11 @@ const parties = computed(() =>
 const { sending, problem, wrong, key, send } = useForm();
 
 function describeShares({ shares }: Schema<'IssueDetails'>): string {
-  if (isCompany) return shares.length < Object.keys(DETAILS).length ? say(T.companyHidden) : '';
+  if (isCompany) {
+    const hidden = (Object.keys(DETAILS) as Detail[]).filter((detail) => !shares.includes(detail));
+    if (hidden.length === 0) return '';
+    return say(describeHidden(listed(hidden.map((detail) => DETAILS[detail])))) + (hidden.includes('contact') ? say(T.askCommittee) : '');
+  }
   if (issue.list) return '';
   const names = listed(shares.map((detail) => DETAILS[detail]));
   const more =
@@ -76,7 +81,9 @@ function describeShares({ shares }: Schema<'IssueDetails'>): string {
 
 function describeDisclosure(due: Schema<'DueDay'>): string {
   const [by, law] = [byDay(due.day), citeLaw(due.citation)];
-  return say(said(`如果是对物业公示内容的异议，${by.zh}要答复（${law.zh}）。`, `An objection to what the company has disclosed is answered ${by.en} (${law.en}).`));
+  return say(
+    said(`如果是对物业公示内容的异议，${by.zh}要答复（${law.zh}）。`, `An objection to what the company has disclosed is answered ${by.en} (${law.en}).`),
+  );
 }
 
 async function assign(): Promise<void> {
@@ -117,6 +124,14 @@ const publish = (): Promise<void> =>
     emit('done', issue);
   });
 
+const answer = useTemplateRef<ComponentPublicInstance>('answer');
+function quote(resolution: string): void {
+  if (!fields.text.includes(resolution)) fields.text = `${fields.text}\n${resolution}`.trim();
+  // The field is out of sight.
+  const field: unknown = answer.value?.$el;
+  if (field instanceof HTMLElement) field.querySelector('textarea')?.focus();
+}
+
 /** The reply whose button was pressed once. */
 const doomed = ref(0);
 const takeDown = (reply: number): Promise<void> =>
@@ -150,11 +165,12 @@ const takeDown = (reply: number): Promise<void> =>
         </li>
       </ol>
     </template>
-    <IssueLeads v-if="!isCompany && current.state !== 'new'" :community="community" :issue="current" :prepares="isGroup" />
-    <form v-if="handles" novalidate @submit.prevent="publish">
+    <IssueLeads v-if="!isCompany && current.state !== 'new'" :community="community" :issue="current" :prepares="isGroup" @quote="quote" />
+    <form v-if="handles" class="issue-form" novalidate @submit.prevent="publish">
       <template v-if="!isCompany">
         <TextField v-model="fields.summary" :label="say(OBJECTION.summary)" :hint="say(T.summaryHint)" :most="200" :wrong="wrong['summary']" />
         <ChoiceField v-model="fields.party" class="inline" :label="say(PUBLIC.party)" :choices="parties" :wrong="wrong['party']" />
+        <PartyWarning v-if="!fields.closes" :community="community" :party="fields.party" />
         <div class="field" :class="{ wrong: wrong['due'] }">
           <label for="issue-due">{{ say(PUBLIC.due) }}</label>
           <input id="issue-due" v-model="fields.due" type="date" :aria-invalid="wrong['due'] ? true : undefined" />
@@ -162,7 +178,7 @@ const takeDown = (reply: number): Promise<void> =>
           <p v-if="wrong['due']" class="complaint">✗ {{ wrong['due'] }}</p>
         </div>
       </template>
-      <TextField v-model="fields.text" :label="say(T.reply)" :hint="say(T.replyHint)" :lines="3" :most="2000" optional :wrong="wrong['text']" />
+      <TextField ref="answer" v-model="fields.text" :label="say(T.reply)" :hint="say(T.replyHint)" :lines="3" :most="2000" optional :wrong="wrong['text']" />
       <ChoiceField v-if="!isCompany && fields.text" v-model="fields.speaker" class="inline" :label="say(T.speaker)" :choices="parties" />
       <label class="tick"><input v-model="fields.closes" type="checkbox" />{{ say(issue.list ? T.resolves : T.closes) }}</label>
       <FormProblem :problem="problem" />
