@@ -95,6 +95,18 @@ pub(crate) fn list_above(ctx: &mut Context<'_>, access: &CommunityAccess) -> Res
     Ok([street].into_iter().chain(district).collect())
 }
 
+/// Whether anybody is on the staff of an estate's street office, or of the district of that.
+pub(crate) fn has_staff_above(ctx: &mut Context<'_>, estate: &str) -> Result<bool> {
+    let mut above = community::by_id(ctx.conn, estate)?.and_then(|row| row.office_id);
+    while let Some(id) = above {
+        if !office::staff_page(ctx.conn, &id, "", 1)?.is_empty() {
+            return Ok(true);
+        }
+        above = office::by_id(ctx.conn, &id)?.and_then(|row| row.district_id);
+    }
+    Ok(false)
+}
+
 /// Puts an estate into a street office, or with `None` takes it out of its own.
 pub(crate) fn assign_estate(ctx: &mut Context<'_>, access: &CommunityAccess, street: Option<&str>) -> Result<()> {
     access::require_operator(access.caller())?;

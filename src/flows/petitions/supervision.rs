@@ -8,7 +8,7 @@ use crate::flows::lists::voters::Electorate;
 use crate::flows::owners::Owner;
 use crate::flows::petitions::{self, Petition, signatures};
 use crate::flows::roles::Role;
-use crate::flows::{CommunityAccess, Context, Refusal, Result, Right, rolls};
+use crate::flows::{CommunityAccess, Context, Refusal, Result, Right, offices, rolls};
 use crate::store::{membership, petition};
 
 /// The stated signatures of a petition, compared with the newest roll.
@@ -26,7 +26,8 @@ pub(crate) fn may_read_names(access: &CommunityAccess) -> bool {
 }
 
 pub(crate) fn has_supervisor(ctx: &mut Context<'_>, petition: &Petition) -> Result<bool> {
-    Ok(membership::count(ctx.conn, &petition.list.row.community_id, Role::Supervisor)? > 0)
+    let community = &petition.list.row.community_id;
+    Ok(membership::count(ctx.conn, community, Role::Supervisor)? > 0 || offices::has_staff_above(ctx, community)?)
 }
 
 /// The petitions that the caller may know of, newest first.

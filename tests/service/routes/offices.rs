@@ -133,6 +133,17 @@ fn a_street_office_supervises_its_own_estates_and_sees_nothing_of_anothers(serve
         assert_eq!(has_petition(), is_waiting);
     }
 
+    // Its initiator is told whether anybody supervises the estate, by a role or through an office.
+    let details = format!("/api/v1/public/communities/{community}/initiator/petitions/{petition}");
+    let has_supervisor = || server.request("GET", &details).header("Yepiao-Secret", pass).send().ok(200)["has_supervisor"].take();
+    let role = format!("/api/v1/communities/{community}/staff/{}/roles/supervisor", world.people["supervisor"].id);
+    operator.request("DELETE", &role).header("If-Match", "\"1\"").send().ok(204);
+    assert_eq!(has_supervisor(), true);
+    operator.request("DELETE", &format!("/api/v1/offices/{}/staff/{}", world.office.id, own.id)).send().ok(204);
+    assert_eq!(has_supervisor(), false);
+    server.accepts(&invite(operator, &world.office.district));
+    assert_eq!(has_supervisor(), true);
+
     let polls = |words: &str| server.get(&format!("/api/v1/public/polls?q={}", escaped(words))).ok(200)["items"].take();
     assert_eq!((&polls("湖光小")[0]["community_name"], polls("南湖小区")), (&json!("湖光小区"), json!([])));
 }
