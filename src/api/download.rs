@@ -7,7 +7,7 @@ use actix_web::http::header;
 
 use crate::api::counting::{CachedFile, FileBody};
 use crate::api::range::RequestedRange;
-use crate::api::{Answer, Call, Code};
+use crate::api::{Answer, Call, Code, annex_cache};
 use crate::store::file::File;
 
 /// Lets the browser's own viewer show the file, and nothing else load or run. `sandbox` would turn the viewer of PDFs off.
@@ -75,7 +75,7 @@ pub(super) async fn send_annex(call: &Call, title: &str, annex: File) -> Answer 
         cache: "no-cache",
     };
     let service = call.shared_service();
-    let content = call.wait_for(move || service.annexes().get_or_unseal(&service, &annex)).await?;
+    let content = call.wait_for(move || annex_cache::get_or_unseal(&service, &annex)).await?;
     download.send(call, &content.map_err(|failure| call.problem(failure))?)
 }
 

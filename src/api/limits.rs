@@ -51,13 +51,14 @@ impl Default for Rates {
     }
 }
 
-struct KeyedLimiter<K: Hash + Eq + Clone> {
+/// A rate limit for each key. It forgets keys that have not been used for a while.
+pub(super) struct KeyedLimiter<K: Hash + Eq + Clone> {
     limiter: DefaultKeyedRateLimiter<K>,
     call_count: AtomicU32,
 }
 
 impl<K: Hash + Eq + Clone> KeyedLimiter<K> {
-    fn new(per_minute: u32) -> Self {
+    pub(super) fn new(per_minute: u32) -> Self {
         Self::with_quota(Quota::per_minute(to_non_zero(per_minute)))
     }
 
@@ -70,7 +71,7 @@ impl<K: Hash + Eq + Clone> KeyedLimiter<K> {
         Self { limiter: RateLimiter::keyed(quota), call_count: AtomicU32::new(0) }
     }
 
-    fn try_acquire(&self, key: &K) -> bool {
+    pub(super) fn try_acquire(&self, key: &K) -> bool {
         self.try_acquire_many(key, 1)
     }
 

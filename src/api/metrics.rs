@@ -2,8 +2,11 @@
 
 use std::time::Duration;
 
-use prometheus::{Encoder as _, HistogramOpts, HistogramVec, IntCounterVec, IntGauge, Opts, Registry, TextEncoder};
+use prometheus::{
+    Encoder as _, HistogramOpts, HistogramVec, IntCounter, IntCounterVec, IntGauge, IntGaugeVec, Opts, Registry, TextEncoder,
+};
 
+use crate::api::caches::Caches;
 use crate::store::Pool;
 
 #[derive(Debug)]
@@ -17,6 +20,12 @@ pub(super) struct Metrics {
     messages_total: IntCounterVec,
     waiting_messages: IntGauge,
     overdue_seconds: IntGauge,
+    statements_total: IntCounter,
+    cache_bytes: IntGaugeVec,
+    cache_loads_total: IntCounterVec,
+    checked_ballots_total: IntCounter,
+    ballot_commits_total: IntCounter,
+    scheduler_rounds_total: IntCounter,
 }
 
 impl Metrics {
@@ -38,6 +47,19 @@ impl Metrics {
         let waiting_messages = IntGauge::new("yepiao_messages_waiting", "Messages that are not sent yet.")?;
         let overdue_seconds =
             IntGauge::new("yepiao_messages_overdue_seconds", "For how long the message that is due for the longest has been.")?;
+        let statements_total = IntCounter::new("yepiao_database_statements_total", "Statements sent to the database.")?;
+        let cache_bytes = IntGaugeVec::new(Opts::new("yepiao_cache_bytes", "Room that is taken in the caches."), &["place"])?;
+        let cache_loads_total =
+            IntCounterVec::new(Opts::new("yepiao_cache_loads_total", "What had to be loaded into a cache."), &["kind"])?;
+        let checked_ballots_total = IntCounter::new("yepiao_ballots_checked_total", "Ballots whose proofs held.")?;
+        let ballot_commits_total = IntCounter::new("yepiao_ballot_commits_total", "Transactions that wrote ballots.")?;
+        let scheduler_rounds_total = IntCounter::new("yepiao_scheduler_rounds_total", "Finished looks for what is due.")?;
+        registry.register(Box::new(statements_total.clone()))?;
+        registry.register(Box::new(cache_bytes.clone()))?;
+        registry.register(Box::new(cache_loads_total.clone()))?;
+        registry.register(Box::new(checked_ballots_total.clone()))?;
+        registry.register(Box::new(ballot_commits_total.clone()))?;
+        registry.register(Box::new(scheduler_rounds_total.clone()))?;
         registry.register(Box::new(messages_total.clone()))?;
         registry.register(Box::new(waiting_messages.clone()))?;
         registry.register(Box::new(overdue_seconds.clone()))?;
@@ -56,6 +78,12 @@ impl Metrics {
             messages_total,
             waiting_messages,
             overdue_seconds,
+            statements_total,
+            cache_bytes,
+            cache_loads_total,
+            checked_ballots_total,
+            ballot_commits_total,
+            scheduler_rounds_total,
         })
     }
 
@@ -79,8 +107,29 @@ impl Metrics {
         self.overdue_seconds.set(overdue_ms.div_euclid(1000));
     }
 
+    /// Records that something was missing in a cache and had to be loaded.
+    pub(super) fn record_load(&self, kind: &str) {
+        self.cache_loads_total.with_label_values(&[kind]).inc();
+    }
+
+    pub(super) fn record_checked_ballot(&self) {
+        self.checked_ballots_total.inc();
+    }
+
+    pub(super) fn record_ballot_commit(&self) {
+        self.ballot_commits_total.inc();
+    }
+
+    pub(super) fn record_scheduler_round(&self) {
+        self.scheduler_rounds_total.inc();
+    }
+
     /// The metrics in Prometheus's text format.
-    pub(super) fn render(&self, pool: &Pool) -> String {
+    pub(super) fn render(&self, pool: &Pool, caches: &Caches) -> String {
+        self.statements_total.inc_by(pool.take_statement_count());
+        for (place, cache) in [("memory", &caches.memory), ("files", &caches.files)] {
+            self.cache_bytes.with_label_values(&[place]).set(i64::try_from(cache.used_bytes()).unwrap_or(i64::MAX));
+        }
         let (connections, idle) = pool.connection_counts();
         self.connections.set(connections.into());
         self.idle_connections.set(idle.into());

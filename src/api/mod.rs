@@ -28,6 +28,7 @@ mod annex_cache;
 mod backups;
 mod ballot_queue;
 mod body;
+mod caches;
 mod call;
 mod cast_token;
 pub(crate) mod checks;

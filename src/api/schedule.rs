@@ -1,7 +1,6 @@
 //! The scheduler. Checks once a second which steps are due, using the same clock as requests.
 
-use std::sync::Arc;
-use std::sync::atomic::{AtomicI64, Ordering};
+use std::collections::VecDeque;
 use std::time::Duration;
 
 use actix_web::web;
@@ -20,25 +19,45 @@ use crate::store::{self, Millis};
 
 /// Pause between two checks.
 const CHECK_INTERVAL: Duration = Duration::from_secs(1);
-/// Interval between two checks for expired personal data, on the service's clock.
+/// Interval between two checks for expired personal data, on the service's clock. A check begins a pass over all communities,
+/// unless the last one is still under way.
 const ERASURE_INTERVAL_MS: Millis = 10 * 60 * 1000;
+/// So many communities are looked at when a pass begins. Then one follows in each round, because each costs a dozen statements.
+const FIRST_ERASURE_BATCH: usize = 10;
+
+/// What one round leaves to the next.
+#[derive(Default)]
+struct Backlog {
+    /// The last timer of a full batch. More may be due behind it.
+    last_timer: Option<Timer>,
+    /// The time of the last check for expired personal data.
+    erasure_checked_at: Option<Millis>,
+    /// The communities that the current pass has not reached yet.
+    unchecked_communities: VecDeque<String>,
+}
 
 /// Runs scheduled steps when they are due, until the service stops.
 pub(super) async fn run_scheduler(service: web::Data<Service>) {
-    let next_erasure_at = Arc::new(AtomicI64::new(Millis::MIN));
+    let mut backlog = Backlog::default();
     for tick in 0_u64.. {
-        actix_web::rt::time::sleep(service.polling_interval(CHECK_INTERVAL)).await;
-        let (service_copy, next_erasure) = (service.clone(), next_erasure_at.clone());
+        if backlog.last_timer.is_none() {
+            actix_web::rt::time::sleep(service.polling_interval(CHECK_INTERVAL)).await;
+        }
+        let service_copy = service.clone();
         // Persistent problems are logged only once a minute.
         let should_log = tick.is_multiple_of(60);
-        if web::block(move || run_due_jobs(&service_copy, should_log, &next_erasure)).await.is_err() {
-            return;
-        }
+        let run_round = move || {
+            run_due_jobs(&service_copy, should_log, &mut backlog);
+            backlog
+        };
+        let Ok(next_backlog) = web::block(run_round).await else { return };
+        backlog = next_backlog;
     }
 }
 
-/// Runs everything that is due now. Failed steps are logged and retried at the next check.
-fn run_due_jobs(service: &Service, should_log: bool, next_erasure_at: &AtomicI64) {
+/// Runs what is due now. Failed steps are logged and retried at the next check.
+fn run_due_jobs(service: &Service, should_log: bool, backlog: &mut Backlog) {
+    let last_timer = backlog.last_timer.take();
     if should_log {
         disk::log_low_space(service);
     }
@@ -53,22 +72,22 @@ fn run_due_jobs(service: &Service, should_log: bool, next_erasure_at: &AtomicI64
         Ok(Some(_)) => return,
         Err(error) => return tracing::error!(%error, "the clock cannot be compared"),
     }
-    let due = match transaction::read(service, schedule::list_due) {
+    let mut due = match transaction::read(service, |ctx| schedule::list_due(ctx, last_timer.as_ref())) {
         Ok(due) => due,
         Err(error) => return tracing::error!(%error, "what is due cannot be read"),
     };
-    for timer in due {
-        run_timer(service, &timer);
+    for timer in &due {
+        run_timer(service, timer);
+    }
+    if due.len() >= schedule::BATCH_SIZE {
+        backlog.last_timer = due.pop();
+        return;
     }
     send_reminders(service);
     delete_expired_rehearsals(service);
     remove_incomplete_data(service);
-    let now = service.now();
-    if next_erasure_at.load(Ordering::Relaxed) <= now {
-        next_erasure_at.store(now.saturating_add(ERASURE_INTERVAL_MS), Ordering::Relaxed);
-        update_terms(service);
-        erase_expired_data(service);
-    }
+    continue_erasure(service, backlog);
+    service.metrics().record_scheduler_round();
 }
 
 /// Applies the elections that an older program made final, which knew of no terms.
@@ -84,15 +103,27 @@ fn update_terms(service: &Service) {
     }
 }
 
-/// Announces upcoming erasures and erases expired personal data. A failure in one community does not block the others.
-fn erase_expired_data(service: &Service) {
-    let communities =
-        transaction::write(service, erasure::delete_expired).and_then(|()| transaction::read(service, erasure::list_communities));
-    let communities = match communities {
-        Ok(communities) => communities,
-        Err(error) => return tracing::error!(%error, "expired data cannot be erased"),
-    };
-    for community in communities {
+/// Announces upcoming erasures and erases expired personal data, in the next communities of the pass. A failure in one community
+/// does not block the others.
+fn continue_erasure(service: &Service, backlog: &mut Backlog) {
+    let (now, mut batch_size) = (service.now(), 1);
+    let is_check_due = backlog.erasure_checked_at.is_none_or(|at| now.saturating_sub(at) >= ERASURE_INTERVAL_MS);
+    if is_check_due {
+        backlog.erasure_checked_at = Some(now);
+        update_terms(service);
+        if let Err(error) = transaction::write(service, erasure::delete_expired) {
+            tracing::error!(%error, "expired data cannot be erased");
+        }
+    }
+    if is_check_due && backlog.unchecked_communities.is_empty() {
+        match transaction::read(service, erasure::list_communities) {
+            Ok(communities) => backlog.unchecked_communities = communities.into(),
+            Err(error) => tracing::error!(%error, "expired data cannot be erased"),
+        }
+        batch_size = FIRST_ERASURE_BATCH;
+    }
+    let batch_size = batch_size.min(backlog.unchecked_communities.len());
+    for community in backlog.unchecked_communities.drain(..batch_size) {
         let due = transaction::read(service, |ctx| erasure::is_due(ctx, &community));
         let result = due.and_then(|due| {
             if due { transaction::write(service, |ctx| erasure::process_erasures(ctx, &community)) } else { Ok(()) }

@@ -9,11 +9,10 @@ use chacha20::ChaCha20Rng;
 use tokio::sync::Semaphore;
 use zeroize::Zeroizing;
 
-use crate::api::annex_cache::AnnexCache;
 use crate::api::backups::BackupFolder;
+use crate::api::caches::Caches;
 use crate::api::checks::ReportCache;
 use crate::api::clock::{Clock, Time, to_rfc3339};
-use crate::api::counting::RecordCache;
 use crate::api::gateway::{ProviderSettings, Sms, SmsFault, SmsSender, SmsTemplates};
 use crate::api::identity::IdentityService;
 use crate::api::limits::{Limits, Rates};
@@ -28,9 +27,9 @@ use crate::api::{problem, schedule, transaction, urls};
 use crate::assembly::message::set::TemplateSet;
 use crate::election::log::note::Note;
 use crate::election::rules::HolidayTable;
+use crate::flows::cache::DEFAULT_CACHE_BYTES;
 use crate::flows::log::RestoreVerdict;
 use crate::flows::log::continuity::{Replication, WrittenHeads};
-use crate::flows::masked_lists::MaskedListCache;
 use crate::flows::password::HashCost;
 use crate::flows::retention::estate;
 use crate::flows::roles::Role;
@@ -175,7 +174,7 @@ pub struct Service {
     clock: Clock,
     vault: Vault,
     holidays: Option<HolidayTable>,
-    masked_lists: MaskedListCache,
+    caches: Caches,
     tokens: TokenService,
     limits: Limits,
     metrics: Metrics,
@@ -188,8 +187,6 @@ pub struct Service {
     uploads: Uploads,
     image_permits: Semaphore,
     memory_permits: Semaphore,
-    records: RecordCache,
-    annexes: AnnexCache,
     backup_folder: Option<BackupFolder>,
     https_ca_file: Option<PathBuf>,
     reports: ReportCache,
@@ -229,6 +226,13 @@ impl Service {
             tracing::error!(%fault, "held messages cannot be released");
         }
         Ok(code)
+    }
+
+    /// Limits the memory that the caches take, in bytes. Their temporary files may take eight times as much. The default is
+    /// 256 MiB.
+    #[must_use]
+    pub fn with_cache_bytes(self, max_bytes: u64) -> Self {
+        Self { caches: Caches::new(max_bytes), ..self }
     }
 
     /// Sets who runs the website, and its filing numbers.
@@ -327,7 +331,7 @@ impl Service {
             clock: Clock::new(settings.time).map_err(|error| StartFault::Machine(format!("clock: {error}")))?,
             vault,
             holidays: settings.holidays,
-            masked_lists: MaskedListCache::default(),
+            caches: Caches::new(DEFAULT_CACHE_BYTES),
             tokens,
             limits: Limits::new(settings.rates),
             metrics: Metrics::new().map_err(|error| StartFault::Machine(error.to_string()))?,
@@ -340,8 +344,6 @@ impl Service {
             uploads: Uploads::default(),
             image_permits: Semaphore::new(1),
             memory_permits: Semaphore::new(2),
-            records: RecordCache::default(),
-            annexes: AnnexCache::default(),
             backup_folder: None,
             https_ca_file: None,
             reports: ReportCache::default(),
@@ -364,7 +366,7 @@ impl Service {
             rng,
             vault: &self.vault,
             holidays: self.holidays.as_ref(),
-            masked_lists: &self.masked_lists,
+            cache: &self.caches.memory,
             sms: self.sms.coverage(),
             checked_rights: Vec::new(),
         }
@@ -557,6 +559,11 @@ impl Service {
         self.password_cost
     }
 
+    /// Whether the database takes one writer at a time, as SQLite does.
+    pub(super) const fn has_single_writer(&self) -> bool {
+        self.write_queue.is_some()
+    }
+
     /// Waits until this thread may write.
     pub(super) fn wait_to_write(&self) -> Result<Option<WritePermit<'_>>, StoreError> {
         self.write_queue.as_ref().map(|queue| queue.wait(self.pool.timeout()).ok_or(StoreError::Busy)).transpose()
@@ -621,14 +628,8 @@ impl Service {
         &self.memory_permits
     }
 
-    /// The cache of public annexes.
-    pub(super) const fn annexes(&self) -> &AnnexCache {
-        &self.annexes
-    }
-
-    /// The cache of election record files.
-    pub(super) const fn records(&self) -> &RecordCache {
-        &self.records
+    pub(super) const fn caches(&self) -> &Caches {
+        &self.caches
     }
 
     pub(super) const fn backup_folder(&self) -> Option<&BackupFolder> {

@@ -227,6 +227,13 @@ impl CredentialList {
     pub const fn total_weight(&self) -> u64 {
         self.total_weight
     }
+
+    /// About how much memory the list occupies.
+    #[cfg(feature = "service")]
+    pub(crate) fn size_in_bytes(&self) -> usize {
+        let positions = self.positions.capacity().saturating_mul(size_of::<(Encoding, usize)>());
+        self.entries.capacity().saturating_mul(size_of::<Credential>()).saturating_add(positions)
+    }
 }
 
 fn read_entry(index: usize, text: &str) -> Result<(Encoding, u64), CredentialsFault> {

@@ -84,7 +84,13 @@ fn save_time(ctx: &mut Context<'_>, min_interval: Millis) -> Result<()> {
 
 /// Fails if the current time is implausible.
 pub(crate) fn check(ctx: &mut Context<'_>) -> Result<()> {
-    if detect_jump(ctx, MAX_RUNTIME_GAP_MS)?.is_some() { Err(Refusal::ClockDoubted.into()) } else { Ok(()) }
+    check_since(clock::last_seen(ctx.conn)?, ctx.now)
+}
+
+/// Like [`check`], for a caller that has read the stored time already.
+pub(super) fn check_since(last_seen_at: Option<Millis>, now: Millis) -> Result<()> {
+    let has_jumped = last_seen_at.is_some_and(|seen| now.saturating_sub(seen) > MAX_RUNTIME_GAP_MS);
+    if has_jumped { Err(Refusal::ClockDoubted.into()) } else { Ok(()) }
 }
 
 /// Accepts the machine's time, because a person confirmed it.
@@ -103,7 +109,7 @@ mod tests {
     use rand_core::SeedableRng as _;
 
     use super::*;
-    use crate::flows::masked_lists::MaskedListCache;
+    use crate::flows::cache::Cache;
     use crate::flows::secrets::Secrets;
     use crate::flows::vault::Vault;
     use crate::store::migrate;
@@ -116,7 +122,7 @@ mod tests {
         let mut conn = Connection::open("sqlite::memory:").unwrap();
         migrate(&mut conn).unwrap();
         let (mut rng, vault) = (ChaCha20Rng::from_seed([5; 32]), Vault::new(&Secrets::demo()).unwrap());
-        let lists = MaskedListCache::default();
+        let cache = Cache::default();
         let mut at = |now: Millis, f: &dyn Fn(&mut Context<'_>) -> bool| {
             f(&mut Context {
                 conn: &mut conn,
@@ -124,7 +130,7 @@ mod tests {
                 rng: &mut rng,
                 vault: &vault,
                 holidays: None,
-                masked_lists: &lists,
+                cache: &cache,
                 sms: crate::flows::messages::Coverage::Notices,
                 checked_rights: Vec::new(),
             })

@@ -4,16 +4,18 @@
 //! once, and the cost of a page depends only on the page size.
 
 use std::collections::BTreeSet;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use crate::assembly::roll_import::typed;
 use crate::election::roll::{Change, MaskedRoll, MaskedUnit, MaskedVoter, Totals, UnitAddress, UnitUse};
 use crate::election::weight::Weight;
-use crate::flows::Result;
-use crate::flows::shares::ShareCache;
+use crate::flows::cache::{Cache, Cached, LoadSlots};
+use crate::flows::{Context, Result};
 
-/// Maximum total number of voters in the cache (about 20 MB). The most recently loaded list is kept even if it exceeds this.
-const MAX_CACHED_VOTERS: usize = 200_000;
+/// One roll is read at a time, because it takes many times the memory of the list that is made of it.
+pub(super) static ROLL_LOADS: LoadSlots = LoadSlots::new(1);
+/// About what a short text occupies, with its allocation.
+pub(super) const SHORT_TEXT_BYTES: usize = 40;
 
 /// A list of voters as published.
 ///
@@ -151,76 +153,41 @@ impl MaskedList {
     }
 }
 
-/// An in-memory cache of the public voter lists.
-pub(crate) struct MaskedListCache {
-    max_voters: usize,
-    /// The cached lists with their names. The most recently used list is last.
-    cache: Mutex<Vec<(String, Arc<MaskedList>)>>,
-    /// Locked while a list is loading. This avoids duplicate loads when many visitors request a newly published list at once.
-    load_lock: Mutex<()>,
-    /// The tables of shares, which are public lists too.
-    pub(super) shares: ShareCache,
-}
-
-impl Default for MaskedListCache {
-    fn default() -> Self {
-        Self {
-            max_voters: MAX_CACHED_VOTERS,
-            cache: Mutex::default(),
-            load_lock: Mutex::default(),
-            shares: ShareCache::default(),
-        }
+impl Cached for MaskedList {
+    fn size_in_bytes(&self) -> usize {
+        let parts = [
+            size_of::<Self>(),
+            self.strings.len().saturating_mul(SHORT_TEXT_BYTES),
+            self.voters.capacity().saturating_mul(size_of::<VoterRow>()),
+            self.units.capacity().saturating_mul(size_of::<UnitRow>()),
+            size_of_val(self.by_address.as_slice()),
+            size_of_val(self.corrections.as_slice()),
+        ];
+        parts.into_iter().fold(0, usize::saturating_add)
     }
 }
 
-impl std::fmt::Debug for MaskedListCache {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("MaskedLists")
-    }
+/// Returns the list with this name; `read` loads it if it is not cached. The name identifies the content, so different content
+/// needs a different name.
+pub(super) fn get_list(
+    ctx: &mut Context<'_>,
+    name: &str,
+    read: impl Fn(&mut Context<'_>) -> Result<MaskedRoll>,
+) -> Result<Arc<MaskedList>> {
+    get_corrected_list(ctx, name, |ctx| Ok((read(ctx)?, Vec::new())))
 }
 
-impl MaskedListCache {
-    /// Returns the list with this name; `read` loads it if it is not cached. The name identifies the content, so different
-    /// content needs a different name.
-    pub(crate) fn get(&self, name: &str, read: impl FnOnce() -> Result<MaskedRoll>) -> Result<Arc<MaskedList>> {
-        self.get_corrected_list(name, || Ok((read()?, Vec::new())))
-    }
-
-    /// Like `get`, for a list with corrections.
-    pub(crate) fn get_corrected_list(
-        &self,
-        name: &str,
-        read: impl FnOnce() -> Result<(MaskedRoll, Vec<Change>)>,
-    ) -> Result<Arc<MaskedList>> {
-        if let Some(list) = self.get_cached(name) {
-            return Ok(list);
-        }
-        let _guard = self.load_lock.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(list) = self.get_cached(name) {
-            return Ok(list);
-        }
-        let list = Arc::new(read().map(|(roll, corrections)| MaskedList { corrections, ..MaskedList::new(&roll) })?);
-        let mut cache = self.cache.lock().unwrap_or_else(PoisonError::into_inner);
-        cache.push((name.to_owned(), list.clone()));
-        let mut voters = 0_usize;
-        let fits = |(_, list): &&(String, Arc<MaskedList>)| {
-            voters = voters.saturating_add(list.voters.len());
-            voters <= self.max_voters
-        };
-        let keep_count = cache.iter().rev().take_while(fits).count().max(1);
-        let evict_count = cache.len().saturating_sub(keep_count);
-        cache.drain(..evict_count);
-        Ok(list)
-    }
-
-    fn get_cached(&self, name: &str) -> Option<Arc<MaskedList>> {
-        let mut cache = self.cache.lock().unwrap_or_else(PoisonError::into_inner);
-        let index = cache.iter().position(|(key, _)| key == name)?;
-        let entry = cache.remove(index);
-        let list = entry.1.clone();
-        cache.push(entry);
-        Some(list)
-    }
+/// Like [`get_list`], for a list with corrections.
+pub(super) fn get_corrected_list(
+    ctx: &mut Context<'_>,
+    name: &str,
+    read: impl Fn(&mut Context<'_>) -> Result<(MaskedRoll, Vec<Change>)>,
+) -> Result<Arc<MaskedList>> {
+    let cache: &Cache = ctx.cache;
+    cache.get_or_load(name, || {
+        let _slot = ROLL_LOADS.wait();
+        read(ctx).map(|(roll, corrections)| MaskedList { corrections, ..MaskedList::new(&roll) })
+    })
 }
 
 #[cfg(test)]
@@ -276,25 +243,5 @@ mod tests {
         assert_eq!(list.page(None, 0, 99), roll.voters);
         assert_eq!(list.find(&address, 0, 99), roll.voters[2..3]);
         assert!(list.find(&address_of("1"), 0, 99).is_empty(), "each part is known, but not the whole");
-    }
-
-    #[test]
-    fn a_list_is_read_once_and_the_oldest_make_room() {
-        let lists = MaskedListCache { max_voters: 100, ..MaskedListCache::default() };
-        let get = |name: &str, voters| {
-            let mut read = false;
-            lists
-                .get(name, || {
-                    read = true;
-                    Ok(roll(voters))
-                })
-                .unwrap();
-            read
-        };
-        assert!(get("a", 5) && get("b", 5) && !get("a", 5));
-        assert!(get("large", 95));
-        // Of the two small ones the one asked for last is still there.
-        assert!(!get("a", 5) && !get("large", 0) && get("b", 5));
-        assert!(get("larger", 101) && !get("larger", 0) && get("a", 5));
     }
 }

@@ -15,6 +15,7 @@ pub(crate) mod annexes;
 pub(crate) mod audit;
 pub(crate) mod audit_list;
 pub(crate) mod board;
+pub(crate) mod cache;
 pub(crate) mod card;
 pub(crate) mod casting;
 pub(crate) mod claims;
@@ -87,9 +88,9 @@ pub(crate) mod vault;
 use std::num::TryFromIntError;
 
 pub(crate) use access::CommunityAccess;
+use cache::Cache;
 use chacha20::ChaCha20Rng;
 pub(crate) use fault::{Fault, Faults, ResultExt, write_error};
-use masked_lists::MaskedListCache;
 use rand_core::Rng as _;
 pub(crate) use refusal::{Explanation, FieldFault, InvalidField, Refusal};
 pub(crate) use roles::Right;
@@ -170,8 +171,8 @@ pub(crate) struct Context<'w> {
     pub(crate) vault: &'w Vault,
     /// The operator's holiday table, for years that the built-in table does not cover.
     pub(crate) holidays: Option<&'w HolidayTable>,
-    /// The cache of public lists of voters.
-    pub(crate) masked_lists: &'w MaskedListCache,
+    /// What is kept in memory between requests.
+    pub(crate) cache: &'w Cache,
     /// Which SMS can be sent.
     pub(crate) sms: messages::Coverage,
     /// The rights that were checked so far in this transaction.

@@ -3,20 +3,18 @@
 //! They are computed over all units of the extent. The published roll would not do: it lacks owners who have only a parking space
 //! and no vote, and their accounts pay too.
 
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use serde_json::Value;
 
 use crate::assembly::course::Phase;
 use crate::assembly::fund::{Cost, Yuan, list_costs};
-use crate::crypto::hash::Digest;
 use crate::election::roll::{Roll, UnitAddress, UnitUse, shares};
+use crate::flows::cache::Cached;
+use crate::flows::masked_lists::{ROLL_LOADS, SHORT_TEXT_BYTES};
 use crate::flows::polls::{self, Poll};
 use crate::flows::{Context, Error, Refusal, Result, counting, retention, rolls};
 use crate::store::Millis;
-
-/// Most tables in the cache.
-const MAX_CACHED_TABLES: usize = 16;
 
 /// The shares of all units in all costs of a poll.
 #[derive(Debug)]
@@ -81,21 +79,13 @@ impl ShareTable {
     }
 }
 
-/// The tables that were built last. Anybody can ask for a table, and building one decrypts a whole roll.
-#[derive(Default)]
-pub(crate) struct ShareCache(Mutex<Vec<(Digest, Arc<ShareTable>)>>);
-
-impl ShareCache {
-    /// Holds the lock while it builds, so that many visitors at once cause one build.
-    fn get(&self, key: Digest, build: impl FnOnce() -> Result<ShareTable>) -> Result<Arc<ShareTable>> {
-        let mut tables = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some((_, table)) = tables.iter().find(|(cached, _)| *cached == key) {
-            return Ok(Arc::clone(table));
-        }
-        let table = Arc::new(build()?);
-        tables.insert(0, (key, Arc::clone(&table)));
-        tables.truncate(MAX_CACHED_TABLES);
-        Ok(table)
+/// Tables are cached because anybody can ask for one, and building it decrypts a whole roll.
+impl Cached for ShareTable {
+    fn size_in_bytes(&self) -> usize {
+        let address = SHORT_TEXT_BYTES.saturating_mul(3);
+        let amounts = self.costs.len().saturating_mul(size_of::<u64>());
+        let unit = size_of::<UnitShares>().saturating_add(address).saturating_add(amounts);
+        self.units.len().saturating_mul(unit).saturating_add(size_of_val(self.by_voter.as_slice()))
     }
 }
 
@@ -107,10 +97,12 @@ pub(crate) fn find_table(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Ar
     }
     let Some(version) = polls::find_effective_version(ctx, poll)? else { return Ok(None) };
     retention::check_not_erased(ctx, &version)?;
-    let key = Digest::of(format!("{version} {:?} {costs:?}", poll.extent).as_bytes());
-    let cache = ctx.masked_lists;
-    let build = || Ok(ShareTable::new(&rolls::load_part(ctx, &poll.row.community_id, &version, &poll.extent)?, costs));
-    cache.shares.get(key, build).map(Some)
+    let (cache, name) = (ctx.cache, format!("{version} {:?} {costs:?}", poll.extent));
+    let build = || -> Result<ShareTable> {
+        let _slot = ROLL_LOADS.wait();
+        Ok(ShareTable::new(&rolls::load_part(ctx, &poll.row.community_id, &version, &poll.extent)?, costs.clone()))
+    };
+    cache.get_or_load(&name, build).map(Some)
 }
 
 /// Like [`find_table`], for everybody. A table is public from the announcement until the result is final.
@@ -157,11 +149,10 @@ pub(crate) fn split_final_sum(ctx: &mut Context<'_>, poll: &Poll, item: usize, a
     }
     retention::check_not_erased(ctx, &poll.row.id)?;
     let costs = vec![Cost { amount, ..cost }];
-    let key = Digest::of(format!("final {version} {:?} {costs:?}", poll.extent).as_bytes());
-    let cache = ctx.masked_lists;
-    let build = || {
+    let (cache, name) = (ctx.cache, format!("final {version} {:?} {costs:?}", poll.extent));
+    cache.get_or_load(&name, || {
+        let _slot = ROLL_LOADS.wait();
         let roll = rolls::load_part(ctx, &poll.row.community_id, version, &poll.extent)?;
-        Ok(ShareTable { is_final_sum: true, ..ShareTable::new(&roll, costs) })
-    };
-    cache.shares.get(key, build)
+        Ok(ShareTable { is_final_sum: true, ..ShareTable::new(&roll, costs.clone()) })
+    })
 }

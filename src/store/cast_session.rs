@@ -1,9 +1,12 @@
 //! Voting sessions and used nonces.
 
+use diesel::dsl::exists;
+
 use crate::election::rules::Identification;
+use crate::store::mandate::MandateKind;
 use crate::store::prelude::*;
-use crate::store::schema::{cast_sessions, used_nonces};
-use crate::store::{Connection, Millis, Result, plus_one};
+use crate::store::schema::{cast_sessions, mandates, slips, used_nonces};
+use crate::store::{Connection, Millis, Result, load_where_in, plus_one};
 
 #[derive(Queryable, Selectable, Insertable, Clone)]
 #[diesel(table_name = cast_sessions, treat_none_as_default_value = false)]
@@ -45,7 +48,7 @@ impl CastSession {
 }
 
 pub(crate) fn is_nonce_used(conn: &mut Connection, digest: &str) -> Result<bool> {
-    Ok(diesel::select(diesel::dsl::exists(used_nonces::table.find(digest))).get_result(conn)?)
+    Ok(diesel::select(exists(used_nonces::table.find(digest))).get_result(conn)?)
 }
 
 /// Marks a nonce as used. Returns `StoreError::Duplicate` if a concurrent request has already used it.
@@ -75,10 +78,33 @@ pub(crate) fn by_id(conn: &mut Connection, id: &str) -> Result<Option<CastSessio
     Ok(cast_sessions::table.find(id).select(CastSession::as_select()).first(conn).optional()?)
 }
 
+/// A session, with what decides whether and how its ballot is taken.
+pub(crate) struct SessionStanding {
+    pub(crate) session: CastSession,
+    pub(crate) is_slip_void: bool,
+    /// Whether the voter has a `help` mandate that is not withdrawn.
+    pub(crate) has_helper: bool,
+}
+
 /// Finds sessions by their ids, in no particular order.
-pub(crate) fn by_ids(conn: &mut Connection, ids: &[&str]) -> Result<Vec<CastSession>> {
-    let rows = cast_sessions::table.filter(cast_sessions::id.eq_any(ids.iter().copied()));
-    Ok(rows.select(CastSession::as_select()).load(conn)?)
+pub(crate) fn list_standings(conn: &mut Connection, ids: &[&str]) -> Result<Vec<SessionStanding>> {
+    // Subqueries for a single value are always index lookups. For `EXISTS`, PostgreSQL may read the rows of all polls instead.
+    let void_at = slips::table.filter(slips::id.eq(cast_sessions::slip_id)).select(slips::void_at).single_value();
+    let helper = mandates::table
+        .filter(mandates::poll_id.eq(cast_sessions::poll_id))
+        .filter(mandates::number.eq(cast_sessions::number))
+        .filter(mandates::kind.eq(MandateKind::Help))
+        .filter(mandates::withdrawn_at.is_null())
+        .select(mandates::id)
+        .single_value();
+    let rows = cast_sessions::table.select((cast_sessions::all_columns, void_at, helper));
+    let rows: Vec<(CastSession, Option<Millis>, Option<String>)> = load_where_in!(conn, rows, cast_sessions::id, ids);
+    let standings = rows.into_iter().map(|(session, void_at, helper)| SessionStanding {
+        session,
+        is_slip_void: void_at.is_some(),
+        has_helper: helper.is_some(),
+    });
+    Ok(standings.collect())
 }
 
 /// Finds a voting session by the digest of its reference.

@@ -1,5 +1,7 @@
 //! Counts of polls: the encrypted sums, the trustees' submissions and the results.
 
+use diesel::sql_types::{BigInt, Bool, Text};
+
 use crate::store::prelude::*;
 use crate::store::schema::{closing_signatures, counts, results, trustee_shares};
 use crate::store::{Connection, Millis, Result, plus_one};
@@ -76,6 +78,34 @@ pub(crate) struct Outcome {
     pub(crate) counted_at: Millis,
     /// Whether the record has the revised README files, which explain what the totals can reveal.
     pub(crate) revised_readme: bool,
+}
+
+/// A closed poll whose count waits for nobody.
+#[derive(QueryableByName)]
+pub(crate) struct DueCount {
+    #[diesel(sql_type = Text)]
+    pub(crate) poll_id: String,
+    #[diesel(sql_type = Bool)]
+    pub(crate) is_begun: bool,
+    #[diesel(sql_type = Bool)]
+    pub(crate) is_tallied: bool,
+}
+
+const DUE_COUNTS_SQL: &str = "
+    SELECT polls.id AS poll_id, counts.poll_id IS NOT NULL AS is_begun, counts.statement IS NOT NULL AS is_tallied
+    FROM polls JOIN logs ON logs.poll_id = polls.id LEFT JOIN counts ON counts.poll_id = polls.id
+    WHERE polls.state = 'closed' AND CASE
+        WHEN counts.poll_id IS NOT NULL THEN counts.statement IS NULL OR counts.complete_at IS NOT NULL
+        WHEN logs.closed_at IS NULL THEN COALESCE(logs.extended_to, logs.ends_at) <= $1
+        ELSE EXISTS (SELECT 1 FROM paper_counts WHERE paper_counts.poll_id = polls.id AND paper_counts.sheet IS NOT NULL)
+            OR (SELECT 1 FROM papers WHERE papers.poll_id = polls.id AND papers.returned_at IS NOT NULL LIMIT 1) IS NULL
+    END
+    ORDER BY polls.id";
+
+/// Lists the closed polls that wait neither for trustees nor for the tellers' count sheet. A log that still waits for envelopes
+/// is listed only if its voting ended at `ended_by` or before.
+pub(crate) fn list_due(conn: &mut Connection, ended_by: Millis) -> Result<Vec<DueCount>> {
+    Ok(diesel::sql_query(DUE_COUNTS_SQL).bind::<BigInt, _>(ended_by).load(conn)?)
 }
 
 /// Starts a count. Returns `StoreError::Duplicate` if the poll already has one.

@@ -3,13 +3,18 @@
 
 use std::ops::Range;
 
+use diesel::dsl::exists;
+use diesel::query_builder::QueryFragment;
 use diesel::sql_types::{Array, Text};
 
 use crate::election::log::leaf::State as LogState;
 use crate::election::log::rules::{ConflictRule, RevoteRule};
+use crate::store::ballot::{self, Ballot};
+use crate::store::connection::MultiBackend;
 use crate::store::prelude::*;
-use crate::store::schema::{log_leaves, log_tiles, logs, participation, turnouts};
-use crate::store::{Connection, Millis, Result, column_plus, insert_many, plus_one};
+use crate::store::schema::{ballots, clock, log_leaves, log_tiles, logs, participation, restored_logs, turnouts};
+use crate::store::together::execute_together;
+use crate::store::{BATCH_SIZE, Connection, Millis, Result, column_plus, insert_many, load_where_in, plus_one};
 
 #[derive(Queryable, Selectable, Insertable, Clone)]
 #[diesel(table_name = logs, treat_none_as_default_value = false)]
@@ -81,6 +86,16 @@ impl Participation {
     }
 }
 
+/// What a batch of ballots adds to one poll.
+pub(crate) struct BallotRows {
+    pub(crate) leaves: Vec<Leaf>,
+    pub(crate) ballots: Vec<Ballot>,
+    /// The rows of the voters who do not have one yet.
+    pub(crate) participations: Vec<Participation>,
+    /// The number and area (0.01 m²) of the voters who had not taken part before.
+    pub(crate) turnout: (i64, i64),
+}
+
 /// Inserts a new log.
 pub(crate) fn create(conn: &mut Connection, log: &Log) -> Result<()> {
     diesel::insert_into(logs::table).values(log).execute(conn)?;
@@ -96,14 +111,50 @@ pub(crate) fn turnout(conn: &mut Connection, poll: &str) -> Result<Option<(i64, 
 
 /// Adds to the turnout; negative numbers reduce it. The caller must have locked the log.
 pub(crate) fn add_turnout(conn: &mut Connection, poll: &str, people: i64, area: i64) -> Result<()> {
+    execute_together(conn, &[&build_turnout_change(poll, people, area)])
+}
+
+fn build_turnout_change(poll: &str, people: i64, area: i64) -> impl QueryFragment<MultiBackend> {
     let change =
         (turnouts::people.eq(column_plus(turnouts::people, people)), turnouts::area.eq(column_plus(turnouts::area, area)));
-    diesel::update(turnouts::table.find(poll)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(turnouts::table.find(poll)).set(change)
+}
+
+/// Stores a batch of ballots. The caller must have locked the log.
+pub(crate) fn add_ballots(conn: &mut Connection, poll: &str, rows: &BallotRows) -> Result<()> {
+    let (people, area) = rows.turnout;
+    // When many polls are open, most batches are one voter's first ballot.
+    if let ([leaf], [ballot], [voter]) = (rows.leaves.as_slice(), rows.ballots.as_slice(), rows.participations.as_slice()) {
+        let add_leaf = diesel::insert_into(log_leaves::table).values(leaf);
+        let add_ballot = diesel::insert_into(ballots::table).values(ballot);
+        let add_voter = diesel::insert_into(participation::table).values(voter);
+        return execute_together(conn, &[&add_leaf, &add_ballot, &add_voter, &build_turnout_change(poll, people, area)]);
+    }
+    add_leaves(conn, &rows.leaves)?;
+    ballot::add(conn, &rows.ballots)?;
+    insert_many!(conn, participation::table, rows.participations);
+    if people == 0 { Ok(()) } else { add_turnout(conn, poll, people, area) }
 }
 
 pub(crate) fn by_poll(conn: &mut Connection, poll: &str) -> Result<Option<Log>> {
     Ok(logs::table.find(poll).select(Log::as_select()).first(conn).optional()?)
+}
+
+/// Returns the logs that these polls have, in no particular order.
+pub(crate) fn by_polls(conn: &mut Connection, polls: &[&str]) -> Result<Vec<Log>> {
+    let mut all = Vec::new();
+    for polls in polls.chunks(BATCH_SIZE) {
+        let rows: Vec<Log> = load_where_in!(conn, logs::table.select(Log::as_select()), logs::poll_id, polls);
+        all.extend(rows);
+    }
+    Ok(all)
+}
+
+/// Returns what can forbid a new entry: whether the log waits for its checkpoint after a restore, and the latest time that the
+/// service has seen. It is one statement, because every batch of ballots asks.
+pub(crate) fn find_obstacles(conn: &mut Connection, poll: &str) -> Result<(bool, Option<Millis>)> {
+    let waiting = restored_logs::table.filter(restored_logs::poll_id.eq(poll)).filter(restored_logs::confirmed_at.is_null());
+    Ok(diesel::select((exists(waiting), clock::table.select(clock::seen_at).single_value())).get_result(conn)?)
 }
 
 /// Finds a log by its origin, `<host>/<poll>`.
@@ -111,11 +162,11 @@ pub(crate) fn by_origin(conn: &mut Connection, origin: &str) -> Result<Option<Lo
     Ok(logs::table.filter(logs::origin.eq(origin)).select(Log::as_select()).first(conn).optional()?)
 }
 
-/// Returns the ids of the polls whose log can still get new entries.
-pub(crate) fn active_poll_ids(conn: &mut Connection) -> Result<Vec<String>> {
+/// Returns the logs that can still get new entries.
+pub(crate) fn list_active(conn: &mut Connection) -> Result<Vec<Log>> {
     let ended = logs::state.eq_any([LogState::Filed, LogState::Cancelled]);
     let rows = logs::table.filter(logs::state.is_null().or(diesel::dsl::not(ended.assume_not_null())));
-    Ok(rows.order(logs::poll_id).select(logs::poll_id).load(conn)?)
+    Ok(rows.order(logs::poll_id).select(Log::as_select()).load(conn)?)
 }
 
 /// The polls that have a log.
@@ -189,6 +240,9 @@ pub(crate) fn participation(conn: &mut Connection, poll: &str, credential: &str)
 
 /// Returns the participation rows that exist for these voters. A credential that is passed twice may be returned twice.
 pub(crate) fn participations(conn: &mut Connection, poll: &str, credentials: &[String]) -> Result<Vec<Participation>> {
+    if let [credential] = credentials {
+        return Ok(participation(conn, poll, credential)?.into_iter().collect());
+    }
     if let Connection::Postgres(inner) = conn {
         // PostgreSQL plans this query before the poll has any rows. Without statistics, it would scan all of the poll's rows for
         // each batch if we used a plain filter. A subquery with a limit forces an index lookup for each credential.
@@ -213,12 +267,6 @@ pub(crate) fn voted_credentials(conn: &mut Connection, poll: &str) -> Result<Vec
 pub(crate) fn paper_voter_credentials(conn: &mut Connection, poll: &str) -> Result<Vec<String>> {
     let rows = participation::table.filter(participation::poll_id.eq(poll)).filter(participation::paper_idx.is_not_null());
     Ok(rows.select(participation::credential).load(conn)?)
-}
-
-/// Inserts, in batches, participation rows for voters who do not have one yet.
-pub(crate) fn add_participations(conn: &mut Connection, rows: &[Participation]) -> Result<()> {
-    insert_many!(conn, participation::table, rows);
-    Ok(())
 }
 
 /// Stores a voter's participation. `exists` says whether the row exists already.

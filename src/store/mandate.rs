@@ -50,6 +50,9 @@ pub(crate) fn list(conn: &mut Connection, poll: &str, after: &str) -> Result<Vec
 
 /// Returns the active `help` mandates of the voters with these credentials, as pairs of credential and mandate.
 pub(crate) fn list_help_mandates(conn: &mut Connection, poll: &str, credentials: &[String]) -> Result<Vec<(String, Mandate)>> {
+    if credentials.is_empty() {
+        return Ok(Vec::new());
+    }
     let help_mandates = join_voters().filter(mandates::poll_id.eq(poll)).filter(mandates::kind.eq(MandateKind::Help));
     let rows = help_mandates.filter(mandates::withdrawn_at.is_null()).filter(poll_voters::point.eq_any(credentials));
     Ok(rows.select((poll_voters::point.assume_not_null(), Mandate::as_select())).load(conn)?)

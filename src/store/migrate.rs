@@ -65,6 +65,7 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (53, "issues", include_str!("../../migrations/0053-issues.sql")),
     (54, "moves", include_str!("../../migrations/0054-moves.sql")),
     (55, "offices", include_str!("../../migrations/0055-offices.sql")),
+    (56, "due-work", include_str!("../../migrations/0056-due-work.sql")),
 ];
 
 /// Takes an advisory lock. Its key is "yepiao" in ASCII, which other users of the PostgreSQL server are unlikely to use.

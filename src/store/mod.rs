@@ -93,6 +93,7 @@ pub(crate) mod term;
 mod text;
 pub(crate) mod tie_lot;
 pub(crate) mod timer;
+mod together;
 pub(crate) mod transfer;
 pub(crate) mod trustee;
 pub(crate) mod visit;
@@ -137,6 +138,19 @@ macro_rules! insert_many {
     }};
 }
 use insert_many;
+
+/// Loads the rows whose column has one of these values. Diesel prepares a statement with a list anew each time, which costs more
+/// than running it, so a single value gets a statement of its own.
+macro_rules! load_where_in {
+    ($conn:expr, $rows:expr, $column:expr, $values:expr) => {
+        match $values {
+            [] => Vec::new(),
+            [value] => $rows.filter($column.eq(value)).load($conn)?,
+            values => $rows.filter($column.eq_any(values)).load($conn)?,
+        }
+    };
+}
+use load_where_in;
 
 /// The column's value plus a number, computed by the database.
 #[expect(clippy::arithmetic_side_effects, reason = "the database adds, and refuses what is too large")]

@@ -1,10 +1,12 @@
 //! The database connection pool of the service.
 
 use std::fmt;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
-use diesel::connection::SimpleConnection as _;
+use diesel::Connection as _;
+use diesel::connection::{InstrumentationEvent, SimpleConnection as _, get_default_instrumentation};
 use diesel::r2d2::{self, ManageConnection, R2D2Connection as _};
 
 use crate::store::postgres::{self, Link};
@@ -46,6 +48,7 @@ struct ConnectionManager {
     /// Incremented when a connection stops responding. All connections of the old generation are then dropped, because testing
     /// each one would take seconds.
     generation: AtomicU64,
+    statement_count: Arc<AtomicU64>,
 }
 
 impl ConnectionManager {
@@ -75,6 +78,17 @@ impl ManageConnection for ConnectionManager {
             Connection::Sqlite(_) => format!("PRAGMA busy_timeout = {millis}"),
         };
         connection.batch_execute(&settings)?;
+        let statement_count = Arc::clone(&self.statement_count);
+        // A program that embeds the service may watch diesel too.
+        let mut others = get_default_instrumentation();
+        connection.set_instrumentation(move |event: InstrumentationEvent<'_>| {
+            if matches!(event, InstrumentationEvent::StartQuery { .. }) {
+                statement_count.fetch_add(1, Ordering::Relaxed);
+            }
+            if let Some(others) = &mut others {
+                others.on_connection_event(event);
+            }
+        });
         let generation = self.generation.load(Ordering::Relaxed);
         Ok(PoolEntry { connection, link, opened_at: Instant::now(), generation, is_read_only: false, is_checked: false })
     }
@@ -100,6 +114,7 @@ impl ManageConnection for ConnectionManager {
 #[derive(Clone)]
 pub(crate) struct Pool {
     connections: r2d2::Pool<ConnectionManager>,
+    statement_count: Arc<AtomicU64>,
     timeout: Duration,
 }
 
@@ -116,8 +131,21 @@ impl Pool {
         // Test the connection first. If it fails, r2d2 would retry for a long time and then not report the cause.
         drop(Connection::open(url)?);
         let builder = r2d2::Pool::builder().max_size(size).min_idle(Some(1)).connection_timeout(Duration::from_secs(10));
-        let pool = builder.build(ConnectionManager { url: url.to_owned(), timeout, durability, generation: AtomicU64::new(0) });
-        Ok(Self { connections: pool.map_err(|error| StoreError::NoConnection(error.to_string()))?, timeout })
+        let statement_count = Arc::new(AtomicU64::new(0));
+        let manager = ConnectionManager {
+            url: url.to_owned(),
+            timeout,
+            durability,
+            generation: AtomicU64::new(0),
+            statement_count: Arc::clone(&statement_count),
+        };
+        let connections = builder.build(manager).map_err(|error| StoreError::NoConnection(error.to_string()))?;
+        Ok(Self { connections, statement_count, timeout })
+    }
+
+    /// The number of statements since the last call.
+    pub(crate) fn take_statement_count(&self) -> u64 {
+        self.statement_count.swap(0, Ordering::Relaxed)
     }
 
     pub(crate) const fn timeout(&self) -> Duration {

@@ -61,11 +61,8 @@ pub(crate) fn mark_restored(conn: &mut Connection, id: &str, now: Millis, source
         shown_size: 0,
         shown_root: None,
     };
-    let mut waiting = Vec::new();
-    for poll in log::active_poll_ids(conn)? {
-        let stored: (i64, Millis) = logs::table.find(&poll).select((logs::size, logs::last_at)).first(conn)?;
-        waiting.push(row(poll, stored.0, Some(stored.1)));
-    }
+    let mut waiting: Vec<RestoredLog> =
+        log::list_active(conn)?.into_iter().map(|stored| row(stored.poll_id, stored.size, Some(stored.last_at))).collect();
     // Polls that are due to open must wait for a checkpoint too, because they may have opened after the backup was made.
     let due = poll_timers::table.filter(poll_timers::action.eq(TimerAction::Open)).filter(poll_timers::due_at.le(now));
     let due = due.filter(poll_timers::done_at.is_null()).select(poll_timers::poll_id);

@@ -1299,5 +1299,7 @@ diesel::allow_tables_to_appear_in_same_query!(poll_staff, accounts);
 diesel::allow_tables_to_appear_in_same_query!(poll_offices, polls);
 diesel::allow_tables_to_appear_in_same_query!(erasures, polls);
 diesel::allow_tables_to_appear_in_same_query!(term_polls, polls);
+diesel::allow_tables_to_appear_in_same_query!(cast_sessions, mandates);
+diesel::allow_tables_to_appear_in_same_query!(cast_sessions, slips);
 diesel::allow_tables_to_appear_in_same_query!(mandates, poll_voters);
 diesel::allow_tables_to_appear_in_same_query!(voter_requests, poll_voters);

@@ -40,14 +40,19 @@ pub(crate) fn update(conn: &mut Connection, id: &str, content: &str) -> Result<(
     Ok(())
 }
 
-/// The community and id of each final poll about a committee that has not been applied, oldest first.
-pub(crate) fn list_unapplied_polls(conn: &mut Connection) -> Result<Vec<(String, String)>> {
+/// The community and id of each final poll about a committee that has not been applied, oldest first. Without
+/// `community`, those of all communities.
+pub(crate) fn list_unapplied_polls(conn: &mut Connection, community: Option<&str>) -> Result<Vec<(String, String)>> {
     let is_election = polls::items.like(r#"%"type":"committee"%"#);
     let rows = polls::table
         .filter(polls::state.eq_any([Phase::Final, Phase::Filed]))
-        .filter(polls::id.ne_all(term_polls::table.select(term_polls::poll_id)))
+        .filter(diesel::dsl::not(diesel::dsl::exists(term_polls::table.filter(term_polls::poll_id.eq(polls::id)))))
         .filter(is_election.or(polls::items.like(r#"%"subject":"committee"%"#)));
-    Ok(rows.order((polls::created_at, polls::id)).select((polls::community_id, polls::id)).load(conn)?)
+    let rows = rows.order((polls::created_at, polls::id)).select((polls::community_id, polls::id));
+    Ok(match community {
+        Some(community) => rows.filter(polls::community_id.eq(community)).load(conn)?,
+        None => rows.load(conn)?,
+    })
 }
 
 pub(crate) fn is_applied(conn: &mut Connection, poll: &str) -> Result<bool> {

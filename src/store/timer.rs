@@ -36,9 +36,10 @@ pub(crate) fn postpone(conn: &mut Connection, poll: &str, action: TimerAction, a
     Ok(diesel::update(row).set((dsl::due_at.eq(at), dsl::try_at.eq(at))).execute(conn)? == 1)
 }
 
-/// Returns the timers that are due to run, earliest first.
-pub(crate) fn list_due_timers(conn: &mut Connection, now: Millis, limit: i64) -> Result<Vec<Timer>> {
-    let rows = dsl::poll_timers.filter(dsl::done_at.is_null()).filter(dsl::try_at.le(now)).order((dsl::try_at, dsl::poll_id));
+/// Returns the timers that are due to run, earliest first, beginning after this time and poll.
+pub(crate) fn list_due_timers(conn: &mut Connection, now: Millis, (at, poll): (Millis, &str), limit: i64) -> Result<Vec<Timer>> {
+    let rows = dsl::poll_timers.filter(dsl::done_at.is_null()).filter(dsl::try_at.between(at, now));
+    let rows = rows.filter(dsl::try_at.gt(at).or(dsl::poll_id.gt(poll))).order((dsl::try_at, dsl::poll_id));
     Ok(rows.limit(limit).select(Timer::as_select()).load(conn)?)
 }
 

@@ -3,7 +3,7 @@
 use crate::election::log::opening::Maker;
 use crate::store::prelude::*;
 use crate::store::schema::{poll_voters, slips, voter_lists};
-use crate::store::{Connection, Millis, Result, insert_many};
+use crate::store::{Connection, Millis, Result, insert_many, load_where_in};
 
 /// The frozen voter list of a poll.
 #[derive(Debug, Queryable, Selectable, Insertable)]
@@ -173,8 +173,8 @@ pub(crate) fn credentials(conn: &mut Connection, poll: &str) -> Result<Vec<(Stri
 
 /// The area of the voters with these public credentials, in 0.01 m².
 pub(crate) fn total_area(conn: &mut Connection, poll: &str, credentials: &[String]) -> Result<i64> {
-    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).filter(poll_voters::point.eq_any(credentials));
-    let areas: Vec<i64> = rows.select(poll_voters::area).load(conn)?;
+    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).select(poll_voters::area);
+    let areas: Vec<i64> = load_where_in!(conn, rows, poll_voters::point, credentials);
     Ok(areas.into_iter().fold(0, i64::saturating_add))
 }
 

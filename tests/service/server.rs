@@ -182,7 +182,7 @@ impl Server {
             Some(database) => database.url().to_owned(),
             None => format!("sqlite:{}", folder.path().join("yepiao.db").display()),
         };
-        let (running, url) = start(settings(&database, rates, gateway));
+        let (running, url) = start(Service::open(settings(&database, rates, gateway)).unwrap());
         let runs = Runs::Here(Some(running));
         Self {
             runs,
@@ -216,8 +216,17 @@ impl Server {
         self.next_to(Settings { time: Time::Machine, ..settings(&self.database, FREELY, None) })
     }
 
+    /// The same, with so many bytes for its caches.
+    pub(crate) fn beside_with_cache(&self, bytes: u64) -> Self {
+        self.next_to_service(Service::open(settings(&self.database, FREELY, None)).unwrap().with_cache_bytes(bytes))
+    }
+
     fn next_to(&self, settings: Settings) -> Self {
-        let (running, url) = start(settings);
+        self.next_to_service(Service::open(settings).unwrap())
+    }
+
+    fn next_to_service(&self, service: Service) -> Self {
+        let (running, url) = start(service);
         let (runs, database) = (Runs::Here(Some(running)), self.database.clone());
         // Its people have other names.
         Self {
@@ -533,8 +542,8 @@ fn settings(database: &str, rates: Rates, gateway: Option<&str>) -> Settings {
     }
 }
 
-fn start(settings: Settings) -> (Running, String) {
-    let running = Service::open(settings).unwrap().start("127.0.0.1:0").unwrap();
+fn start(service: Service) -> (Running, String) {
+    let running = service.start("127.0.0.1:0").unwrap();
     let url = format!("http://{}", running.address());
     (running, url)
 }

@@ -2,7 +2,7 @@
 //!
 //! This runs apart from requests and from the scheduler, so a folder that is full, missing or slow stops neither.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::io;
 use std::path::Path;
 use std::time::Duration;
@@ -13,6 +13,7 @@ use ring::digest::{SHA256, digest};
 use crate::api::backups::{BackupFolder, write_atomically};
 use crate::api::service::Service;
 use crate::api::transaction;
+use crate::election::log::checkpoint::Checkpoint;
 use crate::election::log::note::Note;
 use crate::flows::{Error, Refusal, log};
 
@@ -20,8 +21,11 @@ use crate::flows::{Error, Refusal, log};
 const SAVE_INTERVAL: Duration = Duration::from_secs(5);
 /// The pause with a test clock, where nobody wants to wait for real seconds.
 const TEST_SAVE_INTERVAL: Duration = Duration::from_millis(200);
-/// A problem that lasts is logged once in this many rounds.
-const ROUNDS_PER_LOG: u64 = 12;
+/// Once in this many rounds, the files of unchanged logs are read again, and a problem that lasts is logged.
+const ROUNDS_PER_REVIEW: u64 = 12;
+
+/// The polls that are watched, each with the head that its file is known to have.
+type SavedHeads = BTreeMap<String, Option<Checkpoint>>;
 
 #[derive(Debug, thiserror::Error)]
 enum SaveFault {
@@ -35,10 +39,10 @@ enum SaveFault {
 pub(in crate::api) async fn save_checkpoints(service: web::Data<Service>) {
     let Some(folder) = service.backup_folder().cloned() else { return };
     let interval = if service.clock().is_movable() { TEST_SAVE_INTERVAL } else { SAVE_INTERVAL };
-    let mut polls = BTreeSet::new();
+    let mut polls = SavedHeads::new();
     for round in 0_u64.. {
         let (service, folder) = (service.clone(), folder.clone());
-        match web::block(move || save_all(&service, &folder, polls, round.is_multiple_of(ROUNDS_PER_LOG))).await {
+        match web::block(move || save_all(&service, &folder, polls, round.is_multiple_of(ROUNDS_PER_REVIEW))).await {
             Ok(next_polls) => polls = next_polls,
             Err(_) => return,
         }
@@ -48,26 +52,40 @@ pub(in crate::api) async fn save_checkpoints(service: web::Data<Service>) {
 
 /// Saves the checkpoints of `polls` and of all logs that can still grow. Returns the polls for the next round, so that a log is
 /// saved once more after its last entry.
-fn save_all(service: &Service, folder: &BackupFolder, mut polls: BTreeSet<String>, should_log: bool) -> BTreeSet<String> {
+fn save_all(service: &Service, folder: &BackupFolder, mut polls: SavedHeads, is_review: bool) -> SavedHeads {
     // The scheduler logs it if the database is unreachable.
-    let Ok(active_polls) = transaction::read(service, log::list_active_polls) else { return polls };
-    polls.extend(active_polls.iter().cloned());
-    polls.retain(|poll| match save_one(service, folder, poll) {
-        Ok(()) => active_polls.contains(poll),
-        // The poll was erased, or it waits for `admin resume`, which needs the file as it is.
-        Err(SaveFault::Flow(Error::NotFound | Error::Refused(Refusal::Restored))) => false,
-        Err(error) => {
-            if should_log {
-                let folder = folder.path().display();
-                tracing::error!(%poll, %folder, %error, "the checkpoint cannot be saved to the backup folder; the voting goes on");
+    let Ok(active_logs) = transaction::read(service, log::list_active_logs) else { return polls };
+    let heads: BTreeMap<String, Option<Checkpoint>> = active_logs.into_iter().collect();
+    for poll in heads.keys() {
+        polls.entry(poll.clone()).or_default();
+    }
+    polls.retain(|poll, saved_head| {
+        let head = heads.get(poll).and_then(Option::as_ref);
+        if !is_review && head.is_some() && head == saved_head.as_ref() {
+            return true;
+        }
+        *saved_head = None;
+        match save_one(service, folder, poll, head) {
+            Ok(()) => {
+                *saved_head = head.cloned();
+                heads.contains_key(poll)
             }
-            true
+            // The poll was erased, or it waits for `admin resume`, which needs the file as it is.
+            Err(SaveFault::Flow(Error::NotFound | Error::Refused(Refusal::Restored))) => false,
+            Err(error) => {
+                if is_review {
+                    let folder = folder.path().display();
+                    tracing::error!(%poll, %folder, %error, "the checkpoint cannot be saved to the backup folder; the voting goes on");
+                }
+                true
+            }
         }
     });
     polls
 }
 
-fn save_one(service: &Service, folder: &BackupFolder, poll: &str) -> Result<(), SaveFault> {
+/// Brings a poll's file up to date. A file that has `head` already costs no statement.
+fn save_one(service: &Service, folder: &BackupFolder, poll: &str, head: Option<&Checkpoint>) -> Result<(), SaveFault> {
     let path = folder.checkpoint_path(poll);
     // The file is read before the database, so that a checkpoint which another instance has just saved is part of the log.
     let saved_bytes = match std::fs::read(&path) {
@@ -75,6 +93,9 @@ fn save_one(service: &Service, folder: &BackupFolder, poll: &str) -> Result<(), 
         result => result?,
     };
     let saved = Note::parse(&saved_bytes).ok();
+    if saved.as_ref().zip(head).is_some_and(|(note, head)| note.text() == head.to_string()) {
+        return Ok(());
+    }
     let Some(update) = transaction::read(service, |ctx| log::update_checkpoint(ctx, poll, saved.as_ref()))? else {
         return Ok(());
     };

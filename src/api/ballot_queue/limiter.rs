@@ -1,11 +1,7 @@
 //! Rate limits for casting. Every credential has a general limit. If a credential sends invalid hints, its ballots are checked
-//! without hints until the service restarts. That takes three times as long, so such a credential gets a lower limit.
+//! without hints from then on. That takes three times as long, so such a credential gets a lower limit.
 
-use std::collections::HashSet;
-use std::num::NonZeroU32;
-use std::sync::{Mutex, PoisonError};
-
-use governor::{DefaultKeyedRateLimiter, Quota, RateLimiter};
+use crate::api::limits::KeyedLimiter;
 
 /// A poll's id and a credential.
 pub(super) type CredentialKey = (String, String);
@@ -14,38 +10,37 @@ pub(super) type CredentialKey = (String, String);
 const MAX_PER_MINUTE: u32 = 20;
 /// Maximum number of ballots per minute for a credential that sent invalid hints.
 const PENALTY_MAX_PER_MINUTE: u32 = 3;
+/// Maximum number of credentials whose invalid hints are remembered.
+const MAX_PENALIZED: usize = 20_000;
 
 pub(super) struct CastLimiter {
-    general: DefaultKeyedRateLimiter<CredentialKey>,
-    penalty: DefaultKeyedRateLimiter<CredentialKey>,
-    penalized_keys: Mutex<HashSet<CredentialKey>>,
+    general: KeyedLimiter<CredentialKey>,
+    penalty: KeyedLimiter<CredentialKey>,
+    penalized_keys: quick_cache::sync::Cache<CredentialKey, ()>,
 }
 
 impl CastLimiter {
     pub(super) fn new() -> Self {
-        let new_limiter =
-            |per_minute| RateLimiter::keyed(Quota::per_minute(NonZeroU32::new(per_minute).unwrap_or(NonZeroU32::MIN)));
         Self {
-            general: new_limiter(MAX_PER_MINUTE),
-            penalty: new_limiter(PENALTY_MAX_PER_MINUTE),
-            penalized_keys: Mutex::default(),
+            general: KeyedLimiter::new(MAX_PER_MINUTE),
+            penalty: KeyedLimiter::new(PENALTY_MAX_PER_MINUTE),
+            penalized_keys: quick_cache::sync::Cache::new(MAX_PENALIZED),
         }
     }
 
     /// Whether this credential may cast a ballot now.
     pub(super) fn may_cast(&self, key: &CredentialKey) -> bool {
-        // Memory use is bounded by the size of the voter lists, because only listed credentials with a valid token get here.
-        self.general.check_key(key).is_ok() && (!self.is_penalized(key) || self.penalty.check_key(key).is_ok())
+        self.general.try_acquire(key) && (!self.is_penalized(key) || self.penalty.try_acquire(key))
     }
 
     /// Whether this credential has sent invalid hints.
     pub(super) fn is_penalized(&self, key: &CredentialKey) -> bool {
-        self.penalized_keys.lock().unwrap_or_else(PoisonError::into_inner).contains(key)
+        self.penalized_keys.get(key).is_some()
     }
 
     /// Records that this credential sent invalid hints.
     pub(super) fn penalize(&self, key: CredentialKey) {
-        self.penalized_keys.lock().unwrap_or_else(PoisonError::into_inner).insert(key);
+        self.penalized_keys.insert(key, ());
     }
 }
 

@@ -1,6 +1,9 @@
 //! Processes ballots in three steps. Requests wait in a queue. Checker threads take batches and verify the proofs without a
-//! database connection. One writer thread appends all valid ballots to the log, many per transaction. A voter gets a receipt only
+//! database connection. Writer threads append the valid ballots to the logs, many per transaction. A voter gets a receipt only
 //! after the commit.
+//!
+//! SQLite takes one writer at a time, so there is one thread, and ballots of all polls share its transactions. On PostgreSQL
+//! several threads take one poll each, so that a poll whose log is locked does not hold up the others.
 //!
 //! There is a queue instead of one task per request, because batching makes a small machine fast enough. Checking a batch with
 //! hints costs a third as much as checking each ballot alone, and many ballots share one durable commit. A ballot waits for other
@@ -8,7 +11,6 @@
 
 mod in_flight;
 mod limiter;
-mod poll_cache;
 mod queue;
 mod workers;
 
@@ -19,21 +21,22 @@ use std::thread::JoinHandle;
 use actix_web::web;
 use in_flight::InFlightSet;
 use limiter::CastLimiter;
-use poll_cache::PollCache;
 use queue::Queue;
 use tokio::sync::oneshot;
 
-use crate::api::Result;
 use crate::api::problem::Code;
 use crate::api::service::Service;
+use crate::api::{Result, transaction};
 use crate::election::ballot::Ballot;
-use crate::election::ballot::hints::HintedBallot;
-use crate::flows::Refusal;
-use crate::flows::casting::CastingPoll;
+use crate::election::ballot::hints::{HintedBallot, Submission};
 use crate::flows::casting::cast::IncomingBallot;
+use crate::flows::casting::{self, CastingPoll};
+use crate::flows::{Error, Refusal};
 
 /// Maximum number of waiting ballots. Above this, callers are asked to try again.
 const MAX_QUEUED_BALLOTS: usize = 2048;
+/// Maximum number of writer threads on PostgreSQL.
+const MAX_WRITERS: usize = 32;
 
 /// A ballot with the channel for its reply.
 struct BallotJob {
@@ -46,15 +49,20 @@ struct BallotJob {
 }
 
 impl BallotJob {
-    fn to_hinted_ballot(&self) -> HintedBallot<'_> {
-        HintedBallot { ballot: self.incoming.ballot.as_bytes(), hints: self.hints.as_deref().unwrap_or_default() }
+    fn to_submission(&self) -> Submission<'_> {
+        let hinted = HintedBallot { ballot: self.incoming.ballot.as_bytes(), hints: self.hints.as_deref().unwrap_or_default() };
+        Submission {
+            election: &self.open_poll.election,
+            credentials: &self.open_poll.area_credentials,
+            hinted,
+            parsed: &self.parsed_ballot,
+        }
     }
 }
 
 /// The state shared by all threads.
 struct SharedState {
     service: web::Data<Service>,
-    poll_cache: PollCache,
     limiter: CastLimiter,
     check_queue: Queue<BallotJob>,
     write_queue: Queue<BallotJob>,
@@ -67,7 +75,9 @@ struct SharedState {
 /// The threads that check and log ballots.
 pub(super) struct BallotQueue {
     shared: Arc<SharedState>,
+    /// The checkers and the notifier.
     threads: Vec<JoinHandle<()>>,
+    writers: Vec<JoinHandle<()>>,
 }
 
 impl fmt::Debug for BallotQueue {
@@ -77,11 +87,10 @@ impl fmt::Debug for BallotQueue {
 }
 
 impl BallotQueue {
-    /// Starts the threads: one checker per CPU, then the notifier, and the writer last.
+    /// Starts the threads: one checker per CPU, the notifier and the writers.
     pub(super) fn start(service: web::Data<Service>) -> std::io::Result<Self> {
         let shared = Arc::new(SharedState {
             service,
-            poll_cache: PollCache::default(),
             limiter: CastLimiter::new(),
             check_queue: Queue::new(MAX_QUEUED_BALLOTS),
             write_queue: Queue::new(MAX_QUEUED_BALLOTS.saturating_mul(2)),
@@ -89,25 +98,34 @@ impl BallotQueue {
             in_flight: InFlightSet::default(),
         });
         let checker_count = std::thread::available_parallelism().map_or(1, usize::from);
-        let mut threads = Vec::new();
-        for _ in 0..checker_count {
+        let (run_writer, writer_count): (fn(&SharedState), usize) = if shared.service.has_single_writer() {
+            (workers::run_shared_writer, 1)
+        } else {
+            // The other half of the connections stays free for requests.
+            (workers::run_poll_writer, (shared.service.pool().max_size() / 2).clamp(1, MAX_WRITERS))
+        };
+        let spawn = |name: &str, run: fn(&SharedState)| {
             let shared = shared.clone();
-            threads.push(std::thread::Builder::new().name("check".into()).spawn(move || workers::run_checker(&shared))?);
+            std::thread::Builder::new().name(name.into()).spawn(move || run(&shared))
+        };
+        let mut queue = Self { shared: shared.clone(), threads: Vec::new(), writers: Vec::new() };
+        for _ in 0..checker_count {
+            queue.threads.push(spawn("check", workers::run_checker)?);
         }
-        let notifier_shared = shared.clone();
-        threads.push(std::thread::Builder::new().name("tell".into()).spawn(move || workers::run_notifier(&notifier_shared))?);
-        let writer_shared = shared.clone();
-        threads.push(std::thread::Builder::new().name("write".into()).spawn(move || workers::run_writer(&writer_shared))?);
-        Ok(Self { shared, threads })
+        queue.threads.push(spawn("tell", workers::run_notifier)?);
+        for _ in 0..writer_count {
+            queue.writers.push(spawn("write", run_writer)?);
+        }
+        Ok(queue)
     }
 
     /// Returns a poll that is or was open, from the cache or else from the database.
     pub(super) async fn get_poll(&self, poll: String) -> Result<Arc<CastingPoll>> {
-        if let Some(open_poll) = self.shared.poll_cache.get(&poll) {
+        if let Some(open_poll) = self.shared.service.caches().memory.get::<CastingPoll>(&poll) {
             return Ok(open_poll);
         }
-        let shared = self.shared.clone();
-        web::block(move || shared.poll_cache.load(&shared.service, &poll)).await.unwrap_or(Err(Code::Busy.into()))
+        let service = self.shared.service.clone();
+        web::block(move || load_poll(&service, &poll)).await.unwrap_or(Err(Code::Busy.into()))
     }
 
     /// Casts a ballot and returns the signed receipt. Sending the same ballot again is harmless, whatever the first reply was.
@@ -125,11 +143,27 @@ impl BallotQueue {
         let _guard = self.shared.in_flight.try_mark(key.clone()).ok_or(Refusal::CastInFlight)?;
         let hints = hints.filter(|_| !self.shared.limiter.is_penalized(&key));
         let (reply_tx, reply_rx) = oneshot::channel();
-        if self.shared.check_queue.push(BallotJob { open_poll, incoming, parsed_ballot: parsed, hints, reply_tx }).is_err() {
+        if self
+            .shared
+            .check_queue
+            .push(&key.0, BallotJob { open_poll, incoming, parsed_ballot: parsed, hints, reply_tx })
+            .is_err()
+        {
             return Err(Code::Busy.into());
         }
         reply_rx.await.unwrap_or(Err(Code::Busy.into()))
     }
+}
+
+/// Loads a poll into the cache. Its list of credentials takes a while to read, and never changes after the opening.
+fn load_poll(service: &Service, poll: &str) -> Result<Arc<CastingPoll>> {
+    let load = || -> Result<CastingPoll, Error> {
+        let _slot = service.caches().poll_loads.wait();
+        let loaded = transaction::read(service, |ctx| casting::load(ctx, poll))?;
+        service.metrics().record_load("poll");
+        Ok(loaded)
+    };
+    Ok(service.caches().memory.get_or_load(poll, load)?)
 }
 
 impl Drop for BallotQueue {
@@ -137,13 +171,12 @@ impl Drop for BallotQueue {
     fn drop(&mut self) {
         self.shared.check_queue.close();
         self.shared.notify_queue.close();
-        let writer = self.threads.pop();
         for thread in self.threads.drain(..) {
             // If the thread panicked, the panic has already been reported.
             let _ = thread.join();
         }
         self.shared.write_queue.close();
-        if let Some(writer) = writer {
+        for writer in self.writers.drain(..) {
             let _ = writer.join();
         }
     }

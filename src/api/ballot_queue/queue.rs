@@ -1,80 +1,142 @@
-//! A bounded queue between threads. Consumers take items in batches.
+//! A bounded queue between threads. It groups its items by poll, and consumers take them in batches. Items of one poll keep their
+//! order, and polls take turns.
 
-use std::collections::VecDeque;
-use std::sync::{Condvar, Mutex, PoisonError};
-use std::time::Duration;
+use std::collections::{HashSet, VecDeque};
+use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, Instant};
 
 pub(super) struct Queue<T> {
     state: Mutex<State<T>>,
     state_changed: Condvar,
-    /// Held while a thread collects a batch, so that two threads do not each take half of the items.
-    batch_lock: Mutex<()>,
     capacity: usize,
 }
 
 struct State<T> {
-    items: VecDeque<T>,
+    groups: VecDeque<Group<T>>,
+    /// The number of items in all groups.
+    len: usize,
+    /// The polls that a consumer has reserved.
+    reserved_polls: HashSet<String>,
     is_closed: bool,
+}
+
+/// The waiting items of one poll. It is never empty.
+struct Group<T> {
+    poll: String,
+    since: Instant,
+    items: Vec<T>,
+}
+
+/// How a batch is collected.
+#[derive(Clone, Copy)]
+pub(super) struct Batching {
+    pub(super) max_items: usize,
+    /// How long the first item may wait for others.
+    pub(super) max_delay: Duration,
+}
+
+/// Keeps other consumers from a poll, until dropped.
+pub(super) struct Reservation<'q, T> {
+    queue: &'q Queue<T>,
+    poll: String,
 }
 
 impl<T> Queue<T> {
     /// Creates a queue for at most `capacity` items.
     pub(super) fn new(capacity: usize) -> Self {
-        Self {
-            state: Mutex::new(State { items: VecDeque::new(), is_closed: false }),
-            state_changed: Condvar::new(),
-            batch_lock: Mutex::new(()),
-            capacity,
-        }
+        let state = State { groups: VecDeque::new(), len: 0, reserved_polls: HashSet::new(), is_closed: false };
+        Self { state: Mutex::new(state), state_changed: Condvar::new(), capacity }
     }
 
-    /// Adds an item at the end. Returns it if the queue is full or closed.
-    pub(super) fn push(&self, item: T) -> Result<(), T> {
-        let mut state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
-        if state.is_closed || state.items.len() >= self.capacity {
+    fn lock(&self) -> MutexGuard<'_, State<T>> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Adds an item behind the others of its poll. Returns it if the queue is full or closed.
+    pub(super) fn push(&self, poll: &str, item: T) -> Result<(), T> {
+        let mut state = self.lock();
+        if state.is_closed || state.len >= self.capacity {
             return Err(item);
         }
-        state.items.push_back(item);
+        match state.groups.iter_mut().find(|group| group.poll == poll) {
+            Some(group) => group.items.push(item),
+            None => state.groups.push_back(Group { poll: poll.to_owned(), since: Instant::now(), items: vec![item] }),
+        }
+        state.len = state.len.saturating_add(1);
         self.state_changed.notify_one();
         Ok(())
     }
 
-    /// Waits for an item and returns a batch: that item and the next ones while `same_batch` is true, up to `max` in total.
-    /// Returns `None` once the queue is closed and empty.
-    pub(super) fn take_batch(&self, max: usize, same_batch: impl Fn(&T, &T) -> bool) -> Option<Vec<T>> {
-        self.take_batch_timeout(max, Duration::ZERO, || 1, same_batch)
+    /// Waits for a batch of any polls, and returns it with one list for each poll. It does not wait any longer once `target_len`
+    /// items are queued. Returns `None` once the queue is closed and empty.
+    pub(super) fn take_batch(&self, batching: Batching, target_len: impl Fn() -> usize) -> Option<Vec<Vec<T>>> {
+        let mut state = self.wait_for_batch(batching, target_len)?;
+        let (mut batch, mut room) = (Vec::new(), batching.max_items);
+        while room > 0
+            && let Some((_, items)) = state.take_group(room)
+        {
+            room = room.saturating_sub(items.len());
+            batch.push(items);
+        }
+        self.state_changed.notify_all();
+        Some(batch)
     }
 
-    /// Like [`Self::take_batch`], but after the first item it waits up to `timeout` for `target_len` items. `target_len` is
-    /// called again for each new item.
-    pub(super) fn take_batch_timeout(
-        &self,
-        max: usize,
-        timeout: Duration,
-        target_len: impl Fn() -> usize,
-        same_batch: impl Fn(&T, &T) -> bool,
-    ) -> Option<Vec<T>> {
-        let _guard = self.batch_lock.lock().unwrap_or_else(PoisonError::into_inner);
-        let state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
-        let is_idle = |state: &mut State<T>| state.items.is_empty() && !state.is_closed;
-        let state = self.state_changed.wait_while(state, is_idle).unwrap_or_else(PoisonError::into_inner);
-        let batch_len = |State { items: waiting, .. }: &State<T>| {
-            waiting.front().map_or(0, |first| waiting.iter().take(max).take_while(|next| same_batch(first, next)).count().max(1))
-        };
-        // A batch can grow only while every waiting item belongs to it.
-        let can_grow = |state: &mut State<T>| {
-            !state.is_closed && state.items.len() < target_len().min(max) && batch_len(state) == state.items.len()
-        };
-        let (mut state, _) =
-            self.state_changed.wait_timeout_while(state, timeout, can_grow).unwrap_or_else(PoisonError::into_inner);
-        let count = batch_len(&state);
-        (count > 0).then(|| state.items.drain(..count).collect())
+    /// Like [`Self::take_batch`], but takes items of one poll only, and reserves that poll.
+    pub(super) fn take_poll(&self, batching: Batching, target_len: impl Fn() -> usize) -> Option<(Reservation<'_, T>, Vec<T>)> {
+        let mut state = self.wait_for_batch(batching, target_len)?;
+        let (poll, items) = state.take_group(batching.max_items)?;
+        state.reserved_polls.insert(poll.clone());
+        self.state_changed.notify_all();
+        Some((Reservation { queue: self, poll }, items))
+    }
+
+    fn wait_for_batch(&self, batching: Batching, target_len: impl Fn() -> usize) -> Option<MutexGuard<'_, State<T>>> {
+        let mut state = self.lock();
+        loop {
+            let Some(since) = state.groups.iter().find(|group| state.is_free(group)).map(|group| group.since) else {
+                if state.is_closed && state.groups.is_empty() {
+                    return None;
+                }
+                state = self.state_changed.wait(state).unwrap_or_else(PoisonError::into_inner);
+                continue;
+            };
+            let delay = batching.max_delay.saturating_sub(since.elapsed());
+            if state.is_closed || delay.is_zero() || state.len >= target_len().min(batching.max_items) {
+                return Some(state);
+            }
+            state = self.state_changed.wait_timeout(state, delay).unwrap_or_else(PoisonError::into_inner).0;
+        }
     }
 
     /// Closes the queue. No more items can be added, but queued items can still be taken.
     pub(super) fn close(&self) {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner).is_closed = true;
+        self.lock().is_closed = true;
         self.state_changed.notify_all();
+    }
+}
+
+impl<T> State<T> {
+    fn is_free(&self, group: &Group<T>) -> bool {
+        !self.reserved_polls.contains(&group.poll)
+    }
+
+    /// Takes up to `max` items of the first poll that is not reserved. The rest go behind the other polls.
+    fn take_group(&mut self, max: usize) -> Option<(String, Vec<T>)> {
+        let position = self.groups.iter().position(|group| self.is_free(group))?;
+        let Group { poll, since, mut items } = self.groups.remove(position)?;
+        if items.len() > max {
+            self.groups.push_back(Group { poll: poll.clone(), since, items: items.split_off(max) });
+        }
+        self.len = self.len.saturating_sub(items.len());
+        Some((poll, items))
+    }
+}
+
+impl<T> Drop for Reservation<'_, T> {
+    fn drop(&mut self) {
+        self.queue.lock().reserved_polls.remove(&self.poll);
+        self.queue.state_changed.notify_all();
     }
 }
 
@@ -82,40 +144,63 @@ impl<T> Queue<T> {
 mod tests {
     use super::*;
 
-    #[test]
-    fn batches_keep_the_order_and_end_where_something_else_begins() {
+    /// A queue in which odd and even numbers are two polls.
+    fn queue_of(items: &[u32]) -> Queue<u32> {
         let queue = Queue::new(5);
-        assert!([1, 3, 5, 2, 4].into_iter().all(|n| queue.push(n).is_ok()));
-        assert_eq!(queue.push(6), Err(6), "full");
-        let same_parity = |a: &i32, b: &i32| a % 2 == b % 2;
-        assert_eq!(queue.take_batch(2, same_parity), Some(vec![1, 3]));
-        assert_eq!(queue.take_batch(9, same_parity), Some(vec![5]));
-        queue.close();
-        assert_eq!(queue.push(7), Err(7), "closed");
-        assert_eq!(queue.take_batch(9, same_parity), Some(vec![2, 4]));
-        assert_eq!(queue.take_batch(9, same_parity), None);
+        items.iter().for_each(|item| queue.push(&(item % 2).to_string(), *item).unwrap());
+        queue
+    }
+
+    const fn at_once(max_items: usize) -> Batching {
+        Batching { max_items, max_delay: Duration::ZERO }
     }
 
     #[test]
-    fn gathering_ends_when_the_batch_cannot_grow_or_the_patience_is_over() {
+    fn a_poll_keeps_its_order_and_polls_take_turns() {
+        let queue = queue_of(&[1, 2, 3, 4, 5]);
+        assert_eq!(queue.push("0", 6), Err(6), "full");
+        assert_eq!(queue.take_batch(at_once(2), || 1), Some(vec![vec![1, 3]]));
+        queue.close();
+        assert_eq!(queue.push("1", 7), Err(7), "closed");
+        assert_eq!(queue.take_batch(at_once(9), || 1), Some(vec![vec![2, 4], vec![5]]));
+        assert_eq!(queue.take_batch(at_once(9), || 1), None);
+    }
+
+    #[test]
+    fn a_reserved_poll_waits_for_its_consumer_also_when_the_queue_closes() {
+        let queue = queue_of(&[1, 3]);
+        let take = || queue.take_poll(at_once(9), || 1).map(|(_, items)| items);
+        let (reservation, items) = queue.take_poll(at_once(1), || 1).unwrap();
+        queue.push("0", 2).unwrap();
+        assert_eq!((items, take()), (vec![1], Some(vec![2])));
+        queue.close();
+        let mut taken = std::thread::scope(|scope| {
+            let consumers = [(); 2].map(|()| scope.spawn(take));
+            drop(reservation);
+            consumers.map(|consumer| consumer.join().unwrap())
+        });
+        taken.sort();
+        assert_eq!(taken, [None, Some(vec![3])]);
+    }
+
+    #[test]
+    fn gathering_ends_when_enough_have_come_or_the_delay_is_over() {
         let queue = Queue::new(5);
-        let gather = |timeout: Duration, meanwhile: &(dyn Fn() + Sync)| {
-            queue.push(1).unwrap();
+        let gather = |max_delay: Duration, meanwhile: &(dyn Fn() + Sync)| {
+            queue.push("a", 1).unwrap();
             std::thread::scope(|scope| {
                 let once = std::sync::Once::new();
                 let begin = || {
                     once.call_once(|| drop(scope.spawn(meanwhile)));
                     3
                 };
-                queue.take_batch_timeout(4, timeout, begin, |_, next| *next > 0)
+                queue.take_batch(Batching { max_items: 4, max_delay }, begin).unwrap()
             })
         };
-        assert_eq!(gather(Duration::MAX, &|| (2..=3).for_each(|n| queue.push(n).unwrap())), Some(vec![1, 2, 3]));
-        assert_eq!(gather(Duration::from_millis(1), &|| ()), Some(vec![1]));
-        assert_eq!(gather(Duration::MAX, &|| queue.push(0).unwrap()), Some(vec![1]));
-        assert_eq!(queue.take_batch(3, |_, _| true), Some(vec![0]));
-        (2..=5).for_each(|n| queue.push(n).unwrap());
-        assert_eq!(gather(Duration::MAX, &|| ()), Some(vec![2, 3, 4, 5]), "more than enough, up to the most");
-        assert_eq!(gather(Duration::MAX, &|| queue.close()), Some(vec![1, 1]));
+        assert_eq!(gather(Duration::MAX, &|| (2..=3).for_each(|n| queue.push("b", n).unwrap())), [vec![1], vec![2, 3]]);
+        assert_eq!(gather(Duration::from_millis(1), &|| ()), [[1]]);
+        (2..=5).for_each(|n| queue.push("a", n).unwrap());
+        assert_eq!(gather(Duration::MAX, &|| ()), [[2, 3, 4, 5]], "more than enough, up to the most");
+        assert_eq!(gather(Duration::MAX, &|| queue.close()), [[1, 1]]);
     }
 }

@@ -1,7 +1,9 @@
 //! The work of the casting threads: check ballots, write them to the log, and notify voters.
 
+use std::sync::Arc;
 use std::time::Duration;
 
+use crate::api::ballot_queue::queue::Batching;
 use crate::api::ballot_queue::{BallotJob, SharedState};
 use crate::api::failure::Failure;
 use crate::api::problem::Code;
@@ -9,27 +11,38 @@ use crate::api::{Result, transaction};
 use crate::election::ballot::BallotFault;
 use crate::election::ballot::check::check_listed;
 use crate::election::ballot::hints::admit_batch;
+use crate::election::log::leaf::Leaf;
+use crate::flows::casting::CastingPoll;
 use crate::flows::casting::cast::{self, IncomingBallot};
-use crate::flows::log::continuity::WrittenHead;
-use crate::flows::{Error, Refusal, log};
+use crate::flows::{Context, Error, Fault, Refusal, log};
+use crate::store::StoreError;
 
-/// Maximum number of ballots checked together. Larger batches gain little and delay the first ballot.
-const CHECK_BATCH_SIZE: usize = 32;
-/// With at least this many ballots in progress the CPUs are busy anyway, so the checkers and the writer wait for larger batches.
+/// Larger batches gain little and delay the first ballot. Waiting helps because each batch, however small, costs a transaction
+/// and a weighted sum.
+const CHECK_BATCHING: Batching = Batching { max_items: 32, max_delay: Duration::from_millis(10) };
+/// The ballots of one transaction. Waiting helps because each commit costs a dozen statements and a disk write.
+const WRITE_BATCHING: Batching = Batching { max_items: 256, max_delay: Duration::from_millis(40) };
+/// With at least this many ballots in progress the CPUs are busy anyway, so the checkers and the writers wait for larger batches.
 const BUSY_THRESHOLD: usize = 16;
-/// How long a checker waits for more ballots. Each batch, however small, costs a transaction and a weighted sum.
-const CHECK_DELAY: Duration = Duration::from_millis(10);
-/// Maximum number of ballots in one transaction.
-const WRITE_BATCH_SIZE: usize = 256;
-/// How long the writer waits for more ballots. Waiting helps because each commit costs a dozen statements and a disk write.
-const WRITE_DELAY: Duration = Duration::from_millis(40);
 /// Maximum number of voters notified in one transaction.
 const NOTIFY_BATCH_SIZE: i64 = 256;
 /// Delay before voters are notified, so that many are handled together and the database stays free for ballots.
 const NOTIFY_DELAY: Duration = Duration::from_millis(250);
+/// Each poll costs the notifier six statements, however few ballots it has. So the delay grows with the polls that were active.
+const NOTIFY_DELAY_PER_POLL: Duration = Duration::from_millis(25);
+const MAX_NOTIFY_DELAY: Duration = Duration::from_secs(5);
 
-fn is_same_poll(a: &BallotJob, b: &BallotJob) -> bool {
-    a.open_poll.poll_id() == b.open_poll.poll_id()
+/// The ballots of one poll in a batch.
+struct PollBatch {
+    poll: Arc<CastingPoll>,
+    jobs: Vec<BallotJob>,
+}
+
+impl PollBatch {
+    fn new(jobs: Vec<BallotJob>) -> Option<Self> {
+        let poll = jobs.first()?.open_poll.clone();
+        Some(Self { poll, jobs })
+    }
 }
 
 /// Sends the reply. The ballot is processed even if the client has disconnected.
@@ -44,69 +57,107 @@ fn fail_jobs(jobs: Vec<BallotJob>, failure: impl Fn() -> Failure) {
     }
 }
 
-/// Checks queued ballots until the queue is closed.
-pub(super) fn run_checker(shared: &SharedState) {
-    let target_batch_size = || if shared.in_flight.count() >= BUSY_THRESHOLD { CHECK_BATCH_SIZE } else { 1 };
-    while let Some(jobs) = shared.check_queue.take_batch_timeout(CHECK_BATCH_SIZE, CHECK_DELAY, target_batch_size, is_same_poll) {
-        let jobs = precheck_ballots(shared, jobs);
-        let (hinted, unhinted): (Vec<BallotJob>, Vec<BallotJob>) = jobs.into_iter().partition(|job| job.hints.is_some());
-        for (job, verdict) in verify_batch(shared, hinted).into_iter().chain(unhinted.into_iter().map(verify_single)) {
-            match verdict {
-                Err(fault) => {
-                    tracing::debug!(%fault, "a ballot was refused");
-                    send_reply(job, Err(Refusal::BallotFalse.into()));
-                }
-                // The write queue has room for all ballots in progress, so `push` fails only during shutdown.
-                Ok(()) => {
-                    if let Err(job) = shared.write_queue.push(job) {
-                        send_reply(job, Err(Code::Busy.into()));
-                    }
-                }
-            }
+/// Runs one transaction for the ballots of several polls, and returns each poll with its result. If it fails, the polls are split
+/// and tried again, until the error reaches only the ballots of the poll that caused it.
+fn run_together<T>(
+    mut batches: Vec<PollBatch>,
+    run_transaction: &impl Fn(&[PollBatch]) -> Result<Vec<T>, Error>,
+) -> Vec<(PollBatch, T)> {
+    match run_transaction(&batches) {
+        Ok(results) => batches.into_iter().zip(results).collect(),
+        Err(error) if batches.len() > 1 && !is_outage(&error) => {
+            let second_half = batches.split_off(batches.len() / 2);
+            let mut results = run_together(batches, run_transaction);
+            results.extend(run_together(second_half, run_transaction));
+            results
+        }
+        Err(error) => {
+            fail_batch(batches.into_iter().flat_map(|batch| batch.jobs).collect(), error);
+            Vec::new()
         }
     }
 }
 
-/// Replies at once to ballots that are already logged or that the rules refuse, and returns the others for the proof check.
-/// Without this step, anybody could make the service verify the proofs of ballots that it would refuse anyway.
-fn precheck_ballots(shared: &SharedState, jobs: Vec<BallotJob>) -> Vec<BallotJob> {
-    let Some(open_poll) = jobs.first().map(|job| job.open_poll.clone()) else { return jobs };
-    let ballots: Vec<_> = jobs.iter().map(|job| (job.incoming.credential, job.incoming.digest)).collect();
-    let results = transaction::read(&shared.service, |ctx| log::dry_run(ctx, open_poll.poll_id(), &ballots));
-    let results = match results {
-        Ok(results) => results,
-        Err(error) => {
-            fail_batch(jobs, error);
-            return Vec::new();
-        }
-    };
+/// Whether the database as a whole is unusable, so that trying poll by poll would only multiply the wait.
+const fn is_outage(error: &Error) -> bool {
+    matches!(
+        error,
+        Error::Internal(Fault::Store(
+            StoreError::Busy | StoreError::NoConnection(_) | StoreError::ReadOnly | StoreError::DiskFull(_)
+        ))
+    )
+}
+
+/// Checks queued ballots until the queue is closed.
+pub(super) fn run_checker(shared: &SharedState) {
+    let target_len = || if shared.in_flight.count() >= BUSY_THRESHOLD { CHECK_BATCHING.max_items } else { 1 };
+    let precheck = |batches: &[PollBatch]| transaction::read(&shared.service, |ctx| precheck_ballots(ctx, batches));
+    while let Some(groups) = shared.check_queue.take_batch(CHECK_BATCHING, target_len) {
+        let prechecked = run_together(groups.into_iter().filter_map(PollBatch::new).collect(), &precheck);
+        let jobs = prechecked.into_iter().flat_map(|(batch, results)| answer_known_ballots(batch.jobs, results));
+        verify_ballots(shared, jobs.collect());
+    }
+}
+
+/// Finds the ballots that are already logged or that the rules refuse. Without this step, anybody could make the service verify
+/// the proofs of ballots that it would refuse anyway.
+fn precheck_ballots(ctx: &mut Context<'_>, batches: &[PollBatch]) -> Result<Vec<log::DryRun>, Error> {
+    let to_key = |job: &BallotJob| (job.incoming.credential, job.incoming.digest);
+    let polls: Vec<_> = batches.iter().map(|batch| (batch.poll.poll_id(), batch.jobs.iter().map(to_key).collect())).collect();
+    log::dry_run_all(ctx, &polls)
+}
+
+/// Replies to the ballots whose fate the precheck has found, and returns the others.
+fn answer_known_ballots(jobs: Vec<BallotJob>, results: log::DryRun) -> Vec<BallotJob> {
     let mut remaining_jobs = Vec::new();
     for (job, result) in jobs.into_iter().zip(results) {
-        match result {
-            Ok(None) => remaining_jobs.push(job),
-            Ok(Some(leaf)) => {
-                let receipt = cast::sign_receipt(&job.open_poll, leaf).map(|note| note.to_string());
-                send_reply(job, receipt.map_err(Failure::from));
-            }
-            Err(refusal) => send_reply(job, Err(refusal.into())),
+        match result.transpose() {
+            None => remaining_jobs.push(job),
+            Some(leaf) => send_receipt(job, leaf),
         }
     }
     remaining_jobs
 }
 
+fn send_receipt(job: BallotJob, leaf: Result<Leaf, Refusal>) {
+    let receipt = leaf.map_err(Failure::from).and_then(|leaf| Ok(cast::sign_receipt(&job.open_poll, leaf)?.to_string()));
+    send_reply(job, receipt);
+}
+
+/// Verifies the proofs of ballots of any polls, and queues the valid ones for writing.
+fn verify_ballots(shared: &SharedState, jobs: Vec<BallotJob>) {
+    let (hinted, unhinted): (Vec<BallotJob>, Vec<BallotJob>) = jobs.into_iter().partition(|job| job.hints.is_some());
+    for (job, verdict) in verify_batch(shared, hinted).into_iter().chain(unhinted.into_iter().map(verify_single)) {
+        let poll = job.open_poll.clone();
+        match verdict {
+            Err(fault) => {
+                tracing::debug!(%fault, "a ballot was refused");
+                send_reply(job, Err(Refusal::BallotFalse.into()));
+            }
+            // The write queue has room for all ballots in progress, so `push` fails only during shutdown.
+            Ok(()) => match shared.write_queue.push(poll.poll_id(), job) {
+                Ok(()) => shared.service.metrics().record_checked_ballot(),
+                Err(job) => send_reply(job, Err(Code::Busy.into())),
+            },
+        }
+    }
+}
+
 /// Verifies the ballots. Those that have hints are verified together in one batch.
 fn verify_batch(shared: &SharedState, jobs: Vec<BallotJob>) -> Vec<(BallotJob, Result<(), BallotFault>)> {
-    let Some(open_poll) = jobs.first().map(|job| job.open_poll.clone()) else { return Vec::new() };
+    if jobs.is_empty() {
+        return Vec::new();
+    }
     let Ok(mut rng) = transaction::new_rng() else {
         fail_jobs(jobs, || Code::Busy.into());
         return Vec::new();
     };
-    let batch: Vec<_> = jobs.iter().map(|job| (job.to_hinted_ballot(), &job.parsed_ballot)).collect();
-    let verdicts = admit_batch(&open_poll.election, &open_poll.area_credentials, &batch, &mut rng);
+    let batch: Vec<_> = jobs.iter().map(BallotJob::to_submission).collect();
+    let verdicts = admit_batch(&batch, &mut rng);
     let mut results = Vec::new();
     for (job, (verdict, hints)) in jobs.into_iter().zip(verdicts) {
         if hints.is_err() {
-            shared.limiter.penalize((open_poll.poll_id().to_owned(), job.incoming.credential.to_string()));
+            shared.limiter.penalize((job.open_poll.poll_id().to_owned(), job.incoming.credential.to_string()));
         }
         results.push((job, verdict));
     }
@@ -118,35 +169,48 @@ fn verify_single(job: BallotJob) -> (BallotJob, Result<(), BallotFault>) {
     (job, verdict.map(drop))
 }
 
-/// Writes valid ballots to the log until the queue is closed.
-pub(super) fn run_writer(shared: &SharedState) {
-    // Wait until half of the ballots in progress can be written. Meanwhile, the checkers work on the other half.
-    let target_batch_size = || match shared.in_flight.count() {
+/// Writes valid ballots until the queue is closed. All polls share its transactions.
+pub(super) fn run_shared_writer(shared: &SharedState) {
+    while let Some(groups) = shared.write_queue.take_batch(WRITE_BATCHING, || target_write_len(shared)) {
+        write_ballots(shared, groups);
+    }
+}
+
+/// Writes valid ballots until the queue is closed, one poll at a time. No other writer takes that poll meanwhile, so its ballots
+/// keep their order, and a locked log blocks one writer at most.
+pub(super) fn run_poll_writer(shared: &SharedState) {
+    while let Some((_reservation, jobs)) = shared.write_queue.take_poll(WRITE_BATCHING, || target_write_len(shared)) {
+        write_ballots(shared, vec![jobs]);
+    }
+}
+
+/// A writer waits until half of the ballots in progress can be written. Meanwhile, the checkers work on the other half.
+fn target_write_len(shared: &SharedState) -> usize {
+    match shared.in_flight.count() {
         ..BUSY_THRESHOLD => 1,
         count => count / 2,
-    };
-    while let Some(jobs) = shared.write_queue.take_batch_timeout(WRITE_BATCH_SIZE, WRITE_DELAY, target_batch_size, is_same_poll) {
-        let Some(open_poll) = jobs.first().map(|job| job.open_poll.clone()) else { continue };
-        let batch: Vec<&IncomingBallot> = jobs.iter().map(|job| &job.incoming).collect();
-        let write_result = transaction::write(&shared.service, |ctx| {
-            let leaves = cast::commit_batch(ctx, &open_poll, &batch)?;
-            let log::Head { poll, checkpoint, .. } = log::head(ctx, open_poll.poll_id())?;
-            Ok((leaves, WrittenHead { poll, checkpoint, at: ctx.now }))
-        });
-        match write_result {
-            Ok((leaves, head)) => {
-                shared.service.written_heads().remember(head);
-                for (job, leaf) in jobs.into_iter().zip(leaves) {
-                    let receipt =
-                        leaf.map_err(Failure::from).and_then(|leaf| Ok(cast::sign_receipt(&open_poll, leaf)?.to_string()));
-                    send_reply(job, receipt);
-                }
-            }
-            Err(error) => fail_batch(jobs, error),
-        }
-        // A full queue means that a signal is already pending.
-        let _ = shared.notify_queue.push(());
     }
+}
+
+/// Appends the ballots of each poll to its log, and sends the receipts after the commit.
+fn write_ballots(shared: &SharedState, groups: Vec<Vec<BallotJob>>) {
+    let service = &shared.service;
+    let append = |ctx: &mut Context<'_>, batch: &PollBatch| {
+        let ballots: Vec<&IncomingBallot> = batch.jobs.iter().map(|job| &job.incoming).collect();
+        cast::commit_batch(ctx, &batch.poll, &ballots)
+    };
+    let commit = |batches: &[PollBatch]| -> Result<Vec<cast::CommittedBatch>, Error> {
+        let committed: Result<Vec<_>, Error> =
+            transaction::write(service, |ctx| batches.iter().map(|batch| append(ctx, batch)).collect());
+        committed.inspect(|_| service.metrics().record_ballot_commit())
+    };
+    for (batch, committed) in run_together(groups.into_iter().filter_map(PollBatch::new).collect(), &commit) {
+        service.written_heads().remember(committed.head);
+        for (job, leaf) in batch.jobs.into_iter().zip(committed.leaves) {
+            send_receipt(job, leaf);
+        }
+    }
+    wake_notifier(shared);
 }
 
 /// Sends an error for each ballot of a batch that could not be written. None was logged, so callers can safely retry.
@@ -161,21 +225,38 @@ fn fail_batch(jobs: Vec<BallotJob>, error: Error) {
     }
 }
 
+fn wake_notifier(shared: &SharedState) {
+    // The signal is for all polls. A full queue means that it is already pending.
+    let _ = shared.notify_queue.push("", ());
+}
+
 /// Notifies voters that their ballots were logged, until the queue closes. Starts with notifications left from before a restart.
 pub(super) fn run_notifier(shared: &SharedState) {
-    let _ = shared.notify_queue.push(());
-    while shared.notify_queue.take_batch(1, |(), ()| true).is_some() {
-        std::thread::sleep(NOTIFY_DELAY);
-        loop {
-            match transaction::write(&shared.service, |ctx| cast::send_cast_notifications(ctx, NOTIFY_BATCH_SIZE)) {
-                Ok(count) if u64::try_from(count).ok() >= u64::try_from(NOTIFY_BATCH_SIZE).ok() => {}
-                Ok(_) => break,
-                Err(Error::Internal(fault)) => {
-                    tracing::error!(%fault, "voters could not be told");
-                    break;
+    wake_notifier(shared);
+    let mut max_delay = NOTIFY_DELAY;
+    // The queue holds only one signal, so the batch is never full and the whole delay passes.
+    while shared.notify_queue.take_batch(Batching { max_items: usize::MAX, max_delay }, || usize::MAX).is_some() {
+        let poll_count = u32::try_from(notify_pending_voters(shared)).unwrap_or(u32::MAX);
+        max_delay = NOTIFY_DELAY_PER_POLL.saturating_mul(poll_count).clamp(NOTIFY_DELAY, MAX_NOTIFY_DELAY);
+    }
+}
+
+/// Returns about how many polls had voters to notify.
+fn notify_pending_voters(shared: &SharedState) -> usize {
+    let mut poll_count = 0_usize;
+    loop {
+        match transaction::write(&shared.service, |ctx| cast::send_cast_notifications(ctx, NOTIFY_BATCH_SIZE)) {
+            Ok(notified) => {
+                poll_count = poll_count.saturating_add(notified.poll_count);
+                if !notified.has_more {
+                    return poll_count;
                 }
-                Err(_) => break,
             }
+            Err(Error::Internal(fault)) => {
+                tracing::error!(%fault, "voters could not be told");
+                return poll_count;
+            }
+            Err(_) => return poll_count,
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Runs the automatic counting steps ([`watch()`]), caches record files ([`RecordCache`]), and authorizes their downloads
+//! Runs the automatic counting steps ([`watch()`]), caches record files ([`get_or_build_record`]), and authorizes their downloads
 //! ([`readers`]).
 
 mod body;
@@ -7,5 +7,5 @@ mod records;
 mod watch;
 
 pub(super) use body::FileBody;
-pub(super) use records::{CachedFile, FileKind, RecordCache};
+pub(super) use records::{CachedFile, FileKind, get_or_build_record};
 pub(super) use watch::watch;

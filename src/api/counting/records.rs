@@ -1,20 +1,18 @@
 //! Caches records and archives in unnamed temporary files, which disappear when the service stops. A missing file is rebuilt from
 //! the database, even if another instance has built it before.
 
-use std::collections::HashMap;
-use std::fmt;
 use std::fs::File;
 use std::io::{self, Read as _, Seek as _};
 use std::os::unix::fs::FileExt as _;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use crate::api::service::Service;
 use crate::api::{Result, transaction};
 use crate::crypto::hash::{Digest, Hasher};
+use crate::flows::cache::Cached;
 use crate::flows::counting::{self, OutputFiles, RecordStage};
 use crate::flows::{Error, write_error};
 
-const MAX_CACHED_POLLS: usize = 8;
 /// Chunk size for reading and hashing a file.
 const CHUNK_BYTES: usize = 1 << 16;
 
@@ -76,6 +74,12 @@ impl CachedFile {
     }
 }
 
+impl Cached for CachedFile {
+    fn size_in_bytes(&self) -> usize {
+        usize::try_from(self.length).unwrap_or(usize::MAX)
+    }
+}
+
 /// The cached files of a poll.
 pub(in crate::api) struct RecordFiles {
     /// The stage of the record for which these files were built.
@@ -100,50 +104,31 @@ impl RecordFiles {
     }
 }
 
-/// Recently requested files, by poll.
-#[derive(Default)]
-pub(in crate::api) struct RecordCache {
-    cache: Mutex<HashMap<String, Arc<RecordFiles>>>,
-    /// Ensures that only one record is written at a time, because writing uses a lot of CPU and disk.
-    write_lock: Mutex<()>,
-}
-
-impl fmt::Debug for RecordCache {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Records")
+impl Cached for RecordFiles {
+    fn size_in_bytes(&self) -> usize {
+        let OutputFiles { people, area, record } = &self.files;
+        people.size_in_bytes().saturating_add(area.size_in_bytes()).saturating_add(record.size_in_bytes())
     }
 }
 
-impl RecordCache {
-    fn get_cached(&self, poll: &str, stage: RecordStage) -> Option<Arc<RecordFiles>> {
-        let cache = self.cache.lock().unwrap_or_else(PoisonError::into_inner);
-        cache.get(poll).filter(|files| files.stage == stage).cloned()
+/// Returns the current files of a poll, and builds them if they are not cached. That takes seconds for 10,000 ballots.
+pub(in crate::api) fn get_or_build_record(service: &Service, poll: &str) -> Result<Arc<RecordFiles>> {
+    let (cache, stage) = (&service.caches().files, transaction::read(service, |ctx| counting::current_record_stage(ctx, poll))?);
+    let files = cache.get_or_load(poll, || build_record(service, poll))?;
+    if files.stage == stage {
+        return Ok(files);
     }
+    cache.discard(poll, &files);
+    Ok(cache.get_or_load(poll, || build_record(service, poll))?)
+}
 
-    pub(super) fn insert(&self, poll: &str, files: RecordFiles) -> Arc<RecordFiles> {
-        let files = Arc::new(files);
-        let mut cache = self.cache.lock().unwrap_or_else(PoisonError::into_inner);
-        if cache.len() >= MAX_CACHED_POLLS {
-            cache.clear();
-        }
-        cache.insert(poll.to_owned(), files.clone());
-        files
-    }
-
-    /// Returns the current files of a poll, and builds them if they are not cached. That takes seconds for 10,000 ballots.
-    pub(in crate::api) fn get_or_build(&self, service: &Service, poll: &str) -> Result<Arc<RecordFiles>> {
-        let current_stage = || transaction::read(service, |ctx| counting::current_record_stage(ctx, poll));
-        if let Some(files) = self.get_cached(poll, current_stage()?) {
-            return Ok(files);
-        }
-        let _guard = self.write_lock.lock().unwrap_or_else(PoisonError::into_inner);
-        let stage = current_stage()?;
-        if let Some(files) = self.get_cached(poll, stage) {
-            return Ok(files);
-        }
-        let files = transaction::read(service, |ctx| counting::write_record(ctx, poll, create_temp_files()?))?;
-        Ok(self.insert(poll, RecordFiles::new(stage, files).map_err(write_error)?))
-    }
+fn build_record(service: &Service, poll: &str) -> Result<RecordFiles, Error> {
+    let _slot = service.caches().record_loads.wait();
+    let (stage, files) = transaction::read(service, |ctx| {
+        Ok::<_, Error>((counting::current_record_stage(ctx, poll)?, counting::write_record(ctx, poll, create_temp_files()?)?))
+    })?;
+    service.metrics().record_load("record");
+    RecordFiles::new(stage, files).map_err(write_error)
 }
 
 /// Creates empty temporary files.

@@ -67,7 +67,7 @@ fn run_step(service: &Service, due: &DueStep) -> Result<bool> {
             let Some(opened) = decrypted else { return Ok(false) };
             let is_saved = ignore_duplicate_step(transaction::write(service, |ctx| counting::save_result(ctx, poll, &opened)))?;
             if is_saved {
-                service.records().insert(poll, RecordFiles::new(RecordStage::Counted, opened.files).map_err(write_error)?);
+                service.caches().files.insert(poll, RecordFiles::new(RecordStage::Counted, opened.files).map_err(write_error)?);
             }
             Ok(is_saved)
         }

@@ -1,12 +1,13 @@
 //! `yepiao serve`: runs the service.
 
-use clap::{Arg, ArgMatches, Command};
+use clap::{Arg, ArgMatches, Command, value_parser};
 use tracing_subscriber::EnvFilter;
 
 use super::{options, say};
 use crate::cli::lang::Lang;
 use crate::cli::terminal::complain;
 use crate::cli::{Exit, Unusable};
+use crate::flows::cache::DEFAULT_CACHE_BYTES;
 
 pub(super) fn command(lang: Lang) -> Command {
     options::with_service(Command::new("serve"), lang)
@@ -18,6 +19,18 @@ pub(super) fn command(lang: Lang) -> Command {
                 .value_name("HOST:PORT")
                 .default_value("127.0.0.1:8080")
                 .help(lang.pick("监听的地址；端口 0 表示任选一个", "where to listen; port 0 takes a free one")),
+        )
+        .arg(
+            Arg::new("cache-mib")
+                .long("cache-mib")
+                .env("YEPIAO_CACHE_MIB")
+                .value_name("N")
+                .default_value("256")
+                .value_parser(value_parser!(u64).range(1..=1_000_000))
+                .help(lang.pick(
+                    "缓存最多用多少内存（MiB）；缓存的临时文件最多是它的 8 倍",
+                    "memory for caches at most, in MiB; their temporary files take up to 8 times as much",
+                )),
         )
         .arg(
             Arg::new("log")
@@ -62,6 +75,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
         options::service(matches, lang)?.with_template_set(options::sms_templates(matches)).with_site(options::site(matches));
     let service = super::sms::connect_provider(service, matches, lang)?;
     let service = service.with_backup_folder(options::backup_folder(matches)).with_https_ca_file(options::https_ca_file(matches));
+    let cache_bytes = matches.get_one::<u64>("cache-mib").map_or(DEFAULT_CACHE_BYTES, |mib| mib.saturating_mul(1 << 20));
+    let service = service.with_cache_bytes(cache_bytes);
     let running = service.start(listen).map_err(|fault| say(&fault, lang))?;
     complain(&format!("{} http://{}", lang.pick("正在监听", "listening on"), running.address()));
     running.wait().map_err(|fault| say(&fault, lang))?;

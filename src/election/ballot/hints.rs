@@ -12,12 +12,11 @@
 //! and P's encoding must be the ballot's own text for alpha and beta; (3) sums of ciphertexts from these P; (4) every
 //! `Σ c_j = Hq(prefix ‖ A_0,B_0,…)` over the P's encodings; (5) with a fresh 128-bit weight for each equation
 //! `A_j − t_j·G − c_j·alpha = 0` and `B_j − t_j·y − c_j·(beta − M_j·G) = 0`, drawn after all hints are fixed, the weighted sum is
-//! the identity (Bellare, Garay, Rabin, EUROCRYPT 1998). A false equation survives with probability at most 2^-128.
+//! the identity (Bellare, Garay, Rabin, EUROCRYPT 1998). A false equation survives with probability at most 2^-128. Nothing
+//! in this needs one key y for all equations, so the service puts ballots of several elections into one batch.
 //!
 //! If the batch fails, each ballot is checked alone with its hints, and if that fails, compactly. Bad hints never decide about
 //! a ballot: a ballot is admitted here if and only if [`check`](super::check::check) admits it.
-
-use std::borrow::Borrow;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -32,7 +31,6 @@ use crate::crypto::group::{Encoding, Point, Scalar};
 use crate::crypto::hash::Digest;
 use crate::crypto::proof::Proof;
 use crate::election::credential::CredentialList;
-use crate::election::json::JsonFault;
 use crate::election::parameters::Election;
 
 /// A ballot's hints, in the order above.
@@ -140,8 +138,11 @@ pub(super) fn check_batch_with<R: CryptoRng + ?Sized>(
     batch: &[HintedBallot<'_>],
     rng: &mut R,
 ) -> Vec<Verdict> {
-    let parsed = batch.iter().map(|hinted| (hinted, Ballot::parse(hinted.ballot)));
-    let verdicts = judge(arithmetic, election, credentials, parsed, rng, |ballot| ballot.to_checked(arithmetic));
+    let prepare = |hinted: &HintedBallot<'_>| -> Result<_, Stop> {
+        let ballot = Ballot::parse(hinted.ballot).map_err(BallotFault::from)?;
+        stage(arithmetic, election, credentials, hinted, &ballot)
+    };
+    let verdicts = judge(arithmetic, batch.iter().map(prepare).collect(), rng, |ballot| ballot.to_checked(arithmetic));
     let verdict = |(hinted, verdict): (&HintedBallot<'_>, Result<CheckedBallot, Stop>)| match verdict {
         Ok(checked) => Verdict { ballot: Ok(checked), hints: Ok(()) },
         Err(stop) => stop.decide(election, credentials, hinted),
@@ -149,48 +150,60 @@ pub(super) fn check_batch_with<R: CryptoRng + ?Sized>(
     batch.iter().zip(verdicts).map(verdict).collect()
 }
 
+/// A ballot with its election, for [`admit_batch`].
+#[cfg(feature = "service")]
+pub(crate) struct Submission<'a> {
+    pub(crate) election: &'a Election,
+    pub(crate) credentials: &'a CredentialList,
+    pub(crate) hinted: HintedBallot<'a>,
+    /// What [`Ballot::parse`] made of its bytes.
+    pub(crate) parsed: &'a Ballot,
+}
+
 /// The verdicts of [`check_batch`] on each ballot and on its hints, without the ciphertexts as points: the service stores only bytes, and
-/// converting the points would cost it much time. Each ballot comes with what [`Ballot::parse`] made of its bytes.
+/// converting the points would cost it much time. The ballots may belong to different elections.
 #[cfg(feature = "service")]
 pub(crate) fn admit_batch<R: CryptoRng + ?Sized>(
-    election: &Election,
-    credentials: &CredentialList,
-    batch: &[(HintedBallot<'_>, &Ballot)],
+    batch: &[Submission<'_>],
     rng: &mut R,
 ) -> Vec<(Result<(), BallotFault>, Result<(), HintsFault>)> {
-    let parsed = batch.iter().map(|(hinted, ballot)| (hinted, Ok(*ballot)));
     let verdicts = match find_vectors() {
-        Some(vectors) => judge(vectors, election, credentials, parsed, rng, |_| Ok(())),
-        None => judge(Library, election, credentials, parsed, rng, |_| Ok(())),
+        Some(vectors) => judge_submissions(vectors, batch, rng),
+        None => judge_submissions(Library, batch, rng),
     };
-    let verdict = |(hinted, verdict): (&HintedBallot<'_>, Result<(), Stop>)| match verdict {
+    let verdict = |(submission, verdict): (&Submission<'_>, Result<(), Stop>)| match verdict {
         Ok(()) => (Ok(()), Ok(())),
         Err(stop) => {
-            let Verdict { ballot, hints } = stop.decide(election, credentials, hinted);
+            let Verdict { ballot, hints } = stop.decide(submission.election, submission.credentials, &submission.hinted);
             (ballot.map(drop), hints)
         }
     };
-    batch.iter().map(|(hinted, _)| hinted).zip(verdicts).map(verdict).collect()
+    batch.iter().zip(verdicts).map(verdict).collect()
 }
 
-/// All steps. `admit` is called for each ballot that passes them.
-fn judge<'b, A: Arithmetic, R: CryptoRng + ?Sized, T>(
+#[cfg(feature = "service")]
+fn judge_submissions<R: CryptoRng + ?Sized>(
+    arithmetic: impl Arithmetic,
+    batch: &[Submission<'_>],
+    rng: &mut R,
+) -> Vec<Result<(), Stop>> {
+    let staged = batch.iter().map(|one| stage(arithmetic, one.election, one.credentials, &one.hinted, one.parsed));
+    judge(arithmetic, staged.collect(), rng, |_| Ok(()))
+}
+
+/// Step 5 for the ballots that passed the others. `admit` is called for each ballot that passes it.
+fn judge<A: Arithmetic, R: CryptoRng + ?Sized, T>(
     arithmetic: A,
-    election: &Election,
-    credentials: &CredentialList,
-    batch: impl Iterator<Item = (&'b HintedBallot<'b>, Result<impl Borrow<Ballot>, JsonFault>)>,
+    staged: Vec<Result<PreparedBallot<A>, Stop>>,
     rng: &mut R,
     admit: impl Fn(&PreparedBallot<A>) -> Result<T, HintsFault>,
 ) -> Vec<Result<T, Stop>> {
-    let staged: Vec<_> = batch
-        .map(|(hinted, parsed)| stage(arithmetic, election, credentials, hinted, parsed.map_err(BallotFault::from)?.borrow()))
-        .collect();
     let ready: Vec<&PreparedBallot<A>> = staged.iter().flatten().collect();
-    let together = equations_hold(arithmetic, election, &ready, rng);
+    let together = equations_hold(arithmetic, &ready, rng);
     let alone = ready.len() == 1;
     let verdict = |staged: Result<PreparedBallot<A>, Stop>| {
         let staged = staged?;
-        let holds = together || (!alone && equations_hold(arithmetic, election, &[&staged], rng));
+        let holds = together || (!alone && equations_hold(arithmetic, &[&staged], rng));
         Ok(if holds { admit(&staged) } else { Err(HintsFault::Proofs) }?)
     };
     staged.into_iter().map(verdict).collect()
@@ -198,6 +211,8 @@ fn judge<'b, A: Arithmetic, R: CryptoRng + ?Sized, T>(
 
 /// A ballot after steps 0 to 4.
 struct PreparedBallot<A: Arithmetic> {
+    /// The public key y of its election.
+    key: Point,
     credential: Encoding,
     digest: Digest,
     answers: Vec<PreparedAnswer<A>>,
@@ -305,7 +320,14 @@ fn stage<A: Arithmetic>(
         let branches = claim.branches.iter().zip(claim.proofs);
         equations.extend(branches.map(|(branch, proof)| Equation { question, branch: *branch, proof: *proof }));
     }
-    Ok(PreparedBallot { credential: ballot.credential, digest, answers, equations, commitments })
+    Ok(PreparedBallot {
+        key: election.public_key().point(),
+        credential: ballot.credential,
+        digest,
+        answers,
+        equations,
+        commitments,
+    })
 }
 
 /// Two hints for each ciphertext and for each branch of each proof.
@@ -343,16 +365,14 @@ impl<A: Arithmetic> PreparedBallot<A> {
 }
 
 /// Step 5: whether the weighted sum of all equations of these ballots is the identity.
-fn equations_hold<A: Arithmetic, R: CryptoRng + ?Sized>(
-    arithmetic: A,
-    election: &Election,
-    ballots: &[&PreparedBallot<A>],
-    rng: &mut R,
-) -> bool {
+fn equations_hold<A: Arithmetic, R: CryptoRng + ?Sized>(arithmetic: A, ballots: &[&PreparedBallot<A>], rng: &mut R) -> bool {
     let mut terms: Vec<(Scalar, &A::Point)> = Vec::new();
-    // The generator and the key are on the other side of the equation.
-    let (mut of_generator, mut of_key) = (Scalar::ZERO, Scalar::ZERO);
+    // The generator and the keys are on the other side of the equation: each key, its coefficient, and that of the generator.
+    let mut keys: Vec<(Point, Scalar, Scalar)> = Vec::new();
     for ballot in ballots {
+        // Neighbours with the same key share one multiplication.
+        let (key, mut of_key, mut of_generator) =
+            keys.pop_if(|(key, ..)| *key == ballot.key).unwrap_or((ballot.key, Scalar::ZERO, Scalar::ZERO));
         // Coefficients of alpha and beta: of each choice, and of the sum, which in the end is added to every choice in it.
         let choices = ballot.answers.iter().map(|own| vec![[Scalar::ZERO; 2]; own.choices.len()]);
         let mut of_choices: Vec<Vec<[Scalar; 2]>> = choices.collect();
@@ -381,7 +401,39 @@ fn equations_hold<A: Arithmetic, R: CryptoRng + ?Sized>(
                 terms.extend(scalars.into_iter().zip(points));
             }
         }
+        keys.push((key, of_key, of_generator));
     }
-    let expected = election.public_key().point().times_plus_generator_times(&of_key, &of_generator);
+    let expected: Point =
+        keys.iter().map(|(key, of_key, of_generator)| key.times_plus_generator_times(of_key, of_generator)).sum();
     arithmetic.encode_all(&[arithmetic.weighted_sum(&terms)]) == [expected.encode()]
+}
+
+#[cfg(test)]
+mod tests {
+    use chacha20::ChaCha20Rng;
+    use rand_core::SeedableRng as _;
+
+    use super::*;
+    use crate::election::ballot::make::Selection;
+    use crate::election::ballot::tests::{cast, election_with_key, question};
+
+    /// A batch that fails is checked again ballot by ballot, so no verdict would show a wrong sum.
+    #[test]
+    fn the_equations_of_several_elections_hold_together_and_only_under_their_own_keys() {
+        let prepare = |(key, seed): (u64, u8)| {
+            let election = election_with_key(&[question(2, None, 0, 1)], key);
+            let bytes = cast(&election, &[Selection::Answers(vec![true, false])], seed);
+            let hints = Hints::of_ballot(&election, &bytes).unwrap().to_text();
+            let hinted = HintedBallot { ballot: &bytes, hints: &hints };
+            stage(Library, &election, &CredentialList::default(), &hinted, &Ballot::parse(&bytes).unwrap()).ok().unwrap()
+        };
+        let hold = |ballots: &[PreparedBallot<Library>]| {
+            let ballots: Vec<&PreparedBallot<Library>> = ballots.iter().collect();
+            equations_hold(Library, &ballots, &mut ChaCha20Rng::from_seed([3; 32]))
+        };
+        let mut ballots = [(7, 1), (7, 2), (8, 3), (7, 4)].map(prepare);
+        assert!(hold(&ballots));
+        ballots[2].key = ballots[0].key;
+        assert!(!hold(&ballots));
+    }
 }

@@ -20,11 +20,15 @@ pub(super) fn question(answers: usize, blank: Option<bool>, min: u32, max: u32) 
 }
 
 pub(super) fn election(questions: &[Question]) -> Election {
+    election_with_key(questions, 4711)
+}
+
+pub(super) fn election_with_key(questions: &[Question], secret_key: u64) -> Election {
     let json = serde_json::json!(questions).to_string();
     // serde_json's own map sorts keys: the questions are written by their type.
     let questions = String::from_utf8(json::to_canonical(&questions).unwrap()).unwrap();
     assert_eq!(json.len(), questions.len());
-    let key = Point::generator_times(&Scalar::from(4711)).encode();
+    let key = Point::generator_times(&Scalar::from(secret_key)).encode();
     let text = format!(
         r#"{{"version":1,"description":"d","name":"n","group":"Ed25519","public_key":"{key}","questions":{questions},"uuid":"o3JHbEwRLoXJh1"}}"#
     );
@@ -264,8 +268,10 @@ proptest! {
             };
             let (parsed, expected): (Vec<_>, Vec<_>) = batch.iter().zip(&verdicts).filter_map(parse).unzip();
             let readable = batch.iter().filter(|hinted| Ballot::parse(hinted.ballot).is_ok());
-            let readable: Vec<_> = readable.copied().zip(&parsed).collect();
-            prop_assert_eq!(hints::admit_batch(&election, &credentials, &readable, &mut ChaCha20Rng::from_seed(weights)), expected);
+            let readable: Vec<_> = readable.copied().zip(&parsed).map(|(hinted, parsed)| {
+                hints::Submission { election: &election, credentials: &credentials, hinted, parsed }
+            }).collect();
+            prop_assert_eq!(hints::admit_batch(&readable, &mut ChaCha20Rng::from_seed(weights)), expected);
         }
         if let Some(vectors) = detect_vectors() {
             prop_assert_eq!(&check_batch_with(vectors, &election, &credentials, &batch, &mut ChaCha20Rng::from_seed(weights)), &verdicts);

@@ -11,10 +11,11 @@ use crate::election::log::leaf::Leaf;
 use crate::election::log::note::Note;
 use crate::election::log::receipt::Receipt;
 use crate::flows::casting::{CastingPoll, notify_voters};
+use crate::flows::log::continuity::WrittenHead;
 use crate::flows::{Context, Error, Fault, Refusal, Result, ResultExt as _, column, log, mandates};
-use crate::store::cast_session::{self, CastSession};
+use crate::store::cast_session::{self, CastSession, SessionStanding};
 use crate::store::voter::{self, Voter};
-use crate::store::{ballot, mandate, poll, slip};
+use crate::store::{ballot, mandate, poll};
 
 /// A ballot that was submitted with a voting session's token.
 pub(crate) struct IncomingBallot {
@@ -28,6 +29,20 @@ pub(crate) struct IncomingBallot {
     pub(crate) ballot: String,
 }
 
+/// What became of one poll's ballots. It counts only once the transaction has committed.
+pub(crate) struct CommittedBatch {
+    /// For each ballot, its leaf or why it was refused.
+    pub(crate) leaves: Vec<Result<Leaf, Refusal>>,
+    pub(crate) head: WrittenHead,
+}
+
+/// What one call of [`send_cast_notifications`] has done.
+pub(crate) struct Notified {
+    pub(crate) poll_count: usize,
+    /// Whether more ballots may be waiting.
+    pub(crate) has_more: bool,
+}
+
 /// The log leaf of the ballot with this digest, if it is logged.
 pub(crate) fn find_leaf(ctx: &mut Context<'_>, poll: &str, digest: &Digest) -> Result<Option<Leaf>> {
     let Some(idx) = ballot::index_by_digest(ctx.conn, poll, &digest.to_string())? else { return Ok(None) };
@@ -36,24 +51,19 @@ pub(crate) fn find_leaf(ctx: &mut Context<'_>, poll: &str, digest: &Digest) -> R
 
 /// Appends a batch in one transaction. A refused ballot is not stored and does not affect the others. For a ballot that is
 /// already logged, returns the existing leaf, even if its session has ended.
-pub(crate) fn commit_batch(
-    ctx: &mut Context<'_>,
-    poll: &CastingPoll,
-    batch: &[&IncomingBallot],
-) -> Result<Vec<Result<Leaf, Refusal>>> {
+pub(crate) fn commit_batch(ctx: &mut Context<'_>, poll: &CastingPoll, batch: &[&IncomingBallot]) -> Result<CommittedBatch> {
     let mut writer = log::Writer::lock(ctx, poll.poll_id())?;
     let session_ids: Vec<&str> = batch.iter().map(|incoming| incoming.session_id.as_str()).collect();
-    let sessions = cast_session::by_ids(ctx.conn, &session_ids)?;
-    let slip_ids: Vec<&str> = sessions.iter().map(|session| session.slip_id.as_str()).collect();
-    let voided_slip_ids = slip::voided_ids(ctx.conn, &slip_ids)?;
-    let sessions_by_id: HashMap<&str, &CastSession> = sessions.iter().map(|session| (session.id.as_str(), session)).collect();
+    let sessions = cast_session::list_standings(ctx.conn, &session_ids)?;
+    let sessions_by_id: HashMap<&str, &SessionStanding> = sessions.iter().map(|row| (row.session.id.as_str(), row)).collect();
+    let helped: Vec<String> = sessions.iter().filter(|row| row.has_helper).map(|row| row.session.credential.clone()).collect();
     let (mut casts, mut refusals) = (Vec::with_capacity(batch.len()), Vec::with_capacity(batch.len()));
     for incoming in batch {
         let session = sessions_by_id.get(incoming.session_id.as_str()).copied();
-        refusals.push(match session.filter(|session| session.credential == incoming.credential.to_string()) {
+        refusals.push(match session.filter(|row| row.session.credential == incoming.credential.to_string()) {
             None => Some(Refusal::CastSessionEnded),
-            Some(session) if voided_slip_ids.contains(&session.slip_id) => Some(Refusal::SlipVoid),
-            Some(session) => match to_checked_ballot(incoming, session) {
+            Some(row) if row.is_slip_void => Some(Refusal::SlipVoid),
+            Some(row) => match to_checked_ballot(incoming, &row.session) {
                 Ok(cast) => {
                     casts.push(cast);
                     None
@@ -63,7 +73,8 @@ pub(crate) fn commit_batch(
             },
         });
     }
-    let mut appended_leaves = append_ballots(ctx, &mut writer, poll.poll_id(), &mut casts)?.into_iter();
+    let mut appended_leaves = append_ballots(ctx, &mut writer, poll.poll_id(), &mut casts, &helped)?.into_iter();
+    let head = WrittenHead { poll: poll.poll_id().to_owned(), checkpoint: writer.checkpoint(), at: ctx.now };
     writer.finish(ctx)?;
     let mut results = Vec::with_capacity(batch.len());
     for (incoming, refusal) in batch.iter().zip(refusals) {
@@ -72,18 +83,20 @@ pub(crate) fn commit_batch(
             Some(refusal) => find_leaf(ctx, poll.poll_id(), &incoming.digest)?.ok_or(refusal),
         });
     }
-    Ok(results)
+    Ok(CommittedBatch { leaves: results, head })
 }
 
-/// Appends ballots to the log. A ballot of an assisted voter (帮扶) is marked as assisted and lists its witnesses.
+/// Appends ballots to the log. A ballot of an assisted voter (帮扶) is marked as assisted and lists its witnesses. `helped` has
+/// the credentials of the voters for whom a helper is recorded.
 fn append_ballots(
     ctx: &mut Context<'_>,
     writer: &mut log::Writer,
     poll: &str,
     ballots: &mut [log::CheckedBallot<'_>],
+    helped: &[String],
 ) -> Result<Vec<Result<Leaf, Refusal>>> {
     let credentials: Vec<String> = ballots.iter().map(|cast| cast.credential.to_string()).collect();
-    let help_mandates = mandates::find_assisted_voters(ctx, poll, &credentials)?;
+    let help_mandates = mandates::find_assisted_voters(ctx, poll, helped)?;
     for (cast, credential) in ballots.iter_mut().zip(&credentials) {
         if let Some((_, witnesses)) = help_mandates.get(credential) {
             cast.channel = Channel::Assisted;
@@ -115,14 +128,15 @@ fn to_checked_ballot<'i>(incoming: &'i IncomingBallot, session: &CastSession) ->
 }
 
 /// Tells voters by SMS that their ballot was logged, so that they notice if somebody else voted in their name. Processes at most
-/// `limit` ballots and returns their number. It runs separately, so that casting a ballot does not wait for it.
-pub(crate) fn send_cast_notifications(ctx: &mut Context<'_>, limit: i64) -> Result<usize> {
+/// `limit` ballots. It runs separately, so that casting a ballot does not wait for it.
+pub(crate) fn send_cast_notifications(ctx: &mut Context<'_>, limit: i64) -> Result<Notified> {
     let pending = ballot::list_unnotified(ctx.conn, limit)?;
-    let count = pending.len();
+    let has_more = i64::try_from(pending.len())? >= limit;
     let mut polls: BTreeMap<String, Vec<i64>> = BTreeMap::new();
     for (poll, idx) in pending {
         polls.entry(poll).or_default().push(idx);
     }
+    let poll_count = polls.len();
     for (poll_id, leaves) in polls {
         let community = poll::by_id(ctx.conn, &poll_id)?.ok_or(Fault::Impossible("a ballot in no poll"))?.community_id;
         // Only newly marked ballots are returned, so two instances that read the same ballots do not both send messages.
@@ -137,7 +151,7 @@ pub(crate) fn send_cast_notifications(ctx: &mut Context<'_>, limit: i64) -> Resu
         }
         notify_voters(ctx, &community, &voters, Kind::BallotReceived)?;
     }
-    Ok(count)
+    Ok(Notified { poll_count, has_more })
 }
 
 pub(crate) fn sign_receipt(poll: &CastingPoll, leaf: Leaf) -> Result<Note> {

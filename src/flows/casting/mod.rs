@@ -38,11 +38,15 @@ use crate::election::log::note::NoteSigner;
 use crate::election::log::opening::Opening;
 use crate::election::parameters::Election;
 use crate::election::rules::RuleSet;
+use crate::flows::cache::Cached;
 use crate::flows::opening::ParsedOpening;
 use crate::flows::polls::{self, Poll};
 use crate::flows::shares::{self, ShareTable};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, ResultExt as _, log, opening};
 use crate::store::log as logs;
+
+/// About what a cached poll occupies without its voters: questions, rules, keys and the table of the public key.
+const POLL_BYTES: usize = 48 << 10;
 
 /// The data needed to cast ballots in a poll that is or was open. Loaded once and cached.
 pub(crate) struct CastingPoll {
@@ -71,6 +75,13 @@ impl CastingPoll {
     /// Digest of a slip's serial, as it appears in the record.
     fn serial_digest(&self, serial: &str) -> Digest {
         line::serial_digest(&self.serial_secret, self.election.phi(), serial)
+    }
+}
+
+impl Cached for CastingPoll {
+    fn size_in_bytes(&self) -> usize {
+        let shares = self.shares.as_deref().map_or(0, Cached::size_in_bytes);
+        POLL_BYTES.saturating_add(self.area_credentials.size_in_bytes()).saturating_add(shares)
     }
 }
 

@@ -11,7 +11,7 @@ use crate::assembly::course::Phase;
 use crate::election::roll::MaskedRoll;
 use crate::election::weight::Weight;
 use crate::flows::casting::turnout::{self, voted_credentials};
-use crate::flows::masked_lists::MaskedList;
+use crate::flows::masked_lists::{self, MaskedList};
 use crate::flows::polls::{self, Poll};
 use crate::flows::{Context, Fault, Refusal, Result, rolls};
 use crate::store::{Millis, log, voter};
@@ -35,8 +35,8 @@ pub(crate) fn load_participation_list(ctx: &mut Context<'_>, id: &str) -> Result
         (Phase::Published, Some(result)) => {
             let log_row = log::by_poll(ctx.conn, id)?.ok_or(Fault::Impossible("a counted poll without a log"))?;
             // The list is derived from the log, so the log's size serves as cache key.
-            let (lists, cache_key) = (ctx.masked_lists, format!("participants {id} {}", log_row.size));
-            let list = lists.get(&cache_key, || load_participants(ctx, &poll))?;
+            let cache_key = format!("participants {id} {}", log_row.size);
+            let list = masked_lists::get_list(ctx, &cache_key, |ctx| load_participants(ctx, &poll))?;
             let until = polls::objection_deadline(&poll);
             let took_part = turnout::total(ctx, id)?.took_part;
             Ok(Participants { published_at: result.at, public_until: until, turnout: took_part, list })

@@ -4,7 +4,7 @@ use rand_core::SeedableRng as _;
 
 use super::*;
 use crate::assembly::message::text::Text;
-use crate::flows::masked_lists::MaskedListCache;
+use crate::flows::cache::Cache;
 use crate::flows::messages;
 use crate::flows::secrets::Secrets;
 use crate::flows::vault::Vault;
@@ -22,7 +22,7 @@ struct Fixture {
     now: Millis,
     rng: ChaCha20Rng,
     vault: Vault,
-    lists: MaskedListCache,
+    cache: Cache,
 }
 
 impl Fixture {
@@ -46,7 +46,7 @@ impl Fixture {
             community::add(&mut conn, &row).unwrap();
         }
         let vault = Vault::new(&Secrets::demo()).unwrap();
-        Self { conn, now: 1_800_000_000_000, rng: ChaCha20Rng::from_seed([5; 32]), vault, lists: MaskedListCache::default() }
+        Self { conn, now: 1_800_000_000_000, rng: ChaCha20Rng::from_seed([5; 32]), vault, cache: Cache::default() }
     }
 
     fn work(&mut self) -> Context<'_> {
@@ -56,7 +56,7 @@ impl Fixture {
             rng: &mut self.rng,
             vault: &self.vault,
             holidays: None,
-            masked_lists: &self.lists,
+            cache: &self.cache,
             sms: crate::flows::messages::Coverage::Notices,
             checked_rights: Vec::new(),
         }
@@ -64,7 +64,7 @@ impl Fixture {
 
     /// Runs in its own transaction, as the API layer does.
     fn in_transaction<T>(&mut self, work: impl FnOnce(&mut Context<'_>) -> Result<T, Error>) -> Result<T, Error> {
-        let (now, rng, vault, lists) = (self.now, &mut self.rng, &self.vault, &self.lists);
+        let (now, rng, vault, cache) = (self.now, &mut self.rng, &self.vault, &self.cache);
         store::write(&mut self.conn, |conn| {
             work(&mut Context {
                 conn,
@@ -72,7 +72,7 @@ impl Fixture {
                 rng,
                 vault,
                 holidays: None,
-                masked_lists: lists,
+                cache,
                 sms: crate::flows::messages::Coverage::Notices,
                 checked_rights: Vec::new(),
             })

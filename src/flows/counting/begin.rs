@@ -6,7 +6,7 @@ use crate::flows::audit::{self, Action};
 use crate::flows::counting::Context;
 use crate::flows::polls::{self, Poll};
 use crate::flows::{Result, ResultExt as _, paper};
-use crate::store::{count, poll};
+use crate::store::count::{self, DueCount};
 
 /// A counting step that the service runs automatically.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -28,24 +28,16 @@ pub(crate) struct DueStep {
 
 /// Lists the steps that can run now. Polls that are waiting for their tellers or trustees are skipped.
 pub(crate) fn list_due_steps(ctx: &mut Context<'_>) -> Result<Vec<DueStep>> {
-    let mut steps = Vec::new();
-    for id in poll::ids_by_state(ctx.conn, Phase::Closed)? {
-        let step = match count::find(ctx.conn, &id)? {
-            None => {
-                let poll = polls::load_as_system(ctx, &id)?;
-                let is_due = match paper::offline::envelope_deadline(ctx, &poll)? {
-                    Some(until) => ctx.now >= until,
-                    None => paper::is_ready(ctx, &poll)?,
-                };
-                is_due.then_some(Step::Begin)
-            }
-            Some(row) if row.statement.is_none() => Some(Step::Tally),
-            Some(row) if row.complete_at.is_some() => Some(Step::Decrypt),
-            Some(_) => None,
+    let to_step = |DueCount { poll_id, is_begun, is_tallied }: DueCount| {
+        let step = match (is_begun, is_tallied) {
+            (false, _) => Step::Begin,
+            (true, false) => Step::Tally,
+            (true, true) => Step::Decrypt,
         };
-        steps.extend(step.map(|step| DueStep { poll: id, step }));
-    }
-    Ok(steps)
+        DueStep { poll: poll_id, step }
+    };
+    let ended_by = ctx.now.saturating_sub(paper::offline::GRACE_PERIOD_MS);
+    Ok(count::list_due(ctx.conn, ended_by)?.into_iter().map(to_step).collect())
 }
 
 /// Loads a poll that is closed but not counted; `None` if it is in another state.

@@ -58,18 +58,16 @@ impl Batch {
         Ok(())
     }
 
-    /// Stores the participation of all voters whose ballots were appended at index `first` or later. Returns the credentials of
-    /// those who had not taken part before.
-    pub(super) fn save(self, conn: &mut Connection, first: u64) -> Result<Vec<String>> {
+    /// Updates the stored rows of the voters whose ballots were appended at index `first` or later. Returns the rows that are not
+    /// stored yet, and the credentials of those who had not taken part before.
+    pub(super) fn save_known_voters(self, conn: &mut Connection, first: u64) -> Result<(Vec<Participation>, Vec<String>)> {
         let first = to_i64(first)?;
         let changed = self.voters.into_values().filter(|(row, _)| row.ballot_idx.is_some_and(|idx| idx >= first));
         let (known, new): (Vec<_>, Vec<_>) = changed.partition(|(_, known)| *known);
         for (row, _) in known {
             log::save_participation(conn, &row, true)?;
         }
-        let new: Vec<Participation> = new.into_iter().map(|(row, _)| row).collect();
-        log::add_participations(conn, &new)?;
-        Ok(self.new_participants)
+        Ok((new.into_iter().map(|(row, _)| row).collect(), self.new_participants))
     }
 }
 

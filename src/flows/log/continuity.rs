@@ -7,6 +7,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use crate::election::log::checkpoint::Checkpoint;
 use crate::flows::log::proof::contains_checkpoint;
 use crate::flows::log::resume::record_lost_checkpoint;
+use crate::flows::log::writer::parse_checkpoint;
 use crate::flows::{Context, Result};
 use crate::store::identity::{self, Identity, IdentityChange};
 use crate::store::{Millis, log, restoration};
@@ -68,10 +69,15 @@ impl WrittenHeads {
 
 /// Returns the heads that are missing from the database. A head is skipped if a restore was confirmed after it was written.
 fn missing_heads<'h>(ctx: &mut Context<'_>, heads: &'h [WrittenHead]) -> Result<Vec<&'h WrittenHead>> {
+    let polls: Vec<&str> = heads.iter().map(|head| head.poll.as_str()).collect();
+    let rows = log::by_polls(ctx.conn, &polls)?;
+    let rows_by_poll: HashMap<&str, &log::Log> = rows.iter().map(|row| (row.poll_id.as_str(), row)).collect();
     let mut missing = Vec::new();
     for head in heads {
         // A missing log means that the poll was erased, or that it is already paused because its opening time has passed.
-        if log::by_poll(ctx.conn, &head.poll)?.is_none() || contains_checkpoint(ctx, &head.poll, &head.checkpoint)? {
+        let Some(row) = rows_by_poll.get(head.poll.as_str()) else { continue };
+        // Most logs have not grown since, and need no statement of their own.
+        if parse_checkpoint(row)? == head.checkpoint || contains_checkpoint(ctx, &head.poll, &head.checkpoint)? {
             continue;
         }
         if !restoration::list(ctx.conn, &head.poll)?.iter().any(|row| row.confirmed_at.is_some_and(|at| at >= head.at)) {

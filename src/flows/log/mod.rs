@@ -18,13 +18,13 @@ mod tests;
 mod writer;
 
 pub(crate) use keys::{Purpose, generate_keys, note_signer, signing_key};
-pub(crate) use proof::{Head, head, leads_to_head, leaves, prove_consistency, prove_inclusion, root_from_stored_hashes};
+pub(crate) use proof::{head, leads_to_head, leaves, prove_consistency, prove_inclusion, root_from_stored_hashes};
 pub(crate) use resume::{
     RestoreVerdict, check_may_sign, confirm_restore, list_restores, losses, record_proven_loss, resume_without_checkpoint,
     waiting_polls,
 };
-pub(crate) use saved_checkpoints::{list_active_polls, update_checkpoint};
-pub(crate) use writer::{AppendedLeaf, CheckedBallot, Writer, dry_run};
+pub(crate) use saved_checkpoints::{list_active_logs, update_checkpoint};
+pub(crate) use writer::{AppendedLeaf, CheckedBallot, DryRun, Writer, dry_run, dry_run_all};
 
 use crate::crypto::hash::Digest;
 use crate::election::log::leaf::{Entry, Leaf};

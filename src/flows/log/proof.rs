@@ -8,7 +8,7 @@ use crate::election::log::checkpoint::Checkpoint;
 use crate::election::log::leaf::State as LogState;
 use crate::election::log::note::{Note, NoteSigner};
 use crate::election::log::tree::{consistency_ranges, inclusion_ranges, root};
-use crate::flows::log::writer::{TILE_SIZE, parse_tree};
+use crate::flows::log::writer::{TILE_SIZE, parse_checkpoint, parse_tree};
 use crate::flows::log::{check_may_sign, parse_hash, to_i64, to_u64};
 use crate::flows::{Context, Error, Fault, Refusal, Result, ResultExt as _};
 use crate::store::{Connection, log};
@@ -38,10 +38,9 @@ impl Head {
 /// The current head of a poll's log.
 pub(crate) fn head(ctx: &mut Context<'_>, poll: &str) -> Result<Head> {
     let row = log::by_poll(ctx.conn, poll)?.ok_or(Error::NotFound)?;
-    let tree = parse_tree(&row)?;
     Ok(Head {
+        checkpoint: parse_checkpoint(&row)?,
         poll: row.poll_id,
-        checkpoint: Checkpoint { origin: row.origin, size: tree.size(), root: tree.root() },
         phi: row.phi,
         ends_at: row.extended_to.unwrap_or(row.ends_at),
         leaves_public: row.closed_at.is_some() || row.state == Some(LogState::Cancelled),

@@ -3,6 +3,7 @@
 use crate::election::log::checkpoint::Checkpoint;
 use crate::election::log::note::Note;
 use crate::flows::log::proof::{contains_checkpoint, head};
+use crate::flows::log::writer::parse_checkpoint;
 use crate::flows::log::{Purpose, note_signer};
 use crate::flows::{Context, Result};
 use crate::store::log;
@@ -14,9 +15,10 @@ pub(crate) struct CheckpointUpdate {
     pub(crate) contradicts_saved: bool,
 }
 
-/// Returns the polls whose log can still grow.
-pub(crate) fn list_active_polls(ctx: &mut Context<'_>) -> Result<Vec<String>> {
-    Ok(log::active_poll_ids(ctx.conn)?)
+/// Returns the polls whose log can still grow, each with its head. A damaged head is `None`, so that it does not keep the others
+/// from being saved; [`update_checkpoint`] reports it.
+pub(crate) fn list_active_logs(ctx: &mut Context<'_>) -> Result<Vec<(String, Option<Checkpoint>)>> {
+    Ok(log::list_active(ctx.conn)?.iter().map(|row| (row.poll_id.clone(), parse_checkpoint(row).ok())).collect())
 }
 
 /// Signs the current checkpoint of a poll. Returns `None` if `saved` is that checkpoint already.

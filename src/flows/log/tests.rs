@@ -13,7 +13,7 @@ use crate::election::log::replay::{Fate, Replay};
 use crate::election::log::rules::{ConflictRule, RevoteRule, Schedule};
 use crate::election::log::tree::{verify_consistency, verify_inclusion};
 use crate::election::rules::Identification;
-use crate::flows::masked_lists::MaskedListCache;
+use crate::flows::cache::Cache;
 use crate::flows::secrets::Secrets;
 use crate::flows::vault::Vault;
 use crate::flows::{Context, Error, Refusal};
@@ -32,7 +32,7 @@ struct Fixture {
     conn: Connection,
     rng: ChaCha20Rng,
     vault: Vault,
-    lists: MaskedListCache,
+    cache: Cache,
     now: i64,
 }
 
@@ -41,7 +41,7 @@ impl Fixture {
         let mut conn = Connection::open("sqlite::memory:").unwrap();
         migrate(&mut conn).unwrap();
         let vault = Vault::new(&Secrets::demo()).unwrap();
-        let mut fixture = Self { conn, rng: ChaCha20Rng::from_seed([5; 32]), vault, lists: MaskedListCache::default(), now: 100 };
+        let mut fixture = Self { conn, rng: ChaCha20Rng::from_seed([5; 32]), vault, cache: Cache::default(), now: 100 };
         let new_log = NewLog { poll: POLL, origin: ORIGIN, phi: "phi", opening: Digest::of(b"opening"), rules: RULES };
         begin(&mut fixture.work(), &new_log).unwrap();
         fixture
@@ -54,7 +54,7 @@ impl Fixture {
             rng: &mut self.rng,
             vault: &self.vault,
             holidays: None,
-            masked_lists: &self.lists,
+            cache: &self.cache,
             sms: crate::flows::messages::Coverage::Notices,
             checked_rights: Vec::new(),
         }

@@ -3,6 +3,7 @@
 use crate::crypto::group::Encoding;
 use crate::crypto::hash::Digest;
 use crate::election::channels::line::Channel;
+use crate::election::log::checkpoint::Checkpoint;
 use crate::election::log::leaf::{Entry, Leaf, Nonce};
 use crate::election::log::replay::LogProblem;
 use crate::election::log::rules::{Rules, Schedule};
@@ -10,9 +11,9 @@ use crate::election::log::stage::{Lookup, Stage, Standing};
 use crate::election::log::tree::{Frontier, leaf_hash, root};
 use crate::election::rules::Identification;
 use crate::flows::log::batch::{Batch, to_standing};
-use crate::flows::log::{check_may_sign, parse_hash, to_i64, to_u64};
+use crate::flows::log::{parse_hash, to_i64, to_u64};
 use crate::flows::{Context, Error, Fault, Refusal, Result, ResultExt as _, clock, column};
-use crate::store::log::{self, Log, Participation};
+use crate::store::log::{self, BallotRows, Log, Participation};
 use crate::store::{Connection, Millis, ballot, voter};
 
 /// Number of leaves per tile. The root of each complete tile is stored, so that a proof reads few rows.
@@ -55,8 +56,11 @@ impl Writer {
     /// Locks a poll's log until this transaction ends. Fails with [`Error::NotFound`] if the poll was never opened.
     pub(crate) fn lock(ctx: &mut Context<'_>, poll: &str) -> Result<Self> {
         let row = log::lock(ctx.conn, poll)?.ok_or(Error::NotFound)?;
-        check_may_sign(ctx, poll)?;
-        clock::check(ctx)?;
+        let (awaits_checkpoint, last_seen_at) = log::find_obstacles(ctx.conn, poll)?;
+        if awaits_checkpoint {
+            return Err(Refusal::Restored.into());
+        }
+        clock::check_since(last_seen_at, ctx.now)?;
         let tree = parse_tree(&row)?;
         let stage = parse_stage(&row)?;
         Ok(Self { row, stage, tree })
@@ -65,6 +69,11 @@ impl Writer {
     /// Whether the count sheet of the paper ballots is in the log.
     pub(crate) const fn has_count_sheet(&self) -> bool {
         self.stage.sheet.is_some()
+    }
+
+    /// The head of the log, with all that was appended so far.
+    pub(crate) fn checkpoint(&self) -> Checkpoint {
+        Checkpoint { origin: self.row.origin.clone(), size: self.tree.size(), root: self.tree.root() }
     }
 
     /// Appends an entry other than a ballot.
@@ -112,10 +121,9 @@ impl Writer {
             }
             results.push(Ok(appended.leaf));
         }
-        log::add_leaves(ctx.conn, &leaves)?;
-        ballot::add(ctx.conn, &ballots)?;
-        let new_participants = batch.save(ctx.conn, first)?;
-        self.update_turnout(ctx, &new_participants, true)?;
+        let (participations, new_participants) = batch.save_known_voters(ctx.conn, first)?;
+        let turnout = (i64::try_from(new_participants.len())?, voter::total_area(ctx.conn, &poll, &new_participants)?);
+        log::add_ballots(ctx.conn, &poll, &BallotRows { leaves, ballots, participations, turnout })?;
         Ok(results)
     }
 
@@ -214,30 +222,40 @@ impl Writer {
         let took_part_before = row.took_part();
         change(&mut row);
         log::save_participation(ctx.conn, &row, row_exists)?;
-        if row.took_part() == took_part_before { Ok(()) } else { self.update_turnout(ctx, &[row.credential], !took_part_before) }
-    }
-
-    /// Adds these voters to the turnout, or removes them if `add` is false.
-    fn update_turnout(&self, ctx: &mut Context<'_>, credentials: &[String], add: bool) -> Result<()> {
-        if credentials.is_empty() {
+        if row.took_part() == took_part_before {
             return Ok(());
         }
-        let people = i64::try_from(credentials.len()).unwrap_or(i64::MAX);
-        let area = voter::total_area(ctx.conn, &self.row.poll_id, credentials)?;
-        let (people, area) = if add { (people, area) } else { (people.saturating_neg(), area.saturating_neg()) };
-        Ok(log::add_turnout(ctx.conn, &self.row.poll_id, people, area)?)
+        let area = voter::total_area(ctx.conn, poll_id, &[row.credential])?;
+        let (people, area) = if took_part_before { (-1, area.saturating_neg()) } else { (1, area) };
+        Ok(log::add_turnout(ctx.conn, poll_id, people, area)?)
     }
 }
 
-/// Checks whether these ballots would be accepted now. For each ballot, returns its leaf if it is already logged, `None` if it
-/// would be accepted, or the refusal. Nothing is written, so the result can differ when the ballots are cast.
-pub(crate) fn dry_run(
-    ctx: &mut Context<'_>,
-    poll: &str,
-    ballot_keys: &[(Encoding, Digest)],
-) -> Result<Vec<Result<Option<Leaf>, Refusal>>> {
+/// For each ballot: its leaf if it is already logged, `None` if it would be accepted, or the refusal.
+pub(crate) type DryRun = Vec<Result<Option<Leaf>, Refusal>>;
+/// A ballot's credential and digest.
+type BallotKey = (Encoding, Digest);
+
+/// Checks whether these ballots would be accepted now. Nothing is written, so the result can differ when they are cast.
+pub(crate) fn dry_run(ctx: &mut Context<'_>, poll: &str, ballot_keys: &[BallotKey]) -> Result<DryRun> {
     let row = log::by_poll(ctx.conn, poll)?.ok_or(Error::NotFound)?;
-    let (stage, now) = (parse_stage(&row)?, to_u64(ctx.now)?);
+    dry_run_in_log(ctx, &row, ballot_keys)
+}
+
+/// Like [`dry_run`], for the ballots of several polls.
+pub(crate) fn dry_run_all(ctx: &mut Context<'_>, polls: &[(&str, Vec<BallotKey>)]) -> Result<Vec<DryRun>> {
+    let ids: Vec<&str> = polls.iter().map(|(poll, _)| *poll).collect();
+    let rows = log::by_polls(ctx.conn, &ids)?;
+    let mut results = Vec::with_capacity(polls.len());
+    for (poll, ballot_keys) in polls {
+        let row = rows.iter().find(|row| row.poll_id == *poll).ok_or(Error::NotFound)?;
+        results.push(dry_run_in_log(ctx, row, ballot_keys)?);
+    }
+    Ok(results)
+}
+
+fn dry_run_in_log(ctx: &mut Context<'_>, row: &Log, ballot_keys: &[BallotKey]) -> Result<DryRun> {
+    let (poll, stage, now) = (row.poll_id.as_str(), parse_stage(row)?, to_u64(ctx.now)?);
     let mut batch = Batch::read(ctx, poll, ballot_keys)?;
     let check_ballot = |&(credential, sha256): &(Encoding, Digest)| -> Result<_> {
         if let Some(index) = batch.leaf_index(&sha256)? {
@@ -278,6 +296,12 @@ pub(super) fn parse_tree(row: &Log) -> Result<Frontier> {
     let parts = parts.iter().map(parse_part).collect::<Result<Vec<Digest>>>()?;
     let tree = Frontier::of_parts(to_u64(row.size)?, parts).filter(|_| rest.is_empty());
     tree.ok_or_else(|| Fault::Impossible("a log whose tree has other parts than its size").into())
+}
+
+/// The head that is stored in a log's row.
+pub(super) fn parse_checkpoint(row: &Log) -> Result<Checkpoint> {
+    let tree = parse_tree(row)?;
+    Ok(Checkpoint { origin: row.origin.clone(), size: tree.size(), root: tree.root() })
 }
 
 fn parse_stage(row: &Log) -> Result<Stage> {

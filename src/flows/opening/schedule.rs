@@ -17,7 +17,7 @@ use crate::store::timer::TimerAction;
 use crate::store::{Millis, opening, timer};
 
 /// Maximum number of timers read in one batch.
-const BATCH_SIZE: i64 = 32;
+pub(crate) const BATCH_SIZE: usize = 32;
 /// Delay before a refused step is tried again, in milliseconds. A later attempt can succeed, for example because the notice has
 /// been posted long enough by then.
 const RETRY_DELAY_MS: Millis = 60_000;
@@ -26,8 +26,10 @@ pub(crate) fn list_timers(ctx: &mut Context<'_>, poll: &str) -> Result<Vec<Timer
     Ok(timer::list(ctx.conn, poll)?)
 }
 
-pub(crate) fn list_due(ctx: &mut Context<'_>) -> Result<Vec<Timer>> {
-    Ok(timer::list_due_timers(ctx.conn, ctx.now, BATCH_SIZE)?)
+/// Returns a batch of the timers that are due. It begins behind `after`, so that timers that fail cannot block the later ones.
+pub(crate) fn list_due(ctx: &mut Context<'_>, after: Option<&Timer>) -> Result<Vec<Timer>> {
+    let cursor = after.map_or((Millis::MIN, ""), |timer| (timer.try_at, timer.poll_id.as_str()));
+    Ok(timer::list_due_timers(ctx.conn, ctx.now, cursor, i64::try_from(BATCH_SIZE)?)?)
 }
 
 /// Runs a step that is due, unless another instance has already run it. Returns whether this call ran it.

@@ -21,7 +21,7 @@ use crate::store::memo::MemoKind;
 use crate::store::{Millis, envelope, log as logs, paper};
 
 /// How long envelopes can be entered after the voting ends, in milliseconds. The result is usually due in 3 days; this takes 2.
-const GRACE_PERIOD_MS: Millis = 48 * 3_600_000;
+pub(in crate::flows) const GRACE_PERIOD_MS: Millis = 48 * 3_600_000;
 
 /// A memo which records that the tellers requested the offline form.
 #[derive(Serialize, Deserialize)]

@@ -7,7 +7,7 @@ use crate::assembly::course::Phase;
 use crate::election::package::Part;
 use crate::election::roll::{Change, Facet};
 use crate::flows::Result;
-use crate::flows::masked_lists::MaskedList;
+use crate::flows::masked_lists::{self, MaskedList};
 use crate::flows::polls::{Context, Fault, Poll, Refusal, load_public};
 use crate::flows::rolls::version::Version;
 use crate::flows::rolls::{self};
@@ -50,8 +50,8 @@ impl Corrections {
 
     /// The corrected list, with its differences from the published one.
     pub(super) fn list(&self, ctx: &mut Context<'_>, extent: &[Part]) -> Result<Arc<MaskedList>> {
-        let (lists, Self { published, corrected }) = (ctx.masked_lists, self);
-        lists.get_corrected_list(&format!("{}..{} {extent:?}", published.id, corrected.id), || {
+        let Self { published, corrected } = self;
+        masked_lists::get_corrected_list(ctx, &format!("{}..{} {extent:?}", published.id, corrected.id), |ctx| {
             let old = rolls::load_part(ctx, &published.community_id, &published.id, extent)?;
             let new = rolls::load_part(ctx, &corrected.community_id, &corrected.id, extent)?;
             Ok((new.masked(), new.changes_since(&old).into_iter().filter_map(public_part).collect()))

@@ -8,7 +8,7 @@ use crate::election::record;
 use crate::election::roll::{Change, MaskedRoll};
 use crate::election::rules::{Revote, RuleSet};
 use crate::flows::audit::{self, Action as Entry};
-use crate::flows::masked_lists::MaskedList;
+use crate::flows::masked_lists::{self, MaskedList};
 use crate::flows::polls::corrections::Corrections;
 use crate::flows::polls::extent::check_parts_on_roll;
 use crate::flows::polls::holidays::add_missing_holidays;
@@ -198,8 +198,7 @@ pub(crate) fn load_original_roll(ctx: &mut Context<'_>, id: &str) -> Result<(Pol
     if !is_public {
         return Err(refusal.into());
     }
-    let lists = ctx.masked_lists;
-    let list = lists.get(&digest, || {
+    let list = masked_lists::get_list(ctx, &digest, |ctx| {
         let masked = published::roll(ctx.conn, id)?.ok_or(refusal)?;
         Ok(column::from_json("published_rolls.masked", &masked)?)
     })?;

@@ -11,7 +11,7 @@ use crate::election::jcs::to_jcs;
 use crate::election::package::{Part, extent_covers};
 use crate::election::roll::{Change, Counting, HolderRow, MaskedRoll, Roll, SALT_BYTES, UnitAddress};
 use crate::election::weight::Weight;
-use crate::flows::masked_lists::MaskedList;
+use crate::flows::masked_lists::{self, MaskedList};
 use crate::flows::rolls::content::{Owner, Unit};
 use crate::flows::rolls::create::VersionTotals;
 use crate::flows::{CommunityAccess, Context, Error, Fault, Faults, Result, ResultExt as _, StorageLocation, column, retention};
@@ -140,8 +140,7 @@ pub(crate) fn load_masked_roll(ctx: &mut Context<'_>, community: &str, version: 
     // Use the same cache key as for the published roll, so that the cache holds only one copy.
     let digest = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?.masked_digest;
     retention::check_not_erased(ctx, version)?;
-    let lists = ctx.masked_lists;
-    lists.get(&digest, || Ok(open(ctx, community, version)?.masked))
+    masked_lists::get_list(ctx, &digest, |ctx| Ok(open(ctx, community, version)?.masked))
 }
 
 /// Like [`load_masked_roll`], for the units of an extent.
@@ -155,8 +154,7 @@ pub(crate) fn load_masked_part(
         return load_masked_roll(ctx, community, version);
     }
     retention::check_not_erased(ctx, version)?;
-    let lists = ctx.masked_lists;
-    lists.get(&format!("{version} {extent:?}"), || Ok(load_part(ctx, community, version, extent)?.masked()))
+    masked_lists::get_list(ctx, &format!("{version} {extent:?}"), |ctx| Ok(load_part(ctx, community, version, extent)?.masked()))
 }
 
 const DIGEST_MISMATCH: Fault = Fault::Impossible("a version of a roll is not what it was when it was made");

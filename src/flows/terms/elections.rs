@@ -34,7 +34,7 @@ struct NamedOption {
 /// The communities that have a final poll to apply.
 pub(crate) fn list_behind(ctx: &mut Context<'_>) -> Result<Vec<String>> {
     let mut communities: Vec<String> =
-        term::list_unapplied_polls(ctx.conn)?.into_iter().map(|(community, _)| community).collect();
+        term::list_unapplied_polls(ctx.conn, None)?.into_iter().map(|(community, _)| community).collect();
     communities.sort();
     communities.dedup();
     Ok(communities)
@@ -42,11 +42,11 @@ pub(crate) fn list_behind(ctx: &mut Context<'_>) -> Result<Vec<String>> {
 
 /// Applies the community's final polls that have not been applied, oldest first.
 pub(crate) fn apply_final_polls(ctx: &mut Context<'_>, community: &str) -> Result<()> {
-    if !list_behind(ctx)?.iter().any(|behind| behind == community) {
+    if term::list_unapplied_polls(ctx.conn, Some(community))?.is_empty() {
         return Ok(());
     }
     community::lock(ctx.conn, community)?;
-    for (_, id) in term::list_unapplied_polls(ctx.conn)?.into_iter().filter(|(owner, _)| owner == community) {
+    for (_, id) in term::list_unapplied_polls(ctx.conn, Some(community))? {
         let poll = polls::load_as_system(ctx, &id)?;
         // A re-vote can become final before the election whose tie it resolves.
         if let Some(tied) = &poll.revote_of

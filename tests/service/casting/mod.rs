@@ -11,6 +11,7 @@ mod faults;
 mod full_disk;
 mod large_estate;
 mod log;
+mod many_polls;
 mod official;
 pub(crate) mod organiser;
 mod phones;

@@ -4,7 +4,7 @@
 use actix_web::http::Method;
 use actix_web::web;
 
-use crate::api::counting::{FileKind, readers};
+use crate::api::counting::{FileKind, get_or_build_record, readers};
 use crate::api::download::Download;
 use crate::api::{Answer, Call, Code, PathParams, PublicPollPath, Router, add_routes};
 
@@ -71,7 +71,7 @@ async fn serve_file(call: Call, poll: String, kind: FileKind) -> Answer {
     };
     let is_public = readers::authorize_download(&call, &poll, audit_name).await?;
     let service = call.shared_service();
-    let result = web::block(move || service.records().get_or_build(&service, &poll)).await;
+    let result = web::block(move || get_or_build_record(&service, &poll)).await;
     let files = result.unwrap_or(Err(Code::Busy.into())).map_err(|failure| call.problem(failure))?;
     // The final version of the record never changes, so it can be cached longer.
     let cache = if files.stage.is_final() { "public, max-age=3600" } else { "public, max-age=60" };

@@ -8,7 +8,7 @@ use maud::Markup;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, DateTime, ZipWriter};
 
-use crate::api::counting::{CachedFile, FileBody, FileKind};
+use crate::api::counting::{CachedFile, FileBody, FileKind, get_or_build_record};
 use crate::api::print::notice_data::{render_notice, render_share_sheet};
 use crate::api::print::pictures::{self, PictureSize};
 use crate::api::print::report::Report;
@@ -49,7 +49,7 @@ async fn download_bundle(call: Call, path: PathParams<PollPath>) -> Answer {
     });
     let ((access, poll, deliveries), service) = (pending.await?, call.shared_service());
     let bundle_file = call.run_computation(move || -> Result<CachedFile> {
-        let record = service.records().get_or_build(&service, &poll.row.id)?;
+        let record = get_or_build_record(&service, &poll.row.id)?;
         let mut bundle = transaction::read(&service, |ctx| {
             let source = SheetContext::new(ctx, &service, &access, &poll)?;
             let mut bundle = build_bundle(ctx, &service, &source)?;
