@@ -147,6 +147,7 @@ impl Request<'_> {
 }
 
 /// Somebody who is signed in.
+#[derive(Clone)]
 pub(crate) struct Person<'s> {
     server: &'s Server,
     pub(crate) id: String,

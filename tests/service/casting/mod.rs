@@ -1,6 +1,7 @@
 //! From the slip to the receipt: sessions, ballots, the public log, who took part.
 
 mod checkpoints;
+mod city;
 mod codes_only;
 mod crash;
 mod deliveries;

@@ -24,10 +24,10 @@ const CANDIDATES: u32 = 9;
 const AT_A_TIME: usize = 1000;
 
 /// It logs what it logs where it is run.
-const MEASURED: [&str; 2] = ["--log", "info"];
+pub(super) const MEASURED: [&str; 2] = ["--log", "info"];
 
 /// A number from the environment.
-fn asked(variable: &str, otherwise: u32) -> u32 {
+pub(super) fn asked(variable: &str, otherwise: u32) -> u32 {
     std::env::var(variable).map_or(otherwise, |text| text.parse().expect("a number"))
 }
 
@@ -85,36 +85,34 @@ fn nominated(poll: &str, members: &[Person<'_>; 2], voter: u32) {
     }
 }
 
-/// What a page sends.
-struct Ready {
-    token: String,
-    /// Written beforehand: a phone does not do that on the service's cores.
-    body: String,
+/// What a page sends. Written beforehand: a phone does not do that on the service's cores.
+pub(super) struct Ready(String);
+
+impl Ready {
+    pub(super) fn post(path: &str, token: Option<&str>, body: &str) -> Self {
+        let authorization = token.map_or(String::new(), |token| format!("Authorization: Bearer {token}\r\n"));
+        Self(format!(
+            "POST {path} HTTP/1.1\r\nHost: vote.example.cn\r\n{authorization}Content-Type: application/json\r\nContent-Length: {}\r\n\r\n{body}",
+            body.len()
+        ))
+    }
 }
 
 /// A connection that stays, as a browser's does.
-struct Connection {
+pub(super) struct Connection {
     stream: TcpStream,
-    path: String,
 }
 
 impl Connection {
-    fn to(open: &Open<'_>) -> Self {
-        let stream = TcpStream::connect(open.server.address()).unwrap();
+    pub(super) fn to(server: &Server) -> Self {
+        let stream = TcpStream::connect(server.address()).unwrap();
         stream.set_nodelay(true).unwrap();
-        Self { stream, path: open.path("ballots") }
+        Self { stream }
     }
 
-    /// Casts; it has to be taken.
-    fn cast(&mut self, ready: &Ready) {
-        let body = &ready.body;
-        let head = format!(
-            "POST {} HTTP/1.1\r\nHost: vote.example.cn\r\nAuthorization: Bearer {}\r\nContent-Type: application/json\r\nContent-Length: {}\r\n\r\n",
-            self.path,
-            ready.token,
-            body.len()
-        );
-        self.stream.write_all((head + body).as_bytes()).unwrap();
+    /// The answer has to be 201.
+    pub(super) fn send(&mut self, ready: &Ready) {
+        self.stream.write_all(ready.0.as_bytes()).unwrap();
         let (mut answer, mut some) = (Vec::new(), [0; 4096]);
         let end = loop {
             let read = self.stream.read(&mut some).unwrap();
@@ -133,19 +131,20 @@ impl Connection {
     }
 }
 
-fn ready(open: &Open<'_>, teller: &Person<'_>, voter: &Voter, hinted: bool) -> Ready {
+/// A voter's ballot, with the token of a session that the teller has witnessed.
+pub(super) fn ready(open: &Open<'_>, teller: &Person<'_>, voter: &Voter, hinted: bool) -> Ready {
     let questions = &open.election.parameters().questions;
     let chosen = |answers: usize| Selection::Answers((0..answers).map(|answer| answer % 2 == 0).collect());
     let one = |answers: usize| Selection::Answers((0..answers).map(|answer| answer == 0).collect());
-    let answer = |(at, question): (usize, &yepiao::election::parameters::Question)| {
-        if at == 0 { chosen(question.answers.len()) } else { one(question.answers.len()) }
+    let answer = |question: &yepiao::election::parameters::Question| {
+        if question.max > 1 { chosen(question.answers.len()) } else { one(question.answers.len()) }
     };
-    let selections: Vec<Selection> = questions.iter().enumerate().map(answer).collect();
+    let selections: Vec<Selection> = questions.iter().map(answer).collect();
     let point = voter.credential.decode().unwrap();
     let sealed = Sealer::new(&open.election).seal(&point, &selections, Seed::random(&mut rng())).unwrap();
     let ballot = String::from_utf8(to_canonical(&sealed.sign(&voter.secret, &mut rng()).unwrap()).unwrap()).unwrap();
     let hints = hinted.then(|| open.hints(&ballot));
-    Ready { token: open.token(teller, voter), body: json!({ "ballot": ballot, "hints": hints }).to_string() }
+    Ready::post(&open.path("ballots"), Some(&open.token(teller, voter)), &json!({ "ballot": ballot, "hints": hints }).to_string())
 }
 
 /// Does something for each, on so many threads that each have something of their own.
@@ -183,7 +182,7 @@ fn made(open: &Open<'_>, teller: &Person<'_>, voters: &[Voter], hinted: bool) ->
 /// As many a second as go in.
 fn casts(open: &Open<'_>, ready: &[Ready]) -> u64 {
     let begun = Instant::now();
-    at_once(connections(), ready, || Connection::to(open), |connection, _, one| connection.cast(one));
+    at_once(connections(), ready, || Connection::to(open.server), |connection, _, one| connection.send(one));
     let millis = u64::try_from(begun.elapsed().as_millis().max(1)).unwrap();
     u64::try_from(ready.len()).unwrap() * 1000 / millis
 }
@@ -195,10 +194,10 @@ fn casts_at(open: &Open<'_>, ready: &[Ready], rate: u64) -> Duration {
     let work = |connection: &mut Connection, at: usize, one: &Ready| {
         let due = begun + Duration::from_micros(u64::try_from(at).unwrap() * 1_000_000 / rate.max(1));
         std::thread::sleep(due.saturating_duration_since(Instant::now()));
-        connection.cast(one);
+        connection.send(one);
         late.lock().unwrap().push(due.elapsed());
     };
-    at_once(connections(), ready, || Connection::to(open), work);
+    at_once(connections(), ready, || Connection::to(open.server), work);
     let mut late = late.into_inner().unwrap();
     late.sort_unstable();
     late[late.len() * 99 / 100]
