@@ -75,6 +75,8 @@ fn a_ballot_is_cast_and_its_receipt_is_kept(server: &Server) {
     open.poll.comes_to("closed");
     let late = &open.voters[2];
     assert!(matches!(open.begin(late).status, 201 | 409));
+    // The count logs its sheet soon after the close, which must not fall between the entries and the checkpoint.
+    open.count_comes_to("signing");
     let rules = RuleSet::parse(BuiltIn::JilinChangchun.text().as_bytes()).unwrap();
     let mut replay = Replay::new(Rules::of(rules.rules(), open.opening.closing));
     let entries = server.get(&open.path("log/entries?limit=200")).ok(200)["items"].clone();
