@@ -1,6 +1,7 @@
 //! From the slip to the receipt: sessions, ballots, the public log, who took part.
 
 mod checkpoints;
+mod city;
 mod codes_only;
 mod crash;
 mod deliveries;
@@ -11,6 +12,7 @@ mod faults;
 mod full_disk;
 mod large_estate;
 mod log;
+mod many_polls;
 mod official;
 pub(crate) mod organiser;
 mod phones;
