@@ -235,7 +235,7 @@ impl Demo {
             assert_eq!(self.json(&format!("{estate}/lists"))["items"][0]["state"], "open");
             assert_eq!(self.json(&format!("{estate}/issues"))["items"][0]["state"], "closed");
         }
-        assert_eq!(items(&self.json(&format!("{next_door}/terms/current"))["members"]).len(), 5);
+        assert_eq!(items(&self.json(&format!("{next_door}/terms/current"))["term"]["members"]).len(), 5);
         assert_eq!(self.json(&format!("{next_door}/petitions"))["items"][0]["reached"], true);
         let poll = self.json(&format!("api/v1/public/polls/{}", self.poll()));
         let photos = items(&poll["items"][0]["candidates"]).iter().filter_map(|candidate| candidate["photo"].as_str());
