@@ -155,7 +155,8 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   await inspectPhone(again, 'list');
   await again.getByRole('link', { name: /3 栋屋顶漏水.*物业：已修好，住户已验收。.*已办结/ }).click();
   await again.getByText('已提交业主大会表决').waitFor();
-  await again.getByText('已提交业委会会议').waitFor();
+  expect(await again.getByRole('link', { name: '已提交业委会会议' }).getAttribute('href')).toMatch(/^#\/board\/./);
+  await again.getByText('表决结果：5 人同意，通过').waitFor();
   await again.getByText(`2026年3月13日业主委员会会议表决（通过）：${RESOLUTION}`).waitFor();
   await inspectPhone(again, 'one');
   await again.getByRole('link', { name: /已发起意见调查.*进行中/ }).click();

@@ -7,7 +7,9 @@ import { day, dayNamed } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { linkTo } from '../../public/place.ts';
 import { nameNumber, nameSpeaker, type Issue } from './issue.ts';
+import MeetingNotice from './MeetingNotice.vue';
 import StateTag from './StateTag.vue';
 import { LINKS, PARTIES, STAGES, T } from './words.ts';
 
@@ -15,7 +17,8 @@ const { community, number } = defineProps<{ community: string; number: string }>
 const asked = ask(() => orNone(json<Issue>(`communities/${community}/issues/${encodeURIComponent(number)}`)));
 
 /** A meeting's agenda and resolutions are notices on the board. */
-const addressOf = ({ kind, id }: Schema<'IssueLink'>): string => ({ meeting: '#/board', list: `#/lists/${id}`, poll: `/p/${id}` })[kind];
+const addressOf = ({ kind, id, entry = '' }: Schema<'IssueLink'>): string =>
+  ({ meeting: linkTo('board', entry), list: `#/lists/${id}`, poll: `/p/${id}` })[kind];
 </script>
 
 <template>
@@ -50,6 +53,7 @@ const addressOf = ({ kind, id }: Schema<'IssueLink'>): string => ({ meeting: '#/
           <a v-else class="go" :href="addressOf(link)"><span class="grow">{{ say(LINKS[link.kind]) }}</span><span class="soft">{{ say(STAGES[link.stage]) }}</span><AppIcon :icon="ChevronRight" /></a>
         </template>
       </div>
+      <template v-for="{ id, stage, entry } in issue.links" :key="id"><MeetingNotice v-if="entry && stage === 'ended'" :entry="entry" /></template>
     </template>
   </AskedPart>
 </template>

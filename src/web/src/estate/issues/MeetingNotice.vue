@@ -1,0 +1,18 @@
+<script setup lang="ts">
+/** The notice of what the meeting to which an issue was brought has resolved. */
+import { json } from '../../base/api.ts';
+import { ask } from '../../base/asked.ts';
+import type { Entry } from '../../base/board.ts';
+import { path } from '../estate.ts';
+
+const { entry } = defineProps<{ entry: string }>();
+const asked = ask(() => json<Entry>(path(`board/${entry}`)));
+</script>
+
+<template>
+  <!-- The link to a corrected notice leads on to the correction. -->
+  <section v-if="asked.value?.content && !asked.value.corrected_by" class="card" lang="zh-CN">
+    <h2>{{ asked.value.content.title }}</h2>
+    <p class="text">{{ asked.value.content.text }}</p>
+  </section>
+</template>
