@@ -20,6 +20,19 @@ pub(crate) fn nowhere(where_: &str, text: &str, what: &[(&str, &str)]) {
     }
 }
 
+/// Six digits also turn up by chance, inside an id or as the fraction of a second. So a code counts only as a word of its own.
+pub(crate) fn has_code(text: &str, code: &str) -> bool {
+    text.split(|c: char| !c.is_ascii_alphanumeric() && c != '.').any(|word| word.trim_matches('.') == code)
+}
+
+#[test]
+fn a_code_is_told_from_digits_that_only_look_like_it() {
+    for text in [r#"{"code":"123456"}"#, "验证码123456，", "?code=123456&", "it is 123456."] {
+        assert!(has_code(text, "123456"), "{text}");
+    }
+    assert!(!has_code("2026-03-02T09:00:07.123456Z 01a123456f", "123456"));
+}
+
 fn story(server: Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
@@ -138,12 +151,7 @@ fn owners(server: Server) {
     let listed = listed.map(|path| election.chair.get(&path).text);
     let open = ["/metrics".to_owned(), format!("/api/v1/public/polls/{}", election.poll)].map(|path| server.get(&path).text);
     let (held, nominee) = (held.secret, nominee.secret);
-    let secrets = [
-        ("claim's secret", held.as_str()),
-        ("nominee's secret", nominee.as_str()),
-        ("code", code.as_str()),
-        ("pass", pass.as_str()),
-    ];
+    let secrets = [("claim's secret", held.as_str()), ("nominee's secret", nominee.as_str()), ("pass", pass.as_str())];
     let people = [
         ("name", name),
         ("phone", phone),
@@ -168,6 +176,7 @@ fn owners(server: Server) {
     let said = server.stopped();
     nowhere("the log", &said, &people);
     nowhere("the log", &said, &secrets);
+    assert!(!has_code(&said, &code), "the log holds the code");
     assert!(!said.contains("fault"), "{said}");
 }
 

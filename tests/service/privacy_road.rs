@@ -8,7 +8,7 @@ use super::cluster::Database;
 use super::election::{Election, OWNERS, codes, form, id_number};
 use super::notices::{encoded, frozen, seen};
 use super::pictures::{GPS, photo};
-use super::privacy::nowhere;
+use super::privacy::{has_code, nowhere};
 use super::server::{Answer, PASSWORD, Server};
 
 const CLAIMANT: [(&str, &str); 3] =
@@ -125,7 +125,7 @@ fn story(server: Server) {
         let readable = readable(path);
         nowhere(&format!("the address {path}"), &readable, &personal);
         nowhere(&format!("the address {path}"), &readable, &secrets);
-        nowhere(&format!("the address {path}"), &readable, &[("code", &code)]);
+        assert!(!has_code(&readable, &code), "the address {path} holds the code");
     }
     if let Some(text) = server.stolen() {
         // What was published stands there as it was published.
@@ -137,7 +137,7 @@ fn story(server: Server) {
     assert!(said.lines().filter(|line| line.contains("\"answered\"")).count() > 60, "requests are logged: {said}");
     nowhere("the log", &said, &personal);
     nowhere("the log", &said, &secrets);
-    nowhere("the log", &said, &[("code", &code)]);
+    assert!(!has_code(&said, &code), "the log holds the code");
     assert!(!said.contains("fault"), "{said}");
 }
 

@@ -8,7 +8,7 @@ use yepiao::api::Rates;
 use super::super::claims::{of, submit};
 use super::super::election::{codes, next_code};
 use super::super::opening::Announced;
-use super::super::privacy::nowhere;
+use super::super::privacy::{has_code, nowhere};
 use super::super::server::{Answer, PASSWORD, Person, Server};
 use super::organiser::{of_room, puts_own_phone};
 use super::world::{ORIGIN, Open, Page, Voter, last_four, roll};
@@ -431,7 +431,7 @@ fn nothing_of_it_is_in_the_log_in_figures_in_an_address_or_in_the_database() {
     }
     for path in server.asked() {
         nowhere("an address", &path, &secrets);
-        nowhere("an address", &path, &[("code", &code)]);
+        assert!(!has_code(&path, &code), "an address holds the code");
     }
     nowhere("the database", &server.stolen().unwrap(), &secrets);
     let log = server.stopped();
