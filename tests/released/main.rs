@@ -18,9 +18,11 @@
 mod cluster;
 mod content;
 mod erasure;
+mod interface;
 mod output;
-#[path = "../support/pack.rs"]
+#[path = "../vectors/pack.rs"]
 mod pack;
+mod paths;
 mod poll;
 mod releases;
 mod service;

@@ -14,7 +14,7 @@
 )]
 
 mod annexes;
-#[path = "../interop/archive.rs"]
+#[path = "../election/interop/archive.rs"]
 #[expect(dead_code, reason = "other tests cut archives as well")]
 mod archive;
 mod backups;
@@ -85,7 +85,7 @@ mod sms_providers;
 mod system;
 mod terms;
 mod tls;
-#[path = "../interop/tool.rs"]
+#[path = "../election/interop/tool.rs"]
 #[expect(dead_code, reason = "other tests ask more of it")]
 mod tool;
 mod whole;

@@ -1,4 +1,4 @@
-//! `yepiao setup` without questions, in a folder that stands for a server without the Debian package. `tests/package` has the questions
+//! `yepiao setup` without questions, in a folder that stands for a server without the Debian package. `tests/checks/package` has the questions
 //! and a real machine.
 
 use std::fs;

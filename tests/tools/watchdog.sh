@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Ends a command that makes no progress. Sourced by tests/all; tests/watchdog tests it.
+# Ends a command that makes no progress. Sourced by tests/all; tests/checks/watchdog tests it.
 #
 # Progress is output. Using the processor is not, because a page that hangs may spin. Silence does not count in two cases:
 # - while a compiler runs anywhere below the sourcing script. It is silent for many minutes, and other steps wait for its lock.

@@ -1,7 +1,7 @@
 //! Prints a notice like an official document (公文): the issuer in red, numbered headings, 特此公告, and the seal over the date.
 //!
 //! Headings and fixed phrases are added when printing and are not part of the frozen bytes. The web pages use the same layout
-//! rules (`src/web/src/base/notice.ts`), and `tests/printed/notice_lines.json` checks that both produce the same lines.
+//! rules (`src/web/src/base/notice.ts`), and `tests/data/printed/notice_lines.json` checks that both produce the same lines.
 
 use maud::{Markup, html};
 

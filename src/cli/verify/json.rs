@@ -1,5 +1,5 @@
 //! The report for machines, format `yepiao/verify/v1`: one JSON object in one line. What it holds is documented in
-//! [`DESCRIPTION`], which is also the long help, and pinned by `tests/cli_verify.rs`.
+//! [`DESCRIPTION`], which is also the long help, and pinned by `tests/cli/verify.rs`.
 
 use serde::{Serialize, Serializer};
 

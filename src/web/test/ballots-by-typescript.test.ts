@@ -1,5 +1,5 @@
 /**
- * tests/vectors/ballots-by-typescript.json: ballots sealed here, which `tests/web_ballots.rs` checks in Rust, and attacks on one
+ * tests/vectors/ballots-by-typescript.json: ballots sealed here, which `tests/election/web_ballots.rs` checks in Rust, and attacks on one
  * of them with the verdict given here, which must be the same there.
  *
  * The file is made anew at each run and compared; `YEPIAO_VECTORS=write` writes it.

@@ -1,4 +1,4 @@
-/** Notes on envelopes are judged as `tests/bundles/envelopes.rs` has them judged. */
+/** Notes on envelopes are judged as `tests/election/bundles/envelopes.rs` has them judged. */
 import { expect, it } from 'vitest';
 import type { Setup, Work } from '../src/audit/record/audit.ts';
 import { checkEnvelopes } from '../src/audit/record/envelopes.ts';

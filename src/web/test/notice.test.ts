@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { listLines, type NoticeLine, type NoticePart } from '../src/base/notice.ts';
 
-const printed = JSON.parse(readFileSync(new URL('../../../tests/printed/notice_lines.json', import.meta.url), 'utf8')) as {
+const printed = JSON.parse(readFileSync(new URL('../../../tests/data/printed/notice_lines.json', import.meta.url), 'utf8')) as {
   kind: string;
   parts: NoticePart[];
   lines: NoticeLine[];

@@ -1,4 +1,4 @@
-/** What totals decide: each reading and each sentence is that of the other program (`tests/vectors_outcome.rs`). */
+/** What totals decide: each reading and each sentence is that of the other program (`tests/election/vectors_outcome.rs`). */
 import { describe, expect, it } from 'vitest';
 import { decideCommittee, type CommitteeReading, type Ranking } from '../src/audit/outcome/committee.ts';
 import type { Majority } from '../src/audit/outcome/law.ts';

@@ -1,4 +1,4 @@
-//! Two small archives, and what the reader finds in one. `tests/archive_bytes.rs` uses this file too.
+//! Two small archives, and what the reader finds in one. `tests/election/archive_bytes.rs` uses this file too.
 
 use super::{ArchiveFault, Count, Reader, SetupFiles, Timestamp, Writer};
 

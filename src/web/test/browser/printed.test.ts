@@ -25,11 +25,11 @@ const LINK = 'https://vote.example.cn/v/o3JHbEwRLoXJh1o3JHbEwR#My9nJ-ruuhJC-Dt8g
 async function load(name: string): Promise<Page> {
   const page = await browser.newPage({ viewport: { width: Math.round((210 / 25.4) * 96), height: 1000 } });
   await page.emulateMedia({ media: 'print' });
-  await page.setContent(readFileSync(fileURLToPath(new URL(`../../../../tests/printed/${name}`, import.meta.url)), 'utf8'));
+  await page.setContent(readFileSync(fileURLToPath(new URL(`../../../../tests/data/printed/${name}`, import.meta.url)), 'utf8'));
   return page;
 }
 
-/** Prints a file of `tests/printed`. Returns the number of its pages, and the blocks of a kind as they lie on paper. */
+/** Prints a file of `tests/data/printed`. Returns the number of its pages, and the blocks of a kind as they lie on paper. */
 async function print(name: string, kind: string): Promise<{ pages: number; blocks: Block[] }> {
   const page = await load(name);
   const blocks = await page.locator(kind).evaluateAll((all) => {

@@ -1,0 +1,509 @@
+//! `yepiao demo`, as whoever tries the program for the first time runs it.
+
+use std::collections::BTreeSet;
+use std::io::{BufRead as _, BufReader, Write as _};
+use std::path::Path;
+use std::process::{Child, Command, Stdio};
+use std::time::{Duration, Instant};
+
+use minreq::{Method, Request};
+use serde_json::{Value, json};
+
+/// The demo, running.
+struct Demo {
+    child: Child,
+    /// What it has said.
+    said: String,
+    /// Where it answers.
+    origin: String,
+    /// The slip's link; empty once nobody votes any more.
+    link: String,
+}
+
+/// Of the demo's voters, so many vote on paper.
+const PAPERS: u64 = 52;
+
+fn yepiao(arguments: &[&str]) -> Command {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
+    command.args(["--lang", "en"]).args(arguments).env_clear();
+    command
+}
+
+fn items(list: &Value) -> &[Value] {
+    list.as_array().unwrap()
+}
+
+/// Sends a request, with a body unless that is null. Returns the status and the answer.
+fn answer(request: Request, body: &Value) -> (i32, Value) {
+    let request = request.with_timeout(60);
+    let request = if body.is_null() {
+        request
+    } else {
+        request.with_header("Content-Type", "application/json").with_body(body.to_string())
+    };
+    let answer = request.send().unwrap();
+    (answer.status_code.into(), serde_json::from_slice(answer.as_bytes()).unwrap_or_default())
+}
+
+impl Demo {
+    /// Runs it until it has said everything.
+    fn started(folder: &Path, more: &[&str]) -> Self {
+        let mut command = yepiao(&["demo", "--data", folder.to_str().unwrap()]);
+        let mut child = command.args(more).stdin(Stdio::null()).stdout(Stdio::piped()).spawn().unwrap();
+        let mut said = String::new();
+        for line in BufReader::new(child.stdout.take().unwrap()).lines() {
+            let line = line.unwrap() + "\n";
+            said.push_str(&line);
+            if line.starts_with("Ctrl-C") {
+                break;
+            }
+        }
+        let word = |sought: &str| said.split_whitespace().find(|word| word.contains(sought)).unwrap_or_default().to_owned();
+        let (link, page) = (word("/v/"), word("/verify"));
+        let origin = page.strip_suffix("/verify").unwrap_or_else(|| panic!("{said}")).to_owned();
+        Self { child, said, origin, link }
+    }
+
+    fn get(&self, path: &str) -> minreq::Response {
+        minreq::get(format!("{}/{path}", self.origin)).with_timeout(30).send().unwrap()
+    }
+
+    fn json(&self, path: &str) -> Value {
+        serde_json::from_slice(self.get(path).as_bytes()).unwrap()
+    }
+
+    /// The poll's id, out of the address of its page.
+    fn poll(&self) -> &str {
+        self.said.split_once("/p/").unwrap().1.split_whitespace().next().unwrap()
+    }
+
+    fn took_part(&self) -> u64 {
+        self.json(&format!("api/v1/public/polls/{}/turnout", self.tour("poll")))["turnout"]["took_part"]["people"]
+            .as_u64()
+            .unwrap()
+    }
+
+    fn codes(&self) -> Vec<String> {
+        let messages = self.json("api/test-outbox");
+        let codes = messages.as_array().unwrap().iter().filter(|message| message["template"] == "code");
+        codes.map(|message| message["text"].as_str().unwrap().to_owned()).collect()
+    }
+
+    /// Slips and notices: each says that it is a demo's.
+    fn prints_nothing_that_looks_real(&self, folder: &Path) {
+        let known: Value = serde_json::from_slice(&std::fs::read(folder.join("demo.json")).unwrap()).unwrap();
+        let (community, poll) = (known["community"].as_str().unwrap(), known["poll"].as_str().unwrap());
+        let post = |path: &str, body: &Value, token: &str| {
+            let request =
+                minreq::post(format!("{}/{path}", self.origin)).with_timeout(30).with_header("Content-Type", "application/json");
+            request.with_header("Authorization", format!("Bearer {token}")).with_body(body.to_string()).send().unwrap()
+        };
+        let signs_in = |login: &str| -> String {
+            let answer = post("api/v1/sessions", &json!({ "login": login, "password": known["password"] }), "");
+            serde_json::from_slice::<Value>(answer.as_bytes()).unwrap()["access_token"].as_str().unwrap().to_owned()
+        };
+        let chair = signs_in("zuzhang");
+        let mut printed = vec![post(&format!("{community}/polls/{poll}/slips/sheet"), &json!({ "number": 1 }), &chair)];
+        let notices = self.json(&format!("api/v1/public/polls/{poll}/notices"));
+        let meeting = notices["items"].as_array().unwrap().iter().find(|notice| notice["kind"] == "meeting").unwrap();
+        let meeting = self.get(&format!("api/v1/public/notices/{}/print", meeting["digest"].as_str().unwrap()));
+        let contact = &self.json(&format!("api/v1/public/polls/{poll}"))["contact"];
+        for known in [&contact["phone"], &contact["boxes"][0]] {
+            assert!(meeting.as_str().unwrap().contains(known.as_str().unwrap()), "the notice does not say {known}");
+        }
+        let digest = notices["items"][0]["digest"].as_str().unwrap().to_owned();
+        printed.push(self.get(&format!("api/v1/public/notices/{digest}/print")));
+        for page in printed {
+            let text = page.as_str().unwrap();
+            assert!(
+                page.status_code == 200 && text.contains("<h") && text.contains("【演示，不算数】"),
+                "{} {text}",
+                page.status_code
+            );
+        }
+    }
+
+    /// Somebody votes with the slip, as the demo says.
+    fn votes(&self, link: &str) {
+        let before = self.codes().pop();
+        let mut command = yepiao(&["vote", link]);
+        let mut voter = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+        let mut input = voter.stdin.take().unwrap();
+        input.write_all("1 3 5\n1\n2\n3\n".as_bytes()).unwrap();
+        let begun = Instant::now();
+        let code = loop {
+            assert!(begun.elapsed() < Duration::from_secs(60), "no code came");
+            match self.codes().pop().filter(|newest| Some(newest) != before.as_ref()) {
+                Some(text) => break text.split(|c: char| !c.is_ascii_digit()).find(|part| part.len() == 6).unwrap().to_owned(),
+                None => std::thread::sleep(Duration::from_millis(50)),
+            }
+        };
+        let sms = self.json("api/demo/sms");
+        assert!(sms["code"] == code && sms["text"].as_str().unwrap().contains(&code), "{sms}");
+        input.write_all(format!("{code}\n").as_bytes()).unwrap();
+        drop(input);
+        let out = voter.wait_with_output().unwrap();
+        assert!(out.status.success(), "{}", String::from_utf8_lossy(&out.stderr));
+        assert!(String::from_utf8(out.stdout).unwrap().contains("fits the public log"));
+    }
+
+    fn post(&self, path: &str, body: &Value) -> (i32, Value) {
+        answer(minreq::post(format!("{}/{path}", self.origin)), body)
+    }
+
+    /// A text of the tour's state.
+    fn tour(&self, field: &str) -> String {
+        self.json("api/demo/tour")[field].as_str().unwrap().to_owned()
+    }
+
+    /// Clicks twice on one of the tour's buttons and waits. Returns the tour's state.
+    fn job(&self, name: &str) -> Value {
+        for _ in 0..2 {
+            assert_eq!(self.post(&format!("api/demo/{name}"), &Value::Null).0, 202);
+        }
+        let begun = Instant::now();
+        loop {
+            // Nobody answers while the service is replaced.
+            let asked = minreq::get(format!("{}/api/demo/tour", self.origin)).with_timeout(30).send();
+            let tour: Value = asked.ok().and_then(|answer| serde_json::from_slice(answer.as_bytes()).ok()).unwrap_or_default();
+            if tour["busy"] == false {
+                return tour;
+            }
+            assert!(begun.elapsed() < Duration::from_secs(900), "{name}: {tour}");
+            std::thread::sleep(Duration::from_millis(250));
+        }
+    }
+
+    /// The same for a job that has to lead to this stage.
+    fn reaches(&self, name: &str, stage: &str) {
+        let tour = self.job(name);
+        assert!(tour["stage"] == stage && tour["failed"].is_null(), "{name}: {tour}");
+    }
+
+    /// One of the demo's people asks for something below the community, and gets it.
+    fn in_community(&self, login: &str, method: Method, path: &str, body: &Value) -> Value {
+        let (_, session) = self.post("api/demo/sessions", &json!({ "login": login }));
+        let bearer = format!("Bearer {}", session["access_token"].as_str().unwrap());
+        let community = format!("{}/api/v1/communities/{}", self.origin, self.tour("community"));
+        let request =
+            |method, path: &str| Request::new(method, format!("{community}/{path}")).with_header("Authorization", &bearer);
+        let poll = request(Method::Get, &format!("polls/{}", self.tour("poll"))).send().unwrap();
+        let version = poll.headers.iter().find(|(name, _)| name.eq_ignore_ascii_case("etag")).map(|(_, tag)| tag.clone());
+        // A role has a version of its own, and nobody has changed one.
+        let version = if path.starts_with("staff/") { Some("\"1\"".to_owned()) } else { version };
+        let (status, answer) = answer(request(method, path).with_header("If-Match", version.unwrap_or_default()), body);
+        assert!(status < 300, "{login} {path}: {answer}");
+        answer
+    }
+
+    /// The same below the poll.
+    fn acts(&self, login: &str, method: Method, path: &str, body: &Value) -> Value {
+        self.in_community(login, method, &format!("polls/{}/{path}", self.tour("poll")), body)
+    }
+
+    fn looks(&self, login: &str, path: &str) -> Value {
+        self.acts(login, Method::Get, path, &Value::Null)
+    }
+
+    fn public(&self, path: &str) -> Value {
+        self.json(&format!("api/v1/public/polls/{}/{path}", self.tour("poll")))
+    }
+
+    /// The papers that owners still have.
+    fn outstanding(&self) -> Vec<Value> {
+        let papers = self.looks("jianpiao2", "papers/list?limit=200");
+        items(&papers["items"]).iter().filter(|paper| paper["state"] == "handed_over").cloned().collect()
+    }
+
+    /// A teller takes an envelope in; what becomes of it.
+    fn takes_in(&self, paper: &Value, envelope: &str) -> Value {
+        self.acts("jianpiao2", Method::Post, "papers/return", &json!({ "serial": paper["serial"], "envelope": envelope }))["fate"]
+            .take()
+    }
+
+    fn is_believable(&self) {
+        let people = self.json("api/demo/people");
+        assert_eq!(items(&people).iter().map(|person| person["name"].as_str()).collect::<BTreeSet<_>>().len(), 10, "{people}");
+        let estates = self.json("api/v1/public/communities");
+        let [own, next_door] =
+            [0, 1].map(|at| format!("api/v1/public/communities/{}", estates["items"][at]["id"].as_str().unwrap()));
+        let find_list = |estate: &str, purpose: &str| {
+            let lists = self.json(&format!("{estate}/lists"));
+            items(&lists["items"]).iter().find(|list| list["purpose"] == purpose).cloned().unwrap()
+        };
+        assert_eq!(find_list(&next_door, "signed_vote")["state"], "published");
+        assert_eq!(find_list(&next_door, "comments")["state"], "open");
+        for estate in [&own, &next_door] {
+            assert_eq!(self.json(estate)["last_accounts"]["accounts"]["closing"], 1_620_000);
+            assert_eq!(find_list(estate, "opinion")["state"], "open");
+            assert_eq!(self.json(&format!("{estate}/issues"))["items"][0]["state"], "closed");
+        }
+        assert_eq!(items(&self.json(&format!("{next_door}/terms/current"))["term"]["members"]).len(), 5);
+        assert_eq!(self.json(&format!("{next_door}/petitions"))["items"][0]["reached"], true);
+        let poll = self.json(&format!("api/v1/public/polls/{}", self.poll()));
+        let photos = items(&poll["items"][0]["candidates"]).iter().filter_map(|candidate| candidate["photo"].as_str());
+        assert_eq!(photos.collect::<BTreeSet<_>>().len(), 9, "{poll}");
+        let listed = self.json("api/v1/public/polls");
+        let second = self.json(&format!("api/v1/public/polls/{}", listed["items"][0]["id"].as_str().unwrap()));
+        assert_eq!((&second["state"], items(&second["items"][0]["offers"]).len()), (&json!("announced"), 3), "{second}");
+        let turnout = &self.public("turnout")["turnout"];
+        assert_eq!((&turnout["entitled"]["people"], &turnout["took_part"]["people"]), (&json!(721), &json!(527)));
+        let area = |of: &str| turnout[of]["area"].as_u64().unwrap();
+        assert!(area("took_part") * 10 > area("entitled") * 7, "{turnout}");
+
+        let stairs = self.looks("zuzhang", "turnout");
+        let delivered: u64 = items(&stairs["stairs"]).iter().map(|stair| stair["handed_over"].as_u64().unwrap()).sum();
+        assert!((690..715).contains(&delivered), "{delivered}");
+        let percent = |stair: &Value| {
+            let people = |of: &str| stair["turnout"][of]["people"].as_u64().unwrap();
+            people("took_part") * 100 / people("entitled")
+        };
+        let shares: BTreeSet<u64> = items(&stairs["stairs"]).iter().map(percent).collect();
+        assert!(shares.first() < Some(&50) && shares.last() > Some(&90), "{shares:?}");
+        let canvassed = self.looks("louzhang", "turnout");
+        assert!(items(&canvassed["stairs"]).iter().filter(|stair| percent(stair) < 80).count() >= 3, "{canvassed}");
+        let days = self.looks("zuzhang", "turnout/days");
+        let totals: BTreeSet<_> = items(&days["days"]).iter().map(|day| day["took_part"]["people"].as_u64()).collect();
+        assert_eq!(totals.len(), 9, "{days}");
+        let objections = self.public("objections");
+        let answered: BTreeSet<bool> = items(&objections["items"]).iter().map(|one| one["answer"].is_object()).collect();
+        assert_eq!(answered.len(), 2, "{objections}");
+    }
+
+    /// As by Ctrl-C.
+    fn stopped(mut self) {
+        assert!(Command::new("kill").args(["-INT", &self.child.id().to_string()]).status().unwrap().success());
+        assert!(self.child.wait().unwrap().success(), "a graceful stop");
+    }
+}
+
+impl Drop for Demo {
+    fn drop(&mut self) {
+        let _ = self.child.kill();
+        let _ = self.child.wait();
+    }
+}
+
+/// A command that cannot be done; why.
+fn impossible(arguments: &[&str]) -> String {
+    let out = yepiao(arguments).stdin(Stdio::null()).output().unwrap();
+    assert_eq!(out.status.code(), Some(2));
+    String::from_utf8(out.stderr).unwrap()
+}
+
+#[test]
+fn an_estate_votes_in_one_command_and_a_newcomer_with_it() {
+    let within = tempfile::tempdir().unwrap();
+    let folder = within.path().join("demo");
+    let demo = Demo::started(&folder, &["--port", "0"]);
+    assert_eq!(demo.said.lines().next(), Some(format!("Open in a browser: {}/", demo.origin).as_str()));
+    demo.is_believable();
+    // Nobody can take it for a vote: neither on a page nor in any answer.
+    assert!(demo.said.contains("nothing is secret"));
+    // Everything to look at and to try stands there, as it can be copied.
+    let (said, data) = (&demo.said, folder.display());
+    for printed in [
+        format!("{}/p/", demo.origin),
+        format!("{}/api/test-outbox", demo.origin),
+        "Accounts (all with the password ".into(),
+        "jianpiao1".into(),
+        format!(" vote '{}'", demo.link),
+        format!(" demo --data {data} --until counted"),
+        format!(" verify {data}/record.zip"),
+        format!("{data}/slips.txt"),
+    ] {
+        assert!(said.contains(&printed), "{printed}: {said}");
+    }
+    // The slip's code, half a row of modules in each line.
+    assert!(said.lines().filter(|line| line.matches(['█', '▀', '▄']).count() > 10).count() > 15, "{said}");
+    for path in ["api/v1/public/service", "health/live", "nothing"] {
+        let answer = demo.get(path);
+        let said = answer.headers.iter().find(|(name, _)| name.eq_ignore_ascii_case("yepiao-demo"));
+        assert!(said.is_some_and(|(_, said)| said.contains("nothing here is secret")), "{path}");
+    }
+    let service = demo.json("api/v1/public/service");
+    assert_eq!((&service["demo"], &service["test_clock"]), (&Value::Bool(true), &Value::Bool(true)));
+    // Nor on what is printed.
+    demo.prints_nothing_that_looks_real(&folder);
+    let before = demo.took_part();
+    assert!(before > 400, "{before}");
+    demo.votes(&demo.link);
+    assert_eq!(demo.took_part(), before + 1);
+
+    // Stopped and started again it is where it was, by its own clock too.
+    let (link, now) = (demo.link.clone(), service["now"].as_str().unwrap().to_owned());
+    demo.stopped();
+    let again = Demo::started(&folder, &[]);
+    assert_eq!((again.link.clone(), again.took_part()), (link, before + 1));
+    assert!(again.json("api/v1/public/service")["now"].as_str().unwrap() > now.as_str());
+    assert!(impossible(&["demo", "--data", folder.to_str().unwrap(), "--port", "1"]).contains("another port"));
+    assert_ne!(
+        again.post("api/demo/slips", &Value::Null).1["link"].as_str().unwrap(),
+        &again.link[again.origin.len()..],
+        "it is used"
+    );
+    assert_eq!(again.takes_in(&again.outstanding()[0], "sound"), "valid");
+    again.stopped();
+    // Visitors may type passwords that they use elsewhere.
+    let database = std::fs::read(folder.join("yepiao.db")).unwrap();
+    assert!(String::from_utf8_lossy(&database).contains("$argon2id$v=19$m=19456,t=2,p=1$"));
+
+    // And on to the result, whose record says by itself that it is right.
+    let counted = yepiao(&["demo", "--data", folder.to_str().unwrap(), "--until", "counted"]).output().unwrap();
+    let said = String::from_utf8(counted.stdout).unwrap();
+    assert!(counted.status.success(), "{said}{}", String::from_utf8_lossy(&counted.stderr));
+    assert!(said.contains("The result"), "{said}");
+    let record = folder.join("record.zip");
+    let verified = yepiao(&["verify", record.to_str().unwrap()]).output().unwrap();
+    let said = String::from_utf8(verified.stdout).unwrap();
+    assert!(verified.status.success(), "{said}");
+    let result = Demo::started(&folder, &[]);
+    let shown = result.json(&format!("api/v1/public/polls/{}/result", result.poll()));
+    assert_eq!(shown["state"], "published", "{shown}");
+    let participation = &shown["certified"]["participation"];
+    assert_eq!(participation["electronic"]["people"], before + 1 - PAPERS, "{participation}");
+    assert_eq!(participation["paper"]["people"], PAPERS + 1, "{participation}");
+    let verdicts: Vec<&str> = shown["certified"]["items"].as_array().unwrap()[1..]
+        .iter()
+        .map(|item| item["readings"]["by_rule"]["verdict"].as_str().unwrap())
+        .collect();
+    assert_eq!(verdicts, ["carried", "carried", "no_decision"], "{shown}");
+    result.stopped();
+}
+
+/// Whatever could get in the tour's way while the voting runs.
+fn meddles_with_the_voting(demo: &Demo) {
+    let slip = || demo.post("api/demo/slips", &Value::Null).1["link"].as_str().unwrap().to_owned();
+    let links = [slip(), slip(), slip()];
+    demo.votes(&format!("{}{}", demo.origin, links[0]));
+    let printed = demo.acts("zuzhang", Method::Post, "slips/print", &json!({}));
+    for (link, act) in links[1..].iter().zip(["slip/void", "slip"]) {
+        let slip = items(&printed["slips"]).iter().find(|slip| slip["link"].as_str().unwrap().ends_with(link)).unwrap();
+        demo.acts("zuzhang", Method::Post, &format!("voters/{}/{act}", slip["number"]), &json!({ "because": "lost" }));
+    }
+    // More than there are, so that each has had its turn.
+    let others: BTreeSet<String> = (0..200).map(|_| slip()).collect();
+    assert!(others.len() > 50 && links.iter().all(|link| !others.contains(link)), "{}", others.len());
+
+    let papers = demo.outstanding();
+    assert_eq!((demo.takes_in(&papers[0], "sound"), demo.takes_in(&papers[1], "torn")), (json!("valid"), json!("void")));
+    let until = (demo.json("api/v1/public/service")["now"].as_str().unwrap().parse::<jiff::Timestamp>().unwrap()
+        + jiff::SignedDuration::from_hours(10 * 24))
+    .to_string();
+    let proxy = json!({ "kind": "proxy", "number": papers[2]["number"], "agent": "张三", "id_number": "990104194702218134",
+        "property_staff": false, "items": [0], "instructed": false, "until": until });
+    let proxy = demo.acts("jianpiao1", Method::Post, "mandates", &proxy);
+    let (_, session) = demo.post("api/demo/sessions", &json!({ "login": "jianpiao1" }));
+    let (community, poll, folder) = (demo.tour("community"), demo.tour("poll"), proxy["folder"].as_str().unwrap());
+    let scan = minreq::post(format!("{}/api/v1/communities/{community}/polls/{poll}/documents/{folder}", demo.origin))
+        .with_header("Authorization", format!("Bearer {}", session["access_token"].as_str().unwrap()))
+        .with_header("Content-Type", "application/octet-stream");
+    assert_eq!(scan.with_body(include_bytes!("../../src/cli/demo/sheet.png").as_slice()).send().unwrap().status_code, 201);
+    assert_eq!(demo.takes_in(&papers[2], "by_agent"), "valid");
+
+    demo.acts("zuzhang", Method::Post, "extend", &json!({ "until": until }));
+    let objection =
+        json!({ "about": "ballot", "name": "李四", "room": "3-2-101", "contact": "0431-00000002", "text": "我没投过" });
+    assert_eq!(demo.post(&format!("api/v1/public/polls/{poll}/objections"), &objection).0, 201);
+    // Past the end that was announced.
+    demo.post("api/test-clock", &json!({ "seconds": 7 * 86_400 }));
+    assert_eq!(demo.tour("stage"), "voting");
+}
+
+/// And after it.
+fn meddles_with_the_count(demo: &Demo) {
+    let printed = demo.looks("jianpiao1", "papers/list?limit=200");
+    let versions = demo.in_community("zuzhang", Method::Get, "roll/versions", &Value::Null);
+    let voters = format!("roll/versions/{}/voters?limit=200", versions["items"][0]["id"].as_str().unwrap());
+    let valid: Vec<&Value> = items(&printed["items"]).iter().filter(|paper| paper["state"] == "valid").collect();
+    let (mut area, mut cursor) = (0, Some(String::new()));
+    while let Some(from) = cursor {
+        let page = demo.in_community("zuzhang", Method::Get, &format!("{voters}{from}"), &Value::Null);
+        let on_paper = items(&page["items"]).iter().filter(|voter| valid.iter().any(|paper| paper["number"] == voter["number"]));
+        area += on_paper.map(|voter| voter["area_centi_m2"].as_u64().unwrap()).sum::<u64>();
+        cursor = page["next"].as_str().map(|next| format!("&cursor={next}"));
+    }
+    // Possible, but not what is on the papers: all blank.
+    let (none, all) = (json!({ "people": 0, "area": 0 }), json!({ "people": valid.len(), "area": area }));
+    let questions =
+        [9, 3, 3, 3].map(|answers| json!({ "options": vec![&none; answers], "valid": none, "blank": all, "invalid": none }));
+    let held = &demo.looks("jianpiao1", "papers")["balance"];
+    let pile = json!({ "unused": held["unused"], "valid": held["valid"], "void": held["void"], "duplicate": held["duplicate"] });
+    demo.acts("jianpiao1", Method::Post, "papers/tally", &json!({ "pile": pile, "questions": questions }));
+
+    demo.acts("zuzhang", Method::Post, "trustees/1/link", &Value::Null);
+    let (_, teller) = demo.post("api/demo/sessions", &json!({ "login": "jianpiao2" }));
+    demo.in_community(
+        "zuzhang",
+        Method::Delete,
+        &format!("staff/{}/roles/teller", teller["account"].as_str().unwrap()),
+        &Value::Null,
+    );
+}
+
+#[test]
+fn the_tour_reaches_the_result_whatever_the_visitor_did_and_begins_again() {
+    let within = tempfile::tempdir().unwrap();
+    let folder = within.path().join("demo");
+    let demo = Demo::started(&folder, &["--port", "0"]);
+    meddles_with_the_voting(&demo);
+    demo.reaches("close", "closed");
+    let (status, refusal) = demo.post("api/demo/slips", &Value::Null);
+    assert_eq!((status, &refusal["code"]), (409, &json!("voting_ended")));
+    meddles_with_the_count(&demo);
+    demo.stopped();
+
+    let demo = Demo::started(&folder, &[]);
+    demo.reaches("count", "result");
+    demo.reaches("close", "result");
+    let participation = &demo.public("result")["certified"]["participation"];
+    assert_eq!((&participation["electronic"]["people"], &participation["paper"]["people"]), (&json!(476), &json!(PAPERS + 2)));
+    assert_eq!(items(&demo.looks("zuzhang", "papers/boxes")["openings"]).len(), 1);
+    let gaps = demo.looks("zuzhang", "filing")["gaps"].take();
+    assert!(items(&gaps).iter().all(|gap| gap["key"] == "not_final"), "{gaps}");
+    assert!(items(&demo.public("notices")["items"]).iter().any(|notice| notice["kind"] == "result"));
+    let first = demo.tour("poll");
+    assert_eq!(demo.get(&format!("api/v1/public/polls/{first}/record")).status_code, 200);
+
+    demo.reaches("restart", "voting");
+    let polls = demo.json("api/v1/public/polls");
+    assert!(items(&polls["items"]).len() == 2 && items(&polls["items"]).iter().all(|poll| poll["id"] != first), "{polls}");
+    assert_eq!(demo.took_part(), 527);
+    let slip = demo.post("api/demo/slips", &Value::Null).1;
+    assert!(slip["link"].as_str().unwrap().starts_with(&format!("/v/{}#", demo.tour("poll"))), "{slip}");
+
+    demo.acts("zuzhang", Method::Post, "cancel", &json!({ "reason": "试一试" }));
+    let tour = demo.job("count");
+    let why = |language: &str| tour["failed"][language].as_str().unwrap();
+    assert!(tour["stage"] == "stopped" && why("zh").contains("已经取消") && why("en").contains("was cancelled"), "{tour}");
+    demo.stopped();
+}
+
+#[test]
+fn no_shortcut_exists_outside_the_demo() {
+    let within = tempfile::tempdir().unwrap();
+    assert!(yepiao(&["secrets", "--test", "--out", "secrets.toml"]).current_dir(&within).output().unwrap().status.success());
+    for clock in [None, Some("--test-clock")] {
+        let mut command = yepiao(&["serve", "--listen", "127.0.0.1:0", "--public-url", "http://localhost"]);
+        command.args(["--database", "sqlite:yepiao.db", "--secrets-file", "secrets.toml"]).args(clock).current_dir(&within);
+        let mut child = command.stderr(Stdio::piped()).spawn().unwrap();
+        let mut log = BufReader::new(child.stderr.take().unwrap()).lines();
+        let origin = log.find_map(|line| Some(line.unwrap().split_once("listening on ")?.1.to_owned())).unwrap();
+        let service = Demo { child, said: String::new(), origin, link: String::new() };
+        assert_eq!(service.json("api/v1/public/service")["test_clock"], clock.is_some());
+        for path in ["people", "tour", "sms"] {
+            assert_eq!(service.get(&format!("api/demo/{path}")).status_code, 404, "{path}");
+        }
+        for path in ["sessions", "slips", "close", "count", "restart"] {
+            assert_eq!(service.post(&format!("api/demo/{path}"), &Value::Null).0, 404, "{path}");
+        }
+    }
+}
+
+#[test]
+fn a_folder_of_somebody_else_is_left_alone() {
+    let within = tempfile::tempdir().unwrap();
+    std::fs::write(within.path().join("thesis.txt"), "three years").unwrap();
+    assert!(impossible(&["demo", "--data", within.path().to_str().unwrap()]).contains("not the demo's"));
+    assert_eq!(std::fs::read_dir(within.path()).unwrap().count(), 1);
+}

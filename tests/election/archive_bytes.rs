@@ -1,0 +1,50 @@
+//! Every flipped bit and every cut of an archive is noticed. Not unit tests, because they take minutes without optimisation.
+
+#![allow(clippy::as_conversions, reason = "the numbers are small and known")]
+
+#[path = "../../src/election/archive/tests/samples.rs"]
+mod samples;
+
+use samples::{MINI, event_ends, faults, is_faulty, ours};
+use yepiao::election::archive::{ArchiveFault, FaultClass, Reader, SetupFiles, Timestamp, Writer};
+use yepiao::election::count::Count;
+
+#[test]
+fn every_flipped_bit_is_noticed() {
+    let mut archive = ours();
+    for at in 0..archive.len() {
+        for bit in 0..8 {
+            archive[at] ^= 1 << bit;
+            assert!(is_faulty(&archive), "byte {at}, bit {bit}");
+            archive[at] ^= 1 << bit;
+        }
+    }
+}
+
+#[test]
+fn every_flipped_byte_of_a_real_archive_is_noticed() {
+    let mut archive = MINI.to_vec();
+    for at in 0..archive.len() {
+        archive[at] ^= 1 << (at % 8);
+        assert!(is_faulty(&archive), "byte {at}");
+        archive[at] ^= 1 << (at % 8);
+    }
+}
+
+#[test]
+fn every_truncation_is_noticed() {
+    for archive in [MINI, &ours()] {
+        let ends = event_ends(archive);
+        for length in 0..archive.len() {
+            let found = faults(&archive[..length]);
+            if ends.contains(&(length as u64)) {
+                assert_eq!(found, [], "{length}");
+            } else if length == 1024 {
+                // The head alone: no byte is wrong, but there is no election.
+                assert_eq!(found, [ArchiveFault::NoSetup { offset: 1024 }]);
+            } else {
+                assert!(found.iter().any(|fault| fault.class() == FaultClass::Bytes), "{length}: {found:?}");
+            }
+        }
+    }
+}

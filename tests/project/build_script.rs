@@ -1,0 +1,77 @@
+//! `build.rs`, run by cargo for a package that only prints what it wrote.
+
+use std::fs;
+use std::os::unix::fs::{PermissionsExt as _, symlink};
+use std::path::Path;
+use std::process::Command;
+
+use tempfile::TempDir;
+
+const MANIFEST: &str = "[package]\nname = 'stub'\nedition = '2024'\n[features]\nservice = []\n[workspace]\n";
+const MAIN: &str = r#"fn main() { print!("{}", include_str!(concat!(env!("OUT_DIR"), "/pages.rs"))); }"#;
+
+/// Returns a folder with the package in `before`, and an npm that builds nothing but fails without the manual.
+fn make_package() -> TempDir {
+    let folder = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
+    let (package, npm) = (folder.path().join("before"), folder.path().join("npm"));
+    fs::create_dir_all(package.join("src")).unwrap();
+    for (name, text) in [("Cargo.toml", MANIFEST), ("build.rs", include_str!("../../build.rs")), ("src/main.rs", MAIN)] {
+        fs::write(package.join(name), text).unwrap();
+    }
+    symlink(concat!(env!("CARGO_MANIFEST_DIR"), "/src/web"), package.join("src/web")).unwrap();
+    symlink(concat!(env!("CARGO_MANIFEST_DIR"), "/docs"), package.join("docs")).unwrap();
+    // The pages are built in another folder, so npm has to be told where the manual is.
+    fs::write(&npm, "#!/bin/sh\ntest -f \"$YEPIAO_MANUAL/README.md\"\n").unwrap();
+    fs::set_permissions(&npm, fs::Permissions::from_mode(0o755)).unwrap();
+    folder
+}
+
+/// Returns the code that makes the pages part of the program.
+fn build(folder: &Path, package: &str, arguments: &[&str], pages: &str) -> String {
+    let mut cargo = Command::new(env!("CARGO"));
+    cargo.args(["run", "--offline", "--features", "service"]).args(arguments).current_dir(folder.join(package));
+    cargo.env("PATH", format!("{}:{}", folder.display(), std::env::var("PATH").unwrap())).env("YEPIAO_PAGES", pages);
+    let output = cargo.output().unwrap();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    String::from_utf8(output.stdout).unwrap()
+}
+
+#[test]
+fn a_checkout_that_was_moved_takes_its_own_pages() {
+    let folder = make_package();
+    let build = |package| build(folder.path(), package, &["--target-dir", "../target"], "");
+    assert!(build("before").contains("before/src/web/dist"));
+    fs::rename(folder.path().join("before"), folder.path().join("after")).unwrap();
+    let code = build("after");
+    assert!(code.contains("after/src/web/dist"), "{code}");
+}
+
+#[test]
+fn a_release_follows_its_target_folder_and_demands_its_pages() {
+    let folder = make_package();
+    let build = |target, pages| build(folder.path(), "before", &["--release", "--target-dir", target], pages);
+    assert!(build("../first", "").contains("first/release/build/"));
+    fs::rename(folder.path().join("first"), folder.path().join("second")).unwrap();
+    let code = build("../second", "");
+    assert!(code.contains("second/release/build/") && code.contains("allow_missing = false"), "{code}");
+    assert!(build("../second", "none").contains("allow_missing = true"));
+}
+
+#[test]
+fn a_build_of_the_service_for_windows_says_what_to_do() {
+    let folder = make_package();
+    let mut cargo = Command::new(env!("CARGO"));
+    cargo.args([
+        "check",
+        "--offline",
+        "--features",
+        "service",
+        "--target",
+        "x86_64-pc-windows-msvc",
+        "--target-dir",
+        "../target",
+    ]);
+    let output = cargo.current_dir(folder.path().join("before")).output().unwrap();
+    let said = String::from_utf8_lossy(&output.stderr);
+    assert!(!output.status.success() && said.contains("Build it in WSL"), "{said}");
+}

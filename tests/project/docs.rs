@@ -1,0 +1,138 @@
+//! The manual stays true to the tree: its links lead somewhere, the files that it names exist, and so do the functions that its
+//! walkthroughs name in them.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+/// Folders of the repository: a text in backticks that begins with one is a path.
+const FOLDERS: [&str; 8] = ["src/", "tests/", "docs/", "migrations/", "benches/", "fuzz/", "packaging/", ".github/"];
+/// Made by a build, so not there in every checkout.
+const BUILT: &str = "src/web/dist";
+
+fn pages() -> Vec<PathBuf> {
+    let readmes = ["README.md", "README.zh-CN.md", "benches/README.md", "tests/released/README.md", "tests/vectors/README.md"];
+    let mut pages: Vec<PathBuf> = readmes.map(PathBuf::from).into();
+    for folder in ["docs", "docs/manual", ".github"] {
+        let files = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
+        pages.extend(files.filter(|path| path.extension().is_some_and(|extension| extension == "md")));
+    }
+    pages.sort();
+    pages
+}
+
+/// The lines outside of blocks of code, with their numbers.
+fn prose(text: &str) -> impl Iterator<Item = (usize, &str)> {
+    let mut code = false;
+    text.lines().enumerate().filter(move |(_, line)| {
+        let fence = line.trim_start().starts_with("```");
+        code ^= fence;
+        !code && !fence
+    })
+}
+
+/// Texts in backticks.
+fn names(line: &str) -> impl Iterator<Item = &str> {
+    line.split('`').skip(1).step_by(2)
+}
+
+fn is_path(name: &str) -> bool {
+    let plain = |c: char| c.is_ascii_alphanumeric() || "_./-".contains(c);
+    FOLDERS.iter().any(|folder| name.starts_with(folder)) && name.chars().all(plain) && !name.starts_with(BUILT)
+}
+
+/// The anchor that GitHub makes of a heading.
+fn anchor(heading: &str) -> String {
+    let title = heading.trim_start_matches('#').trim().to_lowercase();
+    title.chars().filter(|c| c.is_alphanumeric() || "-_ ".contains(*c)).map(|c| if c == ' ' { '-' } else { c }).collect()
+}
+
+/// What a link of `page` leads to, if it is nothing.
+fn dead<'l>(page: &Path, line: &'l str) -> impl Iterator<Item = &'l str> {
+    let targets = line.split("](").skip(1).filter_map(|rest| rest.split(')').next());
+    targets.filter(move |target| {
+        if target.contains("://") {
+            return false;
+        }
+        let (file, part) = target.split_once('#').unwrap_or((target, ""));
+        let file = if file.is_empty() { page.to_owned() } else { page.parent().unwrap().join(file) };
+        let names_part = |heading: &str| anchor(heading) == part || heading.contains(&format!("<a id=\"{part}\">"));
+        let has_part = || prose(&fs::read_to_string(&file).unwrap()).any(|(_, line)| line.starts_with('#') && names_part(line));
+        !file.exists() || (!part.is_empty() && !has_part())
+    })
+}
+
+/// Whether a cell of a table has nothing but names.
+fn is_names(cell: &str) -> bool {
+    cell.starts_with('`') && cell.split('`').step_by(2).all(|between| between.trim_matches([',', ' ']).is_empty())
+}
+
+/// In a row of a table, names behind a path: the files that a folder lacks, the words that a file lacks.
+fn missing(line: &str) -> Vec<(&str, &str)> {
+    let cells: Vec<&str> = line.split('|').map(str::trim).collect();
+    let mut missing = Vec::new();
+    for (path, cell) in cells.iter().map(|cell| cell.trim_matches('`')).zip(cells.iter().skip(1)) {
+        if !is_path(path) || !is_names(cell) || !Path::new(path).exists() {
+            continue;
+        }
+        let text = if Path::new(path).is_dir() { None } else { Some(fs::read_to_string(path).unwrap()) };
+        let has = |name: &str| match &text {
+            None => Path::new(path).join(name).exists(),
+            Some(text) => text.split(|c: char| !c.is_alphanumeric() && c != '_').any(|word| word == name),
+        };
+        // A name with a slash is a path of its own.
+        missing.extend(names(cell).filter(|name| !name.contains('/') && !has(name)).map(|name| (path, name)));
+    }
+    missing
+}
+
+#[test]
+fn the_manual_names_what_exists() {
+    let mut wrong = Vec::new();
+    let mut walked = 0;
+    for page in pages() {
+        let text = fs::read_to_string(&page).unwrap();
+        for (at, line) in prose(&text) {
+            let place = format!("{}:{}", page.display(), at + 1);
+            wrong.extend(dead(&page, line).map(|target| format!("{place}: the link {target} leads nowhere")));
+            wrong.extend(
+                names(line)
+                    .filter(|name| is_path(name) && !Path::new(name).exists())
+                    .map(|name| format!("{place}: there is no {name}")),
+            );
+            if line.starts_with('|') {
+                wrong.extend(missing(line).iter().map(|(path, name)| format!("{place}: {path} has no {name}")));
+                walked += usize::from(line.contains("| `src/"));
+            }
+        }
+    }
+    assert!(walked > 50, "the walkthroughs were not found");
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+/// The tests that a line names in comments, `<!-- test: FILE FUNCTION -->`.
+fn named_tests(line: &str) -> Vec<(&str, &str)> {
+    line.split("<!-- test: ").skip(1).map(|rest| rest.split_once(" -->").unwrap().0.split_once(' ').unwrap()).collect()
+}
+
+#[test]
+fn each_promise_of_security_names_its_tests_in_both_languages() {
+    let text = fs::read_to_string(".github/SECURITY.md").unwrap();
+    let (chinese, english) = text.split_once("\n# Security\n").unwrap();
+    let [chinese, english] = [chinese, english].map(|half| {
+        let is_promise = |line: &&str| line.starts_with("| ") || line.starts_with("- ") || line.contains("<!-- test: ");
+        let mut lines: Vec<&str> = half.lines().collect();
+        // A table's head is the line above its rule.
+        while let Some(rule) = lines.iter().position(|line| line.starts_with("|---")) {
+            lines.drain(rule - 1..=rule);
+        }
+        lines.into_iter().filter(is_promise).collect::<Vec<_>>()
+    });
+    assert!(english.len() > 15 && chinese.len() == english.len(), "{} and {} promises", chinese.len(), english.len());
+    for (chinese, english) in chinese.into_iter().zip(english) {
+        let tests = named_tests(english);
+        assert!(!tests.is_empty() && tests == named_tests(chinese), "no test, or not the same: {english}");
+        for (file, name) in tests {
+            assert!(fs::read_to_string(file).is_ok_and(|code| code.contains(&format!("fn {name}("))), "{file} has no {name}");
+        }
+    }
+}

@@ -1,0 +1,17 @@
+//! The checkout itself: its build settings, layers, docs and words.
+
+#![allow(
+    clippy::unwrap_used,
+    clippy::expect_used,
+    clippy::panic,
+    clippy::indexing_slicing,
+    clippy::arithmetic_side_effects,
+    reason = "a test may panic"
+)]
+
+#[cfg(unix)]
+mod build_script;
+mod checkout;
+mod docs;
+mod layers;
+mod words;

@@ -1,0 +1,75 @@
+//! One word for one thing: the Chinese words that the glossary retires are in no source and no page of the manual.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+const GLOSSARY: &str = "docs/glossary.md";
+const SEARCHED: [&str; 6] = ["src", "src/web/src", "docs", ".github", "README.md", "README.zh-CN.md"];
+/// Unless `SEARCHED` names something inside.
+const SKIPPED: [&str; 2] = [GLOSSARY, "src/web"];
+
+/// Where a retired word stays: the beginning of a path, and the text around the word.
+const KEPT: [(&str, &str); 8] = [
+    // The tellers' count sheet only ends like the slip's old name.
+    ("", "计票单"),
+    // "By an ID document".
+    ("", "凭证件"),
+    // Carriers have approved the templates word by word.
+    ("src/assembly/message/", "票单"),
+    ("src/assembly/message/", "纸质票"),
+    // These bytes are in every record.
+    ("src/election/record/readme.zh.txt", "凭证"),
+    ("src/election/record/readme.zh.txt", "公示栏"),
+    ("src/election/record/readme.zh.txt", "纸质票"),
+    // Programs may look for this file in the bundle.
+    ("src/api/routes/filing/bundle.rs", "计票/纸质票"),
+];
+
+/// The words of the column "never" in the glossary's first table.
+fn retired() -> Vec<String> {
+    let glossary = fs::read_to_string(GLOSSARY).unwrap();
+    let rows = glossary.lines().skip_while(|line| !line.contains("| never |")).skip(2).take_while(|line| line.starts_with('|'));
+    let cells = rows.map(|row| row.split('|').nth(3).unwrap());
+    cells.flat_map(|cell| cell.split(',')).map(|word| word.trim().to_owned()).filter(|word| !word.is_empty()).collect()
+}
+
+fn files(path: &Path, found: &mut Vec<PathBuf>) {
+    if SKIPPED.iter().any(|skipped| path == Path::new(skipped)) {
+        return;
+    }
+    if path.is_dir() {
+        fs::read_dir(path).unwrap().for_each(|entry| files(&entry.unwrap().path(), found));
+    } else {
+        found.push(path.to_owned());
+    }
+}
+
+fn used<'w>(path: &str, line: &str, words: &'w [String]) -> Vec<&'w str> {
+    let kept = KEPT.iter().filter(|(place, _)| path.starts_with(place));
+    let rest = kept.fold(line.to_owned(), |rest, (_, text)| rest.replace(text, " "));
+    words.iter().map(String::as_str).filter(|word| rest.contains(word)).collect()
+}
+
+#[test]
+fn retired_words_do_not_come_back() {
+    let (words, mut paths, mut found) = (retired(), Vec::new(), Vec::new());
+    for path in SEARCHED {
+        files(Path::new(path), &mut paths);
+    }
+    for path in paths {
+        let text = String::from_utf8_lossy(&fs::read(&path).unwrap()).into_owned();
+        let path = path.to_str().unwrap().replace('\\', "/");
+        for (index, line) in text.lines().enumerate().filter(|(_, line)| !line.is_ascii()) {
+            found.extend(used(&path, line, &words).iter().map(|word| format!("{path}:{}: {word}", index + 1)));
+        }
+    }
+    assert!(found.is_empty(), "{GLOSSARY} says which words to use instead:\n{}", found.join("\n"));
+}
+
+#[test]
+fn a_retired_word_is_found_except_where_it_is_kept() {
+    let words = retired();
+    assert_eq!(used("src/api/problem.rs", "请用票单或纸质票，保留凭证", &words), ["票单", "纸质票", "凭证"]);
+    assert!(used("src/api/problem.rs", "纸质选票计票单", &words).is_empty());
+    assert_eq!(used("src/assembly/message/text.rs", "请用票单或纸质票，保留凭证", &words), ["凭证"]);
+}
