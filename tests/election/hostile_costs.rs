@@ -7,6 +7,7 @@ use yepiao::election::trustees::{Trustees, TrusteesFault};
 
 /// A joint key with one polynomial of 2,999 coefficients before 3,000 keys: once every key cost a sum over all coefficients.
 #[test]
+#[ignore = "measures time"]
 fn a_list_of_trustees_of_the_wrong_shape_is_not_worked_through() {
     let point = "6666666666666666666666666666666666666666666666666666666666666658";
     let proof = r#"{"challenge":"1","response":"1"}"#;
@@ -25,6 +26,7 @@ fn a_list_of_trustees_of_the_wrong_shape_is_not_worked_through() {
 
 /// Five million empty credentials: once each left a fault behind, gigabytes of them.
 #[test]
+#[ignore = "measures time"]
 fn a_list_of_empty_credentials_is_refused_as_a_whole() {
     let list = format!("[{}]", vec![r#""""#; 5_000_000].join(","));
     let begun = Instant::now();

@@ -41,6 +41,7 @@ fn run_git(folder: &Path, arguments: &[&str]) {
 }
 
 #[test]
+#[ignore = "needs git"]
 fn git_for_windows_changes_no_line_end() {
     let folder = tempfile::tempdir().unwrap();
     let (folder, migration) = (folder.path(), "SELECT 1;\n");
@@ -54,6 +55,7 @@ fn git_for_windows_changes_no_line_end() {
 
 /// Docker's patterns are Git's, but for one difference: each begins at the top of the folder.
 #[test]
+#[ignore = "needs git"]
 fn git_and_docker_leave_out_secrets_and_dumps() {
     let docker: String =
         include_str!("../../.dockerignore").lines().filter(|line| !line.is_empty()).flat_map(|line| ["/", line, "\n"]).collect();

@@ -26,8 +26,6 @@ mod paths;
 mod poll;
 mod releases;
 mod service;
-#[path = "../support/skip.rs"]
-mod skip;
 mod stored;
 
 use std::io::{Cursor, Read as _};
@@ -180,10 +178,9 @@ macro_rules! stories {
                     }
 
                     #[test]
+                    #[ignore = "needs PostgreSQL"]
                     fn postgres() {
-                        if let Some(stored) = Stored::on_postgres(&$release, $state) {
-                            crate::$story(&stored);
-                        }
+                        crate::$story(&Stored::on_postgres(&$release, $state));
                     }
                 }
             )*

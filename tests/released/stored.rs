@@ -58,9 +58,9 @@ impl Stored {
         Self { release, time, folder, database: format!("sqlite:{}", file.display()), _postgres: None }
     }
 
-    /// The same rows in the tables that the release made on PostgreSQL. None where there is no PostgreSQL.
-    pub(crate) fn on_postgres(release: &'static Release, state: &str) -> Option<Self> {
-        let postgres = Database::new()?;
+    /// The same rows in the tables that the release made on PostgreSQL.
+    pub(crate) fn on_postgres(release: &'static Release, state: &str) -> Self {
+        let postgres = Database::new();
         let sqlite = Self::on_sqlite(release, state);
         let mut from = sqlite.engine();
         let mut to = PgConnection::establish(postgres.url()).unwrap();
@@ -78,7 +78,7 @@ impl Stored {
         // Keys, conditions and triggers.
         run(&mut to, "post-data.sql");
         let database = postgres.url().to_owned();
-        Some(Self { database, _postgres: Some(postgres), ..sqlite })
+        Self { database, _postgres: Some(postgres), ..sqlite }
     }
 
     pub(crate) fn folder(&self) -> &Path {

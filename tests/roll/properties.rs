@@ -141,6 +141,7 @@ proptest! {
 }
 
 #[test]
+#[ignore = "measures time"]
 fn six_thousand_rows_within_five_seconds() {
     let owners: Vec<(u32, Option<u32>)> = (0..6000).map(|n| (n % 5500, (n % 12 == 0).then_some(n + 7000))).collect();
     let rows = estate(&owners);

@@ -132,8 +132,9 @@ fn a_database_that_took_the_place_of_a_lost_one_pushes_out_no_backup() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn postgres_is_dumped_and_a_dump_that_was_cut_short_replaces_nothing() {
-    let (Some(database), Some(elsewhere)) = (Database::migrated(), Database::new()) else { return };
+    let (database, elsewhere) = (Database::migrated(), Database::new());
     let tools = find_dump_tools().expect("pg_dump");
     let [folder, broken_tools] = [(); 2].map(|()| tempfile::tempdir().unwrap());
     let rotate = |tools: &Path| rotate(database.url(), folder.path(), "1", tools);

@@ -466,8 +466,9 @@ fn a_thousand_guesses_are_stopped_after_a_few() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn a_paper_that_comes_at_the_same_moment_does_not_keep_a_claim_from_being_taken_back() {
-    let Some(server) = Server::on_postgres() else { return };
+    let server = Server::on_postgres();
     let community = server.operator().founds("湖光小区");
     let held = submit(&server, &community, &of("3-2-501", "王小明", "13904310001"));
     // As a paper does that is being kept.
@@ -477,8 +478,9 @@ fn a_paper_that_comes_at_the_same_moment_does_not_keep_a_claim_from_being_taken_
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn a_paper_that_is_taken_back_while_somebody_looks_is_not_there() {
-    let Some(server) = Server::on_postgres() else { return };
+    let server = Server::on_postgres();
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");

@@ -10,8 +10,6 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use diesel::connection::SimpleConnection as _;
 use diesel::{Connection as _, PgConnection};
 
-use crate::skip::skip;
-
 /// What PostgreSQL copies for a new database by default.
 const EMPTY: &str = "template1";
 
@@ -26,7 +24,6 @@ set -eu
 bin=$1 dir=$2 size=$3
 mkdir "$dir/disk"
 mount -t tmpfs -o size="${size}m",mode=0777 none "$dir/disk"
-touch "$dir/mounted"
 as() { if [ "$(id -u)" -eq 0 ]; then setpriv --reuid=65534 --regid=65534 --clear-groups "$@"; else "$@"; fi; }
 up() {
   as "$bin/pg_ctl" -D "$dir/disk/data" -w -t 20 -l "$dir/postgres.log" -o "-k $dir -c listen_addresses= -c max_connections=50" start
@@ -116,38 +113,34 @@ pub(crate) struct Database {
 }
 
 impl Database {
-    /// None where there is no PostgreSQL, which is said aloud.
-    pub(crate) fn new() -> Option<Self> {
+    pub(crate) fn new() -> Self {
         Self::on(CLUSTER.get_or_init(|| start("off")).as_ref(), EMPTY)
     }
 
     /// The same with the tables, which are copied sooner than the migrations make them.
-    pub(crate) fn migrated() -> Option<Self> {
-        static TEMPLATE: OnceLock<Option<Database>> = OnceLock::new();
+    pub(crate) fn migrated() -> Self {
+        static TEMPLATE: OnceLock<Database> = OnceLock::new();
         // The template is never dropped, so it would stay behind on a server that is not ours.
         if std::env::var_os("TEST_DATABASE_URL").is_some() {
             return Self::new();
         }
-        let migrate = |database: &Self| {
+        let template = TEMPLATE.get_or_init(|| {
+            let database = Self::new();
             let said =
                 Command::new(env!("CARGO_BIN_EXE_yepiao")).args(["migrate", "--database", database.url()]).output().unwrap();
             assert!(said.status.success(), "{said:?}");
-        };
-        let template = TEMPLATE.get_or_init(|| Self::new().inspect(migrate)).as_ref()?;
-        Self::on(CLUSTER.get()?.as_ref(), &template.name)
+            database
+        });
+        Self::on(CLUSTER.get().unwrap().as_ref(), &template.name)
     }
 
     /// The same, where a commit waits for the disk as it does by default.
-    pub(crate) fn durable() -> Option<Self> {
+    pub(crate) fn durable() -> Self {
         Self::on(DURABLE.get_or_init(|| start("on")).as_ref(), EMPTY)
     }
 
-    fn on(cluster: Option<&Cluster>, template: &str) -> Option<Self> {
-        let Some(cluster) = cluster else {
-            assert!(std::env::var_os("CI").is_none(), "there is no PostgreSQL: install it, or set TEST_DATABASE_URL");
-            skip("no PostgreSQL (initdb and pg_ctl, or TEST_DATABASE_URL)");
-            return None;
-        };
+    fn on(cluster: Option<&Cluster>, template: &str) -> Self {
+        let cluster = cluster.expect("there is no PostgreSQL: install it, or set TEST_DATABASE_URL");
         let name = format!("yepiao_{}_{}", std::process::id(), NEXT.fetch_add(1, Ordering::Relaxed));
         let (admin, url) = match &cluster._keeper {
             Some(_) => (cluster.url.replace("DATABASE", "postgres"), cluster.url.replace("DATABASE", &name)),
@@ -155,7 +148,7 @@ impl Database {
         };
         let mut connection = PgConnection::establish(&admin).unwrap();
         connection.batch_execute(&format!("CREATE DATABASE {name} TEMPLATE {template}")).unwrap();
-        Some(Self { url, name, admin })
+        Self { url, name, admin }
     }
 
     pub(crate) fn url(&self) -> &str {
@@ -186,13 +179,9 @@ pub(crate) struct SmallDisk {
 }
 
 impl SmallDisk {
-    /// Of so many MiB. None where there is no PostgreSQL, or where nobody may mount a disk for oneself; both are said aloud.
-    pub(crate) fn new(size: u32) -> Option<Self> {
-        let Some(bin) = programs() else {
-            assert!(std::env::var_os("CI").is_none(), "there is no PostgreSQL: install it");
-            skip("no PostgreSQL (initdb and pg_ctl)");
-            return None;
-        };
+    /// Of so many MiB.
+    pub(crate) fn new(size: u32) -> Self {
+        let bin = programs().expect("there is no initdb");
         let dir = tempfile::Builder::new().prefix("yepiao-full-").tempdir().unwrap().keep();
         let mut keeper = Command::new("unshare");
         if is_root() {
@@ -202,26 +191,15 @@ impl SmallDisk {
             keeper.args(["--user", "--map-current-user", "--keep-caps", "--mount"]);
         }
         keeper.args(["sh", "-c", SMALL_DISK, "keeper"]).arg(&bin).arg(&dir).arg(size.to_string());
-        let skipped = || {
-            let _ = std::fs::remove_dir_all(&dir);
-            skip("no right to mount a small disk");
-            None
-        };
-        let Ok(mut keeper) = keeper.current_dir("/").stdin(Stdio::piped()).stdout(Stdio::piped()).spawn() else {
-            return skipped();
-        };
+        let mut keeper = keeper.current_dir("/").stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
         let mut said = BufReader::new(keeper.stdout.take().unwrap());
         let mut first = String::new();
         said.read_line(&mut first).unwrap();
         if first.trim() == "ready" {
             let url = format!("postgresql:///postgres?host={}&user=yepiao", dir.display());
-            return Some(Self { keeper, said, url });
+            return Self { keeper, said, url };
         }
         let _ = keeper.wait();
-        // Before there was a disk; what fails after that is no reason to skip anything.
-        if !dir.join("mounted").exists() {
-            return skipped();
-        }
         let _: Option<Cluster> = fail(&dir);
         panic!("no cluster on a small disk: {first}");
     }

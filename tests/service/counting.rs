@@ -13,10 +13,17 @@ use super::casting::world::{Open, rng};
 use super::notices::begun;
 use super::opening::{Program, TRUSTEES};
 use super::server::{Answer, Person, Server, program};
-use super::tool::independent_tool_agrees;
+use super::tool::Tool;
 use crate::stories;
 
 const DAY: u32 = 24 * 3600;
+
+/// A second opinion beside `yepiao verify`. The stories also run without it; CI fails where it is not installed.
+fn ask_installed_belenios(archive: &std::path::Path) {
+    for tool in Tool::installed() {
+        tool.agrees(archive).unwrap();
+    }
+}
 
 /// The share with a factor in place of another: canonical, and false.
 pub(crate) fn falsified(share: &str) -> String {
@@ -161,7 +168,7 @@ impl Open<'_> {
             let (file, answer) = kept(archive, archive);
             assert_eq!(result["certified"]["files"][archive], Digest::of(&answer.bytes).to_string());
             program(&["verify", file.to_str().unwrap()]).ok();
-            independent_tool_agrees(&file).unwrap();
+            ask_installed_belenios(&file);
         }
         let certificate = self.server.get(&self.path("certificate.jws"));
         assert_eq!(result["certificate_digest"], Digest::of(certificate.text.as_bytes()).to_string());
@@ -430,7 +437,7 @@ fn a_poll_called_off_while_people_vote_has_a_record_without_a_result(server: &Se
         std::fs::write(&kept, &answer.bytes).unwrap();
         program(&["verify", kept.to_str().unwrap()]).ok();
         if file != "record" {
-            independent_tool_agrees(&kept).unwrap();
+            ask_installed_belenios(&kept);
         }
     }
     assert_eq!(open.count()["stage"], "cancelled");
@@ -459,7 +466,7 @@ fn a_poll_called_off_while_trustees_sign_keeps_its_sums_sealed(server: &Server) 
         let kept = folder.path().join(file);
         std::fs::write(&kept, server.get(&open.path(file)).bytes).unwrap();
         program(&["verify", kept.to_str().unwrap()]).ok();
-        independent_tool_agrees(&kept).unwrap();
+        ask_installed_belenios(&kept);
     }
     let refused = open.trustees[2].signs(server, &what);
     assert!(refused.status == 409, "{}", refused.text);

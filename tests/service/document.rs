@@ -57,6 +57,18 @@ fn every_operation_is_described() {
     }
 }
 
+/// Viewers hide a tag that is in no group.
+#[test]
+fn every_tag_is_used_and_in_one_group() {
+    let document = document();
+    let tags: Vec<&Value> = document["tags"].as_array().unwrap().iter().map(|tag| &tag["name"]).collect();
+    let groups = document["x-tagGroups"].as_array().unwrap();
+    let grouped: Vec<&Value> = groups.iter().flat_map(|group| group["tags"].as_array().unwrap()).collect();
+    assert_eq!(grouped, tags);
+    let used: BTreeSet<String> = operations(&document).iter().map(|(_, _, operation)| operation["tags"][0].to_string()).collect();
+    assert_eq!(used.len(), tags.len());
+}
+
 /// What visitors post of which no answer is kept: it does no harm a second time, and a token is not kept for a day.
 const KEYLESS: [&str; 7] =
     ["/trustee/", "/cast-sessions", "/sent-slips/", "/ballots", "/lost-receipts", "/voter-requests", "/record/"];

@@ -109,10 +109,9 @@ fn a_power_cut_takes_back_nothing_sqlite() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn a_power_cut_takes_back_nothing_postgres() {
-    if let Some(database) = Database::new() {
-        a_power_cut_takes_back_nothing(Some(database));
-    }
+    a_power_cut_takes_back_nothing(Some(Database::new()));
 }
 
 #[test]
@@ -144,8 +143,9 @@ fn a_copy_of_a_busy_database_is_whole_and_a_restored_one_is_marked() {
 
 /// As docs/backup.md and docs/operate.md say it: pg_dump while the service runs, pg_restore, `yepiao restore`.
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn a_dump_of_a_busy_postgres_is_whole_and_a_restored_one_is_marked() {
-    let (Some(database), Some(elsewhere)) = (Database::new(), Database::new()) else { return };
+    let (database, elsewhere) = (Database::new(), Database::new());
     let server = Server::of_the_program(Some(database));
     let operator = server.operator();
     let community = operator.founds("湖光小区");
@@ -286,10 +286,9 @@ fn an_edited_log_is_refused_or_found_sqlite() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn an_edited_log_is_refused_or_found_postgres() {
-    if let Some(database) = Database::new() {
-        an_edited_log_is_refused_or_found(Some(database));
-    }
+    an_edited_log_is_refused_or_found(Some(Database::new()));
 }
 
 /// A new key is added by hand, as the file of secrets says; then what the old one sealed is sealed again and the old one can go.
@@ -339,8 +338,7 @@ fn a_key_is_changed_sqlite() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn a_key_is_changed_postgres() {
-    if let Some(database) = Database::new() {
-        a_key_is_changed(Some(database));
-    }
+    a_key_is_changed(Some(Database::new()));
 }

@@ -117,8 +117,7 @@ fn a_service_goes_on_in_a_year_that_was_announced_after_it_was_made_sqlite() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn a_service_goes_on_in_a_year_that_was_announced_after_it_was_made_postgres() {
-    if let Some(database) = Database::new() {
-        goes_on_in_january(Some(database));
-    }
+    goes_on_in_january(Some(Database::new()));
 }

@@ -136,7 +136,7 @@ fn who_would_wait_too_long_is_told_when_to_try_again() {
 }
 
 #[test]
-#[ignore = "needs a release in YEPIAO_PROGRAM; tests/all runs it"]
+#[ignore = "needs a release build"]
 fn a_poll_with_more_voters_than_a_record_holds_is_refused_at_its_first_step() {
     let server = Server::of_the_program_with(None, &["--log", "warn"]);
     let operator = server.operator();

@@ -11,7 +11,6 @@ use diesel::connection::SimpleConnection as _;
 use diesel::{Connection as _, SqliteConnection};
 
 use super::server::{Server, program};
-use crate::skip::skip;
 use crate::stories;
 
 /// A folder with secrets, and a database that was closed in order.
@@ -174,6 +173,7 @@ fn a_clock_that_cannot_be_right_stops_the_polls_until_somebody_has_looked() {
 }
 
 #[test]
+#[ignore = "needs the right to mount a disk"]
 fn a_full_disk_is_said_by_the_service_and_the_doctor() {
     let machine = Machine::new();
     let folder = machine.0.path().to_str().unwrap().to_owned();
@@ -181,9 +181,6 @@ fn a_full_disk_is_said_by_the_service_and_the_doctor() {
         "cp -a {folder} {folder}.kept && mount -t tmpfs -o size=24m none {folder} && cp -a {folder}.kept/. {folder} && rm -r {folder}.kept && exec \"$@\""
     );
     let within = ["unshare", "--mount", "sh", "-c", &full, "sh"];
-    if !Command::new(within[0]).args(&within[1..]).arg("true").status().is_ok_and(|status| status.success()) {
-        return skip("no right to mount a small disk");
-    }
     let ready = machine.serves(&within).ready();
     assert!(ready.starts_with("HTTP/1.1 507") && ready.contains("disk_full"), "{ready}");
     let mut doctor = Command::new(within[0]);

@@ -1,8 +1,7 @@
 //! The service over HTTP, told as stories. Each story runs on SQLite and on PostgreSQL, beside all others.
 //!
 //! PostgreSQL: `TEST_DATABASE_URL` if set (each story makes a database of its own there), else a temporary cluster of the
-//! system's `initdb` and `pg_ctl`. Where neither can be had, the stories on it are skipped with a line that says SKIPPED; with CI
-//! set they fail.
+//! system's `initdb` and `pg_ctl`. The runs on PostgreSQL are ignored unless `--ignored` or `--include-ignored` is given.
 
 #![allow(
     clippy::unwrap_used,
@@ -77,8 +76,6 @@ mod server;
 mod sessions;
 mod setup;
 mod site;
-#[path = "../support/skip.rs"]
-mod skip;
 mod slept;
 mod sms_mock;
 mod sms_providers;
@@ -94,24 +91,31 @@ mod whole;
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
-/// Runs each of these functions of a [`server::Server`] as two tests, one on each engine.
+// tests/run compiles tests without optimisation. Cargo watches this variable, so a benchmark never reuses that build.
+const _: Option<&str> = option_env!("YEPIAO_UNOPTIMISED_TESTS");
+
+/// Runs each of these functions of a [`server::Server`] as two tests, one on each engine. Those behind `with pages:` need the built pages.
 #[macro_export]
 macro_rules! stories {
+    (with pages: $($name:ident),+ $(,)?) => {
+        $($crate::stories!(@one $name, #[ignore = "needs the pages"] "needs the pages; needs PostgreSQL");)+
+    };
     ($($name:ident),+ $(,)?) => {
-        $(
-            mod $name {
-                #[test]
-                fn sqlite() {
-                    super::$name(&$crate::server::Server::on_sqlite());
-                }
-
-                #[test]
-                fn postgres() {
-                    if let Some(server) = $crate::server::Server::on_postgres() {
-                        super::$name(&server);
-                    }
-                }
+        $($crate::stories!(@one $name, "needs PostgreSQL");)+
+    };
+    (@one $name:ident, $(#[$on_sqlite:meta])? $on_postgres:literal) => {
+        mod $name {
+            #[test]
+            $(#[$on_sqlite])?
+            fn sqlite() {
+                super::$name(&$crate::server::Server::on_sqlite());
             }
-        )+
+
+            #[test]
+            #[ignore = $on_postgres]
+            fn postgres() {
+                super::$name(&$crate::server::Server::on_postgres());
+            }
+        }
     };
 }

@@ -32,10 +32,9 @@ macro_rules! gateway_stories {
                 }
 
                 #[test]
+                #[ignore = "needs PostgreSQL"]
                 fn postgres() {
-                    if let Some(database) = Database::new() {
-                        story(Some(database));
-                    }
+                    story(Some(Database::new()));
                 }
             }
         )*
@@ -343,10 +342,9 @@ fn a_power_cut_sends_again_with_the_same_id_sqlite() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn a_power_cut_sends_again_with_the_same_id_postgres() {
-    if let Some(database) = Database::new() {
-        a_power_cut_sends_again_with_the_same_id(Some(database));
-    }
+    a_power_cut_sends_again_with_the_same_id(Some(Database::new()));
 }
 
 #[test]

@@ -34,8 +34,9 @@ fn set_trap(conn: &mut PgConnection, trigger: &str, body: &str) {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn a_poll_moves_in_the_middle_of_its_voting() {
-    let Some(target) = Database::new() else { return };
+    let target = Database::new();
     let server = Server::of_the_program(None);
     let source = server.database().to_owned();
     let open = Open::new(&server, 4);
@@ -52,7 +53,7 @@ fn a_poll_moves_in_the_middle_of_its_voting() {
     assert!(run_move(&source, &target).ok().contains("the same in both"));
     assert!(run_move(&source, &target).ok().contains("finished before"));
     assert!(open_as_service(&server, &source).impossible().contains("was moved to PostgreSQL"));
-    let second_target = Database::new().unwrap();
+    let second_target = Database::new();
     assert!(run_move(&source, &second_target).impossible().contains("another PostgreSQL database"));
 
     let server = server.serving(target.url());
@@ -66,8 +67,9 @@ fn a_poll_moves_in_the_middle_of_its_voting() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn an_interrupted_move_loses_nothing_and_is_run_again() {
-    let Some(target) = Database::migrated() else { return };
+    let target = Database::migrated();
     let server = Server::of_the_program(None);
     let source = server.database().to_owned();
     let operator = server.operator();

@@ -495,8 +495,9 @@ stories!(
 );
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn trustees_who_begin_at_the_same_moment_are_not_replaced_by_a_slip_of_the_hand() {
-    let Some(server) = Server::on_postgres() else { return };
+    let server = Server::on_postgres();
     let poll = Announced::new(&server);
     let secrets = poll.names();
     let again = json!({ "members": TRUSTEES, "threshold": 2 });

@@ -7,12 +7,11 @@ use serde_json::json;
 use super::election::Election;
 use super::server::Answer;
 use crate::server::Server;
-use crate::skip::skip;
 use crate::stories;
 
-/// Whether they were built: the program under test reads them from the folder.
-pub(crate) fn built(page: &str) -> bool {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("src/web/dist").join(page).exists()
+/// A release contains its pages. A debug build reads them from the folder, if they were built.
+fn built(page: &str) -> bool {
+    !cfg!(debug_assertions) || Path::new(env!("CARGO_MANIFEST_DIR")).join("src/web/dist").join(page).exists()
 }
 
 pub(crate) fn protected(answer: &Answer) {
@@ -55,13 +54,12 @@ fn pages_answer_with_what_they_may_do_and_say_plainly_when_they_were_not_built(s
         }
         server.request("POST", address).send().problem(405, "method_not_allowed");
     }
+    if !built("public.html") {
+        server.get("/favicon.ico").problem(404, "not_found");
+    }
 }
 
 fn a_public_page_has_the_card_of_its_poll(server: &Server) {
-    if !built("public.html") {
-        server.get("/favicon.ico").problem(404, "not_found");
-        return skip("the pages are not built");
-    }
     let election = Election::nominating(server);
     let (address, unknown) = (format!("/p/{}", election.poll), server.get("/p/111111111111111111111a"));
     let poll = election.chair.get(&election.path()).ok(200);
@@ -120,9 +118,6 @@ fn what_people_type_leads_to_a_page(server: &Server) {
 fn files_of_pages_are_kept_for_ever_because_their_names_change(server: &Server) {
     server.get("/assets/nothing-0123abcd.js").problem(404, "not_found");
     server.get("/assets/..%2Fvote.html").problem(404, "not_found");
-    if !built("vote.html") {
-        return skip("the pages are not built");
-    }
     let page = server.get("/v/111111111111111111111a");
     let named: Vec<&str> = page.text.split('"').filter(|part| part.starts_with("/assets/")).collect();
     assert!(named.len() > 1, "{}", page.text);
@@ -136,9 +131,6 @@ fn files_of_pages_are_kept_for_ever_because_their_names_change(server: &Server) 
 }
 
 fn each_part_of_the_manual_is_served_with_its_pictures(server: &Server) {
-    if !built("help.html") {
-        return skip("the pages are not built");
-    }
     let mut pictures = 0;
     for entry in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/manual")).unwrap() {
         let path = entry.unwrap().path();
@@ -156,11 +148,48 @@ fn each_part_of_the_manual_is_served_with_its_pictures(server: &Server) {
     assert!(pictures > 10);
 }
 
+fn the_service_serves_its_openapi_document(server: &Server) {
+    let (yaml, json) = (server.get("/api/openapi.yaml"), server.get("/api/openapi.json"));
+    assert_eq!((yaml.status, yaml.header("content-type")), (200, Some("application/yaml")));
+    assert!(yaml.bytes == yepiao::api::openapi().unwrap().as_bytes());
+    assert_eq!((json.status, json.header("content-type")), (200, Some("application/json")));
+    assert!(serde_json::from_slice::<serde_json::Value>(&json.bytes).unwrap() == crate::document::document());
+    for (address, answer) in [("/api/openapi.yaml", yaml), ("/api/openapi.json", json)] {
+        protected(&answer);
+        assert_eq!(server.request("GET", address).header("If-None-Match", &answer.etag()).send().status, 304, "{address}");
+        server.request("POST", address).send().problem(405, "method_not_allowed");
+    }
+}
+
+fn the_api_viewer_is_served_with_its_licences_and_may_only_add_style_attributes(server: &Server) {
+    let page = server.get("/api/docs");
+    assert_eq!(page.status, 200);
+    let policy = page.header("content-security-policy").unwrap();
+    let unsafe_parts: Vec<&str> = policy.split("; ").filter(|part| part.contains("unsafe")).collect();
+    assert_eq!(unsafe_parts, ["style-src-attr 'unsafe-inline'"]);
+    assert!(policy.starts_with("default-src 'none'; script-src 'self';") && !policy.contains("://"), "{policy}");
+    let named: Vec<&str> = page.text.split('"').filter(|part| part.starts_with("/assets/")).collect();
+    for name in &named {
+        let answer = server.get(name);
+        assert_eq!(answer.status, 200, "{name}");
+        protected(&answer);
+    }
+    let licences = server.get(named.iter().find(|name| name.ends_with(".txt")).unwrap());
+    assert_eq!(licences.header("content-type"), Some("text/plain; charset=utf-8"));
+    assert!(licences.text.contains("Mrinmoy Majumdar") && licences.text.contains("BSD 3-Clause License"));
+}
+
 stories!(
-    each_part_of_the_manual_is_served_with_its_pictures,
+    the_service_serves_its_openapi_document,
     pages_answer_with_what_they_may_do_and_say_plainly_when_they_were_not_built,
-    a_public_page_has_the_card_of_its_poll,
     only_the_page_for_doors_may_use_the_camera,
     what_people_type_leads_to_a_page,
-    files_of_pages_are_kept_for_ever_because_their_names_change
+);
+
+stories!(
+    with pages:
+    the_api_viewer_is_served_with_its_licences_and_may_only_add_style_attributes,
+    each_part_of_the_manual_is_served_with_its_pictures,
+    a_public_page_has_the_card_of_its_poll,
+    files_of_pages_are_kept_for_ever_because_their_names_change,
 );

@@ -494,16 +494,16 @@ fn nothing_of_papers_is_in_logs_errors_figures_or_the_database_sqlite() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn nothing_of_papers_is_in_logs_errors_or_figures_postgres() {
-    if let Some(database) = Database::new() {
-        privacy(Server::of_the_program(Some(database)));
-    }
+    privacy(Server::of_the_program(Some(Database::new())));
 }
 
 /// The teller has to be told that the ballot was cast, or the voter would be told that there was none.
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn a_paper_replaces_a_ballot_that_was_cast_at_the_same_moment() {
-    let Some(server) = Server::on_postgres() else { return };
+    let server = Server::on_postgres();
     let desk = Desk::new(&server, 2, &paper_prevails(), 2);
     let (serial, voter) = (desk.gives(0), &desk.open.voters[0]);
     let (poll, credential) = (&desk.open.poll.poll, voter.credential.to_string());

@@ -186,10 +186,9 @@ fn nothing_of_owners_is_in_logs_errors_figures_or_the_database_sqlite() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn nothing_of_owners_is_in_logs_errors_or_figures_postgres() {
-    if let Some(database) = Database::new() {
-        owners(Server::of_the_program(Some(database)));
-    }
+    owners(Server::of_the_program(Some(Database::new())));
 }
 
 #[test]
@@ -198,8 +197,7 @@ fn nothing_personal_is_in_logs_errors_figures_or_the_database_sqlite() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn nothing_personal_is_in_logs_errors_or_figures_postgres() {
-    if let Some(database) = Database::new() {
-        story(Server::of_the_program(Some(database)));
-    }
+    story(Server::of_the_program(Some(Database::new())));
 }

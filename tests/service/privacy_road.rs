@@ -168,8 +168,7 @@ fn nothing_personal_stands_at_the_edges_of_the_whole_road_sqlite() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn nothing_personal_stands_at_the_edges_of_the_whole_road_postgres() {
-    if let Some(database) = Database::new() {
-        story(Server::of_the_program(Some(database)));
-    }
+    story(Server::of_the_program(Some(Database::new())));
 }

@@ -137,8 +137,7 @@ fn nothing_of_a_roll_is_in_logs_errors_figures_or_the_database_sqlite() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn nothing_of_a_roll_is_in_logs_errors_or_figures_postgres() {
-    if let Some(database) = Database::new() {
-        story(Server::of_the_program(Some(database)));
-    }
+    story(Server::of_the_program(Some(Database::new())));
 }

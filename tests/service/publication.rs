@@ -135,10 +135,9 @@ fn objections_without_end_are_stopped_sqlite() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn objections_without_end_are_stopped_postgres() {
-    if let Some(database) = Database::new() {
-        too_many(Some(database));
-    }
+    too_many(Some(Database::new()));
 }
 
 /// What a person of the public, or of the roll, would not want to find anywhere.
@@ -192,8 +191,7 @@ fn nothing_personal_leaves_a_poll_sqlite() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn nothing_personal_leaves_a_poll_postgres() {
-    if let Some(database) = Database::new() {
-        nothing_personal(Server::of_the_program(Some(database)));
-    }
+    nothing_personal(Server::of_the_program(Some(Database::new())));
 }

@@ -76,14 +76,16 @@ fn of_many_who_guess_at_once_five_are_judged_on_sqlite() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn of_many_who_guess_at_once_five_are_judged_on_postgres() {
-    let Some(database) = Database::migrated() else { return };
+    let database = Database::migrated();
     of_many_who_guess_at_once_five_are_judged(&Server::of_the_program(Some(database)));
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn a_password_that_was_just_replaced_opens_no_session() {
-    let Some(server) = Server::on_postgres() else { return };
+    let server = Server::on_postgres();
     let operator = server.operator();
     let replaced = format!("UPDATE accounts SET password = 'another' WHERE id = '{}'", operator.id);
     meets(&server, &replaced, || server.try_sign_in(&operator.login, PASSWORD), "").problem(401, "sign_in_failed");
@@ -91,8 +93,9 @@ fn a_password_that_was_just_replaced_opens_no_session() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn who_changes_the_password_does_not_undo_a_reset() {
-    let Some(server) = Server::on_postgres() else { return };
+    let server = Server::on_postgres();
     let operator = server.operator();
     let reset = format!("UPDATE accounts SET password = 'another' WHERE id = '{}'", operator.id);
     let change = json!({ "old": PASSWORD, "password": OTHER });
@@ -102,8 +105,9 @@ fn who_changes_the_password_does_not_undo_a_reset() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn of_two_links_to_a_new_password_only_the_newer_is_good() {
-    let Some(server) = Server::on_postgres() else { return };
+    let server = Server::on_postgres();
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -122,8 +126,9 @@ fn of_two_links_to_a_new_password_only_the_newer_is_good() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn what_is_read_stood_so_at_one_moment() {
-    let Some(server) = Server::on_postgres() else { return };
+    let server = Server::on_postgres();
     let operator = server.operator();
     let chair = operator.brings(&operator.founds("湖光小区"), "chair");
     let leaves = format!(
@@ -139,8 +144,9 @@ fn what_is_read_stood_so_at_one_moment() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn the_doctor_finds_nothing_wrong_with_a_log_that_grows_meanwhile() {
-    let Some(server) = Server::on_postgres() else { return };
+    let server = Server::on_postgres();
     let community = server.operator().founds("湖光小区");
     let last = format!("chain = '{community}' AND seq = 0");
     // The entry that will come is taken out beforehand.
@@ -164,8 +170,9 @@ fn the_doctor_finds_nothing_wrong_with_a_log_that_grows_meanwhile() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn who_asks_twice_at_once_with_one_key_gets_one_answer_twice() {
-    let Some(server) = Server::on_postgres() else { return };
+    let server = Server::on_postgres();
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");

@@ -282,8 +282,7 @@ fn the_operator_erases_an_estate_on_sqlite() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn the_operator_erases_an_estate_on_postgres() {
-    if let Some(database) = super::cluster::Database::new() {
-        erases_one_estate_and_leaves_the_other(&Server::of_the_program(Some(database)));
-    }
+    erases_one_estate_and_leaves_the_other(&Server::of_the_program(Some(super::cluster::Database::new())));
 }

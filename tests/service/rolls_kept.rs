@@ -87,10 +87,9 @@ fn a_power_cut_in_an_import_leaves_the_old_version_whole_sqlite() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn a_power_cut_in_an_import_leaves_the_old_version_whole_postgres() {
-    if let Some(database) = Database::new() {
-        a_power_cut_in_an_import_leaves_the_old_version_whole(Some(database));
-    }
+    a_power_cut_in_an_import_leaves_the_old_version_whole(Some(Database::new()));
 }
 
 fn a_change_of_keys_changes_no_digest(postgres: Option<Database>) {
@@ -136,10 +135,9 @@ fn a_change_of_keys_changes_no_digest_sqlite() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn a_change_of_keys_changes_no_digest_postgres() {
-    if let Some(database) = Database::new() {
-        a_change_of_keys_changes_no_digest(Some(database));
-    }
+    a_change_of_keys_changes_no_digest(Some(Database::new()));
 }
 
 /// From the first byte of the upload to the version: five seconds on two cores.
@@ -158,18 +156,18 @@ fn six_thousand_rows_within_five_seconds(server: &Server) {
     let took = begun.elapsed();
     println!("6,000 rows: uploaded {uploaded:?}, previewed {previewed:?}, taken {took:?}");
     assert_eq!((&taken["version"]["residential"], &taken["version"]["without_parking"]["people"]), (&json!(6000), &json!(5400)));
-    // The limit is for optimised code: tests/all names the release in `YEPIAO_PROGRAM`.
+    // The limit is for a release.
     assert!(took < Duration::from_secs(5), "{took:?}");
 }
 
 #[test]
+#[ignore = "measures time"]
 fn six_thousand_rows_within_five_seconds_sqlite() {
     six_thousand_rows_within_five_seconds(&Server::of_the_program(None));
 }
 
 #[test]
+#[ignore = "measures time; needs PostgreSQL"]
 fn six_thousand_rows_within_five_seconds_postgres() {
-    if let Some(database) = Database::new() {
-        six_thousand_rows_within_five_seconds(&Server::of_the_program(Some(database)));
-    }
+    six_thousand_rows_within_five_seconds(&Server::of_the_program(Some(Database::new())));
 }

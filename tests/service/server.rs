@@ -7,6 +7,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use rustix::process::{Pid, Signal, kill_process};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 use yepiao::api::{Keys, Rates, Running, Service, Settings, Sms, Time};
@@ -162,10 +163,8 @@ impl Server {
         Self::with(None, FREELY)
     }
 
-    /// None where there is no PostgreSQL.
-    pub(crate) fn on_postgres() -> Option<Self> {
-        let database = Database::migrated()?;
-        Some(Self::with(Some(database), FREELY))
+    pub(crate) fn on_postgres() -> Self {
+        Self::with(Some(Database::migrated()), FREELY)
     }
 
     pub(crate) fn with(postgres: Option<Database>, rates: Rates) -> Self {
@@ -301,7 +300,7 @@ impl Server {
     /// Ends the program at once, as a power cut would.
     pub(crate) fn kill(&self) {
         let Runs::Program { child, .. } = &self.runs else { panic!("only the program can be killed") };
-        assert!(Command::new("kill").args(["-KILL", &child.id().to_string()]).status().unwrap().success());
+        kill_process(Pid::from_child(child), Signal::KILL).unwrap();
     }
 
     /// From now on no file of the program grows beyond so many bytes; `None`: the disk has room again.
@@ -341,7 +340,7 @@ impl Server {
     /// Asks the program to end, as an operator does, and does not wait.
     pub(crate) fn told_to_stop(&self) {
         let Runs::Program { child, .. } = &self.runs else { panic!("only the program can be told") };
-        assert!(Command::new("kill").args(["-TERM", &child.id().to_string()]).status().unwrap().success());
+        kill_process(Pid::from_child(child), Signal::TERM).unwrap();
     }
 
     /// Where it listens: `HOST:PORT`.

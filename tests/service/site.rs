@@ -1,9 +1,8 @@
 //! What the law asks the website to show: its filing numbers, and the notice on personal data.
 
 use crate::gateway::Gateway;
-use crate::pages::{built, protected};
+use crate::pages::protected;
 use crate::server::{Server, program};
-use crate::skip::skip;
 
 const SETTINGS: [&str; 8] = [
     "--operator",
@@ -17,10 +16,8 @@ const SETTINGS: [&str; 8] = [
 ];
 
 #[test]
+#[ignore = "needs the pages"]
 fn every_page_ends_with_the_numbers_and_the_offline_pages_keep_their_bytes() {
-    if !built("start.html") {
-        return skip("the pages are not built");
-    }
     let (filed, plain) = (Server::of_the_program_with(None, &SETTINGS), Server::on_sqlite());
     let poll = "111111111111111111111a";
     let (vote, public) = (format!("/v/{poll}"), format!("/p/{poll}"));

@@ -77,10 +77,9 @@ fn all_sleep_through_the_opening_sqlite() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn all_sleep_through_the_opening_postgres() {
-    if let Some(database) = Database::new() {
-        all_sleep_through_the_opening(Some(database));
-    }
+    all_sleep_through_the_opening(Some(Database::new()));
 }
 
 fn all_sleep_through_every_hour(postgres: Option<Database>) {
@@ -164,8 +163,7 @@ fn all_sleep_through_every_hour_sqlite() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn all_sleep_through_every_hour_postgres() {
-    if let Some(database) = Database::new() {
-        all_sleep_through_every_hour(Some(database));
-    }
+    all_sleep_through_every_hour(Some(Database::new()));
 }

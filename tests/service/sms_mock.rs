@@ -6,8 +6,6 @@ use std::process::{Child, Command, Stdio};
 
 use serde_json::Value;
 
-use crate::skip::skip;
-
 /// A running mock. Dropped, it stops.
 pub(crate) struct SmsMock {
     child: Child,
@@ -21,25 +19,18 @@ pub(crate) fn add_keys(secrets: &Path) {
 }
 
 impl SmsMock {
-    /// None where the SDKs cannot be installed.
-    pub(crate) fn start() -> Option<Self> {
+    pub(crate) fn start() -> Self {
         Self::start_with(&[])
     }
 
-    pub(crate) fn start_with(arguments: &[&str]) -> Option<Self> {
+    pub(crate) fn start_with(arguments: &[&str]) -> Self {
         let mut command = Command::new(std::env::var("PYTHON").unwrap_or_else(|_| "python3".into()));
         command.arg(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/tools/sms-mock")).args(arguments);
-        if let Ok(mut child) = command.stdin(Stdio::null()).stdout(Stdio::piped()).spawn() {
-            let mut line = String::new();
-            BufReader::new(child.stdout.take().unwrap()).read_line(&mut line).unwrap();
-            if let Some(url) = line.trim().strip_prefix("listening on ") {
-                return Some(Self { child, url: url.to_owned() });
-            }
-            assert_eq!(child.wait().unwrap().code(), Some(3), "the mock did not start");
-        }
-        assert!(std::env::var_os("CI").is_none(), "there is no python3");
-        skip("the SMS providers' SDKs cannot be installed");
-        None
+        let mut child = command.stdin(Stdio::null()).stdout(Stdio::piped()).spawn().expect("there is no python3");
+        let mut line = String::new();
+        BufReader::new(child.stdout.take().unwrap()).read_line(&mut line).unwrap();
+        let url = line.trim().strip_prefix("listening on ").expect("the mock did not start");
+        Self { child, url: url.to_owned() }
     }
 
     fn list(&self, path: &str) -> Vec<Value> {

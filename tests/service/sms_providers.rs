@@ -64,8 +64,8 @@ fn wait_for<T>(what: &str, mut find: impl FnMut() -> Option<T>) -> T {
 }
 
 impl Stage {
-    fn new(provider: &str, database: Option<Database>) -> Option<Self> {
-        let mock = SmsMock::start()?;
+    fn new(provider: &str, database: Option<Database>) -> Self {
+        let mock = SmsMock::start();
         let ids = match provider {
             "aliyun" => "otp_vote=SMS_1, otp_owner=SMS_2，phone_reached=SMS_3,slip_with_link=SMS_4,slip_void=",
             "tencent" => "otp_vote=1,otp_owner=2,phone_reached=3,slip_with_link=4",
@@ -83,7 +83,7 @@ impl Stage {
         add_keys(&server.folder().join("secrets.toml"));
         let server = server.started_again_with(options.as_flattened());
         let options = options.as_flattened().iter().map(|&option| option.to_owned()).collect();
-        Some(Self { server, mock, options })
+        Self { server, mock, options }
     }
 
     /// Runs a command with the service's settings and clock.
@@ -193,7 +193,7 @@ fn owner() -> Value {
 
 /// The answer to the first attempt is lost, and the same code is sent again without a lookup. `variables` are those expected.
 fn send_a_code(provider: &str, template: &str, variables: fn(&str) -> Value) {
-    let Some(stage) = Stage::new(provider, None) else { return };
+    let stage = Stage::new(provider, None);
     let (election, _) = stage.election();
     stage.mock.script(&json!({ "send": ["hang-up"] }));
     let asked = stage.server.post(&election.public("nominations/code"), &owner()).ok(202);
@@ -226,16 +226,19 @@ fn send_a_code(provider: &str, template: &str, variables: fn(&str) -> Value) {
 }
 
 #[test]
+#[ignore = "needs the SMS providers' SDKs"]
 fn an_owner_gets_a_code_through_aliyun() {
     send_a_code("aliyun", "SMS_2", |code| json!({ "code": code }));
 }
 
 #[test]
+#[ignore = "needs the SMS providers' SDKs"]
 fn an_owner_gets_a_code_through_aliyun_verify() {
     send_a_code("aliyun-verify", "100001", |code| json!({ "code": code, "min": "10" }));
 }
 
 #[test]
+#[ignore = "needs the SMS providers' SDKs"]
 fn an_owner_gets_a_code_through_tencent() {
     send_a_code("tencent", "2", |code| json!([code]));
 }
@@ -252,7 +255,7 @@ enum Effect {
 }
 
 fn check_errors(provider: &str, errors: &[(&str, Effect)]) {
-    let Some(stage) = Stage::new(provider, None) else { return };
+    let stage = Stage::new(provider, None);
     let desk = stage.desk();
     for (code, effect) in errors {
         stage.mock.script(&json!({ "send": [code] }));
@@ -286,6 +289,7 @@ fn check_errors(provider: &str, errors: &[(&str, Effect)]) {
 }
 
 #[test]
+#[ignore = "needs the SMS providers' SDKs"]
 fn each_class_of_aliyuns_errors_has_its_effect() {
     let errors = [
         ("isv.MOBILE_NUMBER_ILLEGAL", Effect::Refused),
@@ -303,6 +307,7 @@ fn each_class_of_aliyuns_errors_has_its_effect() {
 }
 
 #[test]
+#[ignore = "needs the SMS providers' SDKs"]
 fn each_class_of_tencents_errors_has_its_effect() {
     let errors = [
         ("InvalidParameterValue.IncorrectPhoneNumber", Effect::Refused),
@@ -327,19 +332,19 @@ macro_rules! provider_stories {
             use super::{Database, Stage};
 
             #[test]
+            #[ignore = "needs the SMS providers' SDKs"]
             fn aliyun_on_sqlite() {
-                if let Some(stage) = Stage::new("aliyun", None) {
-                    super::$name(&stage);
-                    stage.check_log(&[]);
-                }
+                let stage = Stage::new("aliyun", None);
+                super::$name(&stage);
+                stage.check_log(&[]);
             }
 
             #[test]
+            #[ignore = "needs PostgreSQL; needs the SMS providers' SDKs"]
             fn tencent_on_postgres() {
-                if let Some(stage) = Database::new().and_then(|database| Stage::new("tencent", Some(database))) {
-                    super::$name(&stage);
-                    stage.check_log(&[]);
-                }
+                let stage = Stage::new("tencent", Some(Database::new()));
+                super::$name(&stage);
+                stage.check_log(&[]);
             }
         }
     )+};
@@ -448,8 +453,9 @@ provider_stories!(
 );
 
 #[test]
+#[ignore = "needs the SMS providers' SDKs"]
 fn a_hold_on_the_account_stops_codes_and_one_on_a_notices_template_does_not() {
-    let Some(stage) = Stage::new("aliyun", None) else { return };
+    let stage = Stage::new("aliyun", None);
     let (election, desk) = stage.election();
     stage.mock.script(&json!({ "send": ["isv.SMS_TEMPLATE_ILLEGAL"] }));
     desk.try_once();
@@ -470,9 +476,10 @@ fn a_hold_on_the_account_stops_codes_and_one_on_a_notices_template_does_not() {
 }
 
 #[test]
+#[ignore = "needs the SMS providers' SDKs"]
 fn doctor_asks_the_provider_only_when_it_is_told_to() {
     for (provider, id) in [("aliyun", "SMS_3"), ("tencent", "3")] {
-        let Some(stage) = Stage::new(provider, None) else { return };
+        let stage = Stage::new(provider, None);
         stage.mock.script(&json!({ "templates": { id: "pending" } }));
         let offline = stage.run(&["--lang", "en", "doctor"], "").out;
         assert!(offline.contains("has no id yet") && offline.contains("slip_void"), "{offline}");
@@ -495,9 +502,10 @@ fn doctor_asks_the_provider_only_when_it_is_told_to() {
 }
 
 #[test]
+#[ignore = "needs the SMS providers' SDKs"]
 fn the_registered_sets_of_templates_go_through_a_provider_too() {
     for (set, ids) in [("1", "code=SMS_7"), ("2", "code_vote=SMS_7")] {
-        let Some(stage) = Stage::new("aliyun", None) else { return };
+        let stage = Stage::new("aliyun", None);
         let replace = |option: &String| match option.as_str() {
             "3" => set.to_owned(),
             old if old.starts_with("otp_vote=") => ids.to_owned(),
@@ -511,8 +519,9 @@ fn the_registered_sets_of_templates_go_through_a_provider_too() {
 }
 
 #[test]
+#[ignore = "needs the SMS providers' SDKs"]
 fn a_change_of_the_vaults_key_keeps_the_providers_keys_and_the_numbers_that_wait_for_a_report() {
-    let Some(stage) = Stage::new("aliyun", None) else { return };
+    let stage = Stage::new("aliyun", None);
     stage.mock.script(&json!({ "report": "none" }));
     stage.desk().try_once();
     let secrets = stage.server.folder().join("secrets.toml");
@@ -595,6 +604,7 @@ fn the_test_message_also_goes_to_a_gateway_of_ones_own() {
 }
 
 #[test]
+#[ignore = "needs the SMS providers' SDKs; needs openssl"]
 fn a_gateway_behind_a_private_authority_is_reached_once_that_is_named() {
     let folder = tempfile::tempdir().unwrap();
     let script = "key='-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes'
@@ -606,7 +616,7 @@ fn a_gateway_behind_a_private_authority_is_reached_once_that_is_named() {
     assert!(made.status.success(), "{made:?}");
     let [authority, certificate, key] =
         ["ca.crt", "server.crt", "server.key"].map(|name| folder.path().join(name).display().to_string());
-    let Some(mock) = SmsMock::start_with(&["--certificate", &certificate, "--key", &key]) else { return };
+    let mock = SmsMock::start_with(&["--certificate", &certificate, "--key", &key]);
     let url = format!("{}/send", mock.url);
     let stage = Stage { server: Server::of_the_program_with(None, &["--sms-url", &url]), mock, options: Vec::new() };
     stage.desk().queue();

@@ -2,13 +2,12 @@
 
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::net::TcpListener;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::{Child, ChildStdout, Command, Stdio};
 
 use super::backups::{rotate, wrap_pg_dump};
 use super::cluster::{is_root, programs};
 use super::server::program;
-use crate::skip::skip;
 
 /// A cluster at a port of this machine that takes only encrypted connections with a password. `ca.crt` has signed the certificate of
 /// `localhost`; by order it takes one that has signed itself.
@@ -57,13 +56,8 @@ struct Encrypted {
 }
 
 impl Encrypted {
-    fn new() -> Option<Self> {
-        let bin = programs().filter(|_| Path::new("/usr/bin/openssl").exists());
-        let Some(bin) = bin else {
-            assert!(std::env::var_os("CI").is_none(), "there is no PostgreSQL or no openssl: install both");
-            skip("no PostgreSQL (initdb and pg_ctl), or no openssl");
-            return None;
-        };
+    fn new() -> Self {
+        let bin = programs().expect("there is no initdb");
         let dir = tempfile::Builder::new().prefix("yepiao-tls-").tempdir().unwrap().keep();
         let port = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
         let mut keeper = Command::new("setpriv");
@@ -79,7 +73,7 @@ impl Encrypted {
         said.read_line(&mut first).unwrap();
         let log = |name: &str| std::fs::read_to_string(dir.join(name)).unwrap_or_default();
         assert_eq!(first.trim(), "ready", "{}{}{}", log("openssl.log"), log("start.log"), log("postgres.log"));
-        Some(Self { keeper, said, dir, port })
+        Self { keeper, said, dir, port }
     }
 
     /// The server shows another certificate from now on.
@@ -104,8 +98,9 @@ impl Drop for Encrypted {
 }
 
 #[test]
+#[ignore = "needs initdb; needs openssl"]
 fn a_database_that_is_reached_by_tls_only_is_reached_as_sslmode_says() {
-    let Some(mut database) = Encrypted::new() else { return };
+    let mut database = Encrypted::new();
     let migrate = |url: &str| program(&["migrate", "--database", url]);
     assert!(migrate(&database.url("localhost", "disable", "")).impossible().contains("database"));
     assert!(migrate(&database.url("localhost", "require", "")).ok().contains("applied"));

@@ -1,6 +1,4 @@
-//! Every operation gives what the library gives. On a processor without AVX-512 there is nothing to compare, and they count as skipped.
-
-use std::io::Write as _;
+//! Every operation gives what the library gives. The tests are ignored, because they need AVX-512; `tests/run` runs them where it is.
 
 use proptest::prelude::*;
 
@@ -8,14 +6,8 @@ use super::*;
 use crate::crypto::elgamal::Ciphertext;
 use crate::crypto::proof::Proof;
 
-pub(super) fn find_vectors() -> Option<Vectors> {
-    let found = Vectors::detect();
-    if found.is_none() {
-        // The line that `tests/all` counts. `eprintln!` would be captured by the test runner.
-        let line = format!("\nSKIPPED test {}: no AVX-512 IFMA\n", std::thread::current().name().unwrap_or_default());
-        std::io::stderr().write_all(line.as_bytes()).unwrap();
-    }
-    found
+pub(super) fn find_vectors() -> Vectors {
+    Vectors::detect().expect("this processor has no AVX-512 IFMA")
 }
 
 /// Any scalar, one of 128 bits, one at either end, or one whose digits all carry or all just do not.
@@ -60,8 +52,9 @@ fn sum_both_ways(arithmetic: impl Arithmetic, scalars: &[Scalar], eighths: &[Enc
 
 /// Among them are y = 0, 1 and −1, each y that is not below p, and each of these with the sign.
 #[test]
+#[ignore = "needs AVX-512 IFMA"]
 fn the_smallest_and_the_greatest_encodings_are_decoded_alike() {
-    let Some(vectors) = find_vectors() else { return };
+    let vectors = find_vectors();
     let mut points = Vec::new();
     for low in (0..20).chain(0xe0..=0xff) {
         for (rest, high) in [(0xff, 0x7f), (0xff, 0xff), (0, 0), (0, 0x80)] {
@@ -78,8 +71,9 @@ fn the_smallest_and_the_greatest_encodings_are_decoded_alike() {
 }
 
 #[test]
+#[ignore = "needs AVX-512 IFMA"]
 fn a_point_is_added_to_itself_and_to_its_negative() {
-    let Some(vectors) = find_vectors() else { return };
+    let vectors = find_vectors();
     let point = Point::generator_times(&Scalar::from(278));
     for other in [point, -point] {
         let eighths = Encoding::of_all(&[point, other]);
@@ -92,11 +86,12 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(32))]
 
     #[test]
+    #[ignore = "needs AVX-512 IFMA"]
     fn any_bytes_give_the_same_points_or_the_same_first_fault(
         mut eighths in prop::collection::vec(eighth(), 0..20),
         others in prop::collection::vec(any::<(prop::sample::Index, [u8; 32])>(), 0..4),
     ) {
-        let Some(vectors) = find_vectors() else { return Ok(()) };
+        let vectors = find_vectors();
         for (place, bytes) in others {
             eighths.insert(place.index(eighths.len() + 1), Encoding::from_bytes(bytes));
         }
@@ -104,19 +99,21 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "needs AVX-512 IFMA"]
     fn sums_are_the_same(terms in prop::collection::vec((scalar(), eighth()), 0..27)) {
-        let Some(vectors) = find_vectors() else { return Ok(()) };
+        let vectors = find_vectors();
         let (scalars, eighths): (Vec<_>, Vec<_>) = terms.into_iter().unzip();
         prop_assert_eq!(sum_both_ways(vectors, &scalars, &eighths), sum_both_ways(Library, &scalars, &eighths));
     }
 
     #[test]
+    #[ignore = "needs AVX-512 IFMA"]
     fn commitments_are_the_same(
         y in point(),
         ciphertexts in prop::collection::vec((point(), point()), 1..12),
         branches in prop::collection::vec((any::<prop::sample::Index>(), prop_oneof![0..3_u64, any::<u64>()], scalar(), scalar()), 0..24),
     ) {
-        let Some(vectors) = find_vectors() else { return Ok(()) };
+        let vectors = find_vectors();
         let ciphertexts: Vec<_> = ciphertexts.into_iter().map(|(alpha, beta)| Ciphertext { alpha, beta }).collect();
         let proofs: Vec<_> = branches.iter().map(|&(.., challenge, response)| Proof { challenge, response }).collect();
         let branches = branches.iter().zip(&proofs);

@@ -24,7 +24,6 @@ use yepiao::election::trustees::{Item, Pedersen, SignedMessage, Trustees};
 
 use crate::interop::here;
 use crate::interop::tool::{Release, Tool, independent_tool_agrees};
-use crate::skip::skip;
 
 fn rng(text: &str) -> ChaCha20Rng {
     ChaCha20Rng::from_seed(Digest::of(text.as_bytes()).0)
@@ -235,13 +234,12 @@ fn hold(tool: &Tool, folder: &Path, finished: &Finished, decrypting: Decrypting<
 /// The releases whose ceremony is the one of protocol.md.
 pub(crate) fn newer() -> impl Iterator<Item = &'static Tool> {
     let mut tools = Tool::all().iter().filter(|tool| tool.release() == Release::Newer).peekable();
-    if tools.peek().is_none() {
-        skip("no belenios-tool 3.1 or later");
-    }
+    assert!(tools.peek().is_some(), "there is no belenios-tool 3.1 or later");
     tools
 }
 
 #[test]
+#[ignore = "needs belenios-tool 3.1 or later"]
 fn our_joint_key_carries_an_election() {
     for tool in newer() {
         let folder = tempfile::tempdir().unwrap();
@@ -252,6 +250,7 @@ fn our_joint_key_carries_an_election() {
 }
 
 #[test]
+#[ignore = "needs belenios-tool 3.1 or later"]
 fn both_programs_sit_at_one_table() {
     for tool in newer() {
         let folder = tempfile::tempdir().unwrap();
@@ -265,6 +264,7 @@ fn both_programs_sit_at_one_table() {
 }
 
 #[test]
+#[ignore = "needs belenios-tool 3.1 or later"]
 fn a_joint_key_of_the_stock_tool_is_taken() {
     for tool in newer() {
         let folder = tempfile::tempdir().unwrap();
@@ -275,6 +275,7 @@ fn a_joint_key_of_the_stock_tool_is_taken() {
 
 /// What the stock tool keeps after an election of its own: we open the shares of newer releases, not those of 3.0.
 #[test]
+#[ignore = "needs belenios-tool"]
 fn the_stock_tools_shares_open() {
     for tool in Tool::all() {
         let folder = tempfile::tempdir().unwrap();
@@ -306,6 +307,7 @@ fn the_stock_tools_shares_open() {
 
 /// A member of ours who lies is refused by the stock tool too: what it checks, we may not send.
 #[test]
+#[ignore = "needs belenios-tool 3.1 or later"]
 fn the_stock_tool_refuses_exchanged_messages() {
     for tool in newer() {
         let folder = tempfile::tempdir().unwrap();

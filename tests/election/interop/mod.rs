@@ -40,11 +40,13 @@ fn flip_a_proof(ballot: &[u8]) -> Vec<u8> {
 }
 
 #[test]
+#[ignore = "needs belenios-tool"]
 fn takes_the_reference_archive() {
     independent_tool_agrees(&mini()).unwrap();
 }
 
 #[test]
+#[ignore = "needs belenios-tool"]
 fn refuses_a_flipped_proof_though_the_chain_is_whole() {
     let folder = tempfile::tempdir().unwrap();
     let original = fs::read(mini()).unwrap();
@@ -68,6 +70,7 @@ fn refuses_a_flipped_proof_though_the_chain_is_whole() {
 }
 
 #[test]
+#[ignore = "needs belenios-tool"]
 fn refuses_a_ballot_twice_and_a_broken_chain() {
     let folder = tempfile::tempdir().unwrap();
     let original = fs::read(mini()).unwrap();
@@ -95,6 +98,7 @@ fn rechaining_nothing_changes_nothing() {
 }
 
 #[test]
+#[ignore = "needs belenios-tool"]
 fn judges_single_ballots() {
     let folder = tempfile::tempdir().unwrap();
     let original = fs::read(mini()).unwrap();
@@ -128,6 +132,7 @@ fn check_stock_election(made: &StockElection) -> Result<(), String> {
 
 /// Every specification in `stock/`, each by one release in turn (`YEPIAO_INTEROP=all`: by both), each checked by both.
 #[test]
+#[ignore = "needs belenios-tool"]
 fn stock_elections() {
     let tools = Tool::all();
     if tools.is_empty() {

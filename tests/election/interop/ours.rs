@@ -48,6 +48,7 @@ pub(crate) fn our_audit_agrees(made: &StockElection) -> Result<(), String> {
 }
 
 #[test]
+#[ignore = "needs belenios-tool"]
 fn simulated_elections_pass_the_independent_tool() {
     for (voters, candidates, seats, matters, trustees) in
         [("12", "9", "5", "3", "3-of-3"), ("3", "0", "0", "2", "1-of-1"), ("4", "5", "5", "0", "2-of-3")]
@@ -73,6 +74,7 @@ fn simulated_elections_pass_the_independent_tool() {
 }
 
 #[test]
+#[ignore = "needs belenios-tool"]
 fn the_archives_of_a_choice_pass_the_independent_tool() {
     let record = Record::open(fs::File::open(here("vectors/record-choice.zip")).unwrap()).unwrap();
     let folder = tempfile::tempdir().unwrap();
@@ -85,6 +87,7 @@ fn the_archives_of_a_choice_pass_the_independent_tool() {
 
 /// Every vote of a stock election once more by `yepiao ballot make`: questions with and without blank, any min and max.
 #[test]
+#[ignore = "needs belenios-tool"]
 fn ballots_by_yepiao_are_taken_by_the_independent_tool() {
     let names = ["committee", "min-zero-blank", "blank-false", "texts", "many-answers", "weights-mixed", "two-of-three"];
     // The releases take turns in making the election; both judge the ballots.
@@ -115,6 +118,7 @@ fn ballots_by_yepiao_are_taken_by_the_independent_tool() {
 
 /// What the pages seal (`tests/vectors/ballots-by-typescript.json`), against a setup made for each of their elections.
 #[test]
+#[ignore = "needs belenios-tool"]
 fn ballots_of_the_pages_are_taken_by_the_independent_tool() {
     let file: serde_json::Value =
         serde_json::from_str(&fs::read_to_string(here("vectors/ballots-by-typescript.json")).unwrap()).unwrap();

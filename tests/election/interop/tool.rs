@@ -1,20 +1,17 @@
 //! The stock `belenios-tool`: found, asked, and its answers made short.
 //!
 //! Environment: `BELENIOS_TOOL_30` and `BELENIOS_TOOL_33` name the programs, else `belenios-tool` on the PATH is taken for the
-//! release it says it is. With `CI` set the absence of 3.0, the one that Debian 13 ships, is a failure; that of a newer one is
-//! not, since it comes from Debian's unstable suite. Every absence is said on stderr.
+//! release it says it is.
 
 use std::ffi::OsStr;
 use std::fmt;
 use std::fs;
-use std::io::{Write as _, stderr};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, OnceLock};
 
 use super::archive;
-use crate::skip::skip;
 
 /// The releases that judge us. Both matter: only newer ones recompute the encrypted tally in `verify`; 3.0 is what an auditor
 /// gets from a stable Debian.
@@ -87,22 +84,19 @@ impl Tool {
             assert_eq!(found, Some(release), "{} = {} is not {release}", release.variable(), program.display());
         }
         let program = named.map(PathBuf::from).or_else(|| on_the_path(release));
-        if program.is_none() {
-            let line = format!("no {release} (set {} or see tests/tools/get-belenios-tool)", release.variable());
-            let demanded = release == Release::Debian13 && std::env::var_os("CI").is_some_and(|v| !v.is_empty());
-            assert!(!demanded, "{line}");
-            let _ = writeln!(stderr(), "\n*** INTEROP: {line}");
-        }
         program.map(|program| Self { program, release })
     }
 
-    /// Every release that can be had, looked for once per process. Without any, the calling test counts as skipped.
-    pub(crate) fn all() -> &'static [Self] {
+    /// Every release that is installed, looked for once per process. There may be none.
+    pub(crate) fn installed() -> &'static [Self] {
         static TOOLS: OnceLock<Vec<Tool>> = OnceLock::new();
-        let tools = TOOLS.get_or_init(|| [Release::Debian13, Release::Newer].into_iter().filter_map(Self::find).collect());
-        if tools.is_empty() {
-            skip("no belenios-tool");
-        }
+        TOOLS.get_or_init(|| [Release::Debian13, Release::Newer].into_iter().filter_map(Self::find).collect())
+    }
+
+    /// The same for a test that is about the tool, and so fails without one.
+    pub(crate) fn all() -> &'static [Self] {
+        let tools = Self::installed();
+        assert!(!tools.is_empty(), "there is no belenios-tool: see tests/tools/get-belenios-tool");
         tools
     }
 
@@ -236,7 +230,7 @@ pub(crate) fn side_by_side<T: Sync + Copy>(items: &[T], work: impl Fn(T) -> Resu
     failures.into_iter().map(|(_, e)| e).collect()
 }
 
-/// Every release at hand takes the archive and each of its ballots. Without any release the test counts as skipped.
+/// Every release at hand takes the archive and each of its ballots.
 pub(crate) fn independent_tool_agrees(archive: &Path) -> Result<(), String> {
     Tool::all().iter().try_for_each(|tool| tool.agrees(archive))
 }

@@ -131,10 +131,9 @@ fn power_cuts_take_no_ballot_back_sqlite() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn power_cuts_take_no_ballot_back_postgres() {
-    if let Some(database) = Database::new() {
-        power_cuts_take_no_ballot_back(Some(database), 0);
-    }
+    power_cuts_take_no_ballot_back(Some(Database::new()), 0);
 }
 
 /// Power cuts of the long form, over polls of [`ROUNDS`] each: a session does not live longer than that.
@@ -150,7 +149,7 @@ fn two_hundred_power_cuts_sqlite() {
 #[ignore = "long; by hand"]
 fn two_hundred_power_cuts_postgres() {
     for shift in 0..LONG / ROUNDS {
-        let Some(database) = Database::new() else { return };
+        let database = Database::new();
         power_cuts_take_no_ballot_back(Some(database), shift);
     }
 }

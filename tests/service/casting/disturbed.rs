@@ -61,8 +61,9 @@ fn on_a_full_disk_no_ballot_is_taken_and_none_is_lost() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn a_database_that_restarts_is_waited_for() {
-    let Some(database) = Database::new() else { return };
+    let database = Database::new();
     let server = Server::of_the_program(Some(database));
     let open = Open::new(&server, 24);
     let ready = ready(&open);

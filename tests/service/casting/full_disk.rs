@@ -29,8 +29,9 @@ fn refused(answer: &Answer) {
 }
 
 #[test]
+#[ignore = "needs initdb; needs the right to mount a disk"]
 fn on_a_full_disk_of_postgres_no_ballot_is_taken_and_none_is_lost() {
-    let Some(mut disk) = SmallDisk::new(DISK) else { return };
+    let mut disk = SmallDisk::new(DISK);
     let server = Server::of_the_program(None).serving(disk.url());
     let open = Open::new(&server, BALLOTS);
     let ready = ready(&open);
@@ -69,8 +70,9 @@ fn on_a_full_disk_of_postgres_no_ballot_is_taken_and_none_is_lost() {
 }
 
 #[test]
+#[ignore = "needs initdb; needs the right to mount a disk"]
 fn where_postgres_cannot_write_its_log_nothing_is_promised_until_it_can() {
-    let Some(mut disk) = SmallDisk::new(DISK) else { return };
+    let mut disk = SmallDisk::new(DISK);
     let server = Server::of_the_program(None).serving(disk.url());
     let open = Open::new(&server, BALLOTS);
     let ready = ready(&open);

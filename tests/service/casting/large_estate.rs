@@ -206,5 +206,5 @@ fn sqlite() {
 #[test]
 #[ignore = "measures; by hand"]
 fn postgres() {
-    compare_sizes(|| Some(Database::durable().expect("PostgreSQL")));
+    compare_sizes(|| Some(Database::durable()));
 }

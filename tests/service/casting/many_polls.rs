@@ -244,14 +244,16 @@ fn on_sqlite_polls_share_a_commit_but_no_fault() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn on_postgres_polls_share_a_commit_but_no_fault_or_lock() {
-    let Some(server) = Server::on_postgres() else { return };
+    let server = Server::on_postgres();
     polls_share_a_commit_but_no_fault_or_lock(&server);
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn on_postgres_a_locked_poll_holds_no_other_and_a_lone_ballot_takes_few_statements() {
-    let Some(server) = Server::on_postgres() else { return };
+    let server = Server::on_postgres();
     let polls = open_polls(&server, 2, 24);
     let (locked, free) = (&polls[0], &polls[1]);
     let (locked_teller, teller) = (locked.poll.appoints("teller"), free.poll.appoints("teller"));
@@ -287,8 +289,9 @@ fn on_postgres_a_locked_poll_holds_no_other_and_a_lone_ballot_takes_few_statemen
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn on_postgres_a_sound_poll_goes_on_when_more_logs_are_stuck_than_there_are_writers() {
-    let Some(server) = Server::on_postgres() else { return };
+    let server = Server::on_postgres();
     // This server has four connections, and one writer for locked logs.
     let polls = open_polls(&server, 5, 3);
     let ballots: Vec<_> = polls.iter().map(ready).collect();

@@ -236,7 +236,5 @@ fn casts_per_second_sqlite() {
 #[test]
 #[ignore = "measures; by hand"]
 fn casts_per_second_postgres() {
-    if let Some(database) = Database::durable() {
-        casts_per_second(&Server::of_the_program_with(Some(database), &MEASURED), "PostgreSQL");
-    }
+    casts_per_second(&Server::of_the_program_with(Some(Database::durable()), &MEASURED), "PostgreSQL");
 }

@@ -14,7 +14,6 @@ use super::failover::{operate, until_served};
 use super::world::Open;
 use crate::cluster::Database;
 use crate::server::{PASSWORD, Server};
-use crate::skip::skip;
 
 /// Passes connections on to the cluster's socket. One that has fallen silent stays open at both ends.
 #[derive(Default)]
@@ -81,12 +80,10 @@ impl Relay {
 }
 
 #[test]
+#[ignore = "needs initdb"]
 fn a_silent_connection_or_instance_stops_nobody_for_long() {
-    let Some(database) = Database::migrated() else { return };
-    let Some((relay, url)) = Relay::start(&database) else {
-        assert!(std::env::var_os("CI").is_none(), "the relay needs the tests' own cluster: unset TEST_DATABASE_URL");
-        return skip("the relay needs the tests' own cluster, not TEST_DATABASE_URL");
-    };
+    let database = Database::migrated();
+    let (relay, url) = Relay::start(&database).expect("the relay needs the tests' own cluster: unset TEST_DATABASE_URL");
     let server = Server::of_the_program(Some(database));
     let direct = server.database().to_owned();
     let matter = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
@@ -128,8 +125,9 @@ fn a_silent_connection_or_instance_stops_nobody_for_long() {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn a_read_only_database_is_not_ready_and_is_used_again_when_it_takes_changes() {
-    let Some(database) = Database::migrated() else { return };
+    let database = Database::migrated();
     let server = Server::of_the_program(Some(database));
     let login = server.operator().login;
     let set = |value: &str| {

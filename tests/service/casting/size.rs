@@ -236,7 +236,7 @@ fn lists_of_the_desk() {
 #[test]
 #[ignore = "measures; by hand"]
 fn others_wait_while_a_roll_is_taken() {
-    for (engine, database) in [("SQLite", None), ("PostgreSQL", Some(crate::cluster::Database::durable().unwrap()))] {
+    for (engine, database) in [("SQLite", None), ("PostgreSQL", Some(crate::cluster::Database::durable()))] {
         let server = Server::of_the_program_with(database, &["--log", "warn"]);
         let operator = server.operator();
         let community = operator.founds("湖光小区");

@@ -138,7 +138,8 @@ fn everything_fails_once_and_the_record_verifies_on_sqlite() {
 }
 
 #[test]
+#[ignore = "needs initdb; needs the right to mount a disk"]
 fn everything_fails_once_and_the_record_verifies_on_postgres() {
-    let (Some(mut disk), Some(spare)) = (SmallDisk::new(112), Database::new()) else { return };
+    let (mut disk, spare) = (SmallDisk::new(112), Database::new());
     story(Server::of_the_program(None).serving(disk.url()), Some(&mut disk), Some(&spare));
 }

@@ -13,8 +13,9 @@ fn drop_times_of_day(text: &str) -> String {
 }
 
 #[test]
+#[ignore = "needs PostgreSQL"]
 fn lists_petitions_terms_meetings_board_and_issues_read_the_same_after_a_move() {
-    let Some(target) = Database::new() else { return };
+    let target = Database::new();
     let server = Server::of_the_program_with(None, &["--log", "warn"]);
     let world = World::new(&server);
     let close = world.path("/api/v1/communities/{community}/lists/{list}/close");

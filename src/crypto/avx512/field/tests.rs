@@ -54,8 +54,9 @@ kernel! {
 
 proptest! {
     #[test]
+    #[ignore = "needs AVX-512 IFMA"]
     fn results_are_right_and_their_limbs_stay_below_the_limit(a in prop::array::uniform8(limbs()), b in prop::array::uniform8(limbs())) {
-        let Some(vectors) = find_vectors() else { return Ok(()) };
+        let vectors = find_vectors();
         compare(vectors.0, &a, &b);
     }
 }

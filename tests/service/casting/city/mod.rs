@@ -78,7 +78,7 @@ fn sqlite() {
 #[test]
 #[ignore = "measures; by hand"]
 fn postgres() {
-    let first = Server::of_the_program_with(Some(Database::durable().expect("PostgreSQL")), &MEASURED);
+    let first = Server::of_the_program_with(Some(Database::durable()), &MEASURED);
     let second = first.program_beside();
     measure_city("PostgreSQL", &[first, second]);
 }
