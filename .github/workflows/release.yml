@@ -1,4 +1,4 @@
-# A tag such as v0.1.0 makes a draft of a release with the files of packaging/release. A maintainer publishes it.
+# A tag such as v0.4.0 runs every check, then makes a draft of a release with the files of packaging/release. A maintainer publishes it.
 name: release
 
 on:
@@ -6,10 +6,34 @@ on:
     tags: ["v*"]
 
 permissions:
-  contents: write
+  contents: read
 
 jobs:
+  checks:
+    runs-on: ubuntu-24.04
+    # The checks take their tools from Debian. The version of Rust is that of Cargo.toml.
+    container: rust:1.95-trixie
+    timeout-minutes: 240
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      # It fetches glibc 2.28 and the tools that Debian lacks.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+          micromamba-binary-path: /usr/local/bin/micromamba
+      - name: Install the tools
+        run: |
+          git config --global --add safe.directory "$PWD"
+          rustup component add clippy rustfmt
+          .ci/install --all
+      - run: tests/all
+
   release:
+    needs: checks
+    permissions:
+      contents: write
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:

@@ -13,5 +13,6 @@
 mod build_script;
 mod checkout;
 mod docs;
+mod ignored;
 mod layers;
 mod words;

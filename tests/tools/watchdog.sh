@@ -1,9 +1,12 @@
 # shellcheck shell=bash
-# Ends a command that makes no progress. Sourced by tests/all; tests/checks/watchdog tests it.
+# Ends a command that makes no progress. Sourced by steps.sh; tests/checks/watchdog tests it.
 #
 # Progress is output. Using the processor is not, because a page that hangs may spin. Silence does not count in two cases:
 # - while a compiler runs anywhere below the sourcing script. It is silent for many minutes, and other steps wait for its lock.
 # - while the command waits for a core. Steps of low priority get little of one, so what counts is the time that they got.
+#
+# Without `ps` a process is taken to have no descendants, and no command is ended.
+has_ps() { command -v ps > /dev/null; }
 
 # threads_below PID: "PID STATE CPU-SECONDS NAME" for each thread of that process and its descendants.
 threads_below() {
@@ -23,6 +26,7 @@ is_compiling() { threads_below $$ | awk '$2 != "Z" && $4 ~ /^(rustc|rustdoc|clip
 # end_tree PID: ends it with its descendants; by force those that are still there after five seconds.
 end_tree() {
   local pids turn
+  has_ps || { kill "$1" 2> /dev/null; return; }
   mapfile -t pids < <(threads_below "$1" | cut -d ' ' -f 1 | sort -u)
   kill "${pids[@]}" 2> /dev/null
   for ((turn = 0; turn < 25; turn++)); do
@@ -36,6 +40,7 @@ end_tree() {
 keep_watch() {
   local limit=$1 folder=$2 pause=$(($1 < 60 ? 1 : 5)) quiet=0 size=0 cpu=0 new_size new_cpu runnable doing
   while sleep "$pause"; do
+    has_ps || continue
     new_size=$(stat -c %s "$folder/output")
     read -r new_cpu runnable < <(threads_below "$(< "$folder/pid")" | awk '{ cpu += $3; r += $2 == "R" } END { print cpu + 0, r + 0 }')
     if [ "$new_size" -ne "$size" ] || is_compiling; then
