@@ -12,12 +12,12 @@ use crate::election::text::check_line;
 use crate::flows::audit::{self, Action};
 use crate::flows::files::{self, Kind, Owner, SanitisedFile};
 use crate::flows::polls::{self, Poll};
-use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, board, lists, retention};
+use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, board, expiry, lists};
 use crate::store::file::{self, File};
 use crate::store::{Millis, community, poll};
 
 /// How long a file is kept that no poll names, so that there is time to save the draft: a week.
-const UNNAMED_LIFETIME_MS: Millis = 7 * retention::DAY_MS;
+const UNNAMED_LIFETIME_MS: Millis = 7 * expiry::DAY_MS;
 /// The most annexes of a list or an entry, and the characters of a title.
 const MAX_NAMED: usize = 20;
 const MAX_TITLE_LEN: usize = 200;
@@ -140,7 +140,7 @@ pub(crate) fn find_public(ctx: &mut Context<'_>, poll: &str, digest: &str) -> Re
     let (poll, community) = polls::load_public(ctx, poll)?;
     let named = list(&poll).into_iter().find(|placed| placed.annex.sha256.to_string() == digest);
     let placed = named.filter(|_| poll.course.announced().is_some()).ok_or(Error::NotFound)?;
-    retention::check_not_erased(ctx, &poll.row.id)?;
+    expiry::check_not_erased(ctx, &poll.row.id)?;
     Ok((placed.annex.title.clone(), find_file(ctx, &community.id, digest)?.ok_or(Error::NotFound)?))
 }
 

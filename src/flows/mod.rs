@@ -29,6 +29,7 @@ pub(crate) mod documents;
 pub(crate) mod doors;
 pub(crate) mod duties;
 mod estate_search;
+pub(crate) mod expiry;
 mod fault;
 pub(crate) mod fields;
 pub(crate) mod files;

@@ -13,7 +13,7 @@ use crate::election::roll::{Roll, UnitAddress, UnitUse, shares};
 use crate::flows::cache::Cached;
 use crate::flows::masked_lists::{ROLL_LOADS, SHORT_TEXT_BYTES};
 use crate::flows::polls::{self, Poll};
-use crate::flows::{Context, Error, Refusal, Result, counting, retention, rolls};
+use crate::flows::{Context, Error, Refusal, Result, counting, expiry, rolls};
 use crate::store::Millis;
 
 /// The shares of all units in all costs of a poll.
@@ -96,7 +96,7 @@ pub(crate) fn find_table(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Ar
         return Ok(None);
     }
     let Some(version) = polls::find_effective_version(ctx, poll)? else { return Ok(None) };
-    retention::check_not_erased(ctx, &version)?;
+    expiry::check_not_erased(ctx, &version)?;
     let (cache, name) = (ctx.cache, format!("{version} {:?} {costs:?}", poll.extent));
     let build = || -> Result<ShareTable> {
         let _slot = ROLL_LOADS.wait();
@@ -147,7 +147,7 @@ pub(crate) fn split_final_sum(ctx: &mut Context<'_>, poll: &Poll, item: usize, a
         ];
         return Err(Error::field("/final_sum", "above_vote", messages));
     }
-    retention::check_not_erased(ctx, &poll.row.id)?;
+    expiry::check_not_erased(ctx, &poll.row.id)?;
     let costs = vec![Cost { amount, ..cost }];
     let (cache, name) = (ctx.cache, format!("final {version} {:?} {costs:?}", poll.extent));
     cache.get_or_load(&name, || {

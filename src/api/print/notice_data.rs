@@ -15,7 +15,7 @@ use crate::assembly::notice::{Kind, Part};
 use crate::flows::notices::{self, Annex, Audience, Notice};
 use crate::flows::polls::{self, Poll};
 use crate::flows::shares::ShareTable;
-use crate::flows::{Context, Error, Fault, nominations, retention};
+use crate::flows::{Context, Error, Fault, nominations};
 
 /// Returns the QR code's link and caption. The link opens the part of the public page where owners can respond to the notice.
 fn qr_target(page: &str, kind: Kind) -> QrLink {
@@ -38,7 +38,7 @@ fn public_page_url(service: &Service, poll: &Poll) -> String {
 /// Loads the candidates' photos. Copies for the filing office embed the images, because they are read offline.
 fn load_photos(ctx: &mut Context<'_>, poll: &Poll, reader: Audience) -> Result<PhotoUrls, Error> {
     let mut photos = PhotoUrls::new();
-    if retention::hides_candidate_details(ctx, poll)? {
+    if polls::hides_candidate_details(ctx, poll)? {
         return Ok(photos);
     }
     for digest in poll.election().into_iter().flat_map(|election| &election.candidates).filter_map(|candidate| candidate.photo) {

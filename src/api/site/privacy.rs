@@ -7,7 +7,7 @@
 use maud::{DOCTYPE, Markup, html};
 
 use crate::api::site::{Language, Site};
-use crate::flows::retention::ERASURE_NOTICE_DAYS;
+use crate::flows::expiry::ERASURE_NOTICE_DAYS;
 use crate::flows::retention::table::{DATA_KINDS, DataKind};
 
 pub(in crate::api) const STYLE: &str = include_str!("privacy.css");

@@ -13,7 +13,7 @@ use crate::flows::audit::{self, Action};
 use crate::flows::board::{CONTENT_COLUMN, Entry, find_correction, list_accounts, list_valid, load};
 use crate::flows::fields::invalid_field;
 use crate::flows::{
-    CommunityAccess, Context, Error, Refusal, Result, annexes, column, communities, fields, polls, retention, shares,
+    CommunityAccess, Context, Error, Refusal, Result, annexes, column, communities, expiry, fields, polls, shares,
 };
 use crate::store::board::{self, EntryState, Row};
 use crate::store::community;
@@ -131,7 +131,7 @@ pub(crate) fn post(ctx: &mut Context<'_>, community: &str, account: Option<&str>
 
 /// Posts an entry that somebody wrote at the desk.
 pub(crate) fn post_by_staff(ctx: &mut Context<'_>, access: &CommunityAccess, entry: NewEntry) -> Result<Entry> {
-    let since = ctx.now.saturating_sub(retention::DAY_MS);
+    let since = ctx.now.saturating_sub(expiry::DAY_MS);
     if board::list(ctx.conn, access.community())?.iter().filter(|row| row.posted_at > since).count() >= MAX_ENTRIES_PER_DAY {
         return Err(Refusal::BoardDayFull.into());
     }

@@ -21,7 +21,7 @@ use crate::election::roll::UnitAddress;
 use crate::election::serial::Serial;
 use crate::flows::files::{self, Kind, Owner, SanitisedFile};
 use crate::flows::submission_limits::Submitter;
-use crate::flows::{Context, Error, Refusal, Result, StorageLocation, audit, fields, token};
+use crate::flows::{Context, Error, Refusal, Result, StorageLocation, audit, expiry, fields, token};
 use crate::store::claim::{self, Basis, Claim, ClaimStatus, Decision};
 use crate::store::file::File;
 use crate::store::{Millis, StoreError, community};
@@ -29,7 +29,7 @@ use crate::store::{Millis, StoreError, community};
 /// The column that stores a claimant's sealed personal data.
 const PERSON_COLUMN: &str = "claims.person";
 /// How long a decided claim is kept, in milliseconds.
-const RETENTION_MS: Millis = super::retention::CLAIM_RETENTION_DAYS * super::retention::DAY_MS;
+const RETENTION_MS: Millis = expiry::CLAIM_RETENTION_DAYS * expiry::DAY_MS;
 /// Maximum number of undecided claims in one community ([`Submitter::may_submit`]). It is more than the number of units sold per
 /// year in the largest community.
 const MAX_PENDING_CLAIMS: i64 = 2000;

@@ -11,7 +11,7 @@ use crate::flows::audit::{self, Action};
 use crate::flows::files::{self, Kind, Owner};
 use crate::flows::issues::{Detail, Handling, Reply, company, find, load_today, open_statement};
 use crate::flows::statement::{MAX_SUMMARY_LEN, MAX_TEXT_LEN, Statement};
-use crate::flows::{CommunityAccess, Context, Error, FieldFault, Refusal, Result, communities, fields, law, retention};
+use crate::flows::{CommunityAccess, Context, Error, FieldFault, Refusal, Result, communities, expiry, fields, law};
 use crate::store::community;
 use crate::store::file::File;
 use crate::store::issue::{self, Issue, IssueState, Party};
@@ -63,7 +63,7 @@ pub(super) fn save(
     action: Action,
     details: &[(&str, Value)],
 ) -> Result<Issue> {
-    row.erase_at = row.erase_at.map(|_| retention::issue_erasure_time(ctx.now));
+    row.erase_at = row.erase_at.map(|_| expiry::issue_erasure_time(ctx.now));
     issue::save(ctx.conn, &row)?;
     row.version = row.version.saturating_add(1);
     record(ctx, access, action, &row, details)?;

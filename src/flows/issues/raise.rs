@@ -8,7 +8,7 @@ use crate::flows::files::{self, Kind, Owner, SanitisedFile};
 use crate::flows::issues::{Detail, Handling, find_public, links, locations, open_statement};
 use crate::flows::statement::{DUPLICATE_CHECK_LIMIT, MAX_UNANSWERED, Statement};
 use crate::flows::submission_limits::Submitter;
-use crate::flows::{Context, Error, Fault, Refusal, Result, communities, fields, law, retention, token};
+use crate::flows::{Context, Error, Fault, Refusal, Result, communities, expiry, fields, law, token};
 use crate::store::issue::{self, Issue, IssueState, Scope};
 use crate::store::{TextEnum as _, community};
 
@@ -73,7 +73,7 @@ pub(crate) fn submit(
         due: due.to_string(),
         summary: None,
         handling,
-        erase_at: Some(retention::issue_erasure_time(ctx.now)),
+        erase_at: Some(expiry::issue_erasure_time(ctx.now)),
     };
     issue::add(ctx.conn, &row)?;
     audit::record(ctx, community_id, None, Action::IssueRaised, &row.id, &[("number", row.number.into())])?;

@@ -22,7 +22,7 @@ use serde::{Deserialize, Serialize};
 use crate::assembly::list::{Content, Purpose, State, Totals};
 use crate::crypto::hash::Digest;
 use crate::election::weight::Weight;
-use crate::flows::{CommunityAccess, Context, Error, Result, annexes, column, communities, retention};
+use crate::flows::{CommunityAccess, Context, Error, Result, annexes, column, communities, expiry};
 use crate::store::Millis;
 use crate::store::file::File;
 use crate::store::list_share;
@@ -82,7 +82,7 @@ impl NamedList {
 
     /// Refuses if the names were erased.
     pub(crate) fn check_not_erased(&self, ctx: &mut Context<'_>) -> Result<()> {
-        retention::check_not_erased(ctx, &self.row.id)
+        expiry::check_not_erased(ctx, &self.row.id)
     }
 }
 

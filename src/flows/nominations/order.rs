@@ -261,6 +261,6 @@ pub(crate) fn preview_candidate_list(
 
 pub(crate) fn public_draws(ctx: &mut Context<'_>, id: &str) -> Result<Vec<CandidateDraw>> {
     let (poll, _) = polls::load_public(ctx, id)?;
-    crate::flows::retention::check_candidates_public(ctx, &poll)?;
+    polls::check_candidates_public(ctx, &poll)?;
     list_draws(ctx, &poll)
 }

@@ -11,7 +11,7 @@ use crate::flows::files::{self, Kind, Owner};
 use crate::flows::nominations::offices::staff_by_phones;
 use crate::flows::nominations::order::{AcceptedCandidate, accepted_candidates, group_by_strokes, order_by_draw};
 use crate::flows::polls::{self, Poll};
-use crate::flows::{CommunityAccess, Context, Error, Fault, Refusal, Result, column, fields, retention};
+use crate::flows::{CommunityAccess, Context, Error, Fault, Refusal, Result, column, fields};
 use crate::store::candidate_order::{self, Order, OrderRule};
 
 /// The method for ordering the candidates.
@@ -147,7 +147,7 @@ pub(crate) struct PublishedList {
 /// Returns the published candidates of a poll. Fails with [`Error::NotFound`] if none are published.
 pub(crate) fn list(ctx: &mut Context<'_>, id: &str) -> Result<PublishedList> {
     let (poll, _) = polls::load_public(ctx, id)?;
-    retention::check_candidates_public(ctx, &poll)?;
+    polls::check_candidates_public(ctx, &poll)?;
     let publication = poll.course.candidates().filter(|_| poll.row.candidates.is_some()).ok_or(Error::NotFound)?;
     let order = candidate_order::find(ctx.conn, id)?.ok_or(Fault::Impossible("a published list without its order"))?;
     let undecided = column::from_json("candidate_orders.undecided", &order.undecided)?;
@@ -158,7 +158,7 @@ pub(crate) fn list(ctx: &mut Context<'_>, id: &str) -> Result<PublishedList> {
 /// Returns the photo with this digest from the published list.
 pub(crate) fn published_photo(ctx: &mut Context<'_>, id: &str, digest: &str) -> Result<Zeroizing<Vec<u8>>> {
     let (poll, _) = polls::load_public(ctx, id)?;
-    retention::check_candidates_public(ctx, &poll)?;
+    polls::check_candidates_public(ctx, &poll)?;
     if !shows_photo(&poll, digest) {
         return Err(Error::NotFound);
     }

@@ -12,7 +12,7 @@ use crate::flows::filing::figures::{self, CertifiedTotals};
 use crate::flows::notices::Notice;
 use crate::flows::polls::{self, Poll};
 use crate::flows::shares::{self, ShareTable};
-use crate::flows::{Context, Error, Result, retention, rolls, ties};
+use crate::flows::{Context, Error, Result, rolls, ties};
 
 /// Who asks for the annexes.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -65,7 +65,7 @@ pub(crate) fn read_result(ctx: &mut Context<'_>, poll: &Poll) -> Result<ResultFi
 /// The annexes of a notice of this poll, in the order in which they are printed.
 pub(crate) fn list_annexes(ctx: &mut Context<'_>, poll: &Poll, notice: &Notice, reader: Audience) -> Result<Vec<Annex>> {
     let is_referenced = |digest: &Digest| notice.text.names.contains(digest);
-    let hides_candidates = reader == Audience::Public && retention::hides_candidate_details(ctx, poll)?;
+    let hides_candidates = reader == Audience::Public && polls::hides_candidate_details(ctx, poll)?;
     let candidates = poll.course.candidates().map(|list| list.digest).filter(|_| !hides_candidates);
     Ok(match notice.text.kind {
         Kind::Roll => {

@@ -20,7 +20,7 @@ pub(crate) use write::{DraftUpdate, create, discard, find_latest_places, freeze,
 use crate::assembly::notice;
 use crate::crypto::hash::Digest;
 use crate::flows::polls::{self, Poll};
-use crate::flows::{CommunityAccess, Context, Error, Result, ResultExt as _, column, retention};
+use crate::flows::{Context, Error, Result, ResultExt as _, column};
 use crate::store::notice as rows;
 
 /// A notice with its parsed columns.
@@ -76,7 +76,7 @@ pub(crate) fn load_public(ctx: &mut Context<'_>, digest: &str) -> Result<Notice>
     let row = rows::by_digest(ctx.conn, digest)?.ok_or(Error::NotFound)?;
     if row.kind == notice::Kind::Candidates {
         let poll = polls::load_as_system(ctx, &row.poll_id)?;
-        retention::check_candidates_public(ctx, &poll)?;
+        polls::check_candidates_public(ctx, &poll)?;
     }
     Notice::from_row(ctx, row)
 }

@@ -1,7 +1,7 @@
 //! Erases petitions. Unlike other erasures this is neither announced nor logged, because the staff would learn of the petition.
 
+use crate::flows::expiry::{LIST_RETENTION_YEARS, PETITION_RETENTION_DAYS, add_days, add_years};
 use crate::flows::petitions::Petition;
-use crate::flows::retention::{LIST_RETENTION_YEARS, PETITION_RETENTION_DAYS, add_days, add_years};
 use crate::flows::{Context, Result, lists};
 use crate::store::{erasure, named_list, petition};
 

@@ -15,6 +15,7 @@ mod begin;
 mod cleanup;
 mod contact;
 mod corrections;
+mod deadlines;
 mod estate_rules;
 mod extent;
 mod gaps;
@@ -37,6 +38,7 @@ pub(crate) use announce::{Meeting, announce, load_announced_package, prepare_ann
 pub(crate) use begin::{NewItem, PollContent, add_title_suffix, copy_poll_row, create, update};
 pub(crate) use contact::{Contact, MAX_LINE_LEN, copy_contact, set_contact, validate_box_places};
 pub(crate) use corrections::{current_version_id, has_public_corrections, load_public_corrections};
+pub(crate) use deadlines::{check_candidates_public, hides_candidate_details, retention_deadlines};
 pub(crate) use estate_rules::{StartingRules, counts_parking, load_starting_rules, save_estate_rules};
 pub(crate) use extent::{check_in_extent, count_few_voters, find_effective_version, load_voter_list};
 pub(crate) use gaps::check_no_gaps;
@@ -73,7 +75,7 @@ use crate::election::rules::RuleSet;
 use crate::flows::audit::{self, Action as Entry};
 use crate::flows::notices::CurrentNotice;
 use crate::flows::{
-    CommunityAccess, Context, Error, Fault, Refusal, Result, column, estate_search, log, rehearsals, retention, terms,
+    CommunityAccess, Context, Error, Fault, Refusal, Result, column, estate_search, expiry, log, rehearsals, terms,
 };
 use crate::store::community::{self, Community};
 use crate::store::poll::{self, Poll as Row};
@@ -280,7 +282,7 @@ pub(crate) fn load(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) ->
     let row = poll::by_id(ctx.conn, id)?.filter(|row| row.community_id == access.community());
     let poll = Poll::read(ctx, row.ok_or(Error::NotFound)?)?;
     if poll.has_ended() && !access.right().applies_after_erasure() {
-        retention::check_not_erased(ctx, id)?;
+        expiry::check_not_erased(ctx, id)?;
     }
     if access.right() != crate::flows::Right::See {
         terms::check_not_recalled(ctx, &poll, &access.caller().account)?;

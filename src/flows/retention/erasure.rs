@@ -10,8 +10,8 @@ use zeroize::Zeroizing;
 
 use crate::assembly::list::Purpose;
 use crate::flows::audit::{self, Action};
-use crate::flows::retention::{
-    ERASURE_NOTICE_DAYS, IMPORT_RETENTION_DAYS, LIST_RETENTION_YEARS, ROLL_RETENTION_YEARS, add_days, add_years, deadlines,
+use crate::flows::expiry::{
+    ERASURE_NOTICE_DAYS, IMPORT_RETENTION_DAYS, LIST_RETENTION_YEARS, ROLL_RETENTION_YEARS, add_days, add_years,
 };
 use crate::flows::{
     CommunityAccess, Context, Error, Refusal, Result, StorageLocation, annexes, claims, codes, fields, idempotency, issues,
@@ -52,7 +52,7 @@ fn list_expiries(ctx: &mut Context<'_>, community: &str) -> Result<BTreeMap<Stri
     let mut polls_by_version: HashMap<String, Vec<(String, Millis)>> = HashMap::new();
     for row in poll::page(ctx.conn, community, false, (Millis::MIN, ""), i64::MAX)? {
         let poll = polls::load_as_system(ctx, &row.id)?;
-        let at = deadlines(ctx, &poll)?.map_or(Millis::MAX, |limits| limits.erase_at);
+        let at = polls::retention_deadlines(ctx, &poll)?.map_or(Millis::MAX, |limits| limits.erase_at);
         let frozen_roll_id = voter::find_voter_list(ctx.conn, &row.id)?.map(|list| list.roll_version_id);
         for version in row.roll_version_id.into_iter().chain(frozen_roll_id) {
             polls_by_version.entry(version).or_default().push((row.id.clone(), at));

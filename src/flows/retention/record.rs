@@ -9,7 +9,6 @@ use crate::flows::audit::{self, Action};
 use crate::flows::codes::{self, CodeScope, Purpose, SentCode};
 use crate::flows::nominations::ClaimedIdentity;
 use crate::flows::polls::{self, Poll};
-use crate::flows::retention::deadlines;
 use crate::flows::{Context, Error, Refusal, Result, Right, rolls};
 use crate::store::{Millis, erasure, roll_unit};
 
@@ -27,7 +26,7 @@ pub(crate) enum Audience {
 
 /// Who may download a poll's record now.
 pub(crate) fn audience(ctx: &mut Context<'_>, poll: &Poll) -> Result<Audience> {
-    Ok(match deadlines(ctx, poll)? {
+    Ok(match polls::retention_deadlines(ctx, poll)? {
         Some(_) if erasure::is_erased(ctx.conn, &poll.row.id)? => Audience::Nobody,
         Some(limits) if limits.record_until <= ctx.now => Audience::StaffAndOwners,
         _ => Audience::Public,

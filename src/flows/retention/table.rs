@@ -1,7 +1,7 @@
 //! Lists every kind of personal data with its purpose, audience and retention. Staff and `/privacy` show it, and `SECURITY.md` has
 //! a copy.
 
-use crate::flows::retention::{
+use crate::flows::expiry::{
     CLAIM_RETENTION_DAYS, IMPORT_RETENTION_DAYS, ISSUE_RETENTION_YEARS, LIST_RETENTION_YEARS, MAX_TERM_YEARS,
     PETITION_RETENTION_DAYS, RECORD_PUBLIC_DAYS, ROLL_RETENTION_YEARS,
 };

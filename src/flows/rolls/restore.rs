@@ -4,7 +4,7 @@ use crate::flows::audit::{self, Action};
 use crate::flows::rolls::content::Unit;
 use crate::flows::rolls::create::{NewVersion, RemovalLimit, SavedVersion, create_version};
 use crate::flows::rolls::version::lock_latest_version;
-use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, fields};
+use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, expiry, fields};
 use crate::store::roll;
 use crate::store::roll::RollOrigin;
 
@@ -22,7 +22,7 @@ pub(crate) fn restore(
     let latest = lock_latest_version(ctx, community)?;
     let old = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?;
     let previous = latest.filter(|latest| latest.id == base).ok_or(Refusal::Stale)?;
-    crate::flows::retention::check_not_erased(ctx, &old.id)?;
+    expiry::check_not_erased(ctx, &old.id)?;
     let units = Unit::list_by_version(ctx, community, old.number)?.into_iter().map(|(_, unit)| unit).collect();
     let new = NewVersion {
         id: ctx.new_id(),

@@ -14,7 +14,7 @@ use crate::election::weight::Weight;
 use crate::flows::masked_lists::{self, MaskedList};
 use crate::flows::rolls::content::{Owner, Unit};
 use crate::flows::rolls::create::VersionTotals;
-use crate::flows::{CommunityAccess, Context, Error, Fault, Faults, Result, ResultExt as _, StorageLocation, column, retention};
+use crate::flows::{CommunityAccess, Context, Error, Fault, Faults, Result, ResultExt as _, StorageLocation, column, expiry};
 use crate::store::roll::RollOrigin;
 pub(crate) use crate::store::roll::Version;
 use crate::store::{StoreError, community, roll, roll_unit};
@@ -124,7 +124,7 @@ impl StoredRoll {
 /// content, but only [`open`] checks the unit against the roll's recorded digest.
 pub(crate) fn find_unit(ctx: &mut Context<'_>, community: &str, version: &str, address: &UnitAddress) -> Result<Option<Unit>> {
     let version = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?;
-    retention::check_not_erased(ctx, &version.id)?;
+    expiry::check_not_erased(ctx, &version.id)?;
     let row = roll_unit::find_in_version(ctx.conn, community, version.number, &address.sort_key())?;
     row.map(|row| Unit::open(ctx.vault, &row)).transpose()
 }
@@ -139,7 +139,7 @@ pub(crate) fn get_unit(ctx: &mut Context<'_>, community: &str, version: &str, ad
 pub(crate) fn load_masked_roll(ctx: &mut Context<'_>, community: &str, version: &str) -> Result<Arc<MaskedList>> {
     // Use the same cache key as for the published roll, so that the cache holds only one copy.
     let digest = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?.masked_digest;
-    retention::check_not_erased(ctx, version)?;
+    expiry::check_not_erased(ctx, version)?;
     masked_lists::get_list(ctx, &digest, |ctx| Ok(open(ctx, community, version)?.masked))
 }
 
@@ -153,7 +153,7 @@ pub(crate) fn load_masked_part(
     if extent.is_empty() {
         return load_masked_roll(ctx, community, version);
     }
-    retention::check_not_erased(ctx, version)?;
+    expiry::check_not_erased(ctx, version)?;
     masked_lists::get_list(ctx, &format!("{version} {extent:?}"), |ctx| Ok(load_part(ctx, community, version, extent)?.masked()))
 }
 
@@ -192,7 +192,7 @@ pub(crate) fn load_part(ctx: &mut Context<'_>, community: &str, version: &str, e
 /// Checks the whole version against its stored digest, and returns the roll of the extent with its own digest.
 fn load_with_digest(ctx: &mut Context<'_>, community: &str, version: &str, extent: &[Part]) -> Result<(Version, Roll, Digest)> {
     let version = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?;
-    retention::check_not_erased(ctx, &version.id)?;
+    expiry::check_not_erased(ctx, &version.id)?;
     let build = |rows: &[HolderRow]| Roll::build(rows, version.counting()).map_err(Faults).or_corrupt("roll_units.content");
     // Drop the rows before computing the digest; otherwise a large roll needs twice the memory.
     let (whole, part) = {

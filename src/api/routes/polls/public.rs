@@ -74,11 +74,13 @@ fn list_polls(call: Call, path: PathParams<CommunityPath>, page: QueryParams<Pag
 fn show_poll(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let (mut poll, community) = polls::load_public(ctx, &path.poll)?;
-        if retention::hides_candidate_details(ctx, &poll)? {
+        if polls::hides_candidate_details(ctx, &poll)? {
             poll.strip_candidate_details()?;
         }
-        let record_access =
-            (retention::record::audience(ctx, &poll)?, retention::deadlines(ctx, &poll)?.map(|deadlines| deadlines.record_until));
+        let record_access = (
+            retention::record::audience(ctx, &poll)?,
+            polls::retention_deadlines(ctx, &poll)?.map(|deadlines| deadlines.record_until),
+        );
         let losses = log::losses(ctx, &poll.row.id)?;
         let lost_receipt_count = log::lost_receipts::count(ctx, &poll.row.id)?;
         let restorations = log::list_restores(ctx, &poll.row.id)?;
@@ -112,7 +114,7 @@ fn list_steps(call: Call, path: PathParams<PublicPollPath>, page: QueryParams<Pa
 fn download_package(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let (poll, _) = polls::load_public(ctx, &path.poll)?;
-        retention::check_candidates_public(ctx, &poll)?;
+        polls::check_candidates_public(ctx, &poll)?;
         Ok(reply::with_one_minute_cache(reply::raw(polls::load_announced_package(ctx, &poll)?.package)))
     })
 }

@@ -9,7 +9,7 @@ use crate::assembly::short_code::ShortCode;
 use crate::crypto::hash::Digest;
 use crate::election::ballot::Ballot;
 use crate::flows::casting::cast::{self, IncomingBallot};
-use crate::flows::{Error, FieldFault, Refusal};
+use crate::flows::{Error, FieldFault, Refusal, expiry};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, cast_ballot, find_receipt, find_trackers);
@@ -99,7 +99,7 @@ async fn find_receipt(call: Call, path: PathParams<TrackerPath>) -> Answer {
     let tracker = path.tracker.replace('-', "+").replace('_', "/");
     call.query_anonymous(move |ctx| {
         let digest = Digest::from_base64(&tracker).ok_or(Code::NotFound)?;
-        crate::flows::retention::check_not_erased(ctx, poll.poll_id())?;
+        expiry::check_not_erased(ctx, poll.poll_id())?;
         crate::flows::log::check_may_sign(ctx, poll.poll_id())?;
         let leaf = cast::find_leaf(ctx, poll.poll_id(), &digest)?.ok_or(Error::NotFound)?;
         let receipt = cast::sign_receipt(&poll, leaf)?.to_string();
@@ -118,7 +118,7 @@ async fn find_trackers(call: Call, path: PathParams<ShortCodePath>) -> Answer {
     let poll = call.casting_poll(&path.poll).await?;
     call.query_anonymous(move |ctx| {
         let code = ShortCode::parse(&path.code).ok_or(Refusal::Field { field: "code", reason: FieldFault::Characters })?;
-        crate::flows::retention::check_not_erased(ctx, poll.poll_id())?;
+        expiry::check_not_erased(ctx, poll.poll_id())?;
         let trackers = cast::find_by_short_code(ctx, poll.poll_id(), code)?.into_iter().map(Digest::to_base64).collect();
         reply::json(200, &Trackers { trackers })
     })
