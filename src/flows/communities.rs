@@ -3,7 +3,7 @@
 use crate::election::rules::{RuleSet, find_place};
 use crate::flows::access::{self, Caller, CommunityAccess, OfficeAccess};
 use crate::flows::audit::{self, Action};
-use crate::flows::{Context, Error, Fault, FieldFault, Refusal, Result, estate_search, fields, offices, rehearsals, rolls};
+use crate::flows::{Context, Error, Fault, FieldFault, Refusal, Result, estate_search, fields, offices, rehearsal, rolls};
 use crate::store::community::{self, Community, Filter};
 use crate::store::office::{self, OfficeKind};
 use crate::store::{Millis, roll_unit};
@@ -176,7 +176,7 @@ pub(crate) fn count_owners_and_buildings(ctx: &mut Context<'_>, id: &str) -> Res
 pub(crate) fn update(ctx: &mut Context<'_>, access: &CommunityAccess, version: i64, input: CommunityInput) -> Result<Community> {
     let CommunityInput { name, address, rules, time_zone, group_formed_on } = input.validate()?;
     let current = get(ctx, access)?;
-    let name = if current.rehearsal_of.is_some() { rehearsals::add_title_prefix(&name, MAX_NAME_LEN) } else { name };
+    let name = if current.rehearsal_of.is_some() { rehearsal::add_title_prefix(&name, MAX_NAME_LEN) } else { name };
     let group_formed_on = group_formed_on.unwrap_or(current.group_formed_on);
     let community = Community { version, name, address, rules, time_zone, group_formed_on, ..current };
     if !community::update(ctx.conn, &community)? {

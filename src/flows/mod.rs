@@ -62,6 +62,7 @@ pub(crate) mod password;
 pub(crate) mod petitions;
 pub(crate) mod polls;
 mod refusal;
+pub(crate) mod rehearsal;
 pub(crate) mod rehearsals;
 pub(crate) mod reseal;
 pub(crate) mod restart;

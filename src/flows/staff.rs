@@ -8,11 +8,11 @@ use crate::flows::audit::{self, Action, LookupPurpose};
 use crate::flows::join::PHONE_COLUMN;
 use crate::flows::roles::Role;
 use crate::flows::{
-    CommunityAccess, Context, Error, FieldFault, Refusal, Result, StorageLocation, column, fields, polls, rehearsals, terms,
+    CommunityAccess, Context, Error, FieldFault, Refusal, Result, StorageLocation, column, fields, polls, rehearsal, terms,
 };
+use crate::store::account;
 use crate::store::invitation::Grant;
 use crate::store::membership::{self, Membership, StaffRow};
-use crate::store::{TextEnum, account};
 
 /// Parses the JSON list of building names that is stored with a membership.
 pub(crate) fn parse_buildings(json: &str) -> Result<Vec<String>> {
@@ -59,7 +59,7 @@ pub(crate) fn assign_buildings(
         return Err(Refusal::Stale.into());
     }
     audit::record_in_community(ctx, access, Action::BuildingsAssigned, account, &[("buildings", buildings.into())])?;
-    rehearsals::assign_buildings(ctx, access, account, &json)?;
+    rehearsal::assign_buildings(ctx, access, account, &json)?;
     find_membership(ctx, access, account, role)
 }
 
@@ -88,7 +88,7 @@ pub(crate) fn remove(ctx: &mut Context<'_>, access: &CommunityAccess, (account, 
     if !membership::remove(ctx.conn, (access.community(), account, role), version)? {
         return Err(Refusal::Stale.into());
     }
-    rehearsals::remove_role(ctx, (access.community(), Some(&access.caller().account)), account, role)
+    rehearsal::remove_role(ctx, (access.community(), Some(&access.caller().account)), account, role)
 }
 
 /// Returns a staff member's phone number. The access is recorded in the audit log first, with the `purpose` that the caller

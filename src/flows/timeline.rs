@@ -11,11 +11,11 @@ use crate::flows::counting::{self, Progress};
 use crate::flows::paper::offline;
 use crate::flows::polls::{Milestone, Poll, list_milestones, notice_posted_since};
 use crate::flows::{
-    CommunityAccess, Context, Error, Refusal, Result, ResultExt as _, Right, nominations, opening, polls, rehearsals, rolls,
+    CommunityAccess, Context, Error, Refusal, Result, ResultExt as _, Right, nominations, opening, polls, rehearsal, rolls,
 };
 use crate::store::objection::ObjectionTopic;
 use crate::store::poll_step::StepAction;
-use crate::store::{Millis, TextEnum, paper};
+use crate::store::{Millis, paper};
 
 const HALF_HOUR_MS: Millis = 30 * 60_000;
 
@@ -97,7 +97,7 @@ pub(crate) fn load_timeline(ctx: &mut Context<'_>, access: &CommunityAccess, pol
         _ => None,
     };
     // An announced poll is not adjusted: even in a rehearsal, the voting begins at the announced time.
-    let is_rehearsal = poll.phase() != Phase::Announced && rehearsals::is_rehearsal(ctx, access.community())?;
+    let is_rehearsal = poll.phase() != Phase::Announced && rehearsal::is_rehearsal(ctx, access.community())?;
     let next = next.map(|next| if is_rehearsal { adjust_for_rehearsal(next, ctx.now) } else { next });
     let progress = if access.has_right(Right::SeeTurnout) { load_phase_progress(ctx, poll)? } else { None };
     Ok(Timeline { milestones: list_milestones(ctx, poll)?, next, progress })

@@ -8,7 +8,7 @@ use crate::assembly::notice::Kind;
 use crate::election::package::Scope;
 use crate::flows::notices::current::current_publication;
 use crate::flows::notices::{Context, Notice, Poll, page, posting_summary, rows};
-use crate::flows::{Result, rehearsals};
+use crate::flows::{Result, rehearsal};
 use crate::store::{Millis, community};
 
 /// The status of a required notice.
@@ -78,7 +78,7 @@ fn list_due_notices(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<(Kind, Pha
     if current_phase == Phase::Cancelled {
         return Ok(Vec::new());
     }
-    if rehearsals::is_rehearsal(ctx, &poll.row.community_id)? {
+    if rehearsal::is_rehearsal(ctx, &poll.row.community_id)? {
         return Ok(Kind::due(current_phase).iter().map(|kind| (*kind, current_phase)).collect());
     }
     let is_phase_relevant = |phase: &Phase| match phase {

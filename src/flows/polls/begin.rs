@@ -10,7 +10,7 @@ use crate::election::package::{
 use crate::election::rules::find_place;
 use crate::flows::audit::{self, Action as Entry};
 use crate::flows::polls::{CommunityAccess, Context, Error, Fault, Poll, Refusal, save};
-use crate::flows::{Result, annexes, column, communities, rehearsals, terms};
+use crate::flows::{Result, annexes, column, communities, rehearsal, terms};
 use crate::store::poll::{self, Poll as Row};
 
 /// Maximum length of a title in a package, in characters.
@@ -193,7 +193,7 @@ fn set_content(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll,
     let community = communities::get(ctx, access)?;
     let is_rehearsal = community.rehearsal_of.is_some();
     let title = clean_line(&content.title);
-    let title = if is_rehearsal { rehearsals::add_title_prefix(&title, MAX_TITLE_LEN) } else { title };
+    let title = if is_rehearsal { rehearsal::add_title_prefix(&title, MAX_TITLE_LEN) } else { title };
     (poll.row.title, poll.row.text) = (title, clean_text(&content.text));
     poll.draft_package(&community).check_draft(&poll.rules).map_err(to_field_error)?;
     annexes::check_uploaded(ctx, poll)?;

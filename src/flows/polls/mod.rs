@@ -75,7 +75,7 @@ use crate::election::rules::RuleSet;
 use crate::flows::audit::{self, Action as Entry};
 use crate::flows::notices::CurrentNotice;
 use crate::flows::{
-    CommunityAccess, Context, Error, Fault, Refusal, Result, column, estate_search, expiry, log, rehearsals, terms,
+    CommunityAccess, Context, Error, Fault, Refusal, Result, column, estate_search, expiry, log, rehearsal, terms,
 };
 use crate::store::community::{self, Community};
 use crate::store::poll::{self, Poll as Row};
@@ -392,7 +392,7 @@ pub(crate) fn apply(
 ) -> Result<()> {
     let actor = access.actor();
     // Only the chair can override a period.
-    if actor == Actor::Person(Office::Chair) && rehearsals::is_rehearsal(ctx, access.community())? {
+    if actor == Actor::Person(Office::Chair) && rehearsal::is_rehearsal(ctx, access.community())? {
         reasons.fill_rehearsal_defaults();
     }
     if matches!(action, Action::PublishRoll { .. } | Action::Announce { .. }) {

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::assembly::course::{Act, CourseRefusal, LegalPeriod, Override, PeriodEvidence, Phase};
 use crate::election::outcome::Language;
 use crate::flows::polls::{Context, Error, Poll, Refusal};
-use crate::flows::rehearsals::WAIVER_REASON;
+use crate::flows::rehearsal::WAIVER_REASON;
 use crate::flows::{Explanation, InvalidField, Result};
 
 /// The chair's reasons for waiving legal periods. They are published.

@@ -3,10 +3,10 @@
 use crate::assembly::course::{Act, Actor, CourseRefusal, LegalPeriod, Objections, Phase};
 use crate::crypto::hash::Digest;
 use crate::flows::polls::{Action, CommunityAccess, Context, Poll, Refusal, WaiverReasons, apply, apply_as_system, steps};
-use crate::flows::{Result, fields, rehearsals};
+use crate::flows::{Result, fields, rehearsal};
 use crate::store::objection::ObjectionTopic;
 use crate::store::timer::TimerAction;
-use crate::store::{TextEnum, count, timer};
+use crate::store::{count, timer};
 
 /// Maximum length of a reason, in characters.
 const MAX_REASON_LEN: usize = 1_000;
@@ -24,7 +24,7 @@ pub(crate) fn publish_result(
     let action = build_publish_action(ctx, poll)?;
     let Objections { unanswered } = steps::count_unanswered(ctx, poll, ObjectionTopic::ALL)?;
     let mut reasons = WaiverReasons::default();
-    if unanswered > 0 && poll.phase() == Phase::Counted && !rehearsals::is_rehearsal(ctx, access.community())? {
+    if unanswered > 0 && poll.phase() == Phase::Counted && !rehearsal::is_rehearsal(ctx, access.community())? {
         let reason = reason.ok_or(Refusal::Course(CourseRefusal::ObjectionsUnanswered(unanswered)))?;
         reasons.general = Some(fields::text("reason", reason, MAX_REASON_LEN)?);
     }

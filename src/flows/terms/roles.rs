@@ -7,7 +7,7 @@ use crate::flows::audit::{self, Action};
 use crate::flows::invite::{self, InvitationLink, RoleOffer};
 use crate::flows::roles::Role;
 use crate::flows::terms::{PollPurpose, StoredTerm, find_current, guards, list_running_polls, load_law_and_today, lock_current};
-use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, rehearsals};
+use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, rehearsal};
 use crate::store::invitation;
 use crate::store::membership::{self, Membership, StaffRow};
 
@@ -60,7 +60,7 @@ fn set_role(ctx: &mut Context<'_>, (community, by): (&str, Option<&str>), accoun
     for old in held.into_iter().filter(|old| Some(old.role) != role) {
         membership::remove(ctx.conn, (community, account, old.role), old.version)?;
         audit::record(ctx, community, by, Action::RoleRemoved, account, &[("role", old.role.as_str().into())])?;
-        rehearsals::remove_role(ctx, (community, by), account, old.role)?;
+        rehearsal::remove_role(ctx, (community, by), account, old.role)?;
     }
     Ok(())
 }
