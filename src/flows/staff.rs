@@ -10,9 +10,9 @@ use crate::flows::roles::Role;
 use crate::flows::{
     CommunityAccess, Context, Error, FieldFault, Refusal, Result, StorageLocation, column, fields, polls, rehearsal, terms,
 };
-use crate::store::account;
 use crate::store::invitation::Grant;
 use crate::store::membership::{self, Membership, StaffRow};
+use crate::store::{TextEnum, account};
 
 /// Parses the JSON list of building names that is stored with a membership.
 pub(crate) fn parse_buildings(json: &str) -> Result<Vec<String>> {

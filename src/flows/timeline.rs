@@ -15,7 +15,7 @@ use crate::flows::{
 };
 use crate::store::objection::ObjectionTopic;
 use crate::store::poll_step::StepAction;
-use crate::store::{Millis, paper};
+use crate::store::{Millis, TextEnum, paper};
 
 const HALF_HOUR_MS: Millis = 30 * 60_000;
 

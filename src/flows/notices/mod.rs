@@ -20,7 +20,7 @@ pub(crate) use write::{DraftUpdate, create, discard, find_latest_places, freeze,
 use crate::assembly::notice;
 use crate::crypto::hash::Digest;
 use crate::flows::polls::{self, Poll};
-use crate::flows::{Context, Error, Result, ResultExt as _, column};
+use crate::flows::{CommunityAccess, Context, Error, Result, ResultExt as _, column};
 use crate::store::notice as rows;
 
 /// A notice with its parsed columns.

@@ -6,7 +6,7 @@ use crate::flows::polls::{Action, CommunityAccess, Context, Poll, Refusal, Waive
 use crate::flows::{Result, fields, rehearsal};
 use crate::store::objection::ObjectionTopic;
 use crate::store::timer::TimerAction;
-use crate::store::{count, timer};
+use crate::store::{TextEnum, count, timer};
 
 /// Maximum length of a reason, in characters.
 const MAX_REASON_LEN: usize = 1_000;
