@@ -6,7 +6,7 @@ use crate::flows::access::{self, Caller, CommunityAccess, OfficeAccess};
 use crate::flows::audit::{self, Action};
 use crate::flows::join::MAX_NAME_LEN;
 use crate::flows::roles::{Right, Role, handles_votes};
-use crate::flows::{Context, Error, Refusal, Result, column, fields, terms, token};
+use crate::flows::{Context, Error, Refusal, Result, column, committee, fields, token};
 use crate::store::invitation::{self, Grant, Invitation, InvitationEndReason};
 use crate::store::{TextEnum, account, company_staff, membership, office, text_enum};
 
@@ -78,14 +78,14 @@ fn create_link(ctx: &mut Context<'_>, draft: NewLink<'_>) -> Result<InvitationLi
 }
 
 pub(crate) fn create_for_role(ctx: &mut Context<'_>, access: &CommunityAccess, offer: RoleOffer) -> Result<InvitationLink> {
-    terms::check_may_change_staff(ctx, access)?;
+    committee::check_may_change_staff(ctx, access)?;
     if !access.may_grant(offer.role) {
         if !access.is_office_staff() || offer.role != Role::Chair {
             return Err(Refusal::NotSuperior.into());
         }
         // An office must not put somebody over an elected committee that is able to work.
-        if let Some(stored) = terms::find_current(ctx, access.community())?
-            && !terms::needs_caretaker(ctx, &stored)?
+        if let Some(stored) = committee::find_current(ctx, access.community())?
+            && !committee::needs_caretaker(ctx, &stored)?
         {
             return Err(Refusal::NoCaretakerNeeded.into());
         }
@@ -259,7 +259,7 @@ pub(crate) fn create_from_cli(ctx: &mut Context<'_>, community: Option<&str>, ro
 /// Creates a password reset link for a staff member. The caller must be allowed to grant every role that the account has in any
 /// community. Otherwise a chair could take over an account that has more rights elsewhere.
 pub(crate) fn create_reset(ctx: &mut Context<'_>, access: &CommunityAccess, account_id: &str) -> Result<InvitationLink> {
-    terms::check_may_change_staff(ctx, access)?;
+    committee::check_may_change_staff(ctx, access)?;
     let ranks = list_ranks(ctx, account_id)?;
     if ranks.iter().all(|(community, _)| community != access.community()) {
         return Err(Error::NotFound);
@@ -306,7 +306,7 @@ fn create_reset_link(ctx: &mut Context<'_>, account_id: &str, invited_by: Option
 
 /// Withdraws an unused invitation.
 pub(crate) fn withdraw(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<()> {
-    terms::check_may_change_staff(ctx, access)?;
+    committee::check_may_change_staff(ctx, access)?;
     let grant = invitation::find_grant(ctx.conn, access.community(), id)?.ok_or(Error::NotFound)?;
     if !access.has_right(Right::Staff) && grant != Grant::Role(Role::Chair) {
         return Err(Refusal::NotSuperior.into());
@@ -351,9 +351,9 @@ fn is_inviter_authorised(ctx: &mut Context<'_>, link: &Invitation) -> Result<boo
         return Ok(true);
     }
     if let Some(community) = &link.community_id
-        && let Some(inviter_role) = terms::find_inviter(ctx, community, &link.id)?
+        && let Some(inviter_role) = committee::find_inviter(ctx, community, &link.id)?
     {
-        return Ok(matches!(inviter_role, terms::Inviter::Chair)
+        return Ok(matches!(inviter_role, committee::Inviter::Chair)
             || membership::list_in_community(ctx.conn, community, inviter)?.iter().any(|held| held.role == Role::Supervisor)
             || access::is_office_staff(ctx, inviter, community)?);
     }

@@ -7,7 +7,7 @@ use crate::flows::audit::{self, Action};
 use crate::flows::invite::InvitationState;
 use crate::flows::password::Password;
 use crate::flows::roles::handles_votes;
-use crate::flows::{Context, Error, Refusal, Result, StorageLocation, fields, invite, token};
+use crate::flows::{Context, Error, Refusal, Result, StorageLocation, committee, fields, invite, token};
 use crate::store::account::{self, Account};
 use crate::store::invitation::{self, Grant, Invitation};
 use crate::store::membership::{self, Membership};
@@ -157,7 +157,7 @@ fn grant_role(ctx: &mut Context<'_>, invitation: &Invitation, account: &str) -> 
                 granted_at: ctx.now,
             };
             membership::add(ctx.conn, &row).map_err(refuse_duplicate)?;
-            super::terms::link_account(ctx, community, &invitation.id, account)?;
+            committee::link_account(ctx, community, &invitation.id, account)?;
         }
     }
     audit::record(ctx, chain, Some(account), Action::Joined, account, &details)

@@ -22,6 +22,7 @@ pub(crate) mod claims;
 pub(crate) mod clock;
 pub(crate) mod codes;
 pub(crate) mod column;
+pub(crate) mod committee;
 pub(crate) mod communities;
 pub(crate) mod counting;
 pub(crate) mod demo;

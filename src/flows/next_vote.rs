@@ -9,7 +9,7 @@ use crate::assembly::convener::Convener;
 use crate::assembly::course::Phase;
 use crate::flows::polls::{self, Poll, PollContent, StartingRules};
 use crate::flows::roles::Role;
-use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, Right, communities, counting, notices, rolls, terms};
+use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, Right, committee, communities, counting, notices, rolls};
 use crate::store::{erasure, membership, trustee};
 
 /// What a vote that begins from a poll takes over, apart from that poll's contact.
@@ -75,7 +75,7 @@ pub(crate) fn begin(ctx: &mut Context<'_>, access: &CommunityAccess, last: &Poll
 
 /// A committee that was elected convenes until its term ends. Otherwise the convener stays.
 fn propose_convener(ctx: &mut Context<'_>, last: &Poll) -> Result<Convener> {
-    match terms::require_current(ctx, &last.row.community_id) {
+    match committee::require_current(ctx, &last.row.community_id) {
         Ok(_) => return Ok(Convener::OwnersCommittee),
         Err(Error::Refused(Refusal::TermEnded)) => return Ok(Convener::ResidentsCommittee),
         Err(Error::Refused(Refusal::NoTerm)) => {}

@@ -8,7 +8,7 @@ use crate::flows::audit::{self, Action, LookupPurpose};
 use crate::flows::join::PHONE_COLUMN;
 use crate::flows::roles::Role;
 use crate::flows::{
-    CommunityAccess, Context, Error, FieldFault, Refusal, Result, StorageLocation, column, fields, polls, rehearsal, terms,
+    CommunityAccess, Context, Error, FieldFault, Refusal, Result, StorageLocation, column, committee, fields, polls, rehearsal,
 };
 use crate::store::invitation::Grant;
 use crate::store::membership::{self, Membership, StaffRow};
@@ -73,7 +73,7 @@ pub(crate) fn remove(ctx: &mut Context<'_>, access: &CommunityAccess, (account, 
         return Err(Refusal::NotSuperior.into());
     }
     if !steps_down {
-        terms::check_may_change_staff(ctx, access)?;
+        committee::check_may_change_staff(ctx, access)?;
     }
     if member.version != version {
         return Err(Refusal::Stale.into());

@@ -15,7 +15,7 @@ use crate::flows::opening::deliveries;
 use crate::flows::paper::offline;
 use crate::flows::polls::{self, Poll};
 use crate::flows::roles::{Right, Role};
-use crate::flows::{Context, Explanation, Refusal, Result, communities, law, retention, rolls, ties, timeline};
+use crate::flows::{Context, Explanation, Refusal, Result, committee, communities, law, retention, rolls, ties, timeline};
 use crate::store::community::Community;
 use crate::store::named_list;
 use crate::store::task::{self, Backlog};
@@ -198,7 +198,7 @@ fn community_tasks(ctx: &mut Context<'_>, access: &CommunityAccess, needs_poll: 
         tasks.add(TaskKind::IssuesNew, new);
         tasks.add(TaskKind::IssuesOpen, open);
     }
-    let current_term = if access.has_right(Right::KeepTerm) { super::terms::find_current(ctx, community)? } else { None };
+    let current_term = if access.has_right(Right::KeepTerm) { committee::find_current(ctx, community)? } else { None };
     if let Some(stored) = &current_term {
         let doubt_count = stored.term.members.iter().filter(|member| member.is_in_doubt()).count();
         tasks.add(TaskKind::MembersInDoubt, (i64::try_from(doubt_count)?, None));

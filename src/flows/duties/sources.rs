@@ -8,9 +8,10 @@ use crate::assembly::meeting::words;
 use crate::assembly::notice::draft::spoken;
 use crate::assembly::term::TermDuty;
 use crate::election::rules::Ruled;
+use crate::flows::committee::{self, StoredTerm};
 use crate::flows::duties::{OpenDuty, cite_rule};
 use crate::flows::polls::{self, Poll};
-use crate::flows::terms::{self, StoredTerm};
+use crate::flows::terms::{self};
 use crate::flows::{Context, Result, board, communities, meetings};
 use crate::store::community::Community;
 use crate::store::meeting::{self, MeetingState};
@@ -56,7 +57,7 @@ pub(super) fn collect(
 ) -> Result<Vec<OpenDuty>> {
     let mut open = list_petition_duties(estate, &petition::list_handed_in(ctx.conn, &estate.id)?)?;
     open.extend(find_contract_duty(ctx, &estate.id, law, today)?);
-    let Some(stored) = terms::find_current(ctx, &estate.id)? else { return Ok(open) };
+    let Some(stored) = committee::find_current(ctx, &estate.id)? else { return Ok(open) };
     open.extend(list_term_duties(ctx, &stored, law, today)?);
     open.extend(list_meeting_duties(ctx, &stored, law, today)?);
     open.extend(find_accounts_duty(ctx, &stored, (law, today), ticks)?);

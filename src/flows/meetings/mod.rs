@@ -9,7 +9,9 @@ use crate::assembly::duties::Law;
 use crate::assembly::meeting::{Attendee, Minutes, Plan};
 use crate::assembly::term::Term;
 use crate::flows::audit::{self, Action};
-use crate::flows::{CommunityAccess, Context, Error, Fault, Refusal, Result, StorageLocation, column, communities, law, terms};
+use crate::flows::{
+    CommunityAccess, Context, Error, Fault, Refusal, Result, StorageLocation, column, committee, communities, law,
+};
 use crate::store::community;
 use crate::store::meeting::{self, MeetingRow, MeetingState};
 
@@ -94,8 +96,8 @@ fn save(ctx: &mut Context<'_>, access: &CommunityAccess, mut meeting: Meeting, a
 
 /// The term of a meeting on this day. Refused from the first day of a later term, when another committee decides.
 fn load_term_in_office(ctx: &mut Context<'_>, row: &MeetingRow, day: Date) -> Result<Term> {
-    let own = terms::load(ctx, &row.community_id, &row.term_id)?;
-    let all = terms::page(ctx, &row.community_id, i64::MAX, i64::MAX)?;
+    let own = committee::load(ctx, &row.community_id, &row.term_id)?;
+    let all = committee::page(ctx, &row.community_id, i64::MAX, i64::MAX)?;
     if all.iter().any(|other| other.number > own.number && other.term.starts_on <= day) {
         return Err(Refusal::TermReplaced.into());
     }

@@ -10,7 +10,7 @@ use crate::flows::audit::{self, Action};
 use crate::flows::board::{self, NewEntry};
 use crate::flows::fields::{self, invalid_field};
 use crate::flows::meetings::{Meeting, PLAN_COLUMN, load_setting, load_term_in_office, lock, save};
-use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, column, terms};
+use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, column, committee};
 use crate::store::community;
 use crate::store::meeting::{self, MeetingRow, MeetingState};
 
@@ -77,7 +77,7 @@ fn check_demand(text: &str, term: &Term, meeting_day: Date) -> Result<Date> {
 /// Creates a draft. Its day may be past, for a meeting that was held without this program.
 pub(crate) fn create(ctx: &mut Context<'_>, access: &CommunityAccess, input: &PlanInput) -> Result<Meeting> {
     community::lock(ctx.conn, access.community())?;
-    let stored = terms::require_current(ctx, access.community())?;
+    let stored = committee::require_current(ctx, access.community())?;
     let (day, plan) = check_plan(input, &stored.term)?;
     if meeting::list_plans(ctx.conn, access.community(), &stored.id)?.len() >= MAX_MEETINGS_PER_TERM {
         return Err(Refusal::MeetingsFull.into());
@@ -109,7 +109,7 @@ pub(crate) fn update(
     input: &PlanInput,
 ) -> Result<Meeting> {
     let meeting = lock(ctx, access, id, Some(version), &[MeetingState::Draft])?;
-    let stored = terms::load(ctx, access.community(), &meeting.row.term_id)?;
+    let stored = committee::load(ctx, access.community(), &meeting.row.term_id)?;
     let (day, plan) = check_plan(input, &stored.term)?;
     load_term_in_office(ctx, &meeting.row, day)?;
     save(ctx, access, Meeting { day, plan, ..meeting }, Action::MeetingDrafted)

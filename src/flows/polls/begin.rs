@@ -9,8 +9,8 @@ use crate::election::package::{
 };
 use crate::election::rules::find_place;
 use crate::flows::audit::{self, Action as Entry};
-use crate::flows::polls::{CommunityAccess, Context, Error, Fault, Poll, Refusal, save};
-use crate::flows::{Result, annexes, column, communities, rehearsal, terms};
+use crate::flows::polls::{CommunityAccess, Context, Error, Fault, Poll, Refusal, save, term_guards};
+use crate::flows::{Result, annexes, column, communities, rehearsal};
 use crate::store::poll::{self, Poll as Row};
 
 /// Maximum length of a title in a package, in characters.
@@ -185,8 +185,8 @@ fn set_content(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll,
         let messages = ["一次表决只能有一个选举事项", "a poll elects one committee"];
         return Err(Error::field(format!("/items/{second}"), "second_election", messages));
     }
-    terms::check_recall_matters(ctx, access.community(), &poll.items)?;
-    terms::check_not_recalled(ctx, poll, &access.caller().account)?;
+    term_guards::check_recall_matters(ctx, access.community(), &poll.items)?;
+    term_guards::check_not_recalled(ctx, poll, &access.caller().account)?;
     let is_new_extent = content.extent != poll.extent;
     (poll.extent, poll.annexes) = (content.extent, clean_annexes(content.annexes));
     poll.row.items = column::to_json("polls.items", &poll.items)?;

@@ -32,6 +32,7 @@ mod rules_cache;
 mod staff;
 mod steps;
 mod strikes;
+mod term_guards;
 
 pub(crate) use agenda::copy_agenda;
 pub(crate) use announce::{Meeting, announce, load_announced_package, prepare_announcement};
@@ -74,9 +75,7 @@ use crate::election::package::{Agenda, AgendaItem, Annex, Candidate, CommitteeIt
 use crate::election::rules::RuleSet;
 use crate::flows::audit::{self, Action as Entry};
 use crate::flows::notices::CurrentNotice;
-use crate::flows::{
-    CommunityAccess, Context, Error, Fault, Refusal, Result, column, estate_search, expiry, log, rehearsal, terms,
-};
+use crate::flows::{CommunityAccess, Context, Error, Fault, Refusal, Result, column, estate_search, expiry, log, rehearsal};
 use crate::store::community::{self, Community};
 use crate::store::poll::{self, Poll as Row};
 use crate::store::poll_origin::{self, Origin};
@@ -285,7 +284,7 @@ pub(crate) fn load(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) ->
         expiry::check_not_erased(ctx, id)?;
     }
     if access.right() != crate::flows::Right::See {
-        terms::check_not_recalled(ctx, &poll, &access.caller().account)?;
+        term_guards::check_not_recalled(ctx, &poll, &access.caller().account)?;
     }
     Ok(poll)
 }
@@ -396,7 +395,7 @@ pub(crate) fn apply(
         reasons.fill_rehearsal_defaults();
     }
     if matches!(action, Action::PublishRoll { .. } | Action::Announce { .. }) {
-        terms::check_convener(ctx, poll)?;
+        term_guards::check_convener(ctx, poll)?;
     }
     let act = Act { by: actor, at: ctx.now, action, override_reason: reasons.general.clone() };
     let evidence = PeriodEvidence { notices: poll.notices(), reasons: reasons.by_period.clone() };
@@ -406,7 +405,7 @@ pub(crate) fn apply(
             let publish_reason = reasons.general.filter(|_| matches!(act.action, Action::PublishResult { .. }));
             let mut reason = override_reason(&poll.course, &next).or(publish_reason);
             if matches!(act.action, Action::Announce { .. })
-                && let Some(despite_renewal) = terms::check_renewal_pause(ctx, poll, reasons.renewal.as_deref())?
+                && let Some(despite_renewal) = term_guards::check_renewal_pause(ctx, poll, reasons.renewal.as_deref())?
             {
                 reason = Some(reason.into_iter().chain([despite_renewal]).collect::<Vec<_>>().join("\n"));
             }

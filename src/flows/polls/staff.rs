@@ -3,7 +3,7 @@
 
 use crate::assembly::course::{CourseRefusal, Phase};
 use crate::flows::audit::{self, Action as Entry};
-use crate::flows::polls::{CommunityAccess, Context, Error, Poll, Refusal};
+use crate::flows::polls::{CommunityAccess, Context, Error, Poll, Refusal, term_guards};
 use crate::flows::roles::{Exclusion, Role, check_eligible, handles_votes};
 use crate::flows::{FieldFault, Result, nominations};
 use crate::store::poll_staff::{self, Appointment};
@@ -58,7 +58,7 @@ pub(crate) fn appoint(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Po
 pub(crate) fn check_no_conflict(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<()> {
     let memberships = membership::list_in_community(ctx.conn, &poll.row.community_id, account)?;
     let property_staff = memberships.iter().any(|membership| membership.property_staff);
-    crate::flows::terms::check_not_recalled(ctx, poll, account)?;
+    term_guards::check_not_recalled(ctx, poll, account)?;
     let is_candidate = nominations::is_nominee(ctx, poll, account)?;
     check_eligible(is_candidate, property_staff).map_err(|exclusion| match exclusion {
         Exclusion::PropertyStaff => Refusal::ConflictOfInterest.into(),

@@ -9,10 +9,10 @@ use crate::assembly::term::{Candidacy, Event, EventKind, Member, Standing, Term,
 use crate::election::outcome::{CommitteeVerdict, MatterVerdict};
 use crate::election::package::{AgendaItem, Scope};
 use crate::flows::audit::{self, Action};
+use crate::flows::committee::{StoredTerm, insert, list_recalls, load_law_and_day, load_law_and_today, lock_current};
 use crate::flows::polls::{self, Poll};
-use crate::flows::terms::events::{apply_event, new_event};
-use crate::flows::terms::guards::list_recalls;
-use crate::flows::terms::{StoredTerm, insert, load_law_and_day, lock_current, sales};
+use crate::flows::terms::events::apply_event;
+use crate::flows::terms::sales;
 use crate::flows::ties::{self, Tie};
 use crate::flows::{Context, Error, Fault, Result, ResultExt as _, counting, nominations};
 use crate::store::{community, poll_step, roll, term};
@@ -69,7 +69,7 @@ pub(crate) fn apply_lot(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
     let Some(mut stored) = lock_current(ctx, &poll.row.community_id)? else { return Ok(()) };
     let is_of_poll = |member: &Member| member.candidacy.as_ref().is_some_and(|candidacy| candidacy.poll == poll.row.id);
     let awaits_lot = stored.term.tied_seats.as_ref().is_some_and(|tied| tied.poll == poll.row.id);
-    let (_, today) = super::load_law_and_today(ctx, &stored.community)?;
+    let (_, today) = load_law_and_today(ctx, &stored.community)?;
     if (awaits_lot || stored.term.members.iter().any(is_of_poll))
         && !stored.term.has_ended(today)
         && let Some((ranking, names)) = load_ranking(ctx, &poll)?

@@ -6,10 +6,11 @@ use crate::assembly::duties::Law;
 use crate::assembly::term::{EventKind, Member, Office, Standing, Term, add_years, notices};
 use crate::election::roll::UnitAddress;
 use crate::flows::audit::{self, Action};
+use crate::flows::committee::{StoredTerm, guards, insert, load_law_and_today, lock_current, roles};
 use crate::flows::fields::MAX_NAME_LEN;
 use crate::flows::terms::events::convert_fault;
-use crate::flows::terms::{Announcement, StoredTerm, announce, guards, insert, load_law_and_today, lock_current};
-use crate::flows::terms::{record_event, roles, sales};
+use crate::flows::terms::{Announcement, announce};
+use crate::flows::terms::{record_event, sales};
 use crate::flows::{CommunityAccess, Context, Error, FieldFault, Refusal, Result, claims, fields};
 use crate::store::roll;
 

@@ -4,7 +4,8 @@ use jiff::civil::Date;
 
 use crate::assembly::term::{Event, EventKind, TermFault, notices};
 use crate::flows::audit::{self, Action};
-use crate::flows::terms::{Announcement, StoredTerm, announce, load_law_and_today, roles, sales};
+use crate::flows::committee::{StoredTerm, load_law_and_today, roles};
+use crate::flows::terms::{Announcement, announce, sales};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result};
 
 pub(super) fn convert_fault(fault: TermFault) -> Error {

@@ -1,126 +1,27 @@
-//! The terms of an estate's committees. The rules are in [`crate::assembly::term`].
-//!
-//! Only the newest term changes, and only under the community's lock. An estate without a term is not affected by anything here.
+//! Changes the terms of an estate's committees. The rules are in [`crate::assembly::term`], and
+//! [`committee`](crate::flows::committee) loads and stores a term.
 
 mod elections;
 mod entry;
 mod events;
-mod guards;
 mod next_polls;
-mod roles;
 mod sales;
 
 pub(crate) use elections::{apply_final_polls, apply_lot, list_behind};
 pub(crate) use entry::{NewMember, NewTerm, TermUpdate, add_member, create, update, update_member};
 pub(crate) use events::{record_event, withdraw_event};
-pub(crate) use guards::{check_convener, check_may_change_staff, check_not_recalled, check_recall_matters, check_renewal_pause};
-use jiff::civil::Date;
-pub(crate) use next_polls::{NextPoll, PollPurpose, Recall, RunningPoll, begin_poll, list_running_polls};
-pub(crate) use roles::{Inviter, find_inviter, hand_over, invite_member, link_account, list_leaving_staff, needs_caretaker};
+pub(crate) use next_polls::{NextPoll, Recall, begin_poll};
 pub(crate) use sales::compare_with_roll;
 
 use crate::assembly::board::EntryKind;
-use crate::assembly::duties::Law;
 use crate::assembly::notice::Window;
 use crate::assembly::plan::add_days;
-use crate::assembly::term::{Term, TermDuty};
+use crate::assembly::term::TermDuty;
 use crate::flows::board::{self, NewEntry};
-use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, ResultExt as _, StorageLocation, communities, law};
+use crate::flows::committee::{StoredTerm, list_running_polls, load_law_and_today};
+use crate::flows::{Context, Result, ResultExt as _};
 use crate::store::duty_tick::{self, Party};
-use crate::store::term::{self, TermRow};
-use crate::store::{Millis, TextEnum as _, community};
-
-const CONTENT_COLUMN: &str = "terms.content";
-
-/// A term with its content decrypted.
-pub(crate) struct StoredTerm {
-    pub(crate) id: String,
-    pub(crate) community: String,
-    /// Counts the terms that the service knows of, which need not be all that the estate has had.
-    pub(crate) number: i64,
-    pub(crate) version: i64,
-    pub(crate) term: Term,
-}
-
-impl StoredTerm {
-    pub(crate) fn open(ctx: &Context<'_>, row: TermRow) -> Result<Self> {
-        let term = ctx.vault.open_json(StorageLocation(CONTENT_COLUMN, &row.id), &row.content)?;
-        Ok(Self { id: row.id, community: row.community_id, number: row.number, version: row.version, term })
-    }
-
-    fn save(&mut self, ctx: &mut Context<'_>) -> Result<()> {
-        let content = ctx.vault.seal_json(ctx.rng, StorageLocation(CONTENT_COLUMN, &self.id), &self.term)?;
-        term::update(ctx.conn, &self.id, &content)?;
-        self.version = self.version.saturating_add(1);
-        Ok(())
-    }
-}
-
-/// The estate's law, and its date at this time.
-fn load_law_and_day(ctx: &mut Context<'_>, community: &str, at: Millis) -> Result<(&'static Law, Date)> {
-    let community = community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
-    Ok((law::of_community(&community)?, communities::local_date(&community, at)?))
-}
-
-/// The estate's law and today's date.
-pub(crate) fn load_law_and_today(ctx: &mut Context<'_>, community: &str) -> Result<(&'static Law, Date)> {
-    let now = ctx.now;
-    load_law_and_day(ctx, community, now)
-}
-
-/// The terms whose number is less than `before`, newest first.
-pub(crate) fn page(ctx: &mut Context<'_>, community: &str, before: i64, limit: i64) -> Result<Vec<StoredTerm>> {
-    term::page(ctx.conn, community, before, limit)?.into_iter().map(|row| StoredTerm::open(ctx, row)).collect()
-}
-
-/// The newest term, even if it has ended.
-pub(crate) fn find_current(ctx: &mut Context<'_>, community: &str) -> Result<Option<StoredTerm>> {
-    Ok(page(ctx, community, i64::MAX, 1)?.pop())
-}
-
-/// The committee that may act today.
-pub(crate) fn require_current(ctx: &mut Context<'_>, community: &str) -> Result<StoredTerm> {
-    let stored = find_current(ctx, community)?.ok_or(Refusal::NoTerm)?;
-    let (_, today) = load_law_and_today(ctx, community)?;
-    if stored.term.has_ended(today) { Err(Refusal::TermEnded.into()) } else { Ok(stored) }
-}
-
-pub(crate) fn load(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<StoredTerm> {
-    let row = term::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?;
-    StoredTerm::open(ctx, row)
-}
-
-/// Like [`find_current`], but nobody else can change or add a term until the transaction ends.
-fn lock_current(ctx: &mut Context<'_>, community: &str) -> Result<Option<StoredTerm>> {
-    community::lock(ctx.conn, community)?;
-    find_current(ctx, community)
-}
-
-/// Locks a term that the caller wants to change. Refused if a later one exists, or if the caller's recall is being voted on.
-pub(crate) fn lock(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<StoredTerm> {
-    load(ctx, access.community(), id)?;
-    let stored = lock_current(ctx, access.community())?.filter(|current| current.id == id).ok_or(Refusal::TermReplaced)?;
-    guards::check_no_own_recall(ctx, access, &stored)?;
-    Ok(stored)
-}
-
-/// Stores the term that follows `previous`, whose members' flats are no longer needed.
-fn insert(ctx: &mut Context<'_>, community: &str, previous: Option<StoredTerm>, mut term: Term) -> Result<StoredTerm> {
-    term.recorded_on = Some(load_law_and_today(ctx, community)?.1);
-    let number = previous.as_ref().map_or(1, |previous| previous.number.saturating_add(1));
-    if let Some(mut previous) = previous {
-        for member in &mut previous.term.members {
-            member.holding = None;
-            roles::withdraw_invitation(ctx, community, member)?;
-        }
-        previous.save(ctx)?;
-    }
-    let id = ctx.new_id();
-    let content = ctx.vault.seal_json(ctx.rng, StorageLocation(CONTENT_COLUMN, &id), &term)?;
-    let row = TermRow { id, community_id: community.to_owned(), number, version: 1, content, created_at: ctx.now };
-    term::add(ctx.conn, &row)?;
-    Ok(StoredTerm { id: row.id, community: row.community_id, number, version: 1, term })
-}
+use crate::store::{TextEnum as _, community};
 
 /// The open duties of the current term. An election that is under way is all that a vacancy or the term's end asks for.
 pub(crate) fn list_duties(ctx: &mut Context<'_>, stored: &StoredTerm) -> Result<Vec<TermDuty>> {

@@ -2,49 +2,16 @@
 
 use crate::assembly::convener::Convener;
 use crate::assembly::course::Phase;
-use crate::assembly::duties::Duty;
-use crate::assembly::term::{Member, Office};
+use crate::assembly::term::Office;
 use crate::election::outcome::Subject;
-use crate::election::package::{AgendaItem, AgendaMatter, Annex, Scope};
+use crate::election::package::{AgendaMatter, Annex, Scope};
 use crate::election::rules::RuleSet;
+use crate::flows::committee::{StoredTerm, load_law_and_today};
 use crate::flows::polls::{self, NewItem, Poll, PollContent};
-use crate::flows::terms::guards::list_recalls;
-use crate::flows::terms::{StoredTerm, load_law_and_today};
 use crate::flows::{
-    CommunityAccess, Context, Faults, FieldFault, Refusal, Result, ResultExt as _, column, communities, fields, next_vote,
+    CommunityAccess, Context, Faults, FieldFault, Refusal, Result, ResultExt as _, communities, fields, next_vote,
 };
-use crate::store::{Millis, poll, text_enum};
-
-text_enum! {
-    /// What a poll does to the committee.
-    pub(crate) enum PollPurpose { Recall, ByElection, Renewal }
-}
-
-impl PollPurpose {
-    /// The purpose of the election among a poll's items.
-    pub(crate) fn of_election(items: &[AgendaItem]) -> Option<Self> {
-        let elects = |scope| items.iter().any(|item| matches!(item, AgendaItem::Committee(election) if election.scope == scope));
-        elects(Scope::Whole).then_some(Self::Renewal).or_else(|| elects(Scope::Vacancies).then_some(Self::ByElection))
-    }
-
-    /// Whether such a poll, once it is public, is all that a duty asks for.
-    pub(crate) const fn fulfils(self, duty: Duty) -> bool {
-        matches!(
-            (self, duty),
-            (Self::ByElection, Duty::FillSeat) | (Self::Renewal, Duty::FillSeat | Duty::ElectAnew | Duty::BeginRenewal)
-        )
-    }
-}
-
-/// A poll about the committee that is neither final nor cancelled.
-pub(crate) struct RunningPoll {
-    pub(crate) id: String,
-    pub(crate) title: String,
-    pub(crate) purpose: PollPurpose,
-    pub(crate) is_public: bool,
-    /// The ids of the members whose recall it asks.
-    pub(crate) recalled: Vec<String>,
-}
+use crate::store::{Millis, poll};
 
 /// The recall of one member.
 pub(crate) struct Recall {
@@ -59,26 +26,6 @@ pub(crate) enum NextPoll {
     Recall(Vec<Recall>),
     ByElection,
     Renewal,
-}
-
-pub(crate) fn list_running_polls(ctx: &mut Context<'_>, stored: &StoredTerm) -> Result<Vec<RunningPoll>> {
-    let mut running = Vec::new();
-    for row in poll::page(ctx.conn, &stored.community, false, (Millis::MIN, ""), i64::MAX)? {
-        if matches!(row.state, Phase::Final | Phase::Filed | Phase::Cancelled) {
-            continue;
-        }
-        let items: Vec<AgendaItem> = column::from_json("polls.items", &row.items)?;
-        let titles = list_recalls(&items);
-        let is_recalled = |member: &&Member| titles.iter().any(|(_, title)| *title == member.recall_title());
-        let recalled: Vec<String> = stored.term.sitting().filter(is_recalled).map(|member| member.id.clone()).collect();
-        let purpose = match PollPurpose::of_election(&items) {
-            Some(purpose) => purpose,
-            None if recalled.is_empty() => continue,
-            None => PollPurpose::Recall,
-        };
-        running.push(RunningPoll { id: row.id, title: row.title, purpose, is_public: row.public_since.is_some(), recalled });
-    }
-    Ok(running)
 }
 
 /// Creates the draft, with the arrangements of the estate's last poll if it has had one.

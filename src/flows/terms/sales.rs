@@ -4,9 +4,9 @@ use crate::assembly::roll_import::typed;
 use crate::assembly::term::ownership::{Holder, Holding, Ownership, find_only_holding};
 use crate::assembly::term::{EventKind, Member};
 use crate::election::roll::UnitAddress;
+use crate::flows::committee::{StoredTerm, find_current, guards, load_law_and_today, lock_current, roles};
 use crate::flows::rolls::{self, holders};
 use crate::flows::terms::events::{apply_event, new_event};
-use crate::flows::terms::{StoredTerm, find_current, guards, load_law_and_today, lock_current, roles};
 use crate::flows::{Context, Result};
 use crate::store::roll;
 

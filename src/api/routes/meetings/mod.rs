@@ -17,7 +17,7 @@ use crate::assembly::meeting::Resolution;
 use crate::flows::meetings::minutes::{self, MinutesInput};
 use crate::flows::meetings::plan::{self, PlanInput};
 use crate::flows::meetings::{self, Meeting};
-use crate::flows::{Error, Refusal, Right, access, communities, files, terms};
+use crate::flows::{Error, Refusal, Right, access, committee, communities, files};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, list_meetings, create_meeting, show_meeting_attendance, show_meeting, update_meeting, discard_meeting);
@@ -145,7 +145,7 @@ fn create_meeting(call: Call, path: PathParams<CommunityPath>, body: Body<Meetin
 fn show_meeting_attendance(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
-        let (setting, stored) = (meetings::load_setting(ctx, &access)?, terms::find_current(ctx, access.community())?);
+        let (setting, stored) = (meetings::load_setting(ctx, &access)?, committee::find_current(ctx, access.community())?);
         let absences = stored.as_ref().map(|stored| minutes::count_absences(ctx, &access, stored, &setting)).transpose()?;
         let has_ended = stored.map(|stored| stored.term.has_ended(setting.today));
         reply::json(200, &MeetingAttendance::new(&setting, has_ended, absences.unwrap_or_default()))

@@ -9,7 +9,7 @@ use crate::assembly::duties::{Duty, Event, Law};
 use crate::assembly::meeting::{Absence, Attendee, Minutes, Needed, Resolution, Verdict, words};
 use crate::flows::idempotency::Reply;
 use crate::flows::meetings::{self, Meeting, Setting, minutes};
-use crate::flows::{CommunityAccess, Context, terms};
+use crate::flows::{CommunityAccess, Context, committee};
 use crate::store::file::StoredMediaType;
 use crate::store::meeting::MeetingState;
 
@@ -198,7 +198,7 @@ pub(super) fn reply_with_meeting(
     let minutes = match &meeting.minutes {
         Some(minutes) => minutes.clone(),
         None => {
-            let term = terms::load(ctx, access.community(), &meeting.row.term_id)?.term;
+            let term = committee::load(ctx, access.community(), &meeting.row.term_id)?.term;
             let (members, seats) = (meetings::list_members(&term, meeting.day), usize::from(term.seats));
             Minutes {
                 seats,

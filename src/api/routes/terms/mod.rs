@@ -18,8 +18,9 @@ use crate::api::{
 };
 use crate::assembly::term::{EventKind, Office};
 use crate::flows::access::{self, Caller, CommunityAccess};
+use crate::flows::committee::{self, PollPurpose, StoredTerm};
 use crate::flows::idempotency::Reply;
-use crate::flows::terms::{self, NewMember, NextPoll, PollPurpose, StoredTerm};
+use crate::flows::terms::{self, NewMember, NextPoll};
 use crate::flows::{Context, Error, Refusal, Right};
 
 /// Path parameters of a term.
@@ -199,7 +200,7 @@ fn term_reply(ctx: &mut Context<'_>, status: u16, stored: &StoredTerm) -> Result
 
 fn lock_term(ctx: &mut Context<'_>, caller: &Caller, community: &str, id: &str) -> Result<(CommunityAccess, StoredTerm)> {
     let access = access::authorize(ctx, caller, community, Right::KeepTerm)?;
-    let stored = terms::lock(ctx, &access, id)?;
+    let stored = committee::lock(ctx, &access, id)?;
     Ok((access, stored))
 }
 
@@ -228,9 +229,9 @@ fn list_terms(call: Call, path: PathParams<CommunityPath>, page: QueryParams<Pag
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeTerm)?;
         let (limit, [before]) = (page.fetch_limit()?, page.after_key()?);
-        let current = terms::find_current(ctx, access.community())?.map(|stored| stored.number);
+        let current = committee::find_current(ctx, access.community())?.map(|stored| stored.number);
         let mut views = Vec::new();
-        for stored in terms::page(ctx, access.community(), parse_cursor_key(&before, i64::MAX)?, limit)? {
+        for stored in committee::page(ctx, access.community(), parse_cursor_key(&before, i64::MAX)?, limit)? {
             views.push(Term::load(ctx, &stored, current == Some(stored.number))?);
         }
         reply::json(200, &Page::new(views, limit, |term| [term.number().to_string()], |term| term))
@@ -346,7 +347,7 @@ fn invite_member(call: Call, path: PathParams<TermPath>, body: Body<NewTermInvit
     let service = call.shared_service();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let (access, mut stored) = lock_term(ctx, caller, &path.community, &path.term)?;
-        let invitation = terms::invite_member(ctx, &access, &mut stored, body.read()?.member.as_deref())?;
+        let invitation = committee::invite_member(ctx, &access, &mut stored, body.read()?.member.as_deref())?;
         let link = service.invitation_link(&invitation.secret).to_string();
         reply::json(201, &TermInvitation { link, expires_at: to_rfc3339(invitation.expires_at) })
     })
@@ -361,7 +362,7 @@ fn invite_member(call: Call, path: PathParams<TermPath>, body: Body<NewTermInvit
 fn hand_over(call: Call, path: PathParams<TermPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let (access, mut stored) = lock_term(ctx, caller, &path.community, &path.term)?;
-        terms::hand_over(ctx, &access, &mut stored)?;
+        committee::hand_over(ctx, &access, &mut stored)?;
         Ok(reply::no_content())
     })
 }
@@ -375,7 +376,7 @@ fn hand_over(call: Call, path: PathParams<TermPath>) -> PendingAnswer {
 fn begin_poll(call: Call, path: PathParams<TermPath>, body: Body<NewTermPoll, LARGE_BODY_LIMIT>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
-        let stored = terms::lock(ctx, &access, &path.term)?;
+        let stored = committee::lock(ctx, &access, &path.term)?;
         let NewTermPoll { purpose, recalls } = body.read()?;
         let next = match purpose {
             PollPurpose::Recall => NextPoll::Recall(convert_all(recalls)),

@@ -6,7 +6,7 @@ use utoipa::ToSchema;
 use crate::api::routes::terms::views::photo_address;
 use crate::api::{Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, reply};
 use crate::assembly::term::{Member, Office};
-use crate::flows::{communities, terms};
+use crate::flows::{committee, communities};
 
 #[derive(Serialize, ToSchema)]
 struct PublicCommittee {
@@ -77,8 +77,8 @@ pub(super) fn routes(router: &mut Router) {
 fn show_committee(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let community = communities::load_public(ctx, &path.community)?;
-        let (law, today) = terms::load_law_and_today(ctx, &community.id)?;
-        let term = terms::find_current(ctx, &community.id)?.map(|terms::StoredTerm { term, .. }| {
+        let (law, today) = committee::load_law_and_today(ctx, &community.id)?;
+        let term = committee::find_current(ctx, &community.id)?.map(|committee::StoredTerm { term, .. }| {
             let mut members: Vec<PublicMember> = term.sitting().map(PublicMember::from).collect();
             members.sort_by_key(|member| member.office);
             let changes = term.events.iter().rev().filter_map(|event| {

@@ -8,7 +8,8 @@ use crate::api::views::law::Citation;
 use crate::api::views::rolls::Address;
 use crate::assembly::duties::Duty;
 use crate::assembly::term::{Event, EventKind, Member, Office, Standing};
-use crate::flows::terms::{self, PollPurpose, RunningPoll, StoredTerm};
+use crate::flows::committee::{self, PollPurpose, RunningPoll, StoredTerm};
+use crate::flows::terms::{self};
 use crate::flows::{Context, Error};
 use crate::store::membership;
 
@@ -160,7 +161,7 @@ impl TermMember {
 
 impl TermOutlook {
     fn load(ctx: &mut Context<'_>, stored: &StoredTerm) -> Result<Self, Error> {
-        let (law, today) = terms::load_law_and_today(ctx, &stored.community)?;
+        let (law, today) = committee::load_law_and_today(ctx, &stored.community)?;
         let duties = terms::list_duties(ctx, stored)?.into_iter().filter_map(|open| {
             let (due, citation) = (law.due(open.duty, open.since)?.to_string(), Citation::new(law.duty(open.duty)?));
             Some(TermDuty { duty: open.duty, due, event: open.event, member: open.member, citation })
@@ -172,9 +173,9 @@ impl TermOutlook {
             vacancies: stored.term.count_vacancies(),
             tied_poll: stored.term.tied_seats.as_ref().map(|tied| tied.poll.clone()),
             next_alternate: stored.term.next_alternate().map(|member| member.id.clone()),
-            polls: terms::list_running_polls(ctx, stored)?.into_iter().map(to_poll).collect(),
-            leaving: terms::list_leaving_staff(ctx, stored)?.map(|staff| staff.into_iter().map(|row| row.name).collect()),
-            needs_caretaker: terms::needs_caretaker(ctx, stored)?,
+            polls: committee::list_running_polls(ctx, stored)?.into_iter().map(to_poll).collect(),
+            leaving: committee::list_leaving_staff(ctx, stored)?.map(|staff| staff.into_iter().map(|row| row.name).collect()),
+            needs_caretaker: committee::needs_caretaker(ctx, stored)?,
             seat_ends: Citation::new(&law.seat_ends),
             recall: Citation::new(&law.recall),
             after_term: Citation::new(&law.after_term),
@@ -184,7 +185,7 @@ impl TermOutlook {
 
 impl Term {
     pub(super) fn load(ctx: &mut Context<'_>, stored: &StoredTerm, is_current: bool) -> Result<Self> {
-        let (term, (_, today)) = (&stored.term, terms::load_law_and_today(ctx, &stored.community)?);
+        let (term, (_, today)) = (&stored.term, committee::load_law_and_today(ctx, &stored.community)?);
         let to_event =
             |Event { id, kind, member, day, poll, notice }| TermEvent { id, kind, member, day: day.to_string(), poll, notice };
         let members = term.members.iter().map(|member| TermMember::load(ctx, &stored.community, member));

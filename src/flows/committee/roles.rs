@@ -4,9 +4,11 @@
 
 use crate::assembly::term::{Caretaker, Member, Office, Standing};
 use crate::flows::audit::{self, Action};
+use crate::flows::committee::{
+    PollPurpose, StoredTerm, find_current, guards, list_running_polls, load_law_and_today, lock_current,
+};
 use crate::flows::invite::{self, InvitationLink, RoleOffer};
 use crate::flows::roles::Role;
-use crate::flows::terms::{PollPurpose, StoredTerm, find_current, guards, list_running_polls, load_law_and_today, lock_current};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, rehearsal};
 use crate::store::invitation;
 use crate::store::membership::{self, Membership, StaffRow};
@@ -14,16 +16,16 @@ use crate::store::membership::{self, Membership, StaffRow};
 /// The roles of whoever runs the estate's affairs. Tellers, canvassers and supervisors do not change with the committee.
 const COMMITTEE_ROLES: [Role; 2] = [Role::Chair, Role::Member];
 
-pub(super) fn supervises(access: &CommunityAccess) -> bool {
+pub(in crate::flows) fn supervises(access: &CommunityAccess) -> bool {
     access.roles().contains(&Role::Supervisor)
 }
 
-pub(super) fn is_caretaker(access: &CommunityAccess, stored: &StoredTerm) -> bool {
+pub(in crate::flows) fn is_caretaker(access: &CommunityAccess, stored: &StoredTerm) -> bool {
     stored.term.caretaker.as_ref().is_some_and(|caretaker| caretaker.account.as_ref() == Some(&access.caller().account))
 }
 
 /// Only a chair takes a seat or the director's office from the account that has it, unless the committee cannot work.
-pub(super) fn check_may_displace(ctx: &mut Context<'_>, access: &CommunityAccess, stored: &StoredTerm) -> Result<()> {
+pub(in crate::flows) fn check_may_displace(ctx: &mut Context<'_>, access: &CommunityAccess, stored: &StoredTerm) -> Result<()> {
     if access.roles().contains(&Role::Chair) || needs_caretaker(ctx, stored)? {
         return Ok(());
     }
@@ -36,7 +38,7 @@ fn list_roles(ctx: &mut Context<'_>, community: &str, account: &str) -> Result<V
     Ok(memberships)
 }
 
-pub(super) fn is_chair(ctx: &mut Context<'_>, community: &str, account: &str) -> Result<bool> {
+pub(in crate::flows) fn is_chair(ctx: &mut Context<'_>, community: &str, account: &str) -> Result<bool> {
     Ok(list_roles(ctx, community, account)?.iter().any(|held| held.role == Role::Chair))
 }
 
@@ -66,7 +68,7 @@ fn set_role(ctx: &mut Context<'_>, (community, by): (&str, Option<&str>), accoun
 }
 
 /// Makes the roles follow the offices. Nobody gets a role who has none, because members give theirs up to stand for election.
-pub(super) fn match_offices(ctx: &mut Context<'_>, stored: &StoredTerm, by: Option<&str>) -> Result<()> {
+pub(in crate::flows) fn match_offices(ctx: &mut Context<'_>, stored: &StoredTerm, by: Option<&str>) -> Result<()> {
     let community = stored.community.as_str();
     let mut at_desk = Vec::new();
     for member in stored.term.sitting() {
@@ -88,7 +90,7 @@ pub(super) fn match_offices(ctx: &mut Context<'_>, stored: &StoredTerm, by: Opti
     Ok(())
 }
 
-pub(super) fn withdraw_invitation(ctx: &mut Context<'_>, community: &str, member: &mut Member) -> Result<()> {
+pub(in crate::flows) fn withdraw_invitation(ctx: &mut Context<'_>, community: &str, member: &mut Member) -> Result<()> {
     if let Some(id) = member.invitation.take() {
         invitation::withdraw(ctx.conn, community, &id)?;
     }
@@ -108,7 +110,7 @@ fn withdraw_invitations_by(ctx: &mut Context<'_>, stored: &mut StoredTerm, accou
 }
 
 /// Ends the access of a member who no longer sits.
-pub(super) fn end_access(ctx: &mut Context<'_>, stored: &mut StoredTerm, by: Option<&str>, id: &str) -> Result<()> {
+pub(in crate::flows) fn end_access(ctx: &mut Context<'_>, stored: &mut StoredTerm, by: Option<&str>, id: &str) -> Result<()> {
     let Some(member) = stored.term.find_member_mut(id) else { return Ok(()) };
     withdraw_invitation(ctx, &stored.community, member)?;
     if let Some(account) = member.account.clone() {
@@ -119,7 +121,7 @@ pub(super) fn end_access(ctx: &mut Context<'_>, stored: &mut StoredTerm, by: Opt
 }
 
 /// Gives access back to a member whose departure was a mistake.
-pub(super) fn restore_access(ctx: &mut Context<'_>, stored: &StoredTerm, by: Option<&str>, id: &str) -> Result<()> {
+pub(in crate::flows) fn restore_access(ctx: &mut Context<'_>, stored: &StoredTerm, by: Option<&str>, id: &str) -> Result<()> {
     if let Some(account) = stored.term.sitting().find(|member| member.id == id).and_then(|member| member.account.as_deref())
         && list_roles(ctx, &stored.community, account)?.is_empty()
     {
@@ -129,7 +131,7 @@ pub(super) fn restore_access(ctx: &mut Context<'_>, stored: &StoredTerm, by: Opt
 }
 
 /// Records that a member is somebody who already works at the desk. The account that had the seat loses its role.
-pub(super) fn link_staff(
+pub(in crate::flows) fn link_staff(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     stored: &mut StoredTerm,

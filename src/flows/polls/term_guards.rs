@@ -1,31 +1,18 @@
-//! What a term forbids in a poll.
+//! The checks that the committee's term adds to a poll: recalls, the convener, and the pause during a renewal.
 
 use crate::assembly::convener::Convener;
 use crate::assembly::term::Member;
 use crate::election::outcome::Subject;
 use crate::election::package::{AgendaItem, PackageProblem};
+use crate::flows::committee::{PollPurpose, find_current, list_recalls, list_running_polls, load_law_and_today, require_current};
 use crate::flows::polls::Poll;
-use crate::flows::terms::{PollPurpose, StoredTerm, find_current, list_running_polls, load_law_and_today};
-use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, fields};
+use crate::flows::{Context, Error, Refusal, Result, fields};
 
 /// Maximum length of a public reason, in characters.
 const MAX_REASON_LEN: usize = 1_000;
 
-/// The position and title of each matter that is a recall (罢免).
-pub(super) fn list_recalls(items: &[AgendaItem]) -> Vec<(usize, &str)> {
-    let mut recalls = Vec::new();
-    for (index, item) in items.iter().enumerate() {
-        if let AgendaItem::Matter(matter) = item
-            && matter.subject == Subject::Committee
-        {
-            recalls.push((index, matter.title.as_str()));
-        }
-    }
-    recalls
-}
-
 /// Refuses a matter about the committee, unless it is the recall of one sitting member.
-pub(crate) fn check_recall_matters(ctx: &mut Context<'_>, community: &str, items: &[AgendaItem]) -> Result<()> {
+pub(super) fn check_recall_matters(ctx: &mut Context<'_>, community: &str, items: &[AgendaItem]) -> Result<()> {
     let recalls = list_recalls(items);
     let Some((first, _)) = recalls.first() else { return Ok(()) };
     let problem = PackageProblem::CommitteeAsMatter;
@@ -47,7 +34,7 @@ pub(crate) fn check_recall_matters(ctx: &mut Context<'_>, community: &str, items
 }
 
 /// Refuses an account whose own recall this poll asks.
-pub(crate) fn check_not_recalled(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<()> {
+pub(super) fn check_not_recalled(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<()> {
     let recalls = list_recalls(&poll.items);
     if recalls.is_empty() {
         return Ok(());
@@ -58,35 +45,12 @@ pub(crate) fn check_not_recalled(ctx: &mut Context<'_>, poll: &Poll, account: &s
     if is_concerned && !poll.has_ended() { Err(Refusal::OwnRecall.into()) } else { Ok(()) }
 }
 
-pub(super) fn is_being_recalled(ctx: &mut Context<'_>, stored: &StoredTerm, member: &Member) -> Result<bool> {
-    Ok(list_running_polls(ctx, stored)?.iter().any(|poll| poll.recalled.contains(&member.id)))
-}
-
-/// Whether this is the account of a member whose recall is being voted on.
-pub(super) fn is_account_being_recalled(ctx: &mut Context<'_>, stored: &StoredTerm, account: &str) -> Result<bool> {
-    match stored.term.sitting().find(|member| member.account.as_deref() == Some(account)) {
-        Some(member) => is_being_recalled(ctx, stored, member),
-        None => Ok(false),
-    }
-}
-
-/// Refuses a member whose recall is being voted on, who could otherwise remove those who run it.
-pub(super) fn check_no_own_recall(ctx: &mut Context<'_>, access: &CommunityAccess, stored: &StoredTerm) -> Result<()> {
-    if is_account_being_recalled(ctx, stored, &access.caller().account)? { Err(Refusal::OwnRecall.into()) } else { Ok(()) }
-}
-
-/// Refuses a change of the staff by a member whose recall is being voted on.
-pub(crate) fn check_may_change_staff(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<()> {
-    let Some(stored) = find_current(ctx, access.community())? else { return Ok(()) };
-    check_no_own_recall(ctx, access, &stored)
-}
-
 /// Refuses a poll that the committee would convene after its term.
-pub(crate) fn check_convener(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
+pub(super) fn check_convener(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     if poll.origin.convener != Convener::OwnersCommittee {
         return Ok(());
     }
-    match super::require_current(ctx, &poll.row.community_id) {
+    match require_current(ctx, &poll.row.community_id) {
         Ok(_) | Err(Error::Refused(Refusal::NoTerm)) => Ok(()),
         Err(error) => Err(error),
     }
@@ -94,7 +58,7 @@ pub(crate) fn check_convener(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
 
 /// Where the law allows no major matters during 换届, the outgoing side needs a public reason to announce one. Returns that reason
 /// as it is published.
-pub(crate) fn check_renewal_pause(ctx: &mut Context<'_>, poll: &Poll, reason: Option<&str>) -> Result<Option<String>> {
+pub(super) fn check_renewal_pause(ctx: &mut Context<'_>, poll: &Poll, reason: Option<&str>) -> Result<Option<String>> {
     let is_outgoing_side = matches!(poll.origin.convener, Convener::OwnersCommittee | Convener::RenewalGroup);
     if !is_outgoing_side || poll.items.iter().all(|item| item.subject() == Subject::Committee) {
         return Ok(None);

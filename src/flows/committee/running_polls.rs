@@ -1,0 +1,74 @@
+//! Finds the running polls that elect or recall members of the committee.
+
+use crate::assembly::course::Phase;
+use crate::assembly::duties::Duty;
+use crate::assembly::term::Member;
+use crate::election::outcome::Subject;
+use crate::election::package::{AgendaItem, Scope};
+use crate::flows::committee::StoredTerm;
+use crate::flows::{Context, Result, column};
+use crate::store::{Millis, poll, text_enum};
+
+text_enum! {
+    /// What a poll does to the committee.
+    pub(crate) enum PollPurpose { Recall, ByElection, Renewal }
+}
+
+impl PollPurpose {
+    /// The purpose of the election among a poll's items.
+    pub(crate) fn of_election(items: &[AgendaItem]) -> Option<Self> {
+        let elects = |scope| items.iter().any(|item| matches!(item, AgendaItem::Committee(election) if election.scope == scope));
+        elects(Scope::Whole).then_some(Self::Renewal).or_else(|| elects(Scope::Vacancies).then_some(Self::ByElection))
+    }
+
+    /// Whether such a poll, once it is public, is all that a duty asks for.
+    pub(crate) const fn fulfils(self, duty: Duty) -> bool {
+        matches!(
+            (self, duty),
+            (Self::ByElection, Duty::FillSeat) | (Self::Renewal, Duty::FillSeat | Duty::ElectAnew | Duty::BeginRenewal)
+        )
+    }
+}
+
+/// A poll about the committee that is neither final nor cancelled.
+pub(crate) struct RunningPoll {
+    pub(crate) id: String,
+    pub(crate) title: String,
+    pub(crate) purpose: PollPurpose,
+    pub(crate) is_public: bool,
+    /// The ids of the members whose recall it asks.
+    pub(crate) recalled: Vec<String>,
+}
+
+/// The position and title of each matter that is a recall (罢免).
+pub(crate) fn list_recalls(items: &[AgendaItem]) -> Vec<(usize, &str)> {
+    let mut recalls = Vec::new();
+    for (index, item) in items.iter().enumerate() {
+        if let AgendaItem::Matter(matter) = item
+            && matter.subject == Subject::Committee
+        {
+            recalls.push((index, matter.title.as_str()));
+        }
+    }
+    recalls
+}
+
+pub(crate) fn list_running_polls(ctx: &mut Context<'_>, stored: &StoredTerm) -> Result<Vec<RunningPoll>> {
+    let mut running = Vec::new();
+    for row in poll::page(ctx.conn, &stored.community, false, (Millis::MIN, ""), i64::MAX)? {
+        if matches!(row.state, Phase::Final | Phase::Filed | Phase::Cancelled) {
+            continue;
+        }
+        let items: Vec<AgendaItem> = column::from_json("polls.items", &row.items)?;
+        let titles = list_recalls(&items);
+        let is_recalled = |member: &&Member| titles.iter().any(|(_, title)| *title == member.recall_title());
+        let recalled: Vec<String> = stored.term.sitting().filter(is_recalled).map(|member| member.id.clone()).collect();
+        let purpose = match PollPurpose::of_election(&items) {
+            Some(purpose) => purpose,
+            None if recalled.is_empty() => continue,
+            None => PollPurpose::Recall,
+        };
+        running.push(RunningPoll { id: row.id, title: row.title, purpose, is_public: row.public_since.is_some(), recalled });
+    }
+    Ok(running)
+}
