@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::assembly::course::Actor;
 use crate::assembly::role::Role as Office;
+use crate::flows::buildings::normalize_buildings;
 use crate::flows::roles::{Right, Role, handles_votes, operator_has_right};
 use crate::flows::{Context, Error, Refusal, Result};
 use crate::store::account::{self, Account};
@@ -216,7 +217,7 @@ pub(crate) fn authorize(ctx: &mut Context<'_>, caller: &Caller, community: &str,
         if role == Role::Canvasser {
             // The chair may write `3号楼` where the roll has `3`, so building names are converted to the roll's spelling first.
             let names = super::staff::parse_buildings(&membership.buildings)?;
-            buildings = super::rolls::normalize_buildings(ctx, community, &names)?;
+            buildings = normalize_buildings(ctx, community, &names)?;
         }
         roles.push(role);
     }

@@ -124,16 +124,7 @@ mod tests {
         let (mut rng, vault) = (ChaCha20Rng::from_seed([5; 32]), Vault::new(&Secrets::demo()).unwrap());
         let cache = Cache::default();
         let mut at = |now: Millis, f: &dyn Fn(&mut Context<'_>) -> bool| {
-            f(&mut Context {
-                conn: &mut conn,
-                now,
-                rng: &mut rng,
-                vault: &vault,
-                holidays: None,
-                cache: &cache,
-                sms: crate::flows::messages::Coverage::Notices,
-                checked_rights: Vec::new(),
-            })
+            f(&mut Context::for_test(&mut conn, now, &mut rng, &vault, &cache))
         };
         let accepts = |ctx: &mut Context<'_>| check(ctx).is_ok();
         let begins = |ctx: &mut Context<'_>| start(ctx).unwrap().is_none();

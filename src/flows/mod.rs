@@ -15,9 +15,11 @@ pub(crate) mod annexes;
 pub(crate) mod audit;
 pub(crate) mod audit_list;
 pub(crate) mod board;
+pub(crate) mod buildings;
 pub(crate) mod cache;
 pub(crate) mod card;
 pub(crate) mod casting;
+pub(crate) mod claimed_identity;
 pub(crate) mod claims;
 pub(crate) mod clock;
 pub(crate) mod codes;
@@ -29,6 +31,7 @@ pub(crate) mod demo;
 pub(crate) mod documents;
 pub(crate) mod doors;
 pub(crate) mod duties;
+pub(crate) mod estate_rules;
 mod estate_search;
 pub(crate) mod expiry;
 mod fault;
@@ -190,5 +193,13 @@ impl Context<'_> {
         self.rng.fill_bytes(&mut bytes);
         let millis = u64::try_from(self.now).unwrap_or(0);
         uuid::Builder::from_unix_timestamp_millis(millis, &bytes).into_uuid().to_string()
+    }
+}
+
+#[cfg(test)]
+impl<'w> Context<'w> {
+    /// A context without a holiday table, which can send codes and notices.
+    fn for_test(conn: &'w mut Connection, now: Millis, rng: &'w mut ChaCha20Rng, vault: &'w Vault, cache: &'w Cache) -> Self {
+        Self { conn, now, rng, vault, holidays: None, cache, sms: messages::Coverage::Notices, checked_rights: Vec::new() }
     }
 }

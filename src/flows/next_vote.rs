@@ -7,7 +7,8 @@ use serde_json::Value;
 
 use crate::assembly::convener::Convener;
 use crate::assembly::course::Phase;
-use crate::flows::polls::{self, Poll, PollContent, StartingRules};
+use crate::flows::estate_rules::{self, StartingRules};
+use crate::flows::polls::{self, Poll, PollContent};
 use crate::flows::roles::Role;
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, Right, committee, communities, counting, notices, rolls};
 use crate::store::{erasure, membership, trustee};
@@ -53,7 +54,7 @@ pub(crate) fn load_handover(ctx: &mut Context<'_>, access: &CommunityAccess, las
     Ok(Handover {
         convener: propose_convener(ctx, last)?,
         roll: compare_rolls(ctx, access, last)?,
-        rules: polls::load_starting_rules(ctx, &community, Some(last))?,
+        rules: estate_rules::load_starting_rules(ctx, &community, Some(&last.row.rules))?,
         notice_places: notices::find_latest_places(ctx, last)?.filter(|_| last.extent.is_empty()).unwrap_or_default(),
         staff: list_returning_staff(ctx, access, last)?,
         trustees: polls::find_in_lineage(ctx, last, find_trustees)?,

@@ -9,8 +9,8 @@ use subtle::ConstantTimeEq as _;
 use zeroize::Zeroizing;
 
 use crate::election::roll::UnitAddress;
+use crate::flows::claimed_identity::ClaimedIdentity;
 use crate::flows::codes::{self, CodeScope, Purpose, SentCode};
-use crate::flows::nominations::ClaimedIdentity;
 use crate::flows::{Context, Refusal, Result, column, communities, rolls};
 use crate::store::Millis;
 

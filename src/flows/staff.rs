@@ -5,6 +5,7 @@ use std::collections::HashMap;
 use zeroize::Zeroizing;
 
 use crate::flows::audit::{self, Action, LookupPurpose};
+use crate::flows::buildings::normalize_buildings;
 use crate::flows::join::PHONE_COLUMN;
 use crate::flows::roles::Role;
 use crate::flows::{
@@ -117,7 +118,7 @@ pub(crate) fn canvassers_by_building(ctx: &mut Context<'_>, access: &CommunityAc
     for colleague in membership::page(ctx.conn, access.community(), ("", ""), i64::MAX)? {
         // There is no need to filter by role, because only canvassers have assigned buildings.
         let assigned_buildings = parse_buildings(&colleague.membership.buildings)?;
-        for building in super::rolls::normalize_buildings(ctx, access.community(), &assigned_buildings)? {
+        for building in normalize_buildings(ctx, access.community(), &assigned_buildings)? {
             names.entry(building).or_default().push(colleague.name.clone());
         }
     }

@@ -6,8 +6,8 @@ use zeroize::Zeroizing;
 
 use crate::api::views::rolls::Unit;
 use crate::api::{Answer, Body, Call, CommunityPath, PathParams, Router, add_routes, reply, to_rfc3339};
+use crate::flows::claimed_identity::ClaimedIdentity;
 use crate::flows::codes::SentCode;
-use crate::flows::nominations::ClaimedIdentity;
 use crate::flows::owners;
 
 /// Flat and name of an owner who requests a code.

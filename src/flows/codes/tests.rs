@@ -50,33 +50,13 @@ impl Fixture {
     }
 
     fn work(&mut self) -> Context<'_> {
-        Context {
-            conn: &mut self.conn,
-            now: self.now,
-            rng: &mut self.rng,
-            vault: &self.vault,
-            holidays: None,
-            cache: &self.cache,
-            sms: crate::flows::messages::Coverage::Notices,
-            checked_rights: Vec::new(),
-        }
+        Context::for_test(&mut self.conn, self.now, &mut self.rng, &self.vault, &self.cache)
     }
 
     /// Runs in its own transaction, as the API layer does.
     fn in_transaction<T>(&mut self, work: impl FnOnce(&mut Context<'_>) -> Result<T, Error>) -> Result<T, Error> {
         let (now, rng, vault, cache) = (self.now, &mut self.rng, &self.vault, &self.cache);
-        store::write(&mut self.conn, |conn| {
-            work(&mut Context {
-                conn,
-                now,
-                rng,
-                vault,
-                holidays: None,
-                cache,
-                sms: crate::flows::messages::Coverage::Notices,
-                checked_rights: Vec::new(),
-            })
-        })
+        store::write(&mut self.conn, |conn| work(&mut Context::for_test(conn, now, rng, vault, cache)))
     }
 
     fn send(&mut self, scope: CodeScope<'_>, phone: Option<&str>) -> Result<SentCode, Error> {

@@ -8,7 +8,7 @@ use crate::flows::audit::Action;
 use crate::flows::board::{self, NewEntry};
 use crate::flows::lists::voters::Electorate;
 use crate::flows::lists::{NamedList, draft, lines, table, trace};
-use crate::flows::{CommunityAccess, Context, Error, Fault, Faults, Refusal, Result, ResultExt as _, fields, polls};
+use crate::flows::{CommunityAccess, Context, Error, Fault, Faults, Refusal, Result, ResultExt as _, estate_rules, fields};
 use crate::store::named_list::StoredState;
 use crate::store::{Millis, community};
 
@@ -20,7 +20,7 @@ pub(crate) fn find_schedule(ctx: &mut Context<'_>, list: &NamedList) -> Result<(
         return Ok(schedule);
     }
     let community = community::by_id(ctx.conn, &list.row.community_id)?.ok_or(Error::NotFound)?;
-    let text = polls::load_starting_rules(ctx, &community, None)?.text;
+    let text = estate_rules::load_starting_rules(ctx, &community, None)?.text;
     let rules = RuleSet::parse(text.as_bytes()).map_err(Faults).or_fault("an estate without a sound rule set")?;
     Ok(list::schedule(rules.rules(), list.row.purpose, list.content.days, ctx.now).or_fault("a list beyond the calendar")?)
 }

@@ -48,16 +48,7 @@ impl Fixture {
     }
 
     fn work(&mut self) -> Context<'_> {
-        Context {
-            conn: &mut self.conn,
-            now: self.now,
-            rng: &mut self.rng,
-            vault: &self.vault,
-            holidays: None,
-            cache: &self.cache,
-            sms: crate::flows::messages::Coverage::Notices,
-            checked_rights: Vec::new(),
-        }
+        Context::for_test(&mut self.conn, self.now, &mut self.rng, &self.vault, &self.cache)
     }
 
     fn append(&mut self, entry: Entry) -> Result<u64, Error> {

@@ -20,8 +20,8 @@ pub(crate) use entry::{
     PaperNomination, check_unchanged, record_id_check, record_nomination, record_paper_withdrawal, replace_photo,
 };
 pub(crate) use nominee::{
-    ClaimedIdentity, accept_recommendation, find_by_secret, resend_code, self_nominate, send_code, send_consent_code,
-    update_form, upload_photo, withdraw,
+    accept_recommendation, find_by_secret, resend_code, self_nominate, send_code, send_consent_code, update_form, upload_photo,
+    withdraw,
 };
 pub(crate) use offices::is_nominee;
 pub(crate) use order::preview_candidates;

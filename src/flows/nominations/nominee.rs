@@ -2,14 +2,11 @@
 //!
 //! Until the nominee has entered a code sent to their phone number on the roll, no response reveals whether they are on the roll.
 
-use zeroize::Zeroizing;
-
 use crate::assembly::nomination::review::Person;
 use crate::assembly::nomination::{Form, Nomination, NominationRefusal, Origin};
-use crate::assembly::roll_import::typed;
-use crate::election::roll::UnitAddress;
 use crate::election::serial::Serial;
 use crate::flows::audit::{self, Action};
+use crate::flows::claimed_identity::ClaimedIdentity;
 use crate::flows::codes::{self, CodeScope, Purpose, SentCode};
 use crate::flows::files::SanitisedFile;
 use crate::flows::nominations::offices::staff_by_phones;
@@ -18,42 +15,9 @@ use crate::flows::nominations::{
     circumstances_without_offices, convert_refusal, is_on_roll, lock_public_poll,
 };
 use crate::flows::polls::{self, Poll};
-use crate::flows::{Context, Refusal, Result, fields, rolls, token};
+use crate::flows::{Context, Refusal, Result, rolls, token};
 use crate::store::nomination;
 use crate::store::nomination::{NominationStatus, OriginKind};
-
-/// The name and unit that a visitor entered, not verified yet.
-#[derive(Clone)]
-pub(crate) struct ClaimedIdentity {
-    /// The unit, as the user typed it.
-    pub(crate) unit: UnitAddress,
-    /// The name, as typed.
-    pub(crate) name: Zeroizing<String>,
-}
-
-/// A right holder's key, and the phone number on the roll.
-type HolderContact = (String, Option<Zeroizing<String>>);
-
-impl ClaimedIdentity {
-    pub(crate) fn validate(&self) -> Result<Self> {
-        let name = fields::line("name", &self.name, 60)?;
-        Ok(Self { unit: crate::flows::claims::validate_unit(&self.unit)?, name: Zeroizing::new(typed::name(&name)) })
-    }
-
-    /// The string that binds a one-time code to this poll, unit and name.
-    pub(crate) fn subject(&self, poll: &str) -> String {
-        let UnitAddress { building, stair, room } = typed::full_address(&self.unit);
-        format!("{poll}|{building}|{stair}|{room}|{}", *self.name)
-    }
-
-    /// Finds the person on the roll.
-    pub(crate) fn find_holder(&self, ctx: &mut Context<'_>, community: &str) -> Result<Option<HolderContact>> {
-        let holder = rolls::find_holder(ctx, community, &self.unit, &self.name, None)?;
-        let Some(holder) = holder else { return Ok(None) };
-        let phone = rolls::find_sms_number(ctx, community, &holder)?;
-        Ok(Some((holder, phone)))
-    }
-}
 
 /// Sends a code to the person's phone number on the roll. If there is no number, nothing is sent, but the reply looks the same.
 pub(crate) fn send_code(ctx: &mut Context<'_>, poll: &str, identity: &ClaimedIdentity) -> Result<SentCode> {

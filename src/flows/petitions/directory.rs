@@ -7,8 +7,8 @@ use zeroize::Zeroizing;
 
 use crate::assembly::roll_import::typed;
 use crate::election::roll::UnitAddress;
+use crate::flows::claimed_identity::ClaimedIdentity;
 use crate::flows::lists::voters::Electorate;
-use crate::flows::nominations::ClaimedIdentity;
 use crate::flows::owners::Owner;
 use crate::flows::petitions::Petition;
 use crate::flows::{Context, Refusal, Result, StorageLocation, rolls};

@@ -5,9 +5,9 @@ use zeroize::Zeroizing;
 
 use crate::assembly::list::Way;
 use crate::election::roll::UnitAddress;
+use crate::flows::claimed_identity::ClaimedIdentity;
 use crate::flows::lists::lines::{Evidence, ReviewedLine};
 use crate::flows::lists::voters::Electorate;
-use crate::flows::nominations::ClaimedIdentity;
 use crate::flows::owners::{self, Owner};
 use crate::flows::petitions::directory::Directory;
 use crate::flows::petitions::proof::{self, Claimant};

@@ -7,10 +7,9 @@ use crate::election::credential::base58_character;
 use crate::election::package::{
     AgendaFault, AgendaItem, AgendaMatter, Annex, ChoiceItem, CommitteeItem, CommitteeVote, Offer, Part, Scope,
 };
-use crate::election::rules::find_place;
 use crate::flows::audit::{self, Action as Entry};
 use crate::flows::polls::{CommunityAccess, Context, Error, Fault, Poll, Refusal, save, term_guards};
-use crate::flows::{Result, annexes, column, communities, rehearsal};
+use crate::flows::{Result, annexes, column, communities, estate_rules, rehearsal};
 use crate::store::poll::{self, Poll as Row};
 
 /// Maximum length of a title in a package, in characters.
@@ -90,11 +89,6 @@ fn clean_annexes(annexes: Vec<Annex>) -> Vec<Annex> {
     annexes.into_iter().map(|annex| Annex { title: clean_line(&annex.title), ..annex }).collect()
 }
 
-/// The text of a built-in rule set.
-pub(super) fn built_in_rules(id: &str) -> Result<&'static str> {
-    Ok(find_place(id).ok_or(Fault::Impossible("a community without a rule set"))?)
-}
-
 /// Builds the row for a new poll that has these rules and no questions yet.
 fn new_poll_row(ctx: &mut Context<'_>, community_id: String, rules: String) -> Result<Row> {
     let course = Course::draft(ctx.now);
@@ -138,7 +132,8 @@ pub(crate) fn add_title_suffix(title: &str, suffix: &str) -> String {
 /// Creates a poll under its estate's rules. `last` is the poll whose rules apply if the estate has saved none.
 pub(crate) fn create(ctx: &mut Context<'_>, access: &CommunityAccess, content: PollContent, last: Option<&Poll>) -> Result<Poll> {
     let community = communities::get(ctx, access)?;
-    let (rules, convener) = (super::load_starting_rules(ctx, &community, last)?.text, content.convener);
+    let last_rules = last.map(|last| last.row.rules.as_str());
+    let (rules, convener) = (estate_rules::load_starting_rules(ctx, &community, last_rules)?.text, content.convener);
     let row = new_poll_row(ctx, community.id.clone(), rules)?;
     let mut poll = Poll::from_row(row)?;
     set_content(ctx, access, &mut poll, content)?;

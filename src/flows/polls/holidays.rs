@@ -8,8 +8,8 @@
 use crate::assembly::course::{PeriodDates, Phase};
 use crate::election::rules::{CalendarFault, HolidayTable, RuleSet};
 use crate::flows::Result;
-use crate::flows::polls::begin::built_in_rules;
-use crate::flows::polls::{Context, Error, Fault, Poll};
+use crate::flows::estate_rules::{holiday_table_error, rules_for_region};
+use crate::flows::polls::{Context, Fault, Poll};
 use crate::store::{Connection, Millis, poll};
 
 /// How far beyond a poll's last known period to check for missing holidays, in milliseconds. This gives time to add them.
@@ -26,16 +26,6 @@ const RUNNING_PHASES: [Phase; 8] = [
     Phase::Counted,
     Phase::Published,
 ];
-
-fn holiday_table_error<F>(_: F) -> Error {
-    Fault::Impossible("a table of holidays that no rule set takes").into()
-}
-
-/// Returns a region's built-in rule set for a new poll, with the operator's holidays added.
-pub(super) fn rules_for_region(table: Option<&HolidayTable>, id: &str) -> Result<String> {
-    let text = built_in_rules(id)?;
-    table.map_or_else(|| Ok(text.to_owned()), |table| table.joined(text).map_err(holiday_table_error))
-}
 
 /// Adds holidays for the years that a rule set does not cover. The rule set must not be fixed yet.
 pub(crate) fn add_missing_holidays(ctx: &Context<'_>, rules: &str) -> Result<String> {

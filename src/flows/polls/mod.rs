@@ -16,7 +16,6 @@ mod cleanup;
 mod contact;
 mod corrections;
 mod deadlines;
-mod estate_rules;
 mod extent;
 mod gaps;
 mod holidays;
@@ -28,7 +27,6 @@ mod reasons;
 mod result;
 mod roll;
 mod rules;
-mod rules_cache;
 mod staff;
 mod steps;
 mod strikes;
@@ -40,7 +38,6 @@ pub(crate) use begin::{NewItem, PollContent, add_title_suffix, copy_poll_row, cr
 pub(crate) use contact::{Contact, MAX_LINE_LEN, copy_contact, set_contact, validate_box_places};
 pub(crate) use corrections::{current_version_id, has_public_corrections, load_public_corrections};
 pub(crate) use deadlines::{check_candidates_public, hides_candidate_details, retention_deadlines};
-pub(crate) use estate_rules::{StartingRules, counts_parking, load_starting_rules, save_estate_rules};
 pub(crate) use extent::{check_in_extent, count_few_voters, find_effective_version, load_voter_list};
 pub(crate) use gaps::check_no_gaps;
 pub(crate) use holidays::{MissingHolidays, add_missing_holidays, find_missing_holidays};
@@ -75,7 +72,9 @@ use crate::election::package::{Agenda, AgendaItem, Annex, Candidate, CommitteeIt
 use crate::election::rules::RuleSet;
 use crate::flows::audit::{self, Action as Entry};
 use crate::flows::notices::CurrentNotice;
-use crate::flows::{CommunityAccess, Context, Error, Fault, Refusal, Result, column, estate_search, expiry, log, rehearsal};
+use crate::flows::{
+    CommunityAccess, Context, Error, Fault, Refusal, Result, column, estate_rules, estate_search, expiry, log, rehearsal,
+};
 use crate::store::community::{self, Community};
 use crate::store::poll::{self, Poll as Row};
 use crate::store::poll_origin::{self, Origin};
@@ -115,12 +114,12 @@ impl Poll {
     /// Builds a poll from its row alone, without what other tables store.
     pub(crate) fn from_row(mut row: Row) -> Result<Self> {
         let course: Course = column::from_json("polls.course", &row.course)?;
-        let mut rules = rules_cache::parse_rules(&row.rules)?;
+        let mut rules = estate_rules::parse_rules(&row.rules)?;
         // A draft uses the latest version of its rule set. The rules become final when the roll is published.
         if course.phase() == Phase::Draft
             && let Some(text) = crate::election::rules::update_rules(&row.rules, &rules.rules().id)
         {
-            rules = rules_cache::parse_rules(&text)?;
+            rules = estate_rules::parse_rules(&text)?;
             row.rules = text;
         }
         let items: Vec<AgendaItem> = column::from_json("polls.items", &row.items)?;

@@ -6,8 +6,8 @@ use crate::assembly::convener::Convener;
 use crate::assembly::course::{NoticeRecord, Phase};
 use crate::assembly::plan::{History, Planner, Stage, Voting};
 use crate::election::rules::CalendarFault;
-use crate::flows::polls::{Context, Fault, Poll, holidays, rules_cache};
-use crate::flows::{Result, ResultExt as _, notices};
+use crate::flows::polls::{Context, Fault, Poll};
+use crate::flows::{Result, ResultExt as _, estate_rules, notices};
 use crate::store::community::{self, Community};
 use crate::store::{Millis, poll_step};
 
@@ -75,7 +75,7 @@ pub(crate) fn plan_calendar(ctx: &mut Context<'_>, poll: &Poll) -> Result<Calend
 /// Plans the calendar of a first assembly that has no poll yet. It is empty if there is no preparatory group or its time is up.
 pub(crate) fn plan_first_assembly(ctx: &Context<'_>, community: &Community) -> Result<Vec<Stage>> {
     let Some(formed_date) = group_formation_date(community) else { return Ok(Vec::new()) };
-    let rules = rules_cache::parse_rules(&holidays::rules_for_region(ctx.holidays, &community.rules)?)?;
+    let rules = estate_rules::parse_rules(&estate_rules::rules_for_region(ctx.holidays, &community.rules)?)?;
     let plan = || -> Result<Vec<Stage>, CalendarFault> {
         let (planner, today) = (Planner::new(rules.rules()), rules.rules().calendar.value.date_at(ctx.now)?);
         if today > planner.group_limit(formed_date)? {

@@ -6,8 +6,8 @@ use zeroize::Zeroizing;
 
 use crate::flows::access::{self, Caller};
 use crate::flows::audit::{self, Action};
+use crate::flows::claimed_identity::ClaimedIdentity;
 use crate::flows::codes::{self, CodeScope, Purpose, SentCode};
-use crate::flows::nominations::ClaimedIdentity;
 use crate::flows::polls::{self, Poll};
 use crate::flows::{Context, Error, Refusal, Result, Right, rolls};
 use crate::store::{Millis, erasure, roll_unit};

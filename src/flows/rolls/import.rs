@@ -5,7 +5,9 @@ use serde::{Deserialize, Serialize};
 use crate::assembly::roll_import::{Book, Decision, Estate, Mapping, Preview, RowCell, RowPosition, preview_for_estate};
 use crate::election::roll::Counting;
 use crate::flows::audit::{self, Action};
-use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, ResultExt as _, StorageLocation, column, communities};
+use crate::flows::{
+    CommunityAccess, Context, Error, Refusal, Result, ResultExt as _, StorageLocation, column, communities, estate_rules,
+};
 use crate::store::Millis;
 use crate::store::roll_import::{self, Import, ImportStatus, ImportSummary};
 
@@ -109,7 +111,7 @@ pub(crate) fn load_draft(ctx: &mut Context<'_>, access: &CommunityAccess, id: &s
 
 pub(super) fn counting_rule_and_today(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<(Counting, jiff::civil::Date)> {
     let community = communities::get(ctx, access)?;
-    let counting = Counting { parking_as_area: crate::flows::polls::counts_parking(ctx, &community)? };
+    let counting = Counting { parking_as_area: estate_rules::counts_parking(ctx, &community)? };
     Ok((counting, communities::local_date(&community, ctx.now)?))
 }
 

@@ -37,5 +37,5 @@ pub(crate) use contact::{SmsNumber, find_sms_number, list_phones, load_sms_numbe
 pub(crate) use content::{Owner, Unit, UnitContent};
 pub(crate) use erase::erase_unused_units;
 pub(crate) use rehearse::copy_for_rehearsal;
-pub(crate) use spelling::{normalize_address, normalize_buildings};
+pub(crate) use spelling::normalize_address;
 pub(crate) use version::{StoredRoll, find_holder, find_unit, get_unit, latest, load_part, lock_latest_version, open, open_part};

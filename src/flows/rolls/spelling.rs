@@ -4,28 +4,14 @@ use std::collections::BTreeSet;
 
 use crate::assembly::roll_import::typed;
 use crate::election::roll::UnitAddress;
+use crate::flows::buildings::{list_building_names, normalize_buildings};
 use crate::flows::{Context, Result};
 use crate::store::roll_unit;
-
-fn list_building_names(ctx: &mut Context<'_>, community: &str) -> Result<Vec<String>> {
-    Ok(roll_unit::buildings(ctx.conn, community)?.into_iter().map(|(name, _)| name).collect())
-}
 
 /// Whether the roll's buildings are in more than one zone of the estate, according to their names.
 pub(super) fn has_multiple_zones(ctx: &mut Context<'_>, community: &str) -> Result<bool> {
     let zones: BTreeSet<String> = list_building_names(ctx, community)?.iter().filter_map(|name| typed::part_of(name)).collect();
     Ok(zones.len() > 1)
-}
-
-/// Returns these building names as they are spelled in the newest roll version.
-pub(crate) fn normalize_buildings(ctx: &mut Context<'_>, community: &str, names: &[String]) -> Result<Vec<String>> {
-    let names: Vec<String> = names.iter().map(|name| typed::full_building(name)).collect();
-    // Listing the buildings reads the whole roll, so skip it if no name includes a zone of the estate.
-    if names.iter().all(|name| typed::part_of(name).is_none()) {
-        return Ok(names);
-    }
-    let known = list_building_names(ctx, community)?;
-    Ok(names.iter().map(|name| typed::building_on_roll(name, &known)).collect())
 }
 
 /// Normalizes an address to the spelling of the newest roll version, even if the unit does not exist there.

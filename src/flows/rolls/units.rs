@@ -4,6 +4,7 @@ use zeroize::Zeroizing;
 
 use crate::election::roll::{IdentityKind, UnitAddress, UnitUse, masked_name};
 use crate::flows::audit::{self, Action, LookupPurpose};
+use crate::flows::buildings::normalize_buildings;
 use crate::flows::rolls::contact;
 use crate::flows::rolls::content::Unit;
 use crate::flows::{CommunityAccess, Context, Error, Result, Right, fields};
@@ -40,7 +41,7 @@ pub(crate) fn page(
     limit: i64,
 ) -> Result<Vec<UnitSummary>> {
     let visible = visible_buildings(access);
-    let building = super::normalize_buildings(ctx, access.community(), building.map(str::to_owned).as_slice())?.pop();
+    let building = normalize_buildings(ctx, access.community(), building.map(str::to_owned).as_slice())?.pop();
     let filter = match (visible, building) {
         (None, None) => None,
         (Some(visible), None) => Some(visible),

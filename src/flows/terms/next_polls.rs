@@ -9,7 +9,7 @@ use crate::election::rules::RuleSet;
 use crate::flows::committee::{StoredTerm, load_law_and_today};
 use crate::flows::polls::{self, NewItem, Poll, PollContent};
 use crate::flows::{
-    CommunityAccess, Context, Faults, FieldFault, Refusal, Result, ResultExt as _, communities, fields, next_vote,
+    CommunityAccess, Context, Faults, FieldFault, Refusal, Result, ResultExt as _, communities, estate_rules, fields, next_vote,
 };
 use crate::store::{Millis, poll};
 
@@ -64,7 +64,8 @@ pub(crate) fn begin_poll(ctx: &mut Context<'_>, access: &CommunityAccess, stored
             ("补选业主委员会委员", by_committee(false), vec![item])
         }
         NextPoll::Renewal => {
-            let rules = polls::load_starting_rules(ctx, &community, last.as_ref())?.text;
+            let last_rules = last.as_ref().map(|last| last.row.rules.as_str());
+            let rules = estate_rules::load_starting_rules(ctx, &community, last_rules)?.text;
             let rules = RuleSet::parse(rules.as_bytes()).map_err(Faults).or_fault("an estate's rules that cannot be read")?;
             ("业主委员会换届选举", Convener::RenewalGroup, vec![build_renewal(stored, &rules)])
         }

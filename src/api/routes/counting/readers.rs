@@ -6,7 +6,7 @@ use zeroize::Zeroizing;
 
 use crate::api::views::rolls::Unit;
 use crate::api::{Answer, Body, Call, PathParams, PublicPollPath, Router, add_routes, reply, to_rfc3339};
-use crate::flows::nominations::ClaimedIdentity;
+use crate::flows::claimed_identity::ClaimedIdentity;
 use crate::flows::retention::record;
 
 /// An owner who requests access to a record.

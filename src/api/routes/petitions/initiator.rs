@@ -10,7 +10,7 @@ use crate::api::routes::petitions::PetitionPath;
 use crate::api::routes::petitions::views::{PetitionChallenge, PetitionDetails, PetitionPass, PetitionView, Reader};
 use crate::api::views::rolls::Unit;
 use crate::api::{Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, reply};
-use crate::flows::nominations::ClaimedIdentity;
+use crate::flows::claimed_identity::ClaimedIdentity;
 use crate::flows::petitions::proof::Claimant;
 use crate::flows::petitions::{Petition, initiator};
 use crate::flows::{Context, Result};

@@ -14,7 +14,7 @@ use crate::api::{Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, R
 use crate::assembly::list::Way;
 use crate::assembly::petition::PetitionKind;
 use crate::election::weight::Weight;
-use crate::flows::nominations::ClaimedIdentity;
+use crate::flows::claimed_identity::ClaimedIdentity;
 use crate::flows::petitions::opening::{self, NewPetition};
 use crate::flows::petitions::proof::Claimant;
 use crate::flows::petitions::signing::{self, Signer};

@@ -11,7 +11,7 @@ use crate::api::{
 };
 use crate::assembly::pasted::clean_text;
 use crate::election::rules::{Adjustment, Basis, Cited, cited};
-use crate::flows::{Error, Fault, Right, access, communities, polls};
+use crate::flows::{Error, Fault, Right, access, communities, estate_rules, polls};
 
 /// The rule set of a poll.
 #[derive(Serialize, ToSchema)]
@@ -95,8 +95,8 @@ pub(super) struct EstateRules {
     dropped: Vec<Rule>,
 }
 
-impl From<polls::StartingRules> for EstateRules {
-    fn from(rules: polls::StartingRules) -> Self {
+impl From<estate_rules::StartingRules> for EstateRules {
+    fn from(rules: estate_rules::StartingRules) -> Self {
         let to_rule = |Adjustment { key, value, basis, source }: Adjustment| Rule {
             key,
             value,
@@ -131,7 +131,7 @@ fn show_estate_rules(call: Call, path: PathParams<CommunityPath>) -> PendingAnsw
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
         let community = communities::get(ctx, &access)?;
-        reply::json(200, &EstateRules::from(polls::load_starting_rules(ctx, &community, None)?))
+        reply::json(200, &EstateRules::from(estate_rules::load_starting_rules(ctx, &community, None)?))
     })
 }
 
@@ -145,9 +145,9 @@ fn show_estate_rules(call: Call, path: PathParams<CommunityPath>) -> PendingAnsw
 fn save_estate_rules(call: Call, path: PathParams<CommunityPath>, body: Body<RuleOverridesBody>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
-        polls::save_estate_rules(ctx, &access, body.read()?.changes.into_iter().map(Adjustment::from).collect())?;
+        estate_rules::save_estate_rules(ctx, &access, body.read()?.changes.into_iter().map(Adjustment::from).collect())?;
         let community = communities::get(ctx, &access)?;
-        reply::json(200, &EstateRules::from(polls::load_starting_rules(ctx, &community, None)?))
+        reply::json(200, &EstateRules::from(estate_rules::load_starting_rules(ctx, &community, None)?))
     })
 }
 

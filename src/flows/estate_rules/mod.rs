@@ -1,15 +1,19 @@
 //! The rules that an estate has adopted in its 议事规则: saved changes to the rule set of its place, from which every new poll
 //! starts. A poll keeps its own copy, so saving changes no poll that exists.
 
+mod cache;
+mod changes;
+mod region;
+
+pub(crate) use cache::parse_rules;
+pub(crate) use changes::apply_changes;
+pub(crate) use region::{holiday_table_error, rules_for_region};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::election::rules::{Adjustment, Basis, RuleSet, adjusted, cited, list_choices};
 use crate::flows::audit::{self, Action as Entry};
-use crate::flows::polls::holidays::rules_for_region;
-use crate::flows::polls::rules::apply_changes;
-use crate::flows::polls::{CommunityAccess, Context, Error, Fault, Poll, rules_cache};
-use crate::flows::{Result, column, communities};
+use crate::flows::{CommunityAccess, Context, Error, Fault, Result, column, communities};
 use crate::store::community::{self, Community};
 use crate::store::community_rule;
 
@@ -38,14 +42,19 @@ pub(crate) struct StartingRules {
     pub(crate) is_saved: bool,
 }
 
-/// Returns the rules for a new poll. An estate that has saved none goes on with the choices of the poll that it begins from.
-pub(crate) fn load_starting_rules(ctx: &mut Context<'_>, community: &Community, last: Option<&Poll>) -> Result<StartingRules> {
+/// Returns the rules for a new poll. An estate that has saved none goes on with the choices in `last_rules`, the rule set
+/// of the poll that it begins from.
+pub(crate) fn load_starting_rules(
+    ctx: &mut Context<'_>,
+    community: &Community,
+    last_rules: Option<&str>,
+) -> Result<StartingRules> {
     let base = rules_for_region(ctx.holidays, &community.rules)?;
     let saved = find_saved(ctx, community)?;
     let is_saved = saved.is_some();
     let mut rules = StartingRules { text: base.clone(), changes: Vec::new(), dropped: Vec::new(), is_saved };
-    let last = last.filter(|last| last.rules.rules().id == community.rules);
-    let Some(wanted) = saved.or_else(|| list_choices(&last?.row.rules)) else { return Ok(rules) };
+    let last_rules = last_rules.filter(|text| parse_rules(text).is_ok_and(|last| last.rules().id == community.rules));
+    let Some(wanted) = saved.or_else(|| list_choices(last_rules?)) else { return Ok(rules) };
     let wanted = keep_differences(&base, wanted)?;
     let apply =
         |text: &str, changes: &[Adjustment]| adjusted(text, changes).ok().filter(|text| RuleSet::parse(text.as_bytes()).is_ok());
@@ -67,7 +76,7 @@ pub(crate) fn load_starting_rules(ctx: &mut Context<'_>, community: &Community, 
 /// Whether a new poll of the estate counts parking spaces as area. A roll has to be counted in the same way.
 pub(crate) fn counts_parking(ctx: &mut Context<'_>, community: &Community) -> Result<bool> {
     let text = load_starting_rules(ctx, community, None)?.text;
-    Ok(rules_cache::parse_rules(&text)?.rules().parking_as_area.value)
+    Ok(parse_rules(&text)?.rules().parking_as_area.value)
 }
 
 /// Saves the estate's rules in the place of those saved before.

@@ -5,8 +5,7 @@ use std::sync::LazyLock;
 use crate::crypto::hash::Digest;
 use crate::election::rules::RuleSet;
 use crate::flows::cache::{Cache, Cached};
-use crate::flows::polls::Fault;
-use crate::flows::{Faults, ResultExt as _};
+use crate::flows::{Fault, Faults, ResultExt as _};
 
 /// Room for about a thousand rule sets. Polls of one region usually share one, but each estate may change its own.
 const MAX_BYTES: u64 = 16 << 20;
@@ -26,7 +25,7 @@ impl Cached for ParsedRules {
 }
 
 /// Parses a poll's stored rule set. The result is cached.
-pub(super) fn parse_rules(text: &str) -> Result<RuleSet, Fault> {
+pub(crate) fn parse_rules(text: &str) -> Result<RuleSet, Fault> {
     let parse = || -> Result<ParsedRules, Fault> {
         let rules = RuleSet::parse(text.as_bytes()).map_err(Faults).or_fault("a poll without a sound rule set")?;
         Ok(ParsedRules { rules, text_len: text.len() })
