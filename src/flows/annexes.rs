@@ -3,8 +3,6 @@
 //! The files belong to the community, so a run-off or a later poll can name the same ones. Nobody can delete one: it is kept
 //! as long as something names it.
 
-use std::collections::HashSet;
-
 use zeroize::Zeroizing;
 
 use crate::election::package::{AgendaItem, Annex};
@@ -12,12 +10,10 @@ use crate::election::text::check_line;
 use crate::flows::audit::{self, Action};
 use crate::flows::files::{self, Kind, Owner, SanitisedFile};
 use crate::flows::polls::{self, Poll};
-use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, board, expiry, lists};
+use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, expiry};
 use crate::store::file::{self, File};
-use crate::store::{Millis, community, poll};
+use crate::store::{community, poll};
 
-/// How long a file is kept that no poll names, so that there is time to save the draft: a week.
-const UNNAMED_LIFETIME_MS: Millis = 7 * expiry::DAY_MS;
 /// The most annexes of a list or an entry, and the characters of a title.
 const MAX_NAMED: usize = 20;
 const MAX_TITLE_LEN: usize = 200;
@@ -62,8 +58,12 @@ const fn owner(community: &str) -> Owner<'_> {
     Owner(Kind::Annex, community)
 }
 
+pub(crate) fn list_files(ctx: &mut Context<'_>, community: &str) -> Result<Vec<File>> {
+    files::list(ctx, owner(community))
+}
+
 pub(crate) fn find_file(ctx: &mut Context<'_>, community: &str, digest: &str) -> Result<Option<File>> {
-    Ok(files::list(ctx, owner(community))?.into_iter().find(|file| file.digest == digest))
+    Ok(list_files(ctx, community)?.into_iter().find(|file| file.digest == digest))
 }
 
 /// Stores a file. The same content is stored once.
@@ -119,7 +119,7 @@ fn check_stored(ctx: &mut Context<'_>, community: &str, annexes: Vec<(&Annex, St
     }
     // Erasure takes the same lock, so a file that is found here is still there when the draft is saved.
     community::lock(ctx.conn, community)?;
-    let stored = files::list(ctx, owner(community))?;
+    let stored = list_files(ctx, community)?;
     for (annex, pointer) in annexes {
         let digest = annex.sha256.to_string();
         let Some(file) = stored.iter().find(|file| file.digest == digest) else {
@@ -144,28 +144,7 @@ pub(crate) fn find_public(ctx: &mut Context<'_>, poll: &str, digest: &str) -> Re
     Ok((placed.annex.title.clone(), find_file(ctx, &community.id, digest)?.ok_or(Error::NotFound)?))
 }
 
-/// The ids of the files that are due for deletion: they are not new, and nothing names them but polls and lists in `erased`.
-pub(crate) fn list_unused(ctx: &mut Context<'_>, community: &str, erased: &HashSet<String>) -> Result<Vec<String>> {
-    let mut unused = files::list(ctx, owner(community))?;
-    unused.retain(|file| file.created_at.saturating_add(UNNAMED_LIFETIME_MS) <= ctx.now);
-    if unused.is_empty() {
-        return Ok(Vec::new());
-    }
-    let on_board = board::list_annex_digests(ctx, community)?;
-    unused.retain(|file| !on_board.contains(&file.digest));
-    for row in poll::page(ctx.conn, community, false, (Millis::MIN, ""), i64::MAX)? {
-        if !erased.contains(&row.id) {
-            let named: HashSet<String> =
-                list(&Poll::read(ctx, row)?).iter().map(|placed| placed.annex.sha256.to_string()).collect();
-            unused.retain(|file| !named.contains(&file.digest));
-        }
-    }
-    let in_lists = lists::list_annex_digests(ctx, community, erased)?;
-    unused.retain(|file| !in_lists.contains(&file.digest));
-    Ok(unused.into_iter().map(|file| file.id).collect())
-}
-
-/// Deletes a file from [`list_unused`]. The caller must have locked the community before listing it.
+/// Deletes a file that nothing names. The caller must have locked the community before checking that.
 pub(crate) fn erase(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<()> {
     files::delete(ctx, owner(community), id)?;
     audit::record(ctx, community, None, Action::DataErased, id, &[("kind", "annex".into())])

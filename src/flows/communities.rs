@@ -3,10 +3,10 @@
 use crate::election::rules::{RuleSet, find_place};
 use crate::flows::access::{self, Caller, CommunityAccess, OfficeAccess};
 use crate::flows::audit::{self, Action};
-use crate::flows::{Context, Error, Fault, FieldFault, Refusal, Result, estate_search, fields, offices, rehearsal, rolls};
+use crate::flows::{Context, Error, Fault, FieldFault, Refusal, Result, estate_search, fields, offices, rehearsal};
+use crate::store::Millis;
 use crate::store::community::{self, Community, Filter};
 use crate::store::office::{self, OfficeKind};
-use crate::store::{Millis, roll_unit};
 
 /// The community details entered by an operator, an office's staff or the community's chair.
 #[derive(Debug)]
@@ -164,12 +164,6 @@ pub(crate) fn load_public(ctx: &mut Context<'_>, id: &str) -> Result<Community> 
 pub(crate) fn public_page(ctx: &mut Context<'_>, words: Option<&str>, after: &str, limit: i64) -> Result<Vec<Community>> {
     let filter = estate_search::build_public_filter(ctx, words)?;
     Ok(community::page(ctx.conn, &filter, after, limit)?)
-}
-
-/// How many owners and buildings the newest roll has. `None` without a roll.
-pub(crate) fn count_owners_and_buildings(ctx: &mut Context<'_>, id: &str) -> Result<Option<(u64, usize)>> {
-    let Some(version) = rolls::latest(ctx, id)? else { return Ok(None) };
-    Ok(Some((version.total()?.people, roll_unit::buildings(ctx.conn, id)?.len())))
 }
 
 /// Updates the community's details, unless somebody else changed them since `version`.

@@ -13,6 +13,7 @@ use crate::flows::audit::{self, Action};
 use crate::flows::expiry::{
     ERASURE_NOTICE_DAYS, IMPORT_RETENTION_DAYS, LIST_RETENTION_YEARS, ROLL_RETENTION_YEARS, add_days, add_years,
 };
+use crate::flows::retention::unused_annexes;
 use crate::flows::{
     CommunityAccess, Context, Error, Refusal, Result, StorageLocation, annexes, claims, codes, fields, idempotency, issues,
     lists, objections, petitions, polls, rolls,
@@ -111,7 +112,7 @@ fn plan_erasure(ctx: &mut Context<'_>, community: &str) -> Result<ErasurePlan> {
             plan.to_erase.push((expiry.kind, id));
         }
     }
-    plan.unused_annexes = annexes::list_unused(ctx, community, &erased_ids)?;
+    plan.unused_annexes = unused_annexes::list(ctx, community, &erased_ids)?;
     for (subject, expiry) in expiry_by_id {
         let (community_id, kind) = (community.to_owned(), expiry.kind);
         plan.to_announce.push(Erasure { subject, community_id, kind, due_at: earliest_due, done_at: None });

@@ -6,3 +6,4 @@ pub(crate) mod erasure;
 pub(crate) mod estate;
 pub(crate) mod record;
 pub(crate) mod table;
+mod unused_annexes;

@@ -38,4 +38,7 @@ pub(crate) use content::{Owner, Unit, UnitContent};
 pub(crate) use erase::erase_unused_units;
 pub(crate) use rehearse::copy_for_rehearsal;
 pub(crate) use spelling::normalize_address;
-pub(crate) use version::{StoredRoll, find_holder, find_unit, get_unit, latest, load_part, lock_latest_version, open, open_part};
+pub(crate) use version::{
+    StoredRoll, count_owners_and_buildings, find_holder, find_unit, get_unit, latest, load_part, lock_latest_version, open,
+    open_part,
+};

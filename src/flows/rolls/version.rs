@@ -50,6 +50,12 @@ pub(crate) fn latest(ctx: &mut Context<'_>, community: &str) -> Result<Option<Ve
     Ok(roll::page(ctx.conn, community, i64::MAX, 1)?.into_iter().next())
 }
 
+/// How many owners and buildings the newest roll has. `None` without a roll.
+pub(crate) fn count_owners_and_buildings(ctx: &mut Context<'_>, community: &str) -> Result<Option<(u64, usize)>> {
+    let Some(version) = latest(ctx, community)? else { return Ok(None) };
+    Ok(Some((version.total()?.people, roll_unit::buildings(ctx.conn, community)?.len())))
+}
+
 /// Returns the newest version and locks the community's roll, so nobody else can add one until the transaction ends.
 ///
 /// Call this before you read any data for a new version, or if you need the newest version to stay the newest. On PostgreSQL,

@@ -94,7 +94,7 @@ fn list_estates(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer {
 fn show_estate(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let Community { id, name, address, .. } = communities::load_public(ctx, &path.community)?;
-        let (owners, buildings) = communities::count_owners_and_buildings(ctx, &id)?.unzip();
+        let (owners, buildings) = rolls::count_owners_and_buildings(ctx, &id)?.unzip();
         let to_view = |poll: &polls::Poll| EstatePoll {
             id: poll.row.id.clone(),
             title: poll.title_with_extent(),
