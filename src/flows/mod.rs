@@ -65,6 +65,7 @@ pub(crate) mod paper;
 pub(crate) mod password;
 pub(crate) mod petitions;
 pub(crate) mod polls;
+mod reactions;
 mod refusal;
 pub(crate) mod rehearsal;
 pub(crate) mod rehearsals;

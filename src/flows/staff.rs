@@ -9,7 +9,8 @@ use crate::flows::buildings::normalize_buildings;
 use crate::flows::join::PHONE_COLUMN;
 use crate::flows::roles::Role;
 use crate::flows::{
-    CommunityAccess, Context, Error, FieldFault, Refusal, Result, StorageLocation, column, committee, fields, polls, rehearsal,
+    CommunityAccess, Context, Error, FieldFault, Refusal, Result, StorageLocation, column, committee, fields, reactions,
+    rehearsal,
 };
 use crate::store::invitation::Grant;
 use crate::store::membership::{self, Membership, StaffRow};
@@ -80,7 +81,7 @@ pub(crate) fn remove(ctx: &mut Context<'_>, access: &CommunityAccess, (account, 
         return Err(Refusal::Stale.into());
     }
     // Locks must always be taken in this order: first the polls, then the audit chain.
-    polls::dismiss_from_all_polls(ctx, access, account, role)?;
+    reactions::before_role_removed(ctx, access, account, role)?;
     // Write the audit entry before counting the chairs. It locks the audit chain, so concurrent removals are serialized.
     audit::record_in_community(ctx, access, Action::RoleRemoved, account, &[("role", role.as_str().into())])?;
     if role == Role::Chair && membership::count(ctx.conn, access.community(), role)? < 2 {

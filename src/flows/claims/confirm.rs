@@ -12,10 +12,8 @@ use crate::flows::claims::review::{address, get, load_undecided_claim, save_deci
 use crate::flows::claims::{PersonalData, RETENTION_MS};
 use crate::flows::rolls::{self, UnitChange, UnitContent, contact};
 use crate::flows::statement::{Objector, Statement};
-use crate::flows::submission_limits::Submitter;
-use crate::flows::{CommunityAccess, Context, Fault, FieldFault, Refusal, Result, fields, messages, objections};
+use crate::flows::{CommunityAccess, Context, Fault, FieldFault, Refusal, Result, fields, messages, reactions};
 use crate::store::claim::{Claim, ClaimStatus, Decision};
-use crate::store::objection::ObjectionTopic;
 use crate::store::poll;
 
 /// Data from the claimant's documents, typed by the staff member who looked at them.
@@ -134,8 +132,7 @@ fn raise_objections(ctx: &mut Context<'_>, claim: &Claim, person: &PersonalData,
         );
         let (name, contact) = (person.name.to_string(), person.phone.to_string());
         let statement = Statement { person: Objector { name, room: unit.to_string(), contact }, text: Zeroizing::new(text) };
-        let new = objections::ObjectionInput { about: ObjectionTopic::Roll.as_str().to_owned(), statement };
-        objections::submit(ctx, &poll.id, &new, Submitter::Staff)?;
+        reactions::after_late_claim(ctx, &poll.id, statement)?;
         count = count.saturating_add(1);
     }
     Ok(count)

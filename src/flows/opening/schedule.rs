@@ -11,7 +11,7 @@ use crate::election::log::rules::Rules;
 use crate::flows::opening::prepare;
 use crate::flows::paper::offline;
 use crate::flows::polls::{self, Poll, WaiverReasons};
-use crate::flows::{CommunityAccess, Context, Fault, Refusal, Result, ResultExt as _, log, nominations, terms};
+use crate::flows::{CommunityAccess, Context, Fault, Refusal, Result, ResultExt as _, log, nominations, reactions};
 pub(crate) use crate::store::timer::Timer;
 use crate::store::timer::TimerAction;
 use crate::store::{Millis, opening, timer};
@@ -44,7 +44,7 @@ pub(crate) fn run(ctx: &mut Context<'_>, timer: &Timer) -> Result<bool> {
         TimerAction::Close => close(ctx, &mut poll)?,
         TimerAction::Final => {
             polls::finalize_by_timer(ctx, &mut poll)?;
-            terms::apply_final_polls(ctx, &poll.row.community_id)?;
+            reactions::after_poll_finalized(ctx, &poll.row.community_id)?;
         }
     }
     Ok(true)

@@ -17,6 +17,7 @@ use crate::flows::rolls::content::Unit;
 use crate::flows::rolls::version::{REASON_COLUMN, SALT_COLUMN, Version};
 use crate::flows::{
     CommunityAccess, Context, Error, Explanation, InvalidField, Refusal, Result, ResultExt as _, StorageLocation, column,
+    reactions,
 };
 use crate::store::roll::RollOrigin;
 use crate::store::{Millis, StoreError, roll, roll_unit};
@@ -233,7 +234,7 @@ impl PreparedVersion {
         if !roll::record_heartbeat(ctx.conn, &self.row.id, made_at)? || !roll::publish(ctx.conn, &self.row.id)? {
             return Err(StoreError::Busy.into());
         }
-        crate::flows::terms::compare_with_roll(ctx, &self.row.community_id, &self.row.made_by)?;
+        reactions::after_roll_changed(ctx, &self.row.community_id, &self.row.made_by)?;
         Ok(Version { made_at, complete: true, ..self.row.clone() })
     }
 

@@ -15,7 +15,7 @@ use crate::election::rules::TieRule;
 use crate::flows::audit::{self, Action as Entry};
 use crate::flows::polls::{Poll, lock};
 use crate::flows::ties::{ElectionResult, Tie};
-use crate::flows::{CommunityAccess, Context, Error, Fault, Refusal, Result, column, counting, fields, log, polls};
+use crate::flows::{CommunityAccess, Context, Error, Fault, Refusal, Result, column, counting, fields, log, polls, reactions};
 use crate::store::Millis;
 use crate::store::tie_lot::{self, TieDraw as Row};
 
@@ -185,7 +185,7 @@ pub(crate) fn set_tie_draw_seed(ctx: &mut Context<'_>, access: &CommunityAccess,
         return Err(Refusal::DrawMissing.into());
     }
     audit::record_in_community(ctx, access, Entry::DrawSeeded, id, &[("index", index.into())])?;
-    crate::flows::terms::apply_lot(ctx, id)?;
+    reactions::after_lot_drawn(ctx, id)?;
     get_tie_draw(ctx, id)
 }
 

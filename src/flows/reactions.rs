@@ -1,0 +1,38 @@
+//! The calls from an earlier area into a later one. This is the only module that every area may call and that may call every area.
+//!
+//! Each function runs inside its caller's transaction, at the place of the call, so the caller decides the order of the locks.
+
+use crate::flows::objections::{self, ObjectionInput};
+use crate::flows::roles::Role;
+use crate::flows::statement::Statement;
+use crate::flows::submission_limits::Submitter;
+use crate::flows::{CommunityAccess, Context, Result, polls, terms};
+use crate::store::TextEnum as _;
+use crate::store::objection::ObjectionTopic;
+
+/// A person is about to lose a role: they are dismissed from the polls in which they have it.
+pub(super) fn before_role_removed(ctx: &mut Context<'_>, access: &CommunityAccess, account: &str, role: Role) -> Result<()> {
+    polls::dismiss_from_all_polls(ctx, access, account, role)
+}
+
+/// The account `by` has added a version of the roll: it is checked for members of the committee who have sold their flat.
+pub(super) fn after_roll_changed(ctx: &mut Context<'_>, community: &str, by: &str) -> Result<()> {
+    terms::compare_with_roll(ctx, community, by)
+}
+
+/// A claim was confirmed after a poll's roll was frozen: it becomes an objection to that roll.
+pub(super) fn after_late_claim(ctx: &mut Context<'_>, poll: &str, statement: Statement) -> Result<()> {
+    let objection = ObjectionInput { about: ObjectionTopic::Roll.as_str().to_owned(), statement };
+    objections::submit(ctx, poll, &objection, Submitter::Staff)?;
+    Ok(())
+}
+
+/// A poll has become final: its election and its recalls are applied to the committee.
+pub(super) fn after_poll_finalized(ctx: &mut Context<'_>, community: &str) -> Result<()> {
+    terms::apply_final_polls(ctx, community)
+}
+
+/// A lot has resolved a tie: the winners take their seats.
+pub(super) fn after_lot_drawn(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
+    terms::apply_lot(ctx, poll)
+}
