@@ -7,7 +7,6 @@ use crate::flows::roles::Role;
 use crate::flows::statement::Statement;
 use crate::flows::submission_limits::Submitter;
 use crate::flows::{CommunityAccess, Context, Result, polls, terms};
-use crate::store::TextEnum as _;
 use crate::store::objection::ObjectionTopic;
 
 /// A person is about to lose a role: they are dismissed from the polls in which they have it.

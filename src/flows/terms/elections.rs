@@ -11,7 +11,7 @@ use crate::election::package::{AgendaItem, Scope};
 use crate::flows::audit::{self, Action};
 use crate::flows::committee::{StoredTerm, insert, list_recalls, load_law_and_day, load_law_and_today, lock_current};
 use crate::flows::polls::{self, Poll};
-use crate::flows::terms::events::apply_event;
+use crate::flows::terms::events::{apply_event, new_event};
 use crate::flows::terms::sales;
 use crate::flows::ties::{self, Tie};
 use crate::flows::{Context, Error, Fault, Result, ResultExt as _, counting, nominations};

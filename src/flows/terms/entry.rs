@@ -9,8 +9,7 @@ use crate::flows::audit::{self, Action};
 use crate::flows::committee::{StoredTerm, guards, insert, load_law_and_today, lock_current, roles};
 use crate::flows::fields::MAX_NAME_LEN;
 use crate::flows::terms::events::convert_fault;
-use crate::flows::terms::{Announcement, announce};
-use crate::flows::terms::{record_event, sales};
+use crate::flows::terms::{Announcement, announce, record_event, sales};
 use crate::flows::{CommunityAccess, Context, Error, FieldFault, Refusal, Result, claims, fields};
 use crate::store::roll;
 

@@ -21,7 +21,7 @@ use crate::flows::board::{self, NewEntry};
 use crate::flows::committee::{StoredTerm, list_running_polls, load_law_and_today};
 use crate::flows::{Context, Result, ResultExt as _};
 use crate::store::duty_tick::{self, Party};
-use crate::store::{TextEnum as _, community};
+use crate::store::TextEnum as _;
 
 /// The open duties of the current term. An election that is under way is all that a vacancy or the term's end asks for.
 pub(crate) fn list_duties(ctx: &mut Context<'_>, stored: &StoredTerm) -> Result<Vec<TermDuty>> {

@@ -1,4 +1,4 @@
-//! The JSON forms of a term, for the staff.
+//! The JSON types of a term, for the staff.
 
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -9,8 +9,7 @@ use crate::api::views::rolls::Address;
 use crate::assembly::duties::Duty;
 use crate::assembly::term::{Event, EventKind, Member, Office, Standing};
 use crate::flows::committee::{self, PollPurpose, RunningPoll, StoredTerm};
-use crate::flows::terms::{self};
-use crate::flows::{Context, Error};
+use crate::flows::{Context, Error, terms};
 use crate::store::membership;
 
 /// The term of a committee (一届业主委员会).
@@ -19,26 +18,26 @@ pub(super) struct Term {
     id: String,
     /// The current version. Put it in quotation marks when you send it in `If-Match`.
     version: i64,
-    /// Counts the terms that the service knows of. The highest is the current one.
+    /// The term's number among the terms recorded in this service. The current term has the highest number.
     number: i64,
     #[schema(format = Date)]
     starts_on: String,
-    /// The last day.
+    /// The last day of the term.
     #[schema(format = Date)]
     ends_on: String,
     has_ended: bool,
     seats: u16,
-    /// The id of the election. Missing if the committee was elected elsewhere.
+    /// The id of the poll that elected the committee. Missing if it was elected outside this service.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     poll: Option<String>,
     /// The id of the newest notice on the estate's board that lists the members.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     notice: Option<String>,
-    /// Members, alternates by rank, and those who have left.
+    /// All members, former members and alternates. Alternates are in the order in which they fill vacancies.
     members: Vec<TermMember>,
-    /// Oldest first.
+    /// The membership changes, oldest first.
     events: Vec<TermEvent>,
-    /// Only for the current term.
+    /// Present only for the current term.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     outlook: Option<TermOutlook>,
 }
@@ -49,22 +48,23 @@ struct TermMember {
     name: String,
     office: Office,
     standing: Standing,
-    /// Missing if the member was not found on the roll. A sale is then not noticed.
+    /// The member's flat. Missing if the member was not found on the roll; the service then cannot detect a sale of the flat.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     unit: Option<Address>,
-    /// The roll no longer has the member, but that may be a correction. Record a sale, or correct the member.
+    /// True if the newest roll no longer lists the member. The cause may be a sale or a correction of the roll. To clear the
+    /// flag, record a sale or correct the member's details.
     in_doubt: bool,
-    /// The address of the photo that was published for the election.
+    /// The URL of the photo that was published for the election.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     photo: Option<String>,
-    /// The id of the member's account, as long as it has a role in the community.
+    /// The id of the member's account. Missing if that account has no role in the community.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     account: Option<String>,
-    /// Whether a link was made that nobody has used.
+    /// Whether the member has an unused invitation link.
     invited: bool,
 }
 
-/// A change of the members.
+/// A change in the committee's membership.
 #[derive(Serialize, ToSchema)]
 struct TermEvent {
     id: String,
@@ -73,40 +73,40 @@ struct TermEvent {
     member: String,
     #[schema(format = Date)]
     day: String,
-    /// The id of the poll that decided it.
+    /// The id of the poll that decided the change.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     poll: Option<String>,
-    /// The id of its notice on the estate's board.
+    /// The id of the board entry that announced the change.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     notice: Option<String>,
 }
 
-/// What is open, and what the law asks next.
+/// The current term's vacancies, running polls and open legal duties.
 #[derive(Serialize, ToSchema)]
 struct TermOutlook {
     #[schema(format = Date)]
     today: String,
     duties: Vec<TermDuty>,
-    /// Empty seats, without those that wait for a tie to be resolved.
+    /// The number of vacant seats, excluding seats that depend on an unresolved tie.
     vacancies: usize,
-    /// The id of the election whose tie leaves seats open.
+    /// The id of the election that has an unresolved tie for seats.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     tied_poll: Option<String>,
-    /// The id of the alternate who can step in.
+    /// The id of the alternate who is next in line for a vacant seat.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     next_alternate: Option<String>,
     /// The recalls and elections that are under way.
     polls: Vec<TermPoll>,
-    /// The names of those whose roles a hand-over would end. Missing while no successor can sign in as chair.
+    /// The names of the people who would lose their roles in a hand-over. Missing until a successor has the role `chair`.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     leaving: Option<Vec<String>>,
     /// Whether the supervisor may invite somebody from outside the committee as chair.
     needs_caretaker: bool,
-    /// Why a seat ends by itself.
+    /// The legal source for ending a membership automatically.
     seat_ends: Citation,
-    /// Why only the assembly recalls a member.
+    /// The legal source for the rule that only the assembly can recall a member.
     recall: Citation,
-    /// Why the committee decides nothing after its term.
+    /// The legal source for the rule that a committee cannot decide anything after its term.
     after_term: Citation,
 }
 
@@ -116,7 +116,7 @@ struct TermDuty {
     duty: Duty,
     #[schema(format = Date)]
     due: String,
-    /// The id of the event that it follows from. Such a duty stays in the list until the committee ticks it.
+    /// The id of the event that caused the duty. Such a duty stays in the list until the committee marks it as done.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     event: Option<String>,
     /// The name of the member concerned.
@@ -130,7 +130,7 @@ struct TermPoll {
     id: String,
     title: String,
     purpose: PollPurpose,
-    /// The ids of the members whose recall it asks.
+    /// The ids of the members whom the poll proposes to recall.
     recalled: Vec<String>,
 }
 
