@@ -141,7 +141,7 @@ inline_schemas!(
     flows::join::LinkState,
     flows::mandates::MandateState,
     flows::paper::PaperState,
-    flows::terms::PollPurpose,
+    flows::committee::PollPurpose,
     flows::petitions::PetitionState,
     flows::review::WarnedStep,
     flows::tasks::TaskKind,
