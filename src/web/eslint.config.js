@@ -45,6 +45,10 @@ export default defineConfig(
       'no-undef': 'off',
       // An optional property that is left out is undefined, and its type says so.
       'vue/require-default-prop': 'off',
+      'no-restricted-imports': [
+        'error',
+        { patterns: [{ regex: '/api\\.ts$', importNames: ['json'], message: 'Use fetchJson, which takes the type of the response from openapi.yaml.' }] },
+      ],
     },
   },
   // .ts files use the same parser, so that the types are worked out once.

@@ -5,6 +5,7 @@
  * Paths begin behind `/api/v1/public/`. Nothing is kept by the browser, no cookie goes along.
  */
 import { tag } from './lang.ts';
+import type { ResponseBody } from '../api/responses.ts';
 import { said, type Said } from '../audit/said.ts';
 import { noticeClock } from './service.ts';
 
@@ -127,6 +128,15 @@ export async function json<T>(path: string, ask: Ask = {}): Promise<T> {
   if (response.status === 204) return undefined as T;
   return response.json().catch(() => broken(response)) as Promise<T>;
 }
+
+interface FetchJson {
+  <Path extends string, Method extends NonNullable<Ask['method']>>(path: Path, ask: Ask & { method: Method }): Promise<ResponseBody<Path, Method>>;
+  <Path extends string>(path: Path, ask: Ask & ({ body: unknown } | { file: Blob })): Promise<ResponseBody<Path, 'POST'>>;
+  <Path extends string>(path: Path, ask?: Ask): Promise<ResponseBody<Path>>;
+}
+
+/** The same function as `json`, but the path and the method decide the type of the response, from `openapi.yaml`. New code uses this one. */
+export const fetchJson: FetchJson = json;
 
 /** A text, or the exact bytes of a document. */
 export async function text(path: string, ask: Ask = {}): Promise<string> {

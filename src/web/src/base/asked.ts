@@ -74,7 +74,7 @@ export async function orNone<T>(asked: Promise<T>): Promise<T | null> {
 }
 
 /** `?a=1&b=2`, without what is empty. */
-export function query(fields: Readonly<Record<string, string | number | undefined>>): string {
+export function query(fields: Readonly<Record<string, string | number | undefined>>): '' | `?${string}` {
   const given = Object.entries(fields).filter(([, value]) => value !== undefined && value !== '');
   return given.length === 0 ? '' : `?${given.map(([name, value]) => `${name}=${encodeURIComponent(String(value))}`).join('&')}`;
 }

@@ -3,7 +3,7 @@
 import { ChevronLeft, House, Megaphone, MessagesSquare, Vote, type IconNode } from 'lucide';
 import { computed, nextTick, useTemplateRef, watch } from 'vue';
 import { wordsOf } from '../base/aloud.ts';
-import { json } from '../base/api.ts';
+import { fetchJson } from '../base/api.ts';
 import { ask } from '../base/asked.ts';
 import { lang, say } from '../base/lang.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
@@ -12,7 +12,7 @@ import BrandMark from '../base/parts/BrandMark.vue';
 import PhoneFrame from '../base/parts/PhoneFrame.vue';
 import { linkTo, place } from '../public/place.ts';
 import { dropSecondTap } from '../vote/taps.ts';
-import { path, type Estate } from './estate.ts';
+import { estateId } from './estate.ts';
 import HomeScreen from './home/HomeScreen.vue';
 import { toComponent } from './lazy.ts';
 import { SCREENS, type Tab } from './registry.ts';
@@ -26,7 +26,7 @@ const ALL_TABS: readonly { tab: Tab; icon: IconNode }[] = [
 ];
 const TABS = ALL_TABS.filter(({ tab }) => tab === '' || tab in SCREENS);
 
-const asked = ask(() => json<Estate>(path()));
+const asked = ask(() => fetchJson(`communities/${encodeURIComponent(estateId)}`));
 const content = useTemplateRef<HTMLElement>('content');
 const screen = computed(() => new Map(Object.entries(SCREENS)).get(place.value.part));
 const isTab = computed(() => !place.value.more && TABS.some(({ tab }) => tab === place.value.part));

@@ -7,6 +7,6 @@ export type Estate = Schema<'PublicEstate'>;
 export const estateId = location.pathname.split('/')[2] ?? '';
 
 /** Path of something public about this estate. */
-export const path = (rest = ''): string => `communities/${encodeURIComponent(estateId)}${rest && `/${rest}`}`;
+export const path = <Rest extends string>(rest: Rest): `communities/${string}/${Rest}` => `communities/${encodeURIComponent(estateId)}/${rest}`;
 /** The same as an address, for links and pictures. */
 export const address = (rest: string): string => `/api/v1/public/${path(rest)}`;

@@ -16,7 +16,7 @@ export const poll = shallowRef<Poll>();
 export const problem = shallowRef<Refused>();
 
 /** Path of something public about this poll. */
-export const path = (rest: string): string => `polls/${encodeURIComponent(pollId)}/${rest}`;
+export const path = <Rest extends string>(rest: Rest): `polls/${string}/${Rest}` => `polls/${encodeURIComponent(pollId)}/${rest}`;
 /** The same as an address, for links and pictures. */
 export const address = (rest: string): string => `/api/v1/public/${path(rest)}`;
 

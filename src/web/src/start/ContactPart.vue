@@ -1,14 +1,14 @@
 <script setup lang="ts">
 /** Who helps the owners of an estate. Messages to their phones send them to the start page for it. */
-import { json } from '../base/api.ts';
-import { ask, type Schema } from '../base/asked.ts';
+import { fetchJson } from '../base/api.ts';
+import { ask } from '../base/asked.ts';
 import HelperPart from '../base/HelperPart.vue';
 import { say } from '../base/lang.ts';
 import AskedPart from '../base/parts/AskedPart.vue';
 import { T } from './words.ts';
 
 const { poll } = defineProps<{ poll: string }>();
-const asked = ask(() => json<Schema<'PublicPoll'>>(`polls/${poll}`));
+const asked = ask(() => fetchJson(`polls/${poll}`));
 </script>
 
 <template>

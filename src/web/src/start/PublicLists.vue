@@ -2,7 +2,7 @@
 /** The public polls and the estates: all of them, or those that `words` find. */
 import { ChevronRight } from 'lucide';
 import { reactive, ref } from 'vue';
-import { json } from '../base/api.ts';
+import { fetchJson } from '../base/api.ts';
 import { query, type Answer } from '../base/asked.ts';
 import { say } from '../base/lang.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
@@ -15,11 +15,12 @@ const { words = '' } = defineProps<{ words?: string }>();
 /** The estate that was searched for then stands right below the field, above a phone's keyboard. */
 const hidesPolls = ref(false);
 async function page(cursor: string | undefined): Promise<Answer<'/api/v1/public/polls'>> {
-  const polls = await json<Answer<'/api/v1/public/polls'>>(`polls${query({ limit: 20, q: words, cursor })}`);
+  const polls = await fetchJson(`polls${query({ limit: 20, q: words, cursor })}`);
   hidesPolls.value = words !== '' && cursor === undefined && polls.items.length === 0;
   return polls;
 }
-const estates = (cursor: string | undefined): Promise<Answer<'/api/v1/public/communities'>> => json(`communities${query({ limit: 12, q: words, cursor })}`);
+const estates = (cursor: string | undefined): Promise<Answer<'/api/v1/public/communities'>> =>
+  fetchJson(`communities${query({ limit: 12, q: words, cursor })}`);
 /** Polls whose helper somebody asked for. */
 const opened = reactive(new Set<string>());
 </script>

@@ -1,6 +1,6 @@
 /** The service, as a trustee with a link reaches it. */
 import { said } from '../audit/said.ts';
-import { json, nextStep, Refused, text } from '../base/api.ts';
+import { fetchJson, nextStep, Refused, text } from '../base/api.ts';
 import type { Schema } from '../base/asked.ts';
 import { remember, remembered } from '../base/memory.ts';
 import { Trouble } from '../participants/trouble.ts';
@@ -17,8 +17,8 @@ function explain(reason: unknown): never {
 }
 
 /** Something public of a poll; nothing while the poll is a draft. */
-const readPublic = <T>(path: string): Promise<T | undefined> =>
-  json<T>(`polls/${path}`, { fresh: true }).catch((reason: unknown) => (reason instanceof Refused && reason.status === 404 ? undefined : explain(reason)));
+const readPublic = <Path extends string>(path: Path) =>
+  fetchJson(`polls/${path}`, { fresh: true }).catch((reason: unknown) => (reason instanceof Refused && reason.status === 404 ? undefined : explain(reason)));
 
 export class Link {
   readonly #secret: string;
@@ -43,23 +43,23 @@ export class Link {
 
   async look(): Promise<Board> {
     this.rest = 15_000;
-    const table = this.#view && (await readPublic<View['table']>(`${this.#view.poll}/trustees`));
-    if (!this.#view || JSON.stringify(table) !== JSON.stringify(this.#view.table)) this.#view = await this.#post<View>('table', {});
-    const count = await readPublic<Schema<'CountShown'>>(`${this.#view.poll}/count`);
+    const table = this.#view && (await readPublic(`${this.#view.poll}/trustees`));
+    if (!this.#view || JSON.stringify(table) !== JSON.stringify(this.#view.table)) this.#view = await this.#post('table', {});
+    const count = await readPublic(`${this.#view.poll}/count`);
     if (count) this.rest = 2000;
     return boardOf(this.#view, count);
   }
 
   async sendMessage(step: number, message: string): Promise<void> {
-    this.#view = await this.#post<View>('messages', { step, message });
+    this.#view = await this.#post('messages', { step, message });
   }
 
   async sendPart(kind: 'signature' | 'share', content: string): Promise<void> {
     await this.#post(kind, { [kind]: content });
   }
 
-  #post<T>(path: string, body: object): Promise<T> {
-    return json<T>(`trustee/${path}`, { body: { secret: this.#secret, ...body } }).catch(explain);
+  #post<Path extends string>(path: Path, body: object) {
+    return fetchJson(`trustee/${path}`, { body: { secret: this.#secret, ...body } }).catch(explain);
   }
 }
 

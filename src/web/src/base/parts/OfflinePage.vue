@@ -1,14 +1,14 @@
 <script setup lang="ts">
 /** A page that is one file: the link that saves it, and the digest that the service states for it. */
 import { said } from '../../audit/said.ts';
-import { json } from '../api.ts';
-import { ask, type Schema } from '../asked.ts';
+import { fetchJson } from '../api.ts';
+import { ask } from '../asked.ts';
 import { say } from '../lang.ts';
 import AskedPart from './AskedPart.vue';
 import FoldPart from './FoldPart.vue';
 
 const { name } = defineProps<{ name: string }>();
-const asked = ask(async () => (await json<Schema<'Service'>>('service')).offline_pages.find((own) => own.name === name)?.sha256 ?? '');
+const asked = ask(async () => (await fetchJson('service')).offline_pages.find((own) => own.name === name)?.sha256 ?? '');
 
 const SAVE = said('下载', 'Save');
 const DIGEST = said('文件校验码', 'The file’s SHA-256');

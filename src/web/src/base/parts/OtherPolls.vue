@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** The estate's other votes that are under way. Each has its own slip, which an owner who has voted once may not expect. */
 import { said, type Said } from '../../audit/said.ts';
-import { json } from '../api.ts';
-import { ask, type Page, type RowOf } from '../asked.ts';
+import { fetchJson } from '../api.ts';
+import { ask } from '../asked.ts';
 import { say } from '../lang.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
@@ -26,7 +26,7 @@ const APART = said(
 
 // Without an answer the page lacks only this hint.
 const others = ask(async () => {
-  const { items } = await json<Page<RowOf<'/api/v1/public/communities/{community}/polls'>>>(`communities/${encodeURIComponent(community)}/polls?limit=200`);
+  const { items } = await fetchJson(`communities/${encodeURIComponent(community)}/polls?limit=200`);
   return items.flatMap(({ id, title, state }) => {
     const tag = STATES[state];
     return tag && id !== poll ? [{ id, title, tag }] : [];

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** After votes were lost with a restored backup: what owners are told, and the ways on for the staff. */
 import { said, type Said } from '../../audit/said.ts';
-import { json } from '../../base/api.ts';
-import { ask, type Schema } from '../../base/asked.ts';
+import { fetchJson } from '../../base/api.ts';
+import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import LossNote from '../../base/parts/LossNote.vue';
 
 const { poll } = defineProps<{ poll: string }>();
-const asked = ask(() => json<Schema<'PublicPoll'>>(`polls/${poll}`, { fresh: true }));
+const asked = ask(() => fetchJson(`polls/${poll}`, { fresh: true }));
 
 const TITLE = said('有选票丢失', 'Votes were lost');
 const WHILE_OPEN = said(

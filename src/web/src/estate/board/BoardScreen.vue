@@ -2,7 +2,7 @@
 /** All that was posted, newest first; one entry, if its id stands in the address. */
 import { ref } from 'vue';
 import { said } from '../../audit/said.ts';
-import { json } from '../../base/api.ts';
+import { fetchJson } from '../../base/api.ts';
 import { query, type Page } from '../../base/asked.ts';
 import { KINDS, type Line } from '../../base/board.ts';
 import { say } from '../../base/lang.ts';
@@ -14,7 +14,7 @@ import EntryView from './EntryView.vue';
 
 defineProps<{ estate: Estate; more: string }>();
 const kind = ref('');
-const page = (cursor: string | undefined): Promise<Page<Line>> => json(path(`board${query({ kind: kind.value, cursor, limit: 20 })}`));
+const page = (cursor: string | undefined): Promise<Page<Line>> => fetchJson(path(`board${query({ kind: kind.value, cursor, limit: 20 })}`));
 
 const T = {
   kind: said('只看一类', 'Only one kind'),

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** An entry as it hangs, with its files, and whether it is the one whose digest stands on the paper. */
 import { said, type Said } from '../../audit/said.ts';
-import { bytes, json } from '../../base/api.ts';
+import { bytes, fetchJson } from '../../base/api.ts';
 import { ask } from '../../base/asked.ts';
-import { describePeriod, KINDS, TAKEN_DOWN, type Entry } from '../../base/board.ts';
+import { describePeriod, KINDS, TAKEN_DOWN } from '../../base/board.ts';
 import { day } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import { money } from '../../base/money.ts';
@@ -18,9 +18,9 @@ import { address, path } from '../estate.ts';
 import AccountsTable from './AccountsTable.vue';
 
 const { id } = defineProps<{ id: string }>();
-const own = `board/${encodeURIComponent(id)}`;
+const own = `board/${encodeURIComponent(id)}` as const;
 const asked = ask(async () => {
-  const entry = await json<Entry>(path(own));
+  const entry = await fetchJson(path(own));
   return { entry, isSame: !entry.content || hex(sha256(await bytes(path(`${own}/frozen`)))) === entry.digest };
 });
 

@@ -2,9 +2,8 @@
 /** The first screen: the committee, what runs now, and the newest of everything else. */
 import { computed } from 'vue';
 import { said } from '../../audit/said.ts';
-import { json } from '../../base/api.ts';
-import { ask, type Page } from '../../base/asked.ts';
-import type { Line } from '../../base/board.ts';
+import { fetchJson } from '../../base/api.ts';
+import { ask } from '../../base/asked.ts';
 import { count } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
@@ -18,7 +17,7 @@ import RunningPolls from '../votes/RunningPolls.vue';
 import { W } from '../words.ts';
 
 const { estate } = defineProps<{ estate: Estate }>();
-const latest = ask(() => json<Page<Line>>(path('board?limit=2')));
+const latest = ask(() => fetchJson(path('board?limit=2')));
 
 // As a sentence, because “2 栋” behind an address is read as building 2.
 const size = computed(() => {

@@ -2,7 +2,7 @@
 /** Raises an issue, or objects to a list. The text goes first, so that a photo that fails on a weak signal loses nothing. */
 import { Check } from 'lucide';
 import { nextTick, onBeforeUnmount, reactive, ref, shallowRef, useTemplateRef } from 'vue';
-import { json } from '../../base/api.ts';
+import { fetchJson } from '../../base/api.ts';
 import type { Schema } from '../../base/asked.ts';
 import { keepDraft } from '../../base/draft.ts';
 import { useForm } from '../../base/form.ts';
@@ -25,7 +25,7 @@ import './issues.css';
 const MAX_PHOTOS = 3;
 
 const { community, list = '' } = defineProps<{ community: string; list?: string }>();
-const path = `communities/${community}/issues`;
+const path = `communities/${community}/issues` as const;
 const words = list ? OBJECTION_FORM : ISSUE_FORM;
 // Who objects has often just voted, and said who they are for that.
 const { name, room } = recallOwner();
@@ -46,7 +46,7 @@ onBeforeUnmount(() => photos.value.forEach(({ address }) => dropPhoto(address)))
 const raised = shallowRef<Schema<'RaisedIssue'>>();
 async function raise(): Promise<Schema<'RaisedIssue'>> {
   const body: Schema<'IssueBody'> = { ...readStatement(statement), shares: shares.value, ...(list && { list }) };
-  const made = await json<Schema<'RaisedIssue'>>(path, { body, headers: key(body) });
+  const made = await fetchJson(path, { body, headers: key(body) });
   forget();
   keepOwn(community, made.number);
   raised.value = made;
@@ -58,7 +58,7 @@ const submit = (): Promise<void> =>
   send(async () => {
     const { number, secret } = raised.value ?? (await raise());
     for (const { file, address } of photos.value) {
-      await json(`${path}/${number}/photos`, { file: await prepared(file), headers: { 'Yepiao-Secret': secret }, patience: 120_000 });
+      await fetchJson(`${path}/${number}/photos`, { file: await prepared(file), headers: { 'Yepiao-Secret': secret }, patience: 120_000 });
       dropPhoto(address);
     }
   });

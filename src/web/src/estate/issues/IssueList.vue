@@ -3,7 +3,7 @@
 import { Plus } from 'lucide';
 import { computed, ref, shallowRef } from 'vue';
 import { said } from '../../audit/said.ts';
-import { json } from '../../base/api.ts';
+import { fetchJson } from '../../base/api.ts';
 import { ask, orNone, query, type Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
@@ -16,15 +16,15 @@ import { listOwn } from './own.ts';
 import { T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const path = `communities/${community}/issues`;
+const path = `communities/${community}/issues` as const;
 const count = shallowRef<Schema<'IssueFigures'>>();
 async function page(cursor: string | undefined): Promise<Schema<'PublicIssues'>> {
-  const read = await json<Schema<'PublicIssues'>>(path + query({ cursor }));
+  const read = await fetchJson(`${path}${query({ cursor })}`);
   count.value = read.count;
   return read;
 }
 
-const asked = ask(() => Promise.all(listOwn(community).map((number) => orNone(json<Issue>(`${path}/${number}`)))));
+const asked = ask(() => Promise.all(listOwn(community).map((number) => orNone(fetchJson(`${path}/${number}`)))));
 const own = computed(() => (asked.value ?? []).flatMap((issue) => issue ?? []));
 const withoutOwn = (issues: readonly Issue[]): Issue[] => issues.filter(({ number }) => own.value.every((one) => one.number !== number));
 

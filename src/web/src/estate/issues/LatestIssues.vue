@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** The newest issues, on the estate's first screen. */
-import { json } from '../../base/api.ts';
-import { ask, type Schema } from '../../base/asked.ts';
+import { fetchJson } from '../../base/api.ts';
+import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import StateTag from './StateTag.vue';
 import { T } from './words.ts';
 
 const { estate } = defineProps<{ estate: { id: string } }>();
-const asked = ask(() => json<Schema<'PublicIssues'>>(`communities/${estate.id}/issues?limit=2`));
+const asked = ask(() => fetchJson(`communities/${estate.id}/issues?limit=2`));
 </script>
 
 <template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The objections to a named list, apart from its result, and the way to add one. */
-import { json } from '../../base/api.ts';
+import { fetchJson } from '../../base/api.ts';
 import { query, type Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import MoreRows from '../../base/parts/MoreRows.vue';
@@ -11,7 +11,7 @@ import { T } from './words.ts';
 const { community, list } = defineProps<{ community: string; list: string }>();
 const count = defineModel<Schema<'IssueFigures'> | undefined>('count');
 async function page(cursor: string | undefined): Promise<Schema<'PublicIssues'>> {
-  const read = await json<Schema<'PublicIssues'>>(`communities/${community}/issues${query({ list, cursor })}`);
+  const read = await fetchJson(`communities/${community}/issues${query({ list, cursor })}`);
   count.value = read.count;
   return read;
 }

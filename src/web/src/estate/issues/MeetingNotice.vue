@@ -1,12 +1,11 @@
 <script setup lang="ts">
 /** The notice of what the meeting to which an issue was brought has resolved. */
-import { json } from '../../base/api.ts';
+import { fetchJson } from '../../base/api.ts';
 import { ask } from '../../base/asked.ts';
-import type { Entry } from '../../base/board.ts';
 import { path } from '../estate.ts';
 
 const { entry } = defineProps<{ entry: string }>();
-const asked = ask(() => json<Entry>(path(`board/${entry}`)));
+const asked = ask(() => fetchJson(path(`board/${entry}`)));
 </script>
 
 <template>

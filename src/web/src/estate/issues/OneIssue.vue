@@ -1,20 +1,20 @@
 <script setup lang="ts">
 /** One issue: who is responsible and by when, what was said, and what it led to. */
 import { ChevronRight } from 'lucide';
-import { json } from '../../base/api.ts';
+import { fetchJson } from '../../base/api.ts';
 import { ask, orNone, type Schema } from '../../base/asked.ts';
 import { day, dayNamed } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { linkTo } from '../../public/place.ts';
-import { nameNumber, nameSpeaker, type Issue } from './issue.ts';
+import { nameNumber, nameSpeaker } from './issue.ts';
 import MeetingNotice from './MeetingNotice.vue';
 import StateTag from './StateTag.vue';
 import { LINKS, PARTIES, STAGES, T } from './words.ts';
 
 const { community, number } = defineProps<{ community: string; number: string }>();
-const asked = ask(() => orNone(json<Issue>(`communities/${community}/issues/${encodeURIComponent(number)}`)));
+const asked = ask(() => orNone(fetchJson(`communities/${community}/issues/${encodeURIComponent(number)}`)));
 
 /** A meeting's agenda and resolutions are notices on the board. */
 const addressOf = ({ kind, id, entry = '' }: Schema<'IssueLink'>): string =>

@@ -1,16 +1,16 @@
 <script setup lang="ts">
 /** A draft by its numbered paragraphs, each with the comments that were answered. */
-import { json } from '../../base/api.ts';
+import { fetchJson } from '../../base/api.ts';
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { path } from '../estate.ts';
 import CommentPart from './CommentPart.vue';
-import type { Comment, Comments, NamedList } from './list.ts';
+import type { Comment, NamedList } from './list.ts';
 import { countComments, T } from './words.ts';
 
 const { list } = defineProps<{ list: NamedList }>();
-const comments = ask(() => json<Comments>(path(`lists/${list.id}/comments`), { fresh: true }));
+const comments = ask(() => fetchJson(path(`lists/${list.id}/comments`), { fresh: true }));
 const findComments = (number?: number): Comment[] => comments.value?.items.filter(({ paragraph }) => paragraph === number) ?? [];
 </script>
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** What a list is about, and what came of it. */
 import { computed, shallowRef } from 'vue';
-import { json } from '../../base/api.ts';
+import { fetchJson } from '../../base/api.ts';
 import { ask, type Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import AnnexList from '../../base/parts/AnnexList.vue';
@@ -10,7 +10,7 @@ import { linkTo } from '../../public/place.ts';
 import { address, estateId, path } from '../estate.ts';
 import ListObjections from '../issues/ListObjections.vue';
 import DraftComments from './DraftComments.vue';
-import type { NamedList, OwnLines } from './list.ts';
+import type { NamedList } from './list.ts';
 import ListShares from './ListShares.vue';
 import ListWording from './ListWording.vue';
 import { recallOwner } from './owner.ts';
@@ -25,7 +25,7 @@ const ownLink = computed(() => `${linkTo('lists', list.id)}/own`);
 const hasTakenPart = ask(async () => {
   const { pass } = recallOwner();
   if (!pass || !list.takes_lines) return false;
-  const { line, comments } = await json<OwnLines>(path(`lists/${list.id}/own`), { headers: { 'Yepiao-Secret': pass }, fresh: true });
+  const { line, comments } = await fetchJson(path(`lists/${list.id}/own`), { headers: { 'Yepiao-Secret': pass }, fresh: true });
   return line ? !line.withdrawn : comments.length > 0;
 });
 </script>

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** `#/lists/ID` is a list for everybody; `#/lists/ID/own` is where an owner takes part. */
-import { json } from '../../base/api.ts';
+import { fetchJson } from '../../base/api.ts';
 import { ask } from '../../base/asked.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { path } from '../estate.ts';
-import type { NamedList } from './list.ts';
+import { toNamedList } from './list.ts';
 import ListHead from './ListHead.vue';
 import ListOverview from './ListOverview.vue';
 import './lists.css';
@@ -13,7 +13,7 @@ import OwnScreen from './OwnScreen.vue';
 defineOptions({ inheritAttrs: false });
 const { more } = defineProps<{ more: string }>();
 const [id = '', part] = more.split('/');
-const asked = ask(() => json<NamedList>(path(`lists/${encodeURIComponent(id)}`), { fresh: true }));
+const asked = ask(async () => toNamedList(await fetchJson(path(`lists/${encodeURIComponent(id)}`), { fresh: true })));
 </script>
 
 <template>

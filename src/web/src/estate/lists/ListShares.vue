@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** What a flat on each floor pays for the matter of a signed vote. Nothing is shown until the staff have saved shares. */
 import { said, type Said } from '../../audit/said.ts';
-import { json } from '../../base/api.ts';
+import { fetchJson } from '../../base/api.ts';
 import { ask, orNone, type Schema } from '../../base/asked.ts';
 import { day } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
@@ -12,7 +12,7 @@ import { path } from '../estate.ts';
 type Shares = Schema<'PublicListShares'>;
 
 const { id } = defineProps<{ id: string }>();
-const asked = ask(() => orNone(json<Shares>(path(`lists/${id}/shares`), { fresh: true })));
+const asked = ask(() => orNone(fetchJson(path(`lists/${id}/shares`), { fresh: true })));
 
 function describeFloor({ floor, least, most }: Shares['floors'][number]): Said {
   const name = floor === undefined ? said('其他房屋', 'Other flats') : said(`${floor} 楼`, `Floor ${floor}`);

@@ -2,7 +2,7 @@
 /** The estate's lists, newest first: all of them, or those that run. */
 import { ChevronRight } from 'lucide';
 import { computed } from 'vue';
-import { json } from '../../base/api.ts';
+import { fetchJson } from '../../base/api.ts';
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
@@ -10,14 +10,14 @@ import ProblemNote from '../../base/parts/ProblemNote.vue';
 import { linkTo } from '../../public/place.ts';
 import { path } from '../estate.ts';
 import { describeAsked, describeState, PURPOSES } from './headline.ts';
-import { isRunning, type NamedList } from './list.ts';
+import { isRunning, toNamedList } from './list.ts';
 import './lists.css';
 import { T } from './words.ts';
 
 defineOptions({ inheritAttrs: false });
 const { onlyRunning } = defineProps<{ onlyRunning?: boolean }>();
-const asked = ask(() => json<{ items: NamedList[] }>(path('lists'), { fresh: true }));
-const lists = computed(() => asked.value?.items.filter((list) => !onlyRunning || isRunning(list)) ?? []);
+const asked = ask(() => fetchJson(path('lists'), { fresh: true }));
+const lists = computed(() => asked.value?.items.map(toNamedList).filter((list) => !onlyRunning || isRunning(list)) ?? []);
 </script>
 
 <template>

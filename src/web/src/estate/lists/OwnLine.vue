@@ -3,7 +3,7 @@
 import { Check } from 'lucide';
 import { computed, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import type { Said } from '../../audit/said.ts';
-import { json, Refused } from '../../base/api.ts';
+import { fetchJson, Refused } from '../../base/api.ts';
 import { ask } from '../../base/asked.ts';
 import { area, room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
@@ -27,7 +27,7 @@ const entry = defineModel<Entry>({ required: true });
 
 async function request(body?: object): Promise<OwnLines> {
   try {
-    return await json<OwnLines>(path(`lists/${list.id}/own`), { body, headers: { 'Yepiao-Secret': pass }, fresh: true });
+    return await fetchJson(path(`lists/${list.id}/own`), { body, headers: { 'Yepiao-Secret': pass }, fresh: true });
   } catch (reason) {
     if (reason instanceof Refused && reason.status === 401) emit('leave', 'expired');
     if (reason instanceof Refused && reason.code === 'list_ended') emit('outdated');

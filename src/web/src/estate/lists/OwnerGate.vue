@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Shows its slot to an owner who has entered a code. The tab keeps the pass that the code bought, so that one code serves a whole visit. */
 import { ref } from 'vue';
-import { json } from '../../base/api.ts';
+import { fetchJson } from '../../base/api.ts';
 import type { Form } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import { path } from '../estate.ts';
@@ -19,12 +19,12 @@ defineSlots<{
 const pass = ref(recallOwner().pass);
 const hasExpired = ref(false);
 
-const post = <Answer>(route: string, body: Claim, key: Form['key']): Promise<Answer> => json(path(`owner/${route}`), { body, headers: key(body) });
-const sendCode = (claim: Claim, key: Form['key']): Promise<{ challenge: string }> => post('code', claim, key);
-const resendCode = (claim: Claim, key: Form['key']): Promise<{ challenge: string }> => post('code/again', claim, key);
+const post = <Route extends string>(route: Route, body: Claim, key: Form['key']) => fetchJson(path(`owner/${route}`), { body, headers: key(body) });
+const sendCode = (claim: Claim, key: Form['key']) => post('code', claim, key);
+const resendCode = (claim: Claim, key: Form['key']) => post('code/again', claim, key);
 
 async function fetchPass(proof: Proof, key: Form['key']): Promise<void> {
-  pass.value = (await post<{ secret: string }>('pass', proof, key)).secret;
+  pass.value = (await post('pass', proof, key)).secret;
   rememberOwner(pass.value, proof);
 }
 

@@ -11,5 +11,8 @@ export type Line = NonNullable<OwnLines['line']>;
 export type Comments = Answer<'/api/v1/public/communities/{community}/lists/{list}/comments'>;
 export type Comment = Comments['items'][number];
 
+/** Narrows the type only. The schema allows the purpose `petition`, but the endpoints for lists never return a petition. */
+export const toNamedList = (list: AnyList): NamedList => list as NamedList;
+
 /** Whether owners can answer now, or soon will. */
 export const isRunning = ({ state, takes_lines }: NamedList): boolean => state === 'published' || takes_lines;

@@ -2,6 +2,7 @@
 /** What only the initiator sees: the link to pass on, the names, and the steps that end a petition. */
 import { computed, shallowRef } from 'vue';
 import type { Said } from '../../audit/said.ts';
+import { fetchJson } from '../../base/api.ts';
 import { area, count, room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -11,10 +12,10 @@ import { UNCHECKED, WAYS, type Details } from '../../base/petition.ts';
 import QrCode from '../../base/QrCode.vue';
 import CopyButton from '../../desk/parts/CopyButton.vue';
 import { linkTo } from '../../public/place.ts';
-import { address } from '../estate.ts';
+import { address, path } from '../estate.ts';
 import { toSharedLink } from './link.ts';
 import { listUnsent } from './outbox.ts';
-import { askWith, initiatorPass } from './passes.ts';
+import { withPass, initiatorPass } from './passes.ts';
 import { describeReading, T } from './words.ts';
 
 /** A step that is confirmed before it is taken. */
@@ -47,7 +48,7 @@ const toStrike = ({ id: signature, name }: Details['signatures'][number]): Step 
 });
 
 async function take({ method, route }: Step): Promise<void> {
-  await send(() => askWith(initiatorPass, `initiator/petitions/${id}/${route}`, { method }));
+  await send(() => withPass(initiatorPass, (options) => fetchJson(path(`initiator/petitions/${id}/${route}`), { ...options, method })));
   step.value = undefined;
   if (method === 'POST' && !problem.value) scrollTo(0, 0);
   emit('outdated');

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** An owner opens a petition: what for, then who they are. */
 import { computed, reactive, ref } from 'vue';
-import { json, Refused } from '../../base/api.ts';
-import { ask, type Schema } from '../../base/asked.ts';
+import { fetchJson, Refused } from '../../base/api.ts';
+import { ask } from '../../base/asked.ts';
 import { keepDraft } from '../../base/draft.ts';
 import type { Form } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -20,7 +20,7 @@ import { T } from './words.ts';
 
 const QUESTIONS = { meeting: T.reason, recall: T.whom, first_meeting: T.anything };
 
-const asked = ask(() => json<Schema<'PublicPetitions'>>(path('petitions'), { fresh: true }));
+const asked = ask(() => fetchJson(path('petitions'), { fresh: true }));
 interface Written {
   kind: Petition['kind'] | '';
   text: string;
@@ -45,7 +45,7 @@ function goOn(): void {
 async function open(proof: object, key: Form['key']): Promise<void> {
   const body = { ...proof, kind: typed.kind, text: typed.text, entitled: entitled.value };
   try {
-    const { id, pass } = await json<Schema<'OpenedPetition'>>(path('petitions'), { body, headers: key(body) });
+    const { id, pass } = await fetchJson(path('petitions'), { body, headers: key(body) });
     keepOpeningPass(pass.secret);
     forget();
     location.replace(linkTo('petitions', id));

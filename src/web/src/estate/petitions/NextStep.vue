@@ -12,8 +12,9 @@ import { describeCheck, DIGEST, TABLE, type Details } from '../../base/petition.
 import { saveBytes } from '../../base/save.ts';
 import CopyButton from '../../desk/parts/CopyButton.vue';
 import SheetView from '../../desk/parts/SheetView.vue';
+import { path } from '../estate.ts';
 import { toSharedLink } from './link.ts';
-import { askWith, initiatorPass } from './passes.ts';
+import { withPass, initiatorPass } from './passes.ts';
 import { T } from './words.ts';
 
 const { details } = defineProps<{ details: Details }>();
@@ -22,7 +23,7 @@ const link = toSharedLink(id);
 const table = shallowRef<string>();
 const { sending, problem, send } = useForm();
 
-const fetchTable = (): Promise<string> => askWith(initiatorPass, `initiator/petitions/${id}/table`, {}, text);
+const fetchTable = (): Promise<string> => withPass(initiatorPass, (options) => text(path(`initiator/petitions/${id}/table`), options));
 
 async function showTable(): Promise<void> {
   table.value = await fetchTable();

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** A petition. Its initiator sees more at the same address, so that whatever they pass on is the link for neighbours. */
 import { ref } from 'vue';
-import { json, Refused } from '../../base/api.ts';
-import { ask, orNone, type Schema } from '../../base/asked.ts';
+import { fetchJson, Refused } from '../../base/api.ts';
+import { ask, orNone } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import PetitionProgress from '../../base/parts/PetitionProgress.vue';
-import { STATES, TITLES, type Details, type Petition } from '../../base/petition.ts';
+import { STATES, TITLES, type Details } from '../../base/petition.ts';
 import { W } from '../../base/words.ts';
 import { linkTo } from '../../public/place.ts';
 import { path } from '../estate.ts';
@@ -16,19 +16,19 @@ import NextStep from './NextStep.vue';
 import { isTemporary } from './outbox.ts';
 import OutboxPart from './OutboxPart.vue';
 import OwnSignature from './OwnSignature.vue';
-import { askWith, initiatorPass, keepPass, lastDetails } from './passes.ts';
+import { withPass, initiatorPass, keepPass, lastDetails } from './passes.ts';
 import ReadersNote from './ReadersNote.vue';
 import { describeEnd, T } from './words.ts';
 
 const { id, part } = defineProps<{ id: string; part: string }>();
-const route = `petitions/${encodeURIComponent(id)}`;
+const route = `petitions/${encodeURIComponent(id)}` as const;
 const link = linkTo('petitions', id);
 
 const isStale = ref(false);
 async function findDetails(): Promise<Details | undefined> {
   if (!initiatorPass.value) return undefined;
   try {
-    lastDetails.set(id, await askWith<Details>(initiatorPass, `initiator/${route}`));
+    lastDetails.set(id, await withPass(initiatorPass, (options) => fetchJson(path(`initiator/${route}`), options)));
     isStale.value = false;
   } catch (reason) {
     if (reason instanceof Refused && [401, 404].includes(reason.status)) return undefined;
@@ -41,12 +41,12 @@ async function findDetails(): Promise<Details | undefined> {
 /** Known only while the tab has the signer's pass. */
 const own = ask(async () => {
   const pass = keepPass(id);
-  return part === '' && pass.value ? askWith<Schema<'OwnSignature'>>(pass, `${route}/signature`) : undefined;
+  return part === '' && pass.value ? withPass(pass, (options) => fetchJson(path(`${route}/signature`), options)) : undefined;
 });
 
 const asked = ask(async () => {
   const details = await findDetails();
-  return { details, petition: details?.petition ?? (await orNone(json<Petition>(path(route), { fresh: true }))) };
+  return { details, petition: details?.petition ?? (await orNone(fetchJson(path(route), { fresh: true }))) };
 });
 // With a weak signal a request hangs, and the neighbour stands in the door.
 const known = lastDetails.get(id);

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** An initiator comes back, with nothing but the phone. */
 import { computed, reactive, ref, watch } from 'vue';
-import { json } from '../../base/api.ts';
-import { ask, type Schema } from '../../base/asked.ts';
+import { fetchJson } from '../../base/api.ts';
+import { ask } from '../../base/asked.ts';
 import { keepDraft } from '../../base/draft.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -11,32 +11,32 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import CodeField from '../../public/parts/CodeField.vue';
 import { path } from '../estate.ts';
-import { askWith, initiatorPass } from './passes.ts';
+import { withPass, initiatorPass } from './passes.ts';
 import PetitionLink from './PetitionLink.vue';
 import { T } from './words.ts';
 
 /** Within this time the service sends no second code, so the first one is kept. */
 const CODE_SPACING_MS = 60_000;
 
-const own = ask(async () => (initiatorPass.value ? (await askWith<Schema<'OwnPetitions'>>(initiatorPass, 'initiator/petitions')).items : []));
+const own = ask(async () => (initiatorPass.value ? (await withPass(initiatorPass, (options) => fetchJson(path('initiator/petitions'), options))).items : []));
 const typed = reactive({ phone: '', asksForCode: false, challenge: '', sentAt: 0 });
 keepDraft('initiator', typed);
 const phone = computed(() => typed.phone.trim());
 watch(phone, () => (typed.sentAt = 0));
 const code = ref('');
 const { sending, problem, wrong, key, send } = useForm();
-const post = <Answer>(route: string, body: object): Promise<Answer> => json(path(`initiator/${route}`), { body, headers: key(body) });
+const post = <Route extends string>(route: Route, body: object) => fetchJson(path(`initiator/${route}`), { body, headers: key(body) });
 
 async function sendCode(): Promise<void> {
   if (Date.now() - typed.sentAt > CODE_SPACING_MS) {
-    const { challenge } = await post<Schema<'PetitionChallenge'>>('code', { phone: phone.value });
+    const { challenge } = await post('code', { phone: phone.value });
     Object.assign(typed, { challenge, sentAt: Date.now() });
   }
   typed.asksForCode = true;
 }
 
 async function prove(): Promise<void> {
-  const { secret } = await post<Schema<'PetitionPass'>>('pass', { phone: phone.value, challenge: typed.challenge, code: code.value.trim() });
+  const { secret } = await post('pass', { phone: phone.value, challenge: typed.challenge, code: code.value.trim() });
   Object.assign(typed, { phone: '', asksForCode: false, challenge: '' });
   own.value = undefined;
   initiatorPass.value = secret;

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** An owner signs, or looks at their signature and withdraws it. */
 import { Check } from 'lucide';
-import { json, Refused } from '../../base/api.ts';
-import { ask, type Schema } from '../../base/asked.ts';
+import { fetchJson, Refused } from '../../base/api.ts';
+import { ask } from '../../base/asked.ts';
 import { area, moment, room, short } from '../../base/figures.ts';
 import { useForm, type Form } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -12,24 +12,23 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import { WAYS, type Petition } from '../../base/petition.ts';
 import { linkTo } from '../../public/place.ts';
 import { path } from '../estate.ts';
-import { askWith, keepPass } from './passes.ts';
+import { withPass, keepPass } from './passes.ts';
 import PetitionerForm from './PetitionerForm.vue';
 import ReadersNote from './ReadersNote.vue';
 import { T } from './words.ts';
 
-type Own = Schema<'OwnSignature'>;
 const { petition, signs } = defineProps<{ petition: Petition /** Whether entering the code signs at once. */; signs: boolean }>();
 const emit = defineEmits<{ /** The petition has ended meanwhile. */ outdated: [] }>();
 
-const route = `petitions/${petition.id}`;
+const route = `petitions/${petition.id}` as const;
 const pass = keepPass(petition.id);
-const own = ask(async () => (pass.value ? askWith<Own>(pass, `${route}/signature`) : undefined));
+const own = ask(async () => (pass.value ? withPass(pass, (options) => fetchJson(path(`${route}/signature`), options)) : undefined));
 const { sending, problem, send } = useForm();
 
 const change = (method: 'PUT' | 'DELETE'): Promise<void> =>
   send(async () => {
     try {
-      own.value = await askWith<Own>(pass, `${route}/signature`, { method });
+      own.value = await withPass(pass, (options) => fetchJson(path(`${route}/signature`), { ...options, method }));
     } catch (reason) {
       if (reason instanceof Refused && reason.code === 'petition_ended') emit('outdated');
       throw reason;
@@ -37,7 +36,7 @@ const change = (method: 'PUT' | 'DELETE'): Promise<void> =>
   });
 
 async function prove(body: object, key: Form['key']): Promise<void> {
-  const { secret } = await json<Schema<'PetitionPass'>>(path(`${route}/pass`), { body, headers: key(body) });
+  const { secret } = await fetchJson(path(`${route}/pass`), { body, headers: key(body) });
   [own.value, own.problem, problem.value, pass.value] = [undefined, undefined, undefined, secret];
   if (signs) await change('PUT');
   if (!own.value) await own.again();

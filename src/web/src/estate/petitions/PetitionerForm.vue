@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** An owner shows who they are for a petition. Without a roll they state their phone and area too. */
 import { computed, reactive, ref } from 'vue';
-import { json } from '../../base/api.ts';
+import { fetchJson } from '../../base/api.ts';
 import { keepDraft } from '../../base/draft.ts';
 import type { Form } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -15,7 +15,7 @@ import { T } from './words.ts';
 const { hasRoll, codePath, submit } = defineProps<{
   hasRoll: boolean;
   /** Where the code is asked for, below the estate's path. */
-  codePath: string;
+  codePath: 'petition-code' | `petitions/${string}/code`;
   label: string;
   /** What to do if the roll's phone gets no code. */
   advice: string;
@@ -33,9 +33,9 @@ function check(): boolean {
   return hasRoll || area.value !== undefined;
 }
 
-function sendCode(claim: Claim, key: Form['key']): Promise<{ challenge: string }> {
+function sendCode(claim: Claim, key: Form['key']) {
   const body = toOwner(claim);
-  return json(path(codePath), { body, headers: key(body) });
+  return fetchJson(path(codePath), { body, headers: key(body) });
 }
 
 async function prove(proof: Proof, key: Form['key']): Promise<void> {

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** The petitions that were handed in, and the way to open one. */
 import { ChevronRight } from 'lucide';
-import { json } from '../../base/api.ts';
-import { ask, type Schema } from '../../base/asked.ts';
+import { fetchJson } from '../../base/api.ts';
+import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { linkTo } from '../../public/place.ts';
@@ -12,7 +12,7 @@ import PetitionLink from './PetitionLink.vue';
 import { describeWaiting, T } from './words.ts';
 
 defineOptions({ inheritAttrs: false });
-const asked = ask(() => json<Schema<'PublicPetitions'>>(path('petitions')));
+const asked = ask(() => fetchJson(path('petitions')));
 </script>
 
 <template>

@@ -1,10 +1,10 @@
 /** Signatures that the initiator collected and the service does not have yet. They outlast the tab, because nobody signs twice. */
 import { shallowRef } from 'vue';
-import { Refused } from '../../base/api.ts';
+import { fetchJson, Refused } from '../../base/api.ts';
 import { asRefused, type Schema } from '../../base/asked.ts';
 import { randomKey } from '../../base/form.ts';
-import { estateId } from '../estate.ts';
-import { askWith, initiatorPass } from './passes.ts';
+import { estateId, path } from '../estate.ts';
+import { withPass, initiatorPass } from './passes.ts';
 
 export interface Collected {
   readonly unit: { readonly building: string; readonly stair: string; readonly room: string };
@@ -61,7 +61,7 @@ export const correctEntry = (entry: Unsent, unit: Collected['unit'], name: strin
 export const isTemporary = ({ code, status }: Refused): boolean => ['offline', 'busy'].includes(code) || [401, 408, 429].includes(status) || status >= 500;
 
 const post = (petition: string, body: Collected, patience = 30_000): Promise<Schema<'EnteredSignature'>> =>
-  askWith(initiatorPass, `initiator/petitions/${petition}/signatures`, { body, patience });
+  withPass(initiatorPass, (options) => fetchJson(path(`initiator/petitions/${petition}/signatures`), { ...options, body, patience }));
 
 /** Returns nothing if the signature waits in the phone. Throws if the service refuses it, or the phone cannot keep it. */
 export async function sendOrKeep(petition: string, body: Collected): Promise<Schema<'EnteredSignature'> | undefined> {

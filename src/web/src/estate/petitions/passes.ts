@@ -1,9 +1,9 @@
 /** The passes that codes buy. The tab keeps them, so that one code serves a whole visit. Only the pass from opening a petition outlasts the tab. */
 import { ref, watch, type Ref } from 'vue';
-import { json, Refused, type Ask } from '../../base/api.ts';
+import { Refused, type Ask } from '../../base/api.ts';
 import { forget, remember, remembered } from '../../base/memory.ts';
 import type { Details } from '../../base/petition.ts';
-import { estateId, path } from '../estate.ts';
+import { estateId } from '../estate.ts';
 
 /** Empty while there is none. */
 export function keepPass(name: string): Ref<string> {
@@ -52,10 +52,10 @@ export function keepOpeningPass(secret: string): void {
   storeOpeningPass(secret);
 }
 
-/** Asks below the estate's path, and drops a pass that has ended. */
-export async function askWith<T>(pass: Ref<string>, rest: string, ask: Ask = {}, read: (path: string, ask: Ask) => Promise<T> = json): Promise<T> {
+/** Runs a request with the options that send the pass. Clears the pass if it has expired. */
+export async function withPass<T>(pass: Ref<string>, request: (options: Pick<Ask, 'fresh' | 'headers'>) => Promise<T>): Promise<T> {
   try {
-    return await read(path(rest), { ...ask, fresh: true, headers: { ...ask.headers, 'Yepiao-Secret': pass.value } });
+    return await request({ fresh: true, headers: { 'Yepiao-Secret': pass.value } });
   } catch (reason) {
     if (reason instanceof Refused && reason.status === 401) pass.value = '';
     throw reason;

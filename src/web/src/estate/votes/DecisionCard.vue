@@ -2,21 +2,20 @@
 /** What a poll decided, and the ways to its proofs. */
 import { Check, ChevronRight, Minus } from 'lucide';
 import { said } from '../../audit/said.ts';
-import { json } from '../../base/api.ts';
-import { ask, orNone, type Schema } from '../../base/asked.ts';
+import { fetchJson } from '../../base/api.ts';
+import { ask, orNone } from '../../base/asked.ts';
 import { day } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
-import type { Result } from '../../public/result/shape.ts';
 import { outcomeOf, tagOf } from '../../public/result/verdict.ts';
 import type { EstatePoll } from './states.ts';
 
 const { poll } = defineProps<{ poll: EstatePoll }>();
 const outcomes = ask(async () => {
-  const { items } = (await json<Result>(`polls/${poll.id}/result`)).certified;
+  const { items } = (await fetchJson(`polls/${poll.id}/result`)).certified;
   const isTied = items.some((item) => item.type === 'committee' && item.readings.by_rule.ties.length > 0);
-  const lot = isTied ? await orNone(json<Schema<'TieLot'>>(`polls/${poll.id}/tie-lot`)) : null;
+  const lot = isTied ? await orNone(fetchJson(`polls/${poll.id}/tie-lot`)) : null;
   return items.map((item) => ({ title: item.title, ...tagOf(outcomeOf(item, lot)) }));
 });
 

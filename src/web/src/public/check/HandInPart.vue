@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Hands in a true receipt whose ballot the log does not have, and says what its owner can do next. */
 import { computed, shallowRef } from 'vue';
-import { json } from '../../base/api.ts';
+import { fetchJson } from '../../base/api.ts';
 import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -11,12 +11,12 @@ import { W } from './words.ts';
 
 const { receipt, isOpen } = defineProps<{ receipt: string; isOpen: boolean }>();
 const { sending, problem, send } = useForm();
-const logged = shallowRef<Schema<'LostReceipt'>>();
+const logged = shallowRef<Schema<'LostReceipt' | 'HeldReceipt'>>();
 const next = computed(() => (logged.value?.has_vote ? W.lostButVoted : isOpen ? W.lostVoteAgain : W.lostObject));
 
 const handIn = (): Promise<void> =>
   send(async () => {
-    logged.value = await json<Schema<'LostReceipt'>>(path('lost-receipts'), { body: { receipt } });
+    logged.value = await fetchJson(path('lost-receipts'), { body: { receipt } });
   });
 </script>
 

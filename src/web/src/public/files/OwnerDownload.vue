@@ -2,8 +2,7 @@
 /** An owner downloads a record that is no longer public: flat and name, then the code from their phone. */
 import { reactive, ref } from 'vue';
 import { said } from '../../audit/said.ts';
-import { bytes, json } from '../../base/api.ts';
-import type { Schema } from '../../base/asked.ts';
+import { bytes, fetchJson } from '../../base/api.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import PrivacyNote from '../../base/parts/PrivacyNote.vue';
@@ -42,13 +41,13 @@ const { sending, problem, wrong, send } = useForm('unit/');
 
 const askForCode = (): Promise<void> =>
   send(async () => {
-    ({ challenge: challenge.value } = await json<Schema<'RecordCodeSent'>>(path('record/code'), { body: { unit, name: name.value } }));
+    ({ challenge: challenge.value } = await fetchJson(path('record/code'), { body: { unit, name: name.value } }));
     [pass, code.value] = ['', ''];
   });
 const download = (): Promise<void> =>
   send(async () => {
     const body = { unit, name: name.value, challenge: challenge.value, code: code.value };
-    pass ||= (await json<Schema<'RecordPass'>>(path('record/pass'), { body })).secret;
+    pass ||= (await fetchJson(path('record/pass'), { body })).secret;
     saveBytes(new Blob([(await bytes(path('record'), { headers: { 'Yepiao-Secret': pass } })).slice()]), 'record.zip');
     isSaved.value = true;
   });

@@ -2,8 +2,8 @@
 /** Before the voting: who stands, and what will be decided. */
 import { computed, watch } from 'vue';
 import { said } from '../../audit/said.ts';
-import { json } from '../../base/api.ts';
-import { ask, type Schema } from '../../base/asked.ts';
+import { fetchJson } from '../../base/api.ts';
+import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import { money } from '../../base/money.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
@@ -12,7 +12,7 @@ import { path, type Poll } from '../poll.ts';
 import FacesCard from './FacesCard.vue';
 
 const { poll } = defineProps<{ poll: Poll }>();
-const asked = ask(async () => (poll.candidates ? (await json<Schema<'CandidateList'>>(path('candidates'))).candidates : []));
+const asked = ask(async () => (poll.candidates ? (await fetchJson(path('candidates'))).candidates : []));
 watch(
   () => poll.candidates?.digest,
   () => void asked.again(),

@@ -1,10 +1,9 @@
 /** The published result in brief: what the first screen and the picture say. */
 import { said, type Said } from '../../audit/said.ts';
-import { json } from '../../base/api.ts';
-import { orNone, type Schema } from '../../base/asked.ts';
+import { fetchJson } from '../../base/api.ts';
+import { orNone } from '../../base/asked.ts';
 import { shortPercent } from '../../base/figures.ts';
 import { path, type Poll } from '../poll.ts';
-import type { Result } from '../result/shape.ts';
 import { electedOf, meaningOf, outcomeOf, tagOf, verdictOf, type Tone, type Verdict } from '../result/verdict.ts';
 
 export interface Face {
@@ -30,9 +29,9 @@ export interface Summary extends Verdict {
 }
 
 export async function loadSummary(poll: Poll): Promise<Summary> {
-  const { certified, objections_unanswered: open } = await json<Result>(path('result'));
+  const { certified, objections_unanswered: open } = await fetchJson(path('result'));
   const isTied = certified.items.some((item) => item.type === 'committee' && item.readings.by_rule.ties.length > 0);
-  const lot = isTied ? await orNone(json<Schema<'TieLot'>>(path('tie-lot'))) : null;
+  const lot = isTied ? await orNone(fetchJson(path('tie-lot'))) : null;
 
   const items = certified.items.map((item, index): ItemSummary => {
     const outcome = outcomeOf(item, lot);

@@ -2,7 +2,7 @@
 /** Looks up what a flat would bear of each amount. */
 import { nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { said } from '../../audit/said.ts';
-import { json } from '../../base/api.ts';
+import { fetchJson } from '../../base/api.ts';
 import { asRefused, query, type Answer } from '../../base/asked.ts';
 import { ESTIMATE } from '../../base/comparison.ts';
 import { area, room } from '../../base/figures.ts';
@@ -17,7 +17,7 @@ import { unitComplaints } from '../parts/unit.ts';
 
 const { source, final = false } = defineProps<{
   /** The path of the table. */
-  source: string;
+  source: `polls/${string}/shares` | `communities/${string}/board/${string}/shares`;
   /** Whether it splits what the work finally cost. */
   final?: boolean;
 }>();
@@ -39,7 +39,7 @@ const find = (): Promise<unknown> =>
     forget();
     const { building, stair, room: number } = unit.value;
     try {
-      found.value = await json(`${source}${query({ building: building.trim(), stair: stair.trim(), room: number.trim() })}`);
+      found.value = await fetchJson(`${source}${query({ building: building.trim(), stair: stair.trim(), room: number.trim() })}`);
     } catch (reason) {
       const refused = asRefused(reason);
       if (refused.code !== 'outside_extent') throw refused;

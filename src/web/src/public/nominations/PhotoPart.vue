@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Takes the nominee's photo and shows it. The service shows it to nobody before the review. */
 import { onBeforeUnmount, ref } from 'vue';
-import { json } from '../../base/api.ts';
+import { fetchJson } from '../../base/api.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
@@ -18,7 +18,7 @@ const taken = ref('');
 const add = (file: File): Promise<void> =>
   send(async () => {
     const ready = await prepared(file);
-    await json(`nominations/${encodeURIComponent(kept.number)}/photo`, { file: ready, headers: withSecret(kept), patience: 120_000 });
+    await fetchJson(`nominations/${encodeURIComponent(kept.number)}/photo`, { file: ready, headers: withSecret(kept), patience: 120_000 });
     URL.revokeObjectURL(taken.value);
     taken.value = URL.createObjectURL(ready);
     emit('added');

@@ -3,7 +3,7 @@
 import { Check } from 'lucide';
 import { computed, nextTick, ref } from 'vue';
 import { said } from '../../audit/said.ts';
-import { json } from '../../base/api.ts';
+import { fetchJson } from '../../base/api.ts';
 import { useForm } from '../../base/form.ts';
 import HelperPart from '../../base/HelperPart.vue';
 import { say } from '../../base/lang.ts';
@@ -39,7 +39,7 @@ const { sending, problem, wrong, send } = useForm();
 const submit = (): Promise<void> =>
   send(async () => {
     const body = { building: building.value.trim(), stair: stair.value.trim(), room: room.value.trim(), wants: wants.value };
-    await json(path('voter-requests'), { body });
+    await fetchJson(path('voter-requests'), { body });
     isTaken.value = true;
     await nextTick();
     answer.value?.focus();

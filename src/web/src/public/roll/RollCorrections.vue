@@ -2,7 +2,7 @@
 /** Flats that were added, corrected or removed since the roll was published. They stay public after the roll's period. */
 import { shallowRef } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
-import { json } from '../../base/api.ts';
+import { fetchJson } from '../../base/api.ts';
 import { query, type Schema } from '../../base/asked.ts';
 import { area, people, room } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
@@ -13,7 +13,7 @@ import { USES, W } from './words.ts';
 const total = shallowRef<Schema<'Weights'>>();
 
 async function page(cursor: string | undefined): Promise<Schema<'RollCorrections'>> {
-  const read = await json<Schema<'RollCorrections'>>(path(`roll/corrections${query({ cursor })}`), { fresh: true });
+  const read = await fetchJson(path(`roll/corrections${query({ cursor })}`), { fresh: true });
   total.value = read.total;
   return read;
 }

@@ -4,10 +4,11 @@
  * stored nowhere. When the service says that the time is over, the list disappears from the screen too.
  */
 import { computed, nextTick, onBeforeUnmount, ref, shallowRef } from 'vue';
+import type { ResponseBody } from '../../api/responses.ts';
 import type { Said } from '../../audit/said.ts';
-import { json, type Refused } from '../../base/api.ts';
+import { fetchJson, type Refused } from '../../base/api.ts';
 import { say } from '../../base/lang.ts';
-import { ask, asRefused, query, type Page, type Schema } from '../../base/asked.ts';
+import { ask, asRefused, query, type Page } from '../../base/asked.ts';
 import { deadline } from '../../base/figures.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
@@ -19,10 +20,7 @@ import RollVoters from './RollVoters.vue';
 import { W } from './words.ts';
 
 /** The lists by their paths. */
-interface Lists {
-  roll: Schema<'RollHanging'>;
-  participants: Schema<'Participants'>;
-}
+type Lists = { [Path in 'roll' | 'participants']: ResponseBody<`polls/${string}/${Path}`> };
 type Voters = Lists[keyof Lists]['voters'];
 
 const { name, words, objection } = defineProps<{
@@ -40,7 +38,9 @@ defineSlots<{
   over(): unknown;
 }>();
 
-const read = (fields: Readonly<Record<string, string | number | undefined>>): Promise<Lists[Name]> => json(path(`${name}${query(fields)}`), { fresh: true });
+// TypeScript cannot work out the response for a generic name, so it gets the union of both lists and is narrowed again.
+const read = (fields: Readonly<Record<string, string | number | undefined>>): Promise<Lists[Name]> =>
+  fetchJson(path(`${name as keyof Lists}${query(fields)}`), { fresh: true }) as Promise<Lists[Name]>;
 const totals = ask(() => read({ limit: 1 }));
 const room = ref('');
 const found = shallowRef<Voters['items']>();

@@ -3,8 +3,7 @@
 import { Clock } from 'lucide';
 import { ref } from 'vue';
 import { said } from '../../audit/said.ts';
-import { json, Refused } from '../../base/api.ts';
-import type { Schema } from '../../base/asked.ts';
+import { fetchJson, Refused } from '../../base/api.ts';
 import { say } from '../../base/lang.ts';
 import { service } from '../../base/service.ts';
 import { timeSaid } from '../format.ts';
@@ -15,7 +14,7 @@ const [at, problem] = [ref(0), ref('')];
 async function request(): Promise<void> {
   const [poll, session] = [state.poll?.id ?? '', state.session?.session];
   try {
-    at.value = Date.parse((await json<Schema<'VoterReminder'>>(`polls/${poll}/cast-sessions/reminder`, { body: { session } })).at);
+    at.value = Date.parse((await fetchJson(`polls/${poll}/cast-sessions/reminder`, { body: { session } })).at);
   } catch (reason) {
     if (!(reason instanceof Refused)) throw reason;
     problem.value = reason.message;
