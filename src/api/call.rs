@@ -28,6 +28,7 @@ use crate::api::problem::{Code, Problem};
 use crate::api::service::Service;
 use crate::api::uploads::{Upload, Uploader};
 use crate::api::{Result, reply, transaction};
+use crate::election::language::Text;
 use crate::flows::access::{self, Caller};
 use crate::flows::idempotency::{self, IdempotentRequest, Reply};
 use crate::flows::password::{self, Password};
@@ -38,10 +39,11 @@ use crate::store::StoreError;
 /// The `body` argument of [`Call::write_signed_in`] for requests without a body.
 pub(super) const NO_BODY: Bytes = Bytes::new();
 
+pub(super) const MAX_IDEMPOTENCY_KEY_LEN: usize = 100;
 /// What to do about a file that is too large, in Chinese and English.
-const SEND_A_SMALLER_FILE: [&str; 2] = ["请换小一点的文件", "send a smaller one"];
+const SEND_A_SMALLER_FILE: Text = ["请换小一点的文件", "send a smaller one"];
 /// The same for an annex, for which no other file will do.
-const SHRINK_THE_ANNEX: [&str; 2] = [
+const SHRINK_THE_ANNEX: Text = [
     "扫描件请用黑白或 150 dpi 重新扫描，或者分成几份；Word、WPS 文件请先另存为 PDF",
     "scan it again in black and white or at 150 dpi, or split it; save a Word or WPS file as PDF first",
 ];
@@ -102,7 +104,7 @@ fn parse_idempotency_key(headers: &HeaderMap) -> Result<Option<String>, Code> {
         return Ok(None);
     }
     let key = single_header(headers, "idempotency-key").ok_or(Code::BadKey)?;
-    let is_valid = (1..=100).contains(&key.len()) && key.bytes().all(|b| b.is_ascii_graphic());
+    let is_valid = (1..=MAX_IDEMPOTENCY_KEY_LEN).contains(&key.len()) && key.bytes().all(|b| b.is_ascii_graphic());
     if is_valid { Ok(Some(key.to_owned())) } else { Err(Code::BadKey) }
 }
 
@@ -398,7 +400,7 @@ impl Call {
     }
 
     /// Reads a body of at most `max_bytes` bytes, within two minutes. `advice` says what to do about a larger one.
-    async fn read_file(&self, payload: web::Payload, max_bytes: usize, advice: [&str; 2]) -> Result<Bytes, Problem> {
+    async fn read_file(&self, payload: web::Payload, max_bytes: usize, advice: Text<&str>) -> Result<Bytes, Problem> {
         let result = actix_web::rt::time::timeout(Duration::from_secs(120), payload.to_bytes_limited(max_bytes)).await;
         match result {
             Ok(Ok(Ok(bytes))) => Ok(bytes),

@@ -6,6 +6,7 @@ use std::sync::atomic::{AtomicI64, Ordering};
 use std::sync::{Mutex, PoisonError};
 use std::time::{SystemTime, UNIX_EPOCH};
 
+use crate::election::language::Text;
 use crate::flows::{FieldFault, Refusal};
 
 /// The time source of a service.
@@ -97,7 +98,7 @@ pub(super) fn to_rfc3339(millis: i64) -> String {
 }
 
 /// A time for an operator to read: in Chinese as Beijing time, in English as RFC 3339, which scripts read too.
-pub(crate) fn describe_time(millis: i64) -> [String; 2] {
+pub(crate) fn describe_time(millis: i64) -> Text<String> {
     let local = jiff::Timestamp::from_millisecond(millis).map(|time| jiff::tz::offset(8).to_datetime(time));
     [local.map_or_else(|_| String::new(), |time| time.strftime("北京时间 %Y年%-m月%-d日 %H:%M").to_string()), to_rfc3339(millis)]
 }

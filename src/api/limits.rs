@@ -10,13 +10,15 @@ use std::time::Duration;
 
 use governor::{DefaultKeyedRateLimiter, Quota, RateLimiter};
 
+use crate::election::time::DAY_MS;
+
 /// Daily upload limit for visitors per IP address, in KiB. An office that helps owners can upload a few hundred photos.
 const UPLOAD_KIB_PER_DAY: u32 = 200 * 1024;
 /// An IP address counts as a frequent submitter if it sends more than this many submissions of one kind per day.
 const SUBMISSIONS_PER_DAY: u32 = 10;
 /// So many test messages can be sent at once, and as many more in each hour. Each one costs money.
 const TEST_MESSAGES_PER_HOUR: u32 = 5;
-const DAY: Duration = Duration::from_secs(86_400);
+const DAY: Duration = Duration::from_millis(DAY_MS.unsigned_abs());
 
 /// The kind of request that a visitor submits to the preparatory group.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]

@@ -14,7 +14,7 @@ use utoipa::ToSchema;
 use crate::api::problem::Code;
 
 const DEFAULT_LIMIT: i64 = 50;
-const MAX_LIMIT: i64 = 200;
+pub(super) const MAX_LIMIT: i64 = 200;
 /// Maximum cursor length in bytes. The longest cursors contain a unit's sort key.
 const MAX_CURSOR_LEN: usize = 4000;
 

@@ -26,8 +26,9 @@ use crate::api::problem::{Code, Problem};
 use crate::api::service::Service;
 use crate::api::share_card;
 use crate::api::site::privacy::{self, Recipients};
-use crate::api::site::{Language, Site};
+use crate::api::site::{Site, privacy_path};
 use crate::crypto::hash::Digest;
+use crate::election::language::Language;
 use crate::flows::{communities, polls};
 
 // Defines `struct Built`, which embeds the folder that `build.rs` chose.
@@ -369,11 +370,11 @@ pub(super) fn mount(config: &mut web::ServiceConfig) {
         let resource = web::resource(format!("/{name}")).route(web::get().to(handler)).route(web::head().to(handler));
         config.service(resource.default_service(web::to(method_not_allowed)));
     }
-    for language in Language::ALL {
+    for language in [Language::Chinese, Language::English] {
         let handler = move |request: HttpRequest, service: web::Data<Service>| async move {
             serve_privacy_notice(&request, &service, language)
         };
-        let paths = [language.privacy_path().to_owned(), format!("{}/", language.privacy_path())];
+        let paths = [privacy_path(language).to_owned(), format!("{}/", privacy_path(language))];
         let resource = web::resource(paths).route(web::get().to(handler)).route(web::head().to(handler));
         config.service(resource.default_service(web::to(method_not_allowed)));
     }

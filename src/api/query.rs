@@ -4,6 +4,7 @@ use actix_web::HttpRequest;
 use actix_web::error::QueryPayloadError;
 
 use crate::api::problem::{Code, Problem};
+use crate::election::language::Text;
 use crate::flows::{Explanation, InvalidField};
 
 /// Builds the error response for an invalid query string. A missing parameter is reported like a missing field. For an unknown
@@ -27,7 +28,7 @@ pub(super) fn query_problem(request: &HttpRequest, fault: &QueryPayloadError) ->
 }
 
 /// Explains serde's error message in Chinese and English.
-fn explain_serde_error(message: &str) -> Option<[String; 2]> {
+fn explain_serde_error(message: &str) -> Option<Text<String>> {
     if let Some(name) = message.strip_prefix("duplicate field `").and_then(|rest| rest.strip_suffix('`')) {
         return Some([format!("参数 {name} 写了两次"), format!("The parameter {name} stands twice.")]);
     }

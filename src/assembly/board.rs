@@ -7,6 +7,7 @@ use crate::assembly::fund::Yuan;
 use crate::assembly::notice::draft::spoken;
 use crate::assembly::notice::{Kind, Notice, Part, PartText, Window};
 use crate::crypto::hash::Digest;
+use crate::election::language::Text;
 use crate::election::package::Annex;
 
 /// The largest figure in accounts, in fen: ten thousand million yuan. A browser holds sums of such figures exactly.
@@ -152,7 +153,7 @@ impl AccountsFault {
     }
 
     /// Chinese and English.
-    pub(crate) fn words(self) -> [String; 2] {
+    pub(crate) fn words(self) -> Text<String> {
         match self {
             Self::TooLarge => ["金额太大，请核对位数".into(), "A figure is too large; count its digits".into()],
             Self::Overspent(available) => [

@@ -3,6 +3,7 @@
 //! 物业管理条例 16 demands the filing and names no papers. This is what local offices commonly ask for; the staff add what theirs
 //! wants besides.
 
+use crate::election::language::Text;
 use crate::election::outcome::Subject;
 use crate::election::package::AgendaItem;
 use crate::election::rules::{Channel, NonResponse, Rules};
@@ -15,7 +16,7 @@ pub(crate) struct Paper {
     /// The name of its folder.
     pub(crate) key: &'static str,
     /// What it is called in Chinese and English.
-    pub(crate) name: [&'static str; 2],
+    pub(crate) name: Text,
 }
 
 /// The papers for a poll with these items and rules.

@@ -4,6 +4,7 @@ use jiff::civil::Date;
 
 use crate::assembly::notice::Kind;
 use crate::assembly::plan::MIN_VOTING_DAYS;
+use crate::election::language::Text;
 use crate::election::outcome::Language;
 use crate::election::package::Warning;
 
@@ -63,7 +64,7 @@ fn quote_all(texts: &[String]) -> Vec<String> {
 }
 
 /// The first few in a row, and how many there are.
-fn name_some(names: &[String], unit: &str) -> [String; 2] {
+fn name_some(names: &[String], unit: &str) -> Text<String> {
     let named = names.get(..MAX_NAMED).unwrap_or(names);
     match names.len().saturating_sub(named.len()) {
         0 => [named.join("、"), named.join(", ")],
@@ -106,7 +107,7 @@ impl Finding {
     }
 
     /// What is the case, in Chinese and English, without a full stop.
-    pub(crate) fn words(&self) -> [String; 2] {
+    pub(crate) fn words(&self) -> Text<String> {
         let [notice, notice_en] = self.notice().map_or(["", ""], Kind::names);
         match self {
             Self::TextMissing(titles) => {
@@ -190,7 +191,7 @@ impl Finding {
     }
 
     /// What follows from it and what to do, in Chinese and English.
-    pub(crate) fn advice(&self) -> Option<[String; 2]> {
+    pub(crate) fn advice(&self) -> Option<Text<String>> {
         let advice = match self {
             Self::TextMissing(_) => [
                 "业主只能看到标题；发布会议公告以后不能再补",

@@ -11,9 +11,7 @@ use jiff::civil::{Date, Weekday};
 
 use crate::assembly::course::Phase;
 use crate::election::rules::{Calendar, CalendarFault, DayUnit, Holiday, Period, Rules};
-
-const HOUR: i64 = 3_600_000;
-const DAY: i64 = 24 * HOUR;
+use crate::election::time::{DAY_MS, HOUR_MS};
 
 /// Days after a step by which its notice should hang at every board.
 pub(crate) const POSTING_DAYS: i64 = 2;
@@ -24,8 +22,8 @@ const VOTING_DAYS: i64 = 16;
 /// The fewest calendar days that are proposed. Reaching two thirds takes a second round of visits at the doors.
 pub(crate) const MIN_VOTING_DAYS: i64 = 10;
 /// The voting begins and ends when staff are at work: hours after midnight.
-const OPENS_AT: i64 = 9 * HOUR;
-const CLOSES_AT: i64 = 17 * HOUR;
+const OPENS_AT: i64 = 9 * HOUR_MS;
+const CLOSES_AT: i64 = 17 * HOUR_MS;
 
 /// The days for work on which the law sets no period.
 struct Pace {
@@ -162,10 +160,10 @@ impl<'r> Planner<'r> {
     /// A voting on so many calendar days, or as near to that as the rules allow.
     fn voting(&self, first: Date, days: i64) -> Result<Voting, CalendarFault> {
         let window = self.rules.vote_window_days.value;
-        let [min, max] = [window.min, window.max].map(|days| i64::from(days).saturating_mul(DAY));
-        let whole_days = days.saturating_sub(1).saturating_mul(DAY).max(min);
+        let [min, max] = [window.min, window.max].map(|days| i64::from(days).saturating_mul(DAY_MS));
+        let whole_days = days.saturating_sub(1).saturating_mul(DAY_MS).max(min);
         let lasts = whole_days.saturating_add(CLOSES_AT - OPENS_AT).min(max);
-        let opens = self.calendar().end_of(first)?.saturating_sub(DAY - OPENS_AT);
+        let opens = self.calendar().end_of(first)?.saturating_sub(DAY_MS - OPENS_AT);
         Ok(Voting { opens, closes: opens.saturating_add(lasts) })
     }
 

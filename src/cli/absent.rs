@@ -2,15 +2,15 @@
 
 use clap::{Arg, ArgMatches, Command};
 
-use super::lang::Lang;
 use super::{Exit, Unusable};
+use crate::election::language::Language;
 
 /// The commands of the service.
 const NAMES: [&str; 13] =
     ["demo", "vote", "setup", "serve", "migrate", "openapi", "pages", "doctor", "secrets", "admin", "backup", "restore", "move"];
 
 /// Accepts each command with any arguments, and does not list it in the help.
-pub(super) fn commands(_: Lang) -> [Command; 13] {
+pub(super) fn commands(_: Language) -> [Command; 13] {
     NAMES.map(|name| {
         let rest = Arg::new("rest").num_args(0..).trailing_var_arg(true).allow_hyphen_values(true).hide(true);
         Command::new(name).hide(true).disable_help_flag(true).arg(rest)
@@ -18,12 +18,12 @@ pub(super) fn commands(_: Lang) -> [Command; 13] {
 }
 
 /// Refuses the command `name`; `None` if it is not one of the service.
-pub(super) fn run(name: &str, _: &ArgMatches, lang: Lang) -> Option<Result<Exit, Unusable>> {
+pub(super) fn run(name: &str, _: &ArgMatches, lang: Language) -> Option<Result<Exit, Unusable>> {
     NAMES.contains(&name).then(|| Err(only_in_full(&format!("yepiao {name}"), lang)))
 }
 
 /// Says that `what` needs the program with the service.
-pub(super) fn only_in_full(what: &str, lang: Lang) -> Unusable {
+pub(super) fn only_in_full(what: &str, lang: Language) -> Unusable {
     let text = lang.pick(
         "本程序是单独的核验程序，没有这项功能；请用完整的 yepiao（编译：cargo build --release）",
         "not in this program, which is the verifier alone; use the full yepiao (to build it: cargo build --release)",
@@ -37,14 +37,14 @@ mod tests {
 
     #[test]
     fn exactly_the_commands_of_the_service_are_refused() {
-        let full = crate::cli::service::commands(Lang::En);
+        let full = crate::cli::service::commands(Language::English);
         assert_eq!(full.each_ref().map(Command::get_name), NAMES);
-        for command in commands(Lang::En) {
+        for command in commands(Language::English) {
             let name = command.get_name().to_owned();
             let matches = command.try_get_matches_from([&name, "--port", "0", "file"]).unwrap();
-            let Some(Err(Unusable(message))) = run(&name, &matches, Lang::En) else { panic!("{name} was not refused") };
+            let Some(Err(Unusable(message))) = run(&name, &matches, Language::English) else { panic!("{name} was not refused") };
             assert!(message.starts_with(&format!("yepiao {name}: ")) && message.contains("cargo build --release"), "{message}");
         }
-        assert!(run("verify", &ArgMatches::default(), Lang::En).is_none());
+        assert!(run("verify", &ArgMatches::default(), Language::English).is_none());
     }
 }

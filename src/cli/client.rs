@@ -7,8 +7,8 @@ use ureq::Agent;
 use ureq::http::{Request, Response};
 
 use super::Unusable;
-use super::lang::Lang;
 use super::terminal::printable;
+use crate::election::language::Language;
 
 /// How long anything may take.
 const PATIENCE: Duration = Duration::from_secs(60);
@@ -21,7 +21,7 @@ const MOST_CAUSES: usize = 3;
 pub(super) struct Client {
     agent: Agent,
     base: String,
-    lang: Lang,
+    lang: Language,
 }
 
 /// Why an answer is no success.
@@ -54,7 +54,7 @@ pub(super) fn is_answering(url: &str, timeout: Duration) -> bool {
 
 impl Client {
     /// For what lies below `base`, without a slash at its end.
-    pub(super) fn new(base: String, lang: Lang) -> Self {
+    pub(super) fn new(base: String, lang: Language) -> Self {
         let config = Agent::config_builder().http_status_as_error(false).timeout_global(Some(PATIENCE)).max_redirects(0);
         Self { agent: config.build().into(), base, lang }
     }
@@ -81,7 +81,7 @@ impl Client {
         body: Option<(&str, &[u8])>,
     ) -> Result<Answer, Refused> {
         let request = Request::builder().method(method).uri(format!("{}/{path}", self.base));
-        let request = request.header("Accept-Language", self.language());
+        let request = request.header("Accept-Language", self.lang.tag());
         let request = headers.iter().fold(request, |request, (name, value)| request.header(*name, *value));
         let answer = match body {
             Some((kind, bytes)) => request.header("Content-Type", kind).body(bytes).map(|request| self.agent.run(request)),
@@ -96,13 +96,6 @@ impl Client {
             return Ok(Value::Null);
         }
         serde_json::from_slice(&answer.body).map_err(|_| self.silent("JSON"))
-    }
-
-    const fn language(&self) -> &'static str {
-        match self.lang {
-            Lang::Zh => "zh-CN",
-            Lang::En => "en",
-        }
     }
 
     fn silent(&self, why: &str) -> Refused {
@@ -129,7 +122,7 @@ impl Client {
 }
 
 /// A problem's title with its causes: the title alone can be as vague as "Not every field is right".
-fn explain(problem: &Value, lang: Lang) -> String {
+fn explain(problem: &Value, lang: Language) -> String {
     let fields = problem.get("errors").and_then(Value::as_array).into_iter().flatten();
     let causes = std::iter::once(problem).chain(fields).filter_map(|part| part.get("detail"));
     let said: Vec<&str> = problem.get("title").into_iter().chain(causes).filter_map(Value::as_str).take(MOST_CAUSES).collect();
@@ -146,6 +139,6 @@ mod tests {
     fn a_refusal_names_its_causes() {
         let problem =
             json!({ "title": "Not every field is right", "errors": [{ "detail": "area: too large" }, { "pointer": "/a" }] });
-        assert_eq!(explain(&problem, Lang::En), "Not every field is right; area: too large");
+        assert_eq!(explain(&problem, Language::English), "Not every field is right; area: too large");
     }
 }

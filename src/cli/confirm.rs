@@ -7,9 +7,9 @@
 use std::io::{self, BufRead as _, IsTerminal as _, Write as _};
 
 use super::Unusable;
-use super::lang::Lang;
 use super::terminal::printable;
 use crate::crypto::hash::Digest;
+use crate::election::language::Language;
 
 /// The longest line that is read.
 const LONGEST: u64 = 4096;
@@ -18,7 +18,7 @@ const LONGEST: u64 = 4096;
 const ATTEMPTS: usize = 3;
 
 /// Asks on the terminal. `None` where nobody can answer: no terminal, or the end of the input.
-fn ask(prompt: &str, lang: Lang) -> Result<Option<String>, Unusable> {
+fn ask(prompt: &str, lang: Language) -> Result<Option<String>, Unusable> {
     let (input, mut out) = (io::stdin(), io::stderr());
     if !input.is_terminal() {
         return Ok(None);
@@ -49,7 +49,7 @@ pub(super) fn stated(
     given: Option<&str>,
     prompt: &str,
     wrong: impl Fn(&str) -> Option<String>,
-    lang: Lang,
+    lang: Language,
 ) -> Result<Stated, Unusable> {
     if let Some(given) = given {
         let fault = wrong(given);

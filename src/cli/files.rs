@@ -7,11 +7,11 @@ use encoding_rs::{Encoding, GB18030, UTF_16BE, UTF_16LE};
 use tempfile::NamedTempFile;
 
 use super::Unusable;
-use super::lang::Lang;
 use super::terminal::{printable, shown};
+use crate::election::language::Language;
 
 /// The whole content of a file; `-` is standard input.
-pub(super) fn read(path: &Path, lang: Lang) -> Result<Vec<u8>, Unusable> {
+pub(super) fn read(path: &Path, lang: Language) -> Result<Vec<u8>, Unusable> {
     let bytes = if path.as_os_str() == "-" {
         // Room enough that a secret is not copied while the buffer grows.
         let mut bytes = Vec::with_capacity(1 << 16);
@@ -39,7 +39,7 @@ pub(super) fn as_utf8(bytes: Vec<u8>) -> zeroize::Zeroizing<Vec<u8>> {
 }
 
 /// A text file without the line end that editors put behind the last line.
-pub(super) fn read_text(path: &Path, lang: Lang) -> Result<zeroize::Zeroizing<String>, Unusable> {
+pub(super) fn read_text(path: &Path, lang: Language) -> Result<zeroize::Zeroizing<String>, Unusable> {
     let bytes = as_utf8(read(path, lang)?);
     let text = std::str::from_utf8(&bytes)
         .map_err(|_| Unusable(format!("{}: {}", shown(path), lang.pick("不是 UTF-8 文本", "is not UTF-8 text"))))?;
@@ -50,12 +50,12 @@ pub(super) fn read_text(path: &Path, lang: Lang) -> Result<zeroize::Zeroizing<St
 pub(super) struct NewFile<'p> {
     path: &'p Path,
     file: NamedTempFile,
-    lang: Lang,
+    lang: Language,
 }
 
 impl<'p> NewFile<'p> {
     /// Refuses if there is a file of this name already: nothing is overwritten.
-    pub(super) fn create(path: &'p Path, lang: Lang) -> Result<Self, Unusable> {
+    pub(super) fn create(path: &'p Path, lang: Language) -> Result<Self, Unusable> {
         if path.try_exists().unwrap_or(false) {
             let what = lang.pick("已经存在；请换一个名字或文件夹", "is already there; choose another name or folder");
             return Err(Unusable(format!("{}: {what}", shown(path))));
@@ -71,7 +71,7 @@ impl<'p> NewFile<'p> {
     }
 
     /// A file with this content.
-    pub(super) fn holding(path: &'p Path, bytes: &[u8], lang: Lang) -> Result<Self, Unusable> {
+    pub(super) fn holding(path: &'p Path, bytes: &[u8], lang: Language) -> Result<Self, Unusable> {
         let mut file = Self::create(path, lang)?;
         let written = file.writer().write_all(bytes);
         written.map_err(|error| fault(path, lang.pick("不能写入", "cannot be written"), &error, lang))?;
@@ -97,7 +97,7 @@ impl<'p> NewFile<'p> {
 }
 
 /// `path: what: the system's reason`.
-pub(super) fn fault(path: &Path, what: &str, error: &io::Error, lang: Lang) -> Unusable {
+pub(super) fn fault(path: &Path, what: &str, error: &io::Error, lang: Language) -> Unusable {
     let reason = match error.kind() {
         io::ErrorKind::NotFound => lang.pick("没有这个文件", "no such file").to_owned(),
         io::ErrorKind::PermissionDenied => lang.pick("没有权限", "permission denied").to_owned(),

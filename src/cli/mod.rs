@@ -13,7 +13,6 @@ mod credentials;
 #[cfg(feature = "service")]
 mod demo;
 mod files;
-mod lang;
 mod passphrase;
 #[cfg(feature = "service")]
 mod qr;
@@ -43,7 +42,8 @@ use rand_core::SeedableRng as _;
 
 #[cfg(not(feature = "service"))]
 use absent as service;
-use lang::Lang;
+
+use crate::election::language::Language;
 
 /// How a command ended.
 pub(crate) enum Exit {
@@ -75,12 +75,14 @@ pub fn main(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
 }
 
 /// What clap stopped for: help or the version, asked for or not, or arguments that are wrong.
-fn explain(error: &clap::Error, arguments: &[OsString], lang: Lang) -> ExitCode {
+fn explain(error: &clap::Error, arguments: &[OsString], lang: Language) -> ExitCode {
     let rendered = error.render().to_string();
     let text = match (lang, error.kind()) {
-        (Lang::En, _) | (_, ErrorKind::DisplayVersion) => rendered,
-        (Lang::Zh, ErrorKind::DisplayHelp | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand) => usage::help(&rendered),
-        (Lang::Zh, _) => usage::error(error, &command_line(arguments, lang)),
+        (Language::English, _) | (_, ErrorKind::DisplayVersion) => rendered,
+        (Language::Chinese, ErrorKind::DisplayHelp | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand) => {
+            usage::help(&rendered)
+        }
+        (Language::Chinese, _) => usage::error(error, &command_line(arguments, lang)),
     };
     if error.use_stderr() {
         terminal::complain(text.trim_end());
@@ -96,7 +98,7 @@ fn explain(error: &clap::Error, arguments: &[OsString], lang: Lang) -> ExitCode 
 }
 
 /// The command whose help answers a question about `arguments`, with the commands it stands under.
-fn command_line(arguments: &[OsString], lang: Lang) -> String {
+fn command_line(arguments: &[OsString], lang: Language) -> String {
     let all = command(lang);
     let mut line = all.get_name().to_owned();
     let mut known = &all;
@@ -109,7 +111,7 @@ fn command_line(arguments: &[OsString], lang: Lang) -> String {
     line
 }
 
-fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     match matches.subcommand() {
         Some(("verify", matches)) => verify::run(matches, lang),
         Some(("ballot", matches)) => ballot::run(matches, lang),
@@ -124,7 +126,7 @@ fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
     }
 }
 
-fn command(lang: Lang) -> Command {
+fn command(lang: Language) -> Command {
     let language = Arg::new("lang")
         .long("lang")
         .global(true)
@@ -150,7 +152,7 @@ fn command(lang: Lang) -> Command {
 }
 
 /// The language has to be known before the arguments are parsed, because the help texts are in it.
-fn language(arguments: &[OsString]) -> Lang {
+fn language(arguments: &[OsString]) -> Language {
     let mut rest = arguments.iter().map(|argument| argument.to_string_lossy());
     while let Some(argument) = rest.next().filter(|argument| argument != "--") {
         let value = match argument.strip_prefix("--lang") {
@@ -159,22 +161,24 @@ fn language(arguments: &[OsString]) -> Lang {
             None => None,
         };
         match value.as_deref() {
-            Some("zh") => return Lang::Zh,
-            Some("en") => return Lang::En,
+            Some("zh") => return Language::Chinese,
+            Some("en") => return Language::English,
             _ => {}
         }
     }
     match std::env::var("YEPIAO_LANG").as_deref() {
-        Ok("zh") => Lang::Zh,
-        Ok("en") => Lang::En,
+        Ok("zh") => Language::Chinese,
+        Ok("en") => Language::English,
         // A cloud server's locale is English, whatever its operator reads.
-        _ if arguments.get(1).is_some_and(|command| command == "setup") => Lang::Zh,
-        _ => Lang::of_system(),
+        _ if arguments.get(1).is_some_and(|command| command == "setup") => Language::Chinese,
+        // An empty LC_ALL or LANG says nothing; sys-locale skips it.
+        _ if sys_locale::get_locale().is_some_and(|locale| locale.to_lowercase().starts_with("zh")) => Language::Chinese,
+        _ => Language::English,
     }
 }
 
 /// A generator seeded by the operating system.
-fn random(lang: Lang) -> Result<ChaCha20Rng, Unusable> {
+fn random(lang: Language) -> Result<ChaCha20Rng, Unusable> {
     let mut seed = zeroize::Zeroizing::new([0; 32]);
     let text = lang.pick("系统没有给出随机数", "the system gives no random numbers");
     getrandom::fill(seed.as_mut_slice()).map_err(|error| Unusable(format!("{text}（{error}）")))?;
@@ -182,7 +186,7 @@ fn random(lang: Lang) -> Result<ChaCha20Rng, Unusable> {
 }
 
 /// The system's clock.
-fn seconds_since_1970(lang: Lang) -> Result<u64, Unusable> {
+fn seconds_since_1970(lang: Language) -> Result<u64, Unusable> {
     let now = SystemTime::now().duration_since(UNIX_EPOCH).map(|time| time.as_secs());
     now.map_err(|_| Unusable(lang.pick("系统时间不对", "the system's clock is wrong").into()))
 }

@@ -6,9 +6,9 @@ use std::path::{Path, PathBuf};
 use clap::{Arg, ArgMatches, value_parser};
 use zeroize::Zeroizing;
 
-use super::lang::Lang;
 use super::terminal::{printable, shown};
 use super::{Unusable, files, vault};
+use crate::election::language::Language;
 
 /// Characters that a new passphrase has at least. Guessing is slowed down by scrypt, not prevented.
 const LEAST: usize = 8;
@@ -32,7 +32,7 @@ const COMMON: [&str; 12] = [
 /// The longest passphrase file.
 const LONGEST: u64 = 4096;
 
-pub(super) fn argument(lang: Lang) -> Arg {
+pub(super) fn argument(lang: Language) -> Arg {
     Arg::new("passphrase-file")
         .long("passphrase-file")
         .value_name("FILE")
@@ -45,7 +45,7 @@ fn file(matches: &ArgMatches) -> Option<&Path> {
 }
 
 /// The passphrase of a file that exists.
-pub(super) fn ask(matches: &ArgMatches, of: &Path, lang: Lang) -> Result<Zeroizing<String>, Unusable> {
+pub(super) fn ask(matches: &ArgMatches, of: &Path, lang: Language) -> Result<Zeroizing<String>, Unusable> {
     match file(matches) {
         Some(path) => read(path, lang),
         None => typed(&format!("{} {}: ", lang.pick("请输入口令", "Passphrase for"), shown(of)), lang),
@@ -53,7 +53,7 @@ pub(super) fn ask(matches: &ArgMatches, of: &Path, lang: Lang) -> Result<Zeroizi
 }
 
 /// A passphrase for a new file, typed twice.
-pub(super) fn choose(matches: &ArgMatches, of: &Path, lang: Lang) -> Result<Zeroizing<String>, Unusable> {
+pub(super) fn choose(matches: &ArgMatches, of: &Path, lang: Language) -> Result<Zeroizing<String>, Unusable> {
     let passphrase = match file(matches) {
         Some(path) => read(path, lang)?,
         None => {
@@ -92,7 +92,7 @@ fn is_trivial(passphrase: &str) -> bool {
     different < 5 || is_common(&folded) || (folded.chars().count() < 20 && is_common(&letters))
 }
 
-fn typed(prompt: &str, lang: Lang) -> Result<Zeroizing<String>, Unusable> {
+fn typed(prompt: &str, lang: Language) -> Result<Zeroizing<String>, Unusable> {
     rpassword::prompt_password(prompt).map(Zeroizing::new).map_err(|error| {
         let text = lang.pick(
             "这里不能输入口令；请在终端运行，或用 --passphrase-file",
@@ -103,7 +103,7 @@ fn typed(prompt: &str, lang: Lang) -> Result<Zeroizing<String>, Unusable> {
 }
 
 /// The first line of a file that only its owner can read.
-fn read(path: &Path, lang: Lang) -> Result<Zeroizing<String>, Unusable> {
+fn read(path: &Path, lang: Language) -> Result<Zeroizing<String>, Unusable> {
     let bytes = files::as_utf8(vault::read_small(path, LONGEST, lang)?);
     if vault::others_can_read(path) {
         let text = lang.pick(

@@ -11,7 +11,7 @@ use anstream::{AutoStream, ColorChoice};
 use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
 use super::Unusable;
-use super::lang::Lang;
+use crate::election::language::Language;
 
 /// Columns of a report. Terminals have 80; text copied into a document or a message is read on less.
 pub(crate) const COLUMNS: usize = 78;
@@ -22,7 +22,7 @@ const ORPHAN: usize = 4;
 /// Writes a finished report to standard output: colours only on a terminal that wants them (`NO_COLOR`, `TERM=dumb`).
 ///
 /// A reader that has seen enough (`| head -1`) is no error; a full disk is.
-pub(crate) fn print(text: &str, lang: Lang) -> Result<(), Unusable> {
+pub(crate) fn print(text: &str, lang: Language) -> Result<(), Unusable> {
     let stdout = io::stdout();
     let choice = if stdout.is_terminal() { AutoStream::choice(&stdout) } else { ColorChoice::Never };
     let mut stream = AutoStream::new(stdout.lock(), choice);

@@ -12,17 +12,17 @@ use tempfile::NamedTempFile;
 use zeroize::Zeroizing;
 
 use super::files::fault;
-use super::lang::Lang;
 use super::terminal::{complain, shown};
 use super::text::Chinese as _;
 use super::{Unusable, random};
 use crate::crypto::age::{self, AgeFault, Work};
+use crate::election::language::Language;
 
 /// The largest private file: a list of credentials for 200,000 voters.
 pub(super) const LARGEST: u64 = 64 << 20;
 
 /// `--work-factor`: for tests and very small machines.
-pub(super) fn work_argument(lang: Lang) -> Arg {
+pub(super) fn work_argument(lang: Language) -> Arg {
     Arg::new("work-factor")
         .long("work-factor")
         .value_name("N")
@@ -32,7 +32,7 @@ pub(super) fn work_argument(lang: Lang) -> Arg {
 }
 
 /// How hard guessing the passphrase of a new file is made.
-pub(super) fn work(matches: &ArgMatches, lang: Lang) -> Work {
+pub(super) fn work(matches: &ArgMatches, lang: Language) -> Work {
     let asked = matches.get_one::<u8>("work-factor").and_then(|log_n| Work::new(*log_n)).unwrap_or(Work::USUAL);
     if asked.log_n() < Work::USUAL.log_n() {
         complain(lang.pick(
@@ -47,12 +47,18 @@ pub(super) fn work(matches: &ArgMatches, lang: Lang) -> Work {
 pub(super) struct NewVault<'p> {
     path: &'p Path,
     file: NamedTempFile,
-    lang: Lang,
+    lang: Language,
 }
 
 impl<'p> NewVault<'p> {
     /// Encrypts `plaintext` into a file that will be `path`. Refuses if there is one already.
-    pub(super) fn create(path: &'p Path, plaintext: &[u8], passphrase: &str, work: Work, lang: Lang) -> Result<Self, Unusable> {
+    pub(super) fn create(
+        path: &'p Path,
+        plaintext: &[u8],
+        passphrase: &str,
+        work: Work,
+        lang: Language,
+    ) -> Result<Self, Unusable> {
         not_there(path, lang)?;
         Ok(Self { path, file: sealed(path, plaintext, passphrase, work, lang)?, lang })
     }
@@ -66,7 +72,7 @@ impl<'p> NewVault<'p> {
 }
 
 /// A file that only its owner can read, not encrypted. Refuses if there is one already.
-pub(super) fn write_private(path: &Path, bytes: &[u8], lang: Lang) -> Result<(), Unusable> {
+pub(super) fn write_private(path: &Path, bytes: &[u8], lang: Language) -> Result<(), Unusable> {
     not_there(path, lang)?;
     let cannot = |error: io::Error| cannot_write(path, &error, lang);
     let mut file = temporary(path).map_err(cannot)?;
@@ -86,7 +92,7 @@ pub(super) struct Vault<'p> {
     _file: File,
     passphrase: Zeroizing<String>,
     work: Work,
-    lang: Lang,
+    lang: Language,
 }
 
 impl<'p> Vault<'p> {
@@ -94,7 +100,7 @@ impl<'p> Vault<'p> {
     pub(super) fn open(
         path: &'p Path,
         passphrase: Zeroizing<String>,
-        lang: Lang,
+        lang: Language,
     ) -> Result<(Self, Zeroizing<Vec<u8>>), Unusable> {
         let unusable = |text: &str| Unusable(format!("{}: {text}", shown(path)));
         // Windows forbids reading or replacing a locked file by its name, and `other_names` finds no hard links there.
@@ -162,7 +168,7 @@ impl<'p> Vault<'p> {
 }
 
 /// An encrypted file without a name, through to the disk and read back.
-fn sealed(path: &Path, plaintext: &[u8], passphrase: &str, work: Work, lang: Lang) -> Result<NamedTempFile, Unusable> {
+fn sealed(path: &Path, plaintext: &[u8], passphrase: &str, work: Work, lang: Language) -> Result<NamedTempFile, Unusable> {
     let encrypted = age::encrypt(plaintext, passphrase, work, &mut random(lang)?);
     let encrypted = encrypted.ok_or_else(|| Unusable(lang.pick("不能加密", "cannot encrypt").into()))?;
     let cannot = |error: io::Error| cannot_write(path, &error, lang);
@@ -181,7 +187,7 @@ fn sealed(path: &Path, plaintext: &[u8], passphrase: &str, work: Work, lang: Lan
 }
 
 /// Refuses if there is a file of this name.
-pub(super) fn not_there(path: &Path, lang: Lang) -> Result<(), Unusable> {
+pub(super) fn not_there(path: &Path, lang: Language) -> Result<(), Unusable> {
     if fs::symlink_metadata(path).is_ok() {
         let what = lang.pick("已经存在；请换一个名字或文件夹", "is already there; choose another name or folder");
         return Err(Unusable(format!("{}: {what}", shown(path))));
@@ -190,7 +196,7 @@ pub(super) fn not_there(path: &Path, lang: Lang) -> Result<(), Unusable> {
 }
 
 /// A regular file of at most `most` bytes.
-pub(super) fn read_small(path: &Path, most: u64, lang: Lang) -> Result<Vec<u8>, Unusable> {
+pub(super) fn read_small(path: &Path, most: u64, lang: Language) -> Result<Vec<u8>, Unusable> {
     let cannot = |error: &io::Error| fault(path, lang.pick("不能读取", "cannot be read"), error, lang);
     // Looked at before it is opened: to open a pipe is to wait.
     let found = fs::metadata(path).map_err(|error| cannot(&error))?;
@@ -262,7 +268,7 @@ pub(super) fn sync_folder(_path: &Path) -> io::Result<()> {
     Ok(())
 }
 
-fn cannot_write(path: &Path, error: &io::Error, lang: Lang) -> Unusable {
+fn cannot_write(path: &Path, error: &io::Error, lang: Language) -> Unusable {
     fault(path, lang.pick("不能写入", "cannot be written"), error, lang)
 }
 
@@ -270,7 +276,7 @@ fn cannot_write(path: &Path, error: &io::Error, lang: Lang) -> Unusable {
 mod tests {
     use super::*;
 
-    const LANG: Lang = Lang::En;
+    const LANG: Language = Language::English;
 
     fn work() -> Work {
         Work::new(2).unwrap()

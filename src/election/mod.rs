@@ -15,6 +15,7 @@
 //! | the files | [`archive`] (`.bel`, for every Belenios program), [`record`] (`record.zip`, everything) |
 //! | the checks | [`audit`] (one archive), [`record::audit()`] (the whole record) |
 //! | texts | [`json`] (canonical as the independent tool writes it), [`jcs`] (RFC 8785, for everything that Yepiao itself signs or hashes), [`jws`] (signed documents) |
+//! | used by every layer above | `language` (Chinese and English texts), `time` (minute, hour and day) |
 
 pub mod archive;
 pub mod audit;
@@ -29,6 +30,7 @@ pub(crate) mod exposure;
 pub mod jcs;
 pub mod json;
 pub mod jws;
+pub(crate) mod language;
 pub mod log;
 pub mod outcome;
 pub mod package;
@@ -47,6 +49,7 @@ pub mod strike;
 pub mod strong;
 pub mod tally;
 pub mod text;
+pub(crate) mod time;
 pub mod trustees;
 pub mod weight;
 

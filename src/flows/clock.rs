@@ -5,14 +5,14 @@
 //!
 //! A test clock is meant to be set forward, so it is not watched: no time is stored, and any time is accepted.
 
+use crate::election::time::{DAY_MS, HOUR_MS};
 use crate::flows::{Context, Refusal, Result};
 use crate::store::{Connection, Millis, StoreError, clock};
 
-const HOUR_MS: Millis = 3_600_000;
 /// While the service runs, the clock is considered wrong if it is more than this far ahead of the stored time.
 const MAX_RUNTIME_GAP_MS: Millis = HOUR_MS;
 /// After a longer downtime than this, somebody must confirm the time. The limit is long enough for a long public holiday.
-const MAX_DOWNTIME_MS: Millis = 8 * 24 * HOUR_MS;
+const MAX_DOWNTIME_MS: Millis = 8 * DAY_MS;
 /// How often the time is stored.
 const SAVE_INTERVAL_MS: Millis = 60_000;
 
@@ -139,9 +139,9 @@ mod tests {
         assert!(at(0, &begins) && at(TODAY + 4 * SAVE_INTERVAL_MS, &accepts));
 
         // The time is accepted after a week of downtime; after a month, only once somebody confirms it.
-        let week = TODAY + 7 * 24 * HOUR_MS;
+        let week = TODAY + 7 * DAY_MS;
         assert!(!at(week, &accepts) && at(week, &begins) && at(week, &accepts));
-        let month = week + 30 * 24 * HOUR_MS;
+        let month = week + 30 * DAY_MS;
         assert!(!at(month, &begins) && !at(month, &accepts));
         assert!(at(month, &|ctx| confirm(ctx).is_ok()) && at(month, &accepts));
     }

@@ -3,10 +3,10 @@
 use jiff::tz::TimeZone;
 use jiff::{Span, Timestamp};
 
+use crate::election::time::DAY_MS;
 use crate::flows::{Context, Refusal, Result};
 use crate::store::{self, Millis};
 
-pub(crate) const DAY_MS: Millis = 24 * 60 * 60 * 1000;
 /// How many days the record stays public after the poll has ended.
 pub(crate) const RECORD_PUBLIC_DAYS: i64 = 30;
 /// How many days in advance an erasure is announced.

@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 
 use crate::assembly::pasted::{clean_line, clean_text};
+use crate::election::language::Text;
 use crate::election::text::{TextFault, check_text, is_hidden};
 use crate::flows::{Error, FieldFault, InvalidField, Refusal, Result};
 use crate::store::{Millis, TextEnum};
@@ -37,7 +38,7 @@ pub(super) fn check_all(refusals: &[Option<Refusal>]) -> Result<()> {
 pub(super) fn combine_errors(refusals: &[Option<Refusal>]) -> Error {
     let to_invalid_field = |refusal: &Refusal| match *refusal {
         Refusal::Field { field, reason } => {
-            Ok(InvalidField { pointer: format!("/{field}"), code: reason.code(), messages: reason.messages().map(str::to_owned) })
+            Ok(InvalidField { pointer: format!("/{field}"), code: reason.code(), messages: reason.messages() })
         }
         other => Err(other),
     };
@@ -82,7 +83,7 @@ pub(super) fn text_or_empty(field: &'static str, input: &str, max_len: usize) ->
 }
 
 /// Builds an error for an invalid field, with a custom message in Chinese and English.
-pub(super) fn invalid_field(field: &str, code: &'static str, messages: [&str; 2]) -> Error {
+pub(super) fn invalid_field(field: &str, code: &'static str, messages: Text<&str>) -> Error {
     Error::field(format!("/{field}"), code, messages)
 }
 

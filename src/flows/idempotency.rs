@@ -6,13 +6,14 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::election::time::DAY_MS;
 use crate::flows::access::{Caller, CheckedRight};
 use crate::flows::{Context, Refusal, Result, StorageLocation, token};
 use crate::store::membership;
 use crate::store::stored_reply::{self, ReplyRow};
 
 /// How long a reply is kept, in milliseconds: a day.
-const REPLY_TTL_MS: i64 = 24 * 60 * 60 * 1000;
+const REPLY_TTL_MS: i64 = DAY_MS;
 
 /// An HTTP reply as it was sent.
 #[derive(Debug, Clone, Serialize, Deserialize)]

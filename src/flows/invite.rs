@@ -2,6 +2,7 @@
 
 use zeroize::Zeroizing;
 
+use crate::election::time::DAY_MS;
 use crate::flows::access::{self, Caller, CommunityAccess, OfficeAccess};
 use crate::flows::audit::{self, Action};
 use crate::flows::join::MAX_NAME_LEN;
@@ -19,7 +20,6 @@ text_enum! {
 const ROLE_LINK_TTL_DAYS: i64 = 7;
 /// How long a password reset link is valid, in days.
 const RESET_LINK_TTL_DAYS: i64 = 1;
-const DAY_MS: i64 = 24 * 60 * 60 * 1000;
 /// Whoever may grant this role may also appoint the property company's accounts.
 const COMPANY_RANK: Role = Role::Member;
 

@@ -4,13 +4,13 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::flows::audit::{self, Action};
+use crate::flows::limits::MAX_MEMOS;
 use crate::flows::polls::Poll;
 use crate::flows::{CommunityAccess, Context, Fault, Refusal, Result, StorageLocation};
 use crate::store::memo::MemoKind;
 use crate::store::{Millis, account, memo};
 
 const CONTENT_COLUMN: &str = "memos.content";
-const MAX_MEMOS: usize = 200;
 
 /// The content of one kind of memo.
 pub(super) trait MemoContent: Serialize + DeserializeOwned {

@@ -23,6 +23,7 @@ use crate::assembly::message::quiet;
 use crate::assembly::message::set::Decision;
 use crate::assembly::message::text::{Text, Values};
 use crate::assembly::roll_import::typed;
+use crate::election::time::DAY_MS;
 use crate::flows::audit::{self, Action};
 use crate::flows::join::PHONE_COLUMN as ACCOUNT_PHONE;
 use crate::flows::sms_holds::{self, HoldCause};
@@ -41,9 +42,9 @@ pub(crate) const PARAMETERS_COLUMN: &str = "messages.parameters";
 /// Maximum duration of a send attempt, in milliseconds. It is longer than every gateway's timeout.
 pub(crate) const LEASE_MS: Millis = 60_000;
 /// How long messages other than one-time codes may wait to be sent, in milliseconds: three days.
-const MESSAGE_TTL_MS: Millis = 3 * 24 * 60 * 60 * 1000;
+const MESSAGE_TTL_MS: Millis = 3 * DAY_MS;
 /// How long the record of a sent code is kept, in milliseconds. A week lets staff investigate codes that did not arrive.
-const CODE_RETENTION_MS: Millis = 7 * 24 * 60 * 60 * 1000;
+const CODE_RETENTION_MS: Millis = 7 * DAY_MS;
 /// Maximum number of messages handled in one batch.
 const BATCH_SIZE: i64 = 50;
 /// A sample sender name (SMS signature) and host. They are used to check that a message's values are valid for its template.

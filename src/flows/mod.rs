@@ -43,6 +43,7 @@ pub(crate) mod invite;
 pub(crate) mod issues;
 pub(crate) mod join;
 pub(crate) mod law;
+pub(crate) mod limits;
 pub(crate) mod lists;
 pub(crate) mod log;
 pub(crate) mod mandates;
@@ -100,11 +101,14 @@ use cache::Cache;
 use chacha20::ChaCha20Rng;
 pub(crate) use fault::{Fault, Faults, ResultExt, write_error};
 use rand_core::Rng as _;
-pub(crate) use refusal::{Explanation, FieldFault, InvalidField, Refusal};
+#[cfg(test)]
+pub(crate) use refusal::Samples;
+pub(crate) use refusal::{Description, Explanation, FieldFault, InvalidField, Refusal, refusals};
 pub(crate) use roles::Right;
 pub(crate) use vault::StorageLocation;
 use vault::{Vault, VaultFault};
 
+use crate::election::language::Text;
 use crate::election::rules::HolidayTable;
 use crate::store::{Connection, Millis, StoreError};
 
@@ -133,7 +137,7 @@ pub(crate) enum Error {
 
 impl Error {
     /// Builds an error for one invalid field, identified by its JSON pointer, with a message in Chinese and English.
-    pub(crate) fn field(pointer: impl Into<String>, code: &'static str, messages: [impl Into<String>; 2]) -> Self {
+    pub(crate) fn field(pointer: impl Into<String>, code: &'static str, messages: Text<impl Into<String>>) -> Self {
         Self::InvalidFields(vec![InvalidField { pointer: pointer.into(), code, messages: messages.map(Into::into) }])
     }
 

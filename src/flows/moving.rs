@@ -9,6 +9,7 @@
 //!
 //! Wherever this is interrupted, at most one database serves, the source has all its rows, and the move can be run again.
 
+use crate::election::language::Text;
 use crate::flows::{Error, audit, log};
 use crate::store::identity::{self, IdentityChange};
 use crate::store::moving::{self, Move, MoveState};
@@ -107,7 +108,7 @@ fn check_logs(conn: &mut Connection) -> Result<usize, MoveFault> {
 }
 
 /// Why no service may run on this database, in Chinese and English.
-pub(crate) fn find_obstacle(conn: &mut Connection) -> Result<Option<[&'static str; 2]>, StoreError> {
+pub(crate) fn find_obstacle(conn: &mut Connection) -> Result<Option<Text>, StoreError> {
     Ok(moving::find(conn)?.and_then(|row| match row.state {
         MoveState::Arrived => None,
         MoveState::Awaited => Some([

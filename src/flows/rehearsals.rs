@@ -4,6 +4,7 @@
 //! the person who started it, who therefore gets every code. Legal periods are waived automatically. Its name and its poll titles
 //! say that it does not count, so every page, ballot and notice says so too. It is deleted after a week.
 
+use crate::election::time::DAY_MS;
 use crate::flows::access::{self, CommunityAccess};
 use crate::flows::audit::{self, Action};
 use crate::flows::join::PHONE_COLUMN;
@@ -15,7 +16,7 @@ use crate::store::membership::{self, Membership};
 use crate::store::{Millis, account, wipe};
 
 /// How long a rehearsal lasts, in milliseconds: a week.
-const LIFETIME_MS: Millis = 7 * 24 * 60 * 60 * 1000;
+const LIFETIME_MS: Millis = 7 * DAY_MS;
 
 /// Begins a rehearsal of the caller's community, with the same staff.
 pub(crate) fn begin(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Community> {

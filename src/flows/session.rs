@@ -8,6 +8,7 @@
 
 use zeroize::Zeroizing;
 
+use crate::election::time::{DAY_MS, HOUR_MS};
 use crate::flows::access::{Caller, is_valid};
 use crate::flows::audit::{self, Action};
 use crate::flows::sign_in::{self, SignInAttempt};
@@ -16,9 +17,9 @@ use crate::store::session::{self, RefreshToken, Session, SessionEndReason};
 use crate::store::{Millis, account};
 
 /// A session ends after this time without a refresh, in milliseconds: 12 hours.
-const IDLE_TIMEOUT_MS: i64 = 12 * 60 * 60 * 1000;
+const IDLE_TIMEOUT_MS: i64 = 12 * HOUR_MS;
 /// Maximum lifetime of a session, in milliseconds: 14 days.
-const MAX_LIFETIME_MS: i64 = 14 * 24 * 60 * 60 * 1000;
+const MAX_LIFETIME_MS: i64 = 14 * DAY_MS;
 
 /// The data needed to issue tokens to a signed-in caller.
 pub(crate) struct SessionTokens {

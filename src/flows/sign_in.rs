@@ -8,6 +8,7 @@
 //!
 //! The password may be changed during the hashing, so [`SignInAttempt::account`] checks it again.
 
+use crate::election::time::DAY_MS;
 use crate::flows::audit::{self, Action};
 use crate::flows::session::{self, SessionTokens};
 use crate::flows::{Context, Error, Refusal, Result, token};
@@ -20,7 +21,7 @@ const FIRST_LOCK_MS: i64 = 30_000;
 /// Maximum duration of a lock, in milliseconds.
 const MAX_LOCK_MS: i64 = 15 * 60_000;
 /// Time without attempts after which a counter is deleted, in milliseconds.
-const COUNTER_TTL_MS: i64 = 24 * 60 * 60 * 1000;
+const COUNTER_TTL_MS: i64 = DAY_MS;
 
 /// A sign-in attempt that has been recorded for rate limiting.
 pub(crate) struct SignInAttempt {

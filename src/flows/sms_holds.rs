@@ -5,6 +5,8 @@
 //! minute a message is tried, and the hold ends when the provider takes one.
 
 use crate::assembly::message::set::template_title;
+use crate::election::language::Text;
+use crate::election::time::DAY_MS;
 use crate::flows::{Context, Result};
 use crate::store::message::Topic;
 pub(crate) use crate::store::sms_hold::{Hold, HoldReason};
@@ -13,7 +15,7 @@ use crate::store::{Connection, Millis, StoreError, TextEnum, sms_hold};
 /// The pause before a held message is tried again.
 pub(crate) const RETRY_MS: Millis = 60_000;
 /// A hold that no message has confirmed for three days is no longer reported, because no message waits longer.
-const STALE_MS: Millis = 3 * 24 * 60 * 60 * 1000;
+const STALE_MS: Millis = 3 * DAY_MS;
 
 /// Why the provider does not take a message now.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -31,7 +33,7 @@ impl HoldReason {
     }
 
     /// Says what is wrong and what to do, in Chinese and English. `detail` is the provider's error code or names templates.
-    pub(crate) fn explain(self, detail: &str) -> [String; 2] {
+    pub(crate) fn explain(self, detail: &str) -> Text<String> {
         let [[zh, zh_advice], [en, en_advice]] = match self {
             Self::Balance => [
                 ["短信账户的余额不足", "请到短信公司的网站充值"],
@@ -102,7 +104,7 @@ impl Hold {
     }
 
     /// Says which messages wait, why, and what to do, in Chinese and English.
-    pub(crate) fn describe(&self) -> [String; 2] {
+    pub(crate) fn describe(&self) -> Text<String> {
         let ([zh, en], template) = (self.reason.explain(&self.code), &self.template);
         // If the waiting messages have expired, nothing else shows that the cause is gone.
         let zh = format!("{zh}。办好以后，短信会自动接着发；发一条测试短信，可以马上解除暂停");

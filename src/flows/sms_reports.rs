@@ -5,6 +5,7 @@
 
 use zeroize::Zeroizing;
 
+use crate::election::time::DAY_MS;
 use crate::flows::{Context, Result, StorageLocation, messages};
 use crate::store::message::Message;
 use crate::store::sms_report::{self, Report};
@@ -15,7 +16,7 @@ const REPORT_PHONE_COLUMN: &str = "sms_reports.phone";
 /// The pause before the first question. Each further pause is as long as the message is old.
 const FIRST_PAUSE_MS: Millis = 60_000;
 /// How long a report is waited for.
-const RETENTION_MS: Millis = 24 * 60 * 60 * 1000;
+const RETENTION_MS: Millis = DAY_MS;
 
 /// A message about which the provider is to be asked now.
 pub(crate) struct ReportQuery {

@@ -6,6 +6,7 @@
 use crate::assembly::course::{LegalPeriod, Phase};
 use crate::assembly::duties::Law;
 use crate::assembly::plan::Stage;
+use crate::election::time::DAY_MS;
 use crate::flows::access::{self, Caller, CommunityAccess};
 use crate::flows::casting::requests;
 use crate::flows::doors::visits;
@@ -24,9 +25,9 @@ use crate::store::{Millis, erasure, membership, paper, poll, restoration, text_e
 /// Maximum number of polls per community.
 const MAX_LIST_LEN: i64 = 200;
 /// How long a failed message is shown as a task, in milliseconds.
-const FAILED_MESSAGE_TTL_MS: Millis = 7 * 24 * 60 * 60 * 1000;
+const FAILED_MESSAGE_TTL_MS: Millis = 7 * DAY_MS;
 /// How long after a restore the chair is asked to check what was lost, in milliseconds.
-const RESTORE_TASK_TTL_MS: Millis = 7 * 24 * 60 * 60 * 1000;
+const RESTORE_TASK_TTL_MS: Millis = 7 * DAY_MS;
 
 text_enum! {
     pub(crate) enum TaskKind {

@@ -148,6 +148,7 @@ fn lines(folder: &Path, found: &mut Vec<String>) {
 fn every_problem_keeps_its_status_and_code() {
     let mut sources = Vec::new();
     lines(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src/api"), &mut sources);
+    lines(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src/flows"), &mut sources);
     let is_there = |problem: &&str| {
         let (status, code) = problem.split_once('\t').unwrap();
         let code = format!("\"{code}\"");

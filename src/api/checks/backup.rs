@@ -6,14 +6,15 @@ use std::path::Path;
 use crate::api::checks::finding::Subject;
 use crate::api::checks::{Finding, Setup, Topic};
 use crate::api::clock::describe_time;
+use crate::election::language::Text;
+use crate::election::time::HOUR_MS;
 use crate::flows::audit;
 use crate::store::{self, Connection, Millis};
 
-const HOUR_MS: Millis = 3_600_000;
 /// One night without a backup is forgiven.
 const MAX_BACKUP_AGE_MS: Millis = 48 * HOUR_MS;
 
-const BACK_UP_NOW: [&str; 2] = [
+const BACK_UP_NOW: Text = [
     "请运行 yepiao backup --rotate，不成功的话它会说明原因；再看看每晚的自动备份开着没有",
     "run yepiao backup --rotate, which says why if it fails; then see that it is run every night",
 ];

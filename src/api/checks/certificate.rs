@@ -14,15 +14,17 @@ use rustls::{CertificateError, ClientConfig, ClientConnection, RootCertStore};
 
 use crate::api::checks::finding::Subject;
 use crate::api::checks::{CORRECT_SETTING, Finding, Level, Setup, Topic};
+use crate::election::language::Text;
+use crate::election::time::DAY_MS;
 use crate::store;
 
 const SUBJECT: Subject<'static> = Subject(Topic::Certificate, ["HTTPS 证书", "certificate"]);
 const TIMEOUT: Duration = Duration::from_secs(5);
 /// How many of a host's addresses are tried.
 const MAX_ADDRESSES: usize = 3;
-const DAY_SECS: u64 = 86_400;
+const DAY_SECS: u64 = DAY_MS.unsigned_abs() / 1000;
 
-const RENEW: [&str; 2] = [
+const RENEW: Text = [
     "自动申请的证书：请检查域名解析到本机、80 和 443 端口开着。自己的证书：请换上新的，再运行 sudo yepiao setup",
     "If the proxy gets it, see that the domain leads here and ports 80 and 443 are open. If it is your own, install a new one",
 ];

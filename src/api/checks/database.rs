@@ -3,6 +3,7 @@
 use crate::api::checks::finding::Subject;
 use crate::api::checks::{Finding, Level, Setup, Topic, backup};
 use crate::api::clock::describe_time;
+use crate::election::language::Text;
 use crate::flows::log::continuity::Replication;
 use crate::flows::polls::{self, MissingHolidays};
 use crate::flows::{audit, clock, messages, moving, sms_holds};
@@ -13,10 +14,10 @@ use crate::store::{self, Connection, Link, Millis, StoreError, restoration};
 const OVERDUE_MS: Millis = 10 * 60_000;
 
 /// The advice for a query that failed.
-const LOOK_AT_DATABASE: [&str; 2] =
+const LOOK_AT_DATABASE: Text =
     ["请检查数据库是否在运行、磁盘有没有空间", "see that the database runs and that its disk has room"];
 /// The advice for a database that somebody has changed by hand.
-const REPORT_TAMPERING: [&str; 2] = [
+const REPORT_TAMPERING: Text = [
     "数据库可能被人改过。请留好现在的数据库和所有备份，告诉街道、社区",
     "somebody may have changed the database: keep it and all backups, and tell the supervisor",
 ];

@@ -2,6 +2,7 @@
 
 use std::fmt::Display;
 
+use crate::election::language::Text;
 use crate::store::text_enum;
 
 text_enum! {
@@ -22,32 +23,32 @@ pub(crate) struct Finding {
     pub(crate) topic: Topic,
     pub(crate) level: Level,
     /// The thing that was checked.
-    pub(crate) subject: [String; 2],
+    pub(crate) subject: Text<String>,
     /// Its state. If there is advice, this ends with the punctuation that leads to it, so that the two can be joined.
-    pub(crate) state: [String; 2],
+    pub(crate) state: Text<String>,
     /// What to do. It is empty if all is well.
-    pub(crate) advice: [String; 2],
+    pub(crate) advice: Text<String>,
 }
 
 /// A thing that is checked, with its name.
 #[derive(Clone, Copy)]
-pub(super) struct Subject<'s>(pub(super) Topic, pub(super) [&'s str; 2]);
+pub(super) struct Subject<'s>(pub(super) Topic, pub(super) Text<&'s str>);
 
 impl Subject<'_> {
-    pub(super) fn good(self, state: [impl Into<String>; 2]) -> Finding {
+    pub(super) fn good(self, state: Text<impl Into<String>>) -> Finding {
         self.finding(Level::Good, state, ["", ""])
     }
 
-    pub(super) fn note(self, state: [impl Into<String>; 2], advice: [impl Into<String>; 2]) -> Finding {
+    pub(super) fn note(self, state: Text<impl Into<String>>, advice: Text<impl Into<String>>) -> Finding {
         self.finding(Level::Note, state, advice)
     }
 
-    pub(super) fn bad(self, state: [impl Into<String>; 2], advice: [impl Into<String>; 2]) -> Finding {
+    pub(super) fn bad(self, state: Text<impl Into<String>>, advice: Text<impl Into<String>>) -> Finding {
         self.finding(Level::Bad, state, advice)
     }
 
     /// A finding from a text whose first sentence is the state. The rest says what to do.
-    pub(super) fn explained(self, level: Level, [zh, en]: [&str; 2]) -> Finding {
+    pub(super) fn explained(self, level: Level, [zh, en]: Text<&str>) -> Finding {
         let split = |text: &str, full_stop: &str| match text.split_once(full_stop).filter(|_| level != Level::Good) {
             Some((state, advice)) => (format!("{state}{full_stop}"), advice.to_owned()),
             None => (text.to_owned(), String::new()),
@@ -57,11 +58,11 @@ impl Subject<'_> {
     }
 
     /// A failure whose cause is not translated.
-    pub(super) fn failed(self, cause: &impl Display, advice: [&str; 2]) -> Finding {
+    pub(super) fn failed(self, cause: &impl Display, advice: Text<&str>) -> Finding {
         self.bad([format!("{cause}；"), format!("{cause}; ")], advice)
     }
 
-    pub(super) fn finding(self, level: Level, state: [impl Into<String>; 2], advice: [impl Into<String>; 2]) -> Finding {
+    pub(super) fn finding(self, level: Level, state: Text<impl Into<String>>, advice: Text<impl Into<String>>) -> Finding {
         let Self(topic, name) = self;
         Finding { topic, level, subject: name.map(str::to_owned), state: state.map(Into::into), advice: advice.map(Into::into) }
     }

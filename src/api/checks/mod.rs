@@ -18,12 +18,13 @@ use crate::api::checks::finding::Subject;
 use crate::api::disk::{DiskSpace, FreeSpace};
 use crate::api::gateway::SmsSender;
 use crate::api::{BackupFolder, Site};
+use crate::election::language::Text;
 use crate::election::rules::HolidayTable;
 use crate::flows::log::continuity::Replication;
 use crate::store::{Connection, Link, Millis};
 
 /// The advice for a setting that cannot be used.
-const CORRECT_SETTING: [&str; 2] = ["请改正这项设置", "correct this setting"];
+const CORRECT_SETTING: Text = ["请改正这项设置", "correct this setting"];
 
 /// The settings of the service that is checked. An `Err` says why a setting cannot be used.
 pub(crate) struct Setup<'s> {
@@ -98,7 +99,7 @@ fn check_proxies(setup: &Setup<'_>) -> Option<Finding> {
     })
 }
 
-fn check_disk(name: [&str; 2], disk: Option<DiskSpace>) -> Option<Finding> {
+fn check_disk(name: Text<&str>, disk: Option<DiskSpace>) -> Option<Finding> {
     let (subject, disk) = (Subject(Topic::Disk, name), disk?);
     let (free_mib, folder) = (disk.free_bytes >> 20, disk.folder.display());
     let free = if free_mib < 2048 { format!("还剩 {free_mib} MB") } else { format!("还剩 {} GB", free_mib >> 10) };

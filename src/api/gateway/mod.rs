@@ -41,6 +41,7 @@ use crate::assembly::message::kind::Kind;
 use crate::assembly::message::set::{Registration, TemplateSet};
 use crate::assembly::message::template::Rendered;
 use crate::assembly::message::text::{Text, Values};
+use crate::election::language;
 use crate::flows::messages::{Coverage, OutgoingMessage, SendOutcome, Topic};
 use crate::flows::secrets::{Secrets, SmsKeys};
 
@@ -119,7 +120,7 @@ pub enum Way {
 
 /// A wrong setting, or why a test message was not sent. It says what to do, in Chinese and English.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct SmsFault(pub(crate) [String; 2]);
+pub(crate) struct SmsFault(pub(crate) language::Text<String>);
 
 impl SmsFault {
     fn new(zh: impl Into<String>, en: impl Into<String>) -> Self {
@@ -275,7 +276,7 @@ impl SmsSender {
     }
 
     /// Who gets phone numbers and texts, in Chinese and English. `None` if no message leaves the service.
-    pub(super) fn recipient_name(&self) -> Option<[&'static str; 2]> {
+    pub(super) fn recipient_name(&self) -> Option<language::Text> {
         let name = match self.provider() {
             Provider::Webhook => ["运营单位选用的短信公司", "The SMS company that the operator uses"],
             Provider::Aliyun | Provider::AliyunVerify => ["阿里云", "Alibaba Cloud"],

@@ -18,8 +18,10 @@ use zeroize::Zeroizing;
 
 use crate::api::call::{Answer, Call, PendingAnswer};
 use crate::api::page::encode_cursor;
+use crate::api::problem::requested_language;
 use crate::api::{Result, reply};
 use crate::assembly::search::Search;
+use crate::election::language::Text;
 use crate::flows::access::Caller;
 use crate::flows::audit::{self, Action};
 use crate::flows::{Context, Error, ResultExt as _};
@@ -27,17 +29,14 @@ use crate::store::Millis;
 
 pub(super) const XLSX_MEDIA_TYPE: &str = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
-/// A text in Chinese and English.
-pub(super) type BilingualStr = [&'static str; 2];
-
 /// A row of a list. Also describes how the list can be searched, sorted and exported.
 pub(super) trait ListRow: Send + Sized + 'static {
     /// The list's name, used in the audit log and as the file name.
     const NAME: &'static str;
     /// The name of the spreadsheet; at most 31 characters.
-    const TITLE: BilingualStr;
+    const TITLE: Text;
     /// The states that a row can have.
-    const STATES: &'static [(&'static str, BilingualStr)] = &[];
+    const STATES: &'static [(&'static str, Text)] = &[];
     /// The states that still need action. The filter `open` selects them all.
     const OPEN: &'static [&'static str] = &[];
     /// The available sort orders. The first is the order in which the database returns pages.
@@ -109,7 +108,7 @@ pub(super) fn pad_for_sorting(number: impl TryInto<u64>) -> String {
 }
 
 /// A spreadsheet column: its heading, and a function that builds the cell from a row.
-pub(super) struct Column<R>(pub(super) BilingualStr, pub(super) fn(&R) -> Cell);
+pub(super) struct Column<R>(pub(super) Text, pub(super) fn(&R) -> Cell);
 
 /// A cell of a spreadsheet.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -118,7 +117,7 @@ pub(super) enum Cell {
     /// A string that is stored as text, even if it looks like a number or a formula.
     Text(String),
     /// A fixed label in Chinese and English.
-    Label(BilingualStr),
+    Label(Text),
     Number(i64),
     /// An area in 0.01 m².
     Area(u64),
@@ -139,7 +138,7 @@ impl Cell {
 }
 
 /// The cell with the label of a code, or with the code itself if it has no label.
-pub(super) fn label_cell(labels: &[(&str, BilingualStr)], code: &str) -> Cell {
+pub(super) fn label_cell(labels: &[(&str, Text)], code: &str) -> Cell {
     labels.iter().find(|(key, _)| *key == code).map_or_else(|| Cell::text(code), |(_, label)| Cell::Label(*label))
 }
 
@@ -226,9 +225,8 @@ impl Call {
 
     /// Sends these rows as an `.xlsx` file. Times are shown with the UTC offset `utc_offset`, in minutes.
     pub(super) async fn send_workbook<R: ListRow>(&self, rows: Vec<R>, utc_offset: i32) -> Answer {
-        let is_english =
-            self.header("accept-language").is_some_and(|value| value.trim_start().to_ascii_lowercase().starts_with("en"));
-        let result = self.run_computation(move || workbook::build_xlsx(rows, is_english, utc_offset)).await?;
+        let language = requested_language(self.header("accept-language"));
+        let result = self.run_computation(move || workbook::build_xlsx(rows, language, utc_offset)).await?;
         let bytes = result.or_corrupt("a workbook").map_err(|fault| self.problem(fault.into()))?;
         Ok::<HttpResponse, _>(reply::file(XLSX_MEDIA_TYPE, &format!("{}.xlsx", R::NAME), &bytes))
     }

@@ -15,6 +15,7 @@ use crate::api::page::PageQuery;
 use crate::api::problem::Code;
 use crate::assembly::search::Search;
 use crate::crypto::hash::Digest;
+use crate::election::language::Text;
 use crate::flows::Error;
 
 /// The parameters of every list.
@@ -61,7 +62,7 @@ impl<'de, R: ListRow> Deserialize<'de> for ListQuery<R> {
 }
 
 /// Builds the error for an invalid query parameter.
-pub(super) fn invalid_param(name: &str, code: &'static str, message: [String; 2]) -> Failure {
+pub(super) fn invalid_param(name: &str, code: &'static str, message: Text<String>) -> Failure {
     Error::field(format!("/{name}"), code, message).into()
 }
 

@@ -2,7 +2,8 @@
 
 use rust_xlsxwriter::{ExcelDateTime, Format, Workbook, Worksheet, XlsxError};
 
-use crate::api::list::{BilingualStr, Cell, Column, ListRow};
+use crate::api::list::{Cell, Column, ListRow};
+use crate::election::language::Language;
 
 /// Maximum length of the text in a cell.
 const MAX_CELL_LEN: usize = 32_000;
@@ -17,10 +18,6 @@ struct Formats {
     time: Format,
 }
 
-const fn localize([chinese, english]: BilingualStr, is_english: bool) -> &'static str {
-    if is_english { english } else { chinese }
-}
-
 /// The display width of a text, in digit widths. Wide characters such as Chinese count as two.
 fn display_width(text: &str) -> u16 {
     text.chars().fold(0_u16, |sum, character| sum.saturating_add(if u32::from(character) < 0x1100 { 1 } else { 2 }))
@@ -31,12 +28,12 @@ fn write_cell(
     sheet: &mut Worksheet,
     (row, column): (u32, u16),
     cell: Cell,
-    (formats, is_english, offset): (&Formats, bool, i32),
+    (formats, language, offset): (&Formats, Language, i32),
 ) -> Result<u16, XlsxError> {
     let text = match cell {
         Cell::Empty => return Ok(0),
         Cell::Text(text) => text.chars().take(MAX_CELL_LEN).collect(),
-        Cell::Label(label) => localize(label, is_english).to_owned(),
+        Cell::Label(label) => language.select(label).to_owned(),
         Cell::Number(number) => {
             sheet.write(row, column, number)?;
             return Ok(display_width(&number.to_string()));
@@ -58,10 +55,10 @@ fn write_cell(
 }
 
 /// Builds a workbook with one sheet and returns its bytes. `utc_offset` is the UTC offset of its times in minutes.
-pub(super) fn build_xlsx<R: ListRow>(rows: Vec<R>, is_english: bool, utc_offset: i32) -> Result<Vec<u8>, XlsxError> {
-    let headings: Vec<&str> = R::COLUMNS.iter().map(|Column(heading, _)| localize(*heading, is_english)).collect();
+pub(super) fn build_xlsx<R: ListRow>(rows: Vec<R>, language: Language, utc_offset: i32) -> Result<Vec<u8>, XlsxError> {
+    let headings: Vec<&str> = R::COLUMNS.iter().map(|Column(heading, _)| language.select(*heading)).collect();
     let rows = rows.into_iter().map(|row| R::COLUMNS.iter().map(|Column(_, cell)| cell(&row)).collect());
-    build_table_xlsx(localize(R::TITLE, is_english), &headings, rows, is_english, utc_offset)
+    build_table_xlsx(language.select(R::TITLE), &headings, rows, language, utc_offset)
 }
 
 /// Like [`build_xlsx`], but for a table that is not a staff list.
@@ -69,7 +66,7 @@ pub(in crate::api) fn build_table_xlsx(
     title: &str,
     headings: &[&str],
     rows: impl IntoIterator<Item = Vec<Cell>>,
-    is_english: bool,
+    language: Language,
     offset: i32,
 ) -> Result<Vec<u8>, XlsxError> {
     let mut workbook = Workbook::new();
@@ -88,7 +85,7 @@ pub(in crate::api) fn build_table_xlsx(
     }
     for (line, row) in (1_u32..).zip(rows) {
         for ((column, cell), max_width) in (0_u16..).zip(row).zip(&mut widths) {
-            *max_width = write_cell(sheet, (line, column), cell, (&formats, is_english, offset))?.max(*max_width);
+            *max_width = write_cell(sheet, (line, column), cell, (&formats, language, offset))?.max(*max_width);
         }
     }
     for (column, max_width) in (0_u16..).zip(widths) {

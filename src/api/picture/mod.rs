@@ -9,12 +9,10 @@ use image::codecs::jpeg::JpegEncoder;
 use image::{DynamicImage, ImageDecoder as _, ImageError, ImageFormat, ImageReader, Limits, Rgb, RgbImage, Rgba};
 
 use crate::flows::files::{ImageEncoder, MediaType, PictureFault};
+use crate::flows::limits::MAX_PICTURE_PIXELS;
 
 /// Maximum width or height in pixels. No phone camera produces more.
 const MAX_SIDE_PX: u32 = 16_000;
-/// Maximum number of pixels: 40 million, twice what phones use by default. A progressive JPEG needs up to 9 bytes per pixel while
-/// it is decoded.
-const MAX_PIXELS: u64 = 40_000_000;
 /// Maximum bytes that a decoder may allocate.
 const MAX_ALLOC_BYTES: u64 = 256 * 1024 * 1024;
 /// JPEG quality, 1 to 100. At this value, the text on a photo of a title deed stays legible.
@@ -48,7 +46,7 @@ fn reencode(format: ImageFormat, bytes: &[u8], max_side: u32) -> Result<Vec<u8>,
     reader.limits(limits.clone());
     let mut decoder = reader.into_decoder()?;
     let (width, height) = decoder.dimensions();
-    if u64::from(width).saturating_mul(u64::from(height)) > MAX_PIXELS {
+    if u64::from(width).saturating_mul(u64::from(height)) > MAX_PICTURE_PIXELS {
         let kind = image::error::LimitErrorKind::DimensionError;
         return Err(ImageError::Limits(image::error::LimitError::from_kind(kind)));
     }

@@ -6,6 +6,7 @@ use rust_xlsxwriter::XlsxError;
 use crate::api::list::{Cell, build_table_xlsx};
 use crate::api::print::{Document, PAGE_NUMBER_STYLE};
 use crate::assembly::fund::Yuan;
+use crate::election::language::Language;
 use crate::election::rules::Calendar;
 use crate::election::weight::SquareMetres;
 
@@ -105,7 +106,8 @@ impl Report {
     }
 
     pub(in crate::api) fn into_workbook(self, calendar: &Calendar) -> Option<Result<Vec<u8>, XlsxError>> {
-        self.spreadsheet.map(|(headings, rows)| build_table_xlsx(self.title, headings, rows, false, calendar.utc_offset_minutes))
+        self.spreadsheet
+            .map(|(headings, rows)| build_table_xlsx(self.title, headings, rows, Language::Chinese, calendar.utc_offset_minutes))
     }
 }
 

@@ -7,6 +7,7 @@ use crate::api::list::{Cell, build_table_xlsx};
 use crate::api::print::annexes::{self, Header, ROWS_PER_TABLE, unit_use_label};
 use crate::api::print::{Document, PAGE_NUMBER_STYLE};
 use crate::assembly::fund::{Cost, Yuan};
+use crate::election::language::Language;
 use crate::election::weight::SquareMetres;
 use crate::flows::shares::{ShareTable, UnitShares, VoterShare};
 
@@ -76,7 +77,7 @@ pub(in crate::api) fn build_workbook(table: &ShareTable) -> Result<Vec<u8>, Xlsx
     };
     let mut sums = vec![Cell::text("合计"), Cell::Empty, Cell::Empty, Cell::Empty, Cell::Area(table.area)];
     sums.extend(table.costs.iter().map(|cost| Cell::Money(cost.amount)));
-    build_table_xlsx(title(table), &headings, table.units.iter().map(to_row).chain([sums]), false, 0)
+    build_table_xlsx(title(table), &headings, table.units.iter().map(to_row).chain([sums]), Language::Chinese, 0)
 }
 
 /// The line on a voter's slip. The slip is no ballot, so the line says nothing about a choice.

@@ -5,10 +5,11 @@ use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
 use crate::api::clock::{parse_time_field, to_rfc3339};
-use crate::api::list::{BilingualStr, Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting};
+use crate::api::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting};
 use crate::api::views::MANDATE_KIND_LABELS;
 use crate::api::{Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes, reply};
 use crate::assembly::search::Search;
+use crate::election::language::Text;
 use crate::election::roll::masked_name;
 use crate::flows::mandates::{self, Mandate, MandateState, Terms};
 use crate::flows::{Context, Error, Refusal, Right, access, polls};
@@ -140,8 +141,8 @@ impl From<Mandate> for MandateView {
 
 impl ListRow for Mandate {
     const NAME: &'static str = "mandates";
-    const TITLE: BilingualStr = ["委托与帮扶", "Proxies and help"];
-    const STATES: &'static [(&'static str, BilingualStr)] = &[
+    const TITLE: Text = ["委托与帮扶", "Proxies and help"];
+    const STATES: &'static [(&'static str, Text)] = &[
         ("scan_missing", ["缺扫描件", "Scan missing"]),
         ("in_force", ["有效", "In force"]),
         ("expired", ["已过期", "Expired"]),

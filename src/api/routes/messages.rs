@@ -3,13 +3,14 @@
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use crate::api::list::{BilingualStr, Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell};
+use crate::api::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell};
 use crate::api::signature::SignedRequest;
 use crate::api::views::Message;
 use crate::api::{
     Answer, Body, Call, Code, CommunityPath, Failure, NO_BODY, PathParams, PendingAnswer, QueryParams, Router, add_routes, reply,
 };
 use crate::assembly::search::Search;
+use crate::election::language::Text;
 use crate::flows::{Right, access, messages};
 use crate::store::{TextEnum, message};
 
@@ -17,7 +18,7 @@ use crate::store::{TextEnum, message};
 const MAX_REPORTS: usize = 200;
 
 /// Display names of the templates.
-const TEMPLATE_LABELS: &[(&str, BilingualStr)] = &[
+const TEMPLATE_LABELS: &[(&str, Text)] = &[
     ("code", ["验证码", "Code"]),
     ("trial", ["测试", "Test"]),
     ("slip_sent", ["通知单编号", "Serial of a slip"]),
@@ -35,7 +36,7 @@ const TEMPLATE_LABELS: &[(&str, BilingualStr)] = &[
 ];
 
 /// Display names of the failure reasons.
-const FAILURE_LABELS: &[(&str, BilingualStr)] = &[
+const FAILURE_LABELS: &[(&str, Text)] = &[
     ("refused", ["短信公司不接受", "The carrier refused it"]),
     ("undeliverable", ["送不到这个号码", "The number cannot be reached"]),
     ("attempts", ["试了几次都没有发出去", "Several attempts failed"]),
@@ -44,8 +45,8 @@ const FAILURE_LABELS: &[(&str, BilingualStr)] = &[
 
 impl ListRow for message::Message {
     const NAME: &'static str = "messages";
-    const TITLE: BilingualStr = ["短信", "Messages"];
-    const STATES: &'static [(&'static str, BilingualStr)] = &[
+    const TITLE: Text = ["短信", "Messages"];
+    const STATES: &'static [(&'static str, Text)] = &[
         ("waiting", ["等着发", "Waiting"]),
         ("sending", ["正在发", "Being sent"]),
         ("accepted", ["已经交给短信公司", "With the carrier"]),

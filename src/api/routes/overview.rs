@@ -3,13 +3,14 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::list::{BilingualStr, Cell, Column, ListPage, ListQuery, ListRow, Order};
+use crate::api::list::{Cell, Column, ListPage, ListQuery, ListRow, Order};
 use crate::api::views::PeopleAndArea;
 use crate::api::views::polls::BilingualText;
 use crate::api::{Call, OfficePath, PathParams, PendingAnswer, QueryParams, Router, add_routes, reply};
 use crate::assembly::course::Phase;
 use crate::assembly::duties::Duty;
 use crate::assembly::search::Search;
+use crate::election::language::Text;
 use crate::flows::casting::turnout::Turnout;
 use crate::flows::overview::{self, ChairState, Deadline, DeadlineKind, EstateOverview, PollOverview};
 use crate::flows::{access, offices};
@@ -117,7 +118,7 @@ struct OverviewFigures {
     voting: usize,
 }
 
-const fn label_phase(phase: Phase) -> BilingualStr {
+const fn label_phase(phase: Phase) -> Text {
     match phase {
         Phase::Draft => ["准备中", "in preparation"],
         Phase::RollPublished => ["名册公示", "roll published"],
@@ -134,7 +135,7 @@ const fn label_phase(phase: Phase) -> BilingualStr {
     }
 }
 
-const fn label_duty(duty: Duty) -> BilingualStr {
+const fn label_duty(duty: Duty) -> Text {
     match duty {
         Duty::PostResult => ["公布结果", "publish the result"],
         Duty::FileResult | Duty::ReportDecision => ["备案", "filing"],
@@ -157,7 +158,7 @@ const fn label_duty(duty: Duty) -> BilingualStr {
 }
 
 /// The word of the API, and the label.
-fn describe_kind(kind: DeadlineKind) -> (&'static str, BilingualStr) {
+fn describe_kind(kind: DeadlineKind) -> (&'static str, Text) {
     match kind {
         DeadlineKind::Duty(duty) => (duty.as_str(), label_duty(duty)),
         DeadlineKind::VotingBegins => ("voting_begins", ["开始投票", "voting begins"]),
@@ -244,8 +245,8 @@ const fn setup_cell(row: &EstateOverview) -> Cell {
 
 impl ListRow for EstateOverview {
     const NAME: &'static str = "overview";
-    const TITLE: BilingualStr = ["各小区", "Estates"];
-    const STATES: &'static [(&'static str, BilingualStr)] = &[
+    const TITLE: Text = ["各小区", "Estates"];
+    const STATES: &'static [(&'static str, Text)] = &[
         ("attention", ["要关注", "Need attention"]),
         ("overdue", ["有逾期事项", "Overdue"]),
         ("waiting", ["等街道处理", "Waiting for the office"]),

@@ -8,6 +8,8 @@ pub(super) mod privacy;
 
 use maud::{Markup, html};
 
+use crate::election::language::{Language, Text};
+
 /// 非经营性互联网信息服务备案管理办法 13: the ICP number stands in the middle of the home page's foot, with a link to the
 /// ministry's register.
 const ICP_REGISTER: &str = "https://beian.miit.gov.cn/";
@@ -15,31 +17,9 @@ const ICP_REGISTER: &str = "https://beian.miit.gov.cn/";
 const POLICE_REGISTER: &str = "https://beian.mps.gov.cn/#/query/webSearch?code=";
 const POLICE_NUMBER_DIGITS: usize = 14;
 
-/// The language of a text that the service writes into a page.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Language {
-    Chinese,
-    English,
-}
-
-impl Language {
-    pub(super) const ALL: [Self; 2] = [Self::Chinese, Self::English];
-
-    fn pick<T>(self, [chinese, english]: [T; 2]) -> T {
-        match self {
-            Self::Chinese => chinese,
-            Self::English => english,
-        }
-    }
-
-    fn tag(self) -> &'static str {
-        self.pick(["zh-CN", "en"])
-    }
-
-    /// The address of the notice on personal data.
-    pub(super) fn privacy_path(self) -> &'static str {
-        self.pick(["/privacy", "/privacy/en"])
-    }
+/// The address of the notice on personal data.
+pub(super) const fn privacy_path(language: Language) -> &'static str {
+    language.pick("/privacy", "/privacy/en")
 }
 
 /// Who runs the website, and under which numbers it is filed.
@@ -57,7 +37,7 @@ pub(crate) struct Site {
 
 impl Site {
     /// What is missing or looks wrong, with what to do, in Chinese and English. None of it keeps the service from starting.
-    pub(crate) fn findings(&self) -> Vec<[&'static str; 2]> {
+    pub(crate) fn findings(&self) -> Vec<Text> {
         let mut findings = Vec::new();
         if self.operator.is_none() || self.contact.is_none() {
             findings.push([
@@ -87,7 +67,7 @@ impl Site {
 
     /// The footer in both languages. A page's style shows the one that the page is in.
     pub(super) fn render_footers(&self, help_path: &str) -> String {
-        Language::ALL.map(|language| self.render_footer(language, help_path).into_string()).concat()
+        [Language::Chinese, Language::English].map(|language| self.render_footer(language, help_path).into_string()).concat()
     }
 
     /// Links open a new tab, so that nobody loses what they have typed or chosen.
@@ -98,10 +78,10 @@ impl Site {
         ];
         // Some pages have a `footer` of their own, and screen readers expect only one.
         html! {
-            div.site-foot lang=(language.tag()) role="region" aria-label=(language.pick(["网站信息", "About this site"])) {
+            div.site-foot lang=(language.tag()) role="region" aria-label=(language.select(["网站信息", "About this site"])) {
                 div {
-                    a href=(language.privacy_path()) target="_blank" { (language.pick(["个人信息保护", "Privacy"])) }
-                    a href=(help_path) target="_blank" { (language.pick(["使用说明", "Manual"])) }
+                    a href=(privacy_path(language)) target="_blank" { (language.select(["个人信息保护", "Privacy"])) }
+                    a href=(help_path) target="_blank" { (language.select(["使用说明", "Manual"])) }
                 }
                 @for (number, register) in filings.into_iter().flatten() {
                     a lang="zh-CN" href=(register) target="_blank" rel="noreferrer" { (number) }

@@ -6,27 +6,25 @@
 
 use maud::{DOCTYPE, Markup, html};
 
-use crate::api::site::{Language, Site};
+use crate::api::site::{Site, privacy_path};
+use crate::election::language::{Language, Text};
 use crate::flows::expiry::ERASURE_NOTICE_DAYS;
 use crate::flows::retention::table::{DATA_KINDS, DataKind};
 
 pub(in crate::api) const STYLE: &str = include_str!("privacy.css");
 pub(in crate::api) const STYLE_PATH: &str = "/privacy.css";
 
-/// A text in Chinese and English.
-type Words = [&'static str; 2];
-
 /// The companies that get personal data from the service.
 #[derive(Debug, Clone, Copy)]
 pub(in crate::api) struct Recipients {
     /// Who sends the SMS; `None` if none leave the service.
-    pub(in crate::api) sms_provider: Option<Words>,
+    pub(in crate::api) sms_provider: Option<Text>,
     pub(in crate::api) has_real_name_service: bool,
 }
 
-const TITLE: Words = ["个人信息处理规则", "How your personal data are handled"];
+const TITLE: Text = ["个人信息处理规则", "How your personal data are handled"];
 
-const SUMMARY: [Words; 4] = [
+const SUMMARY: [Text; 4] = [
     [
         "您的信息只用来办业主大会和小区的共同事务：核对业主身份、征询意见、表决、计票和备案。",
         "Your data serve only the owners' assembly and the estate's common affairs: to check who is an owner, to ask opinions, to vote, to count and to file the result.",
@@ -42,15 +40,15 @@ const SUMMARY: [Words; 4] = [
     ],
 ];
 
-const ORGANISERS: Words = [
+const ORGANISERS: Text = [
     "每次表决由您小区的筹备组、业委会或居委会组织，名册由他们提供和更正。他们的电话印在投票通知单和会议公告上。",
     "Each vote is organised by your estate's preparatory group, owners' committee or residents' committee, which supplies and corrects the roll. Its phone number is on your slip and on the notice of the meeting.",
 ];
 
-const OPERATOR_UNKNOWN: Words =
+const OPERATOR_UNKNOWN: Text =
     ["还没有填写，请问小区的工作人员或居委会", "Not stated yet; ask your estate's staff or the residents' committee"];
 
-const PROCESSING: [Words; 7] = [
+const PROCESSING: [Text; 7] = [
     [
         "信息来自工作人员导入的业主名册、送达和收票的记录，以及您自己填写、上传的内容。",
         "The data come from the roll that the staff import, their records of deliveries and papers, and what you type or upload.",
@@ -81,23 +79,23 @@ const PROCESSING: [Words; 7] = [
     ],
 ];
 
-const AUTHORITIES: Words = [
+const AUTHORITIES: Text = [
     "街道、社区指导和监督表决，可以查看表决的材料，并收到备案材料。",
     "The street office and the community supervise the vote. They can see its papers, and get the filing.",
 ];
-const PROPERTY_COMPANY: Words = [
+const PROPERTY_COMPANY: Text = [
     "物业看不到名册。您在议事厅提的问题交给物业办时，物业能看到原文和照片；姓名、房号、联系方式，您同意哪项才给哪项。",
     "The property company sees no roll. If an issue that you raised is assigned to it, it sees your text and photos, and of your name, flat and contact only what you agreed to.",
 ];
-const SMS_RECIPIENT: Words =
+const SMS_RECIPIENT: Text =
     ["：给您发短信时，得到您的手机号和短信内容。", " gets your phone number and the text whenever you are sent an SMS."];
-const REAL_NAME_RECIPIENT: Words = [
+const REAL_NAME_RECIPIENT: Text = [
     "您选择官方实名认证时，是在认证机构的页面上核验。本网站只收到您的姓名和证件号码的末四位。",
     "If you choose the real-name service, it checks you on its own page. This site gets only your name and the last four characters of your ID number.",
 ];
 
 /// Each right, and how to use it.
-const RIGHTS: [[Words; 2]; 5] = [
+const RIGHTS: [[Text; 2]; 5] = [
     [
         ["查看、复制", "See and copy"],
         ["带上身份证件，找小区的工作人员或运营单位。", "Bring an ID document to your estate's staff or to the operator."],
@@ -133,7 +131,7 @@ const RIGHTS: [[Words; 2]; 5] = [
 ];
 
 /// Where data outlast the periods of the table.
-fn describe_exceptions() -> [String; 2] {
+fn describe_exceptions() -> Text<String> {
     [
         format!(
             "表决的材料到期后，系统先通知工作人员，至少再过 {ERASURE_NOTICE_DAYS} 天才删除。有诉讼或投诉时，可以暂停删除。备份里的信息，随旧备份一起删除。公开期间别人已经保存的内容，本网站收不回来。"
@@ -146,8 +144,8 @@ fn describe_exceptions() -> [String; 2] {
 
 /// Renders the notice as a complete page.
 pub(in crate::api) fn render(site: &Site, recipients: Recipients, language: Language) -> String {
-    let say = |words: Words| language.pick(words);
-    let other_language = language.pick([Language::English, Language::Chinese]);
+    let say = |words: Text| language.select(words);
+    let other_language = language.select([Language::English, Language::Chinese]);
     let setting = |value: Option<&str>| match value {
         Some(value) => html! { dd lang="zh-CN" { b { (value) } } },
         None => html! { dd { (say(OPERATOR_UNKNOWN)) } },
@@ -165,7 +163,7 @@ pub(in crate::api) fn render(site: &Site, recipients: Recipients, language: Lang
             body {
                 header {
                     a href="/" { (say(["业票首页", "Front page"])) }
-                    a href=(other_language.privacy_path()) lang=(other_language.tag()) { (say(["English", "中文"])) }
+                    a href=(privacy_path(other_language)) lang=(other_language.tag()) { (say(["English", "中文"])) }
                 }
                 main {
                     h1 { (say(TITLE)) }
@@ -199,7 +197,7 @@ pub(in crate::api) fn render(site: &Site, recipients: Recipients, language: Lang
 
                     h2 { (say(["哪些信息不公开，保存多久", "What is not public, and how long it is kept"])) }
                     @for kind in DATA_KINDS.iter().filter(|kind| !kind.is_public()) { (render_kind(kind, language)) }
-                    p { (language.pick(describe_exceptions())) }
+                    p { (language.select(describe_exceptions())) }
                 }
                 (site.render_footer(language, "/help/owners"))
             }
@@ -211,16 +209,16 @@ pub(in crate::api) fn render(site: &Site, recipients: Recipients, language: Lang
 fn render_kind(kind: &DataKind, language: Language) -> Markup {
     html! {
         div.kind {
-            h3 { (language.pick(kind.description)) }
+            h3 { (language.select(kind.description)) }
             dl {
-                dt { (language.pick(["为什么", "Why"])) }
-                dd { (language.pick(kind.purpose)) }
+                dt { (language.select(["为什么", "Why"])) }
+                dd { (language.select(kind.purpose)) }
                 @if !kind.is_public() {
-                    dt { (language.pick(["给谁看", "Seen by"])) }
-                    dd { (language.pick(kind.audience)) }
+                    dt { (language.select(["给谁看", "Seen by"])) }
+                    dd { (language.select(kind.audience)) }
                 }
-                dt { (language.pick(["到何时", "Until"])) }
-                dd { (language.pick(kind.until.descriptions())) }
+                dt { (language.select(["到何时", "Until"])) }
+                dd { (language.select(kind.until.descriptions())) }
             }
         }
     }

@@ -15,9 +15,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::api::clock::{parse_time_field, to_rfc3339};
-use crate::api::list::BilingualStr;
 use crate::assembly::message::delivery::Failure as MessageFailure;
 use crate::assembly::notice;
+use crate::election::language::Text;
 use crate::election::weight::Weight;
 use crate::flows::Refusal;
 use crate::store::message;
@@ -121,5 +121,5 @@ pub(in crate::api) fn to_notice_parts(parts: Vec<notice::PartText>) -> Vec<Notic
     parts.into_iter().map(|part| NoticePart { part: part.part, text: part.text }).collect()
 }
 
-pub(in crate::api) const MANDATE_KIND_LABELS: &[(&str, BilingualStr)] =
+pub(in crate::api) const MANDATE_KIND_LABELS: &[(&str, Text)] =
     &[("proxy", ["委托", "Proxy"]), ("guardian", ["监护", "Guardian"]), ("help", ["帮扶", "Help"])];

@@ -8,8 +8,9 @@ use crate::api::views::agenda::{Annex, ExtentPart, Offer, convert_all};
 use crate::api::{Result, reply};
 use crate::assembly::convener::Convener;
 use crate::assembly::course::{LegalPeriod, NoticeRecord, PeriodDates, Phase};
+use crate::election::language::{Language, Text};
 use crate::election::log::loss::Loss;
-use crate::election::outcome::{Language, Majority, Subject};
+use crate::election::outcome::{Majority, Subject};
 use crate::election::package::{AgendaItem, CommitteeVote, Scope, Warning};
 use crate::election::rules::CalendarFault;
 use crate::election::strike::{Strike, StrikeCause};
@@ -26,14 +27,14 @@ pub(in crate::api) struct BilingualText {
     en: String,
 }
 
-impl From<[String; 2]> for BilingualText {
-    fn from([zh, en]: [String; 2]) -> Self {
+impl From<Text<String>> for BilingualText {
+    fn from([zh, en]: Text<String>) -> Self {
         Self { zh, en }
     }
 }
 
-impl From<[&str; 2]> for BilingualText {
-    fn from([zh, en]: [&str; 2]) -> Self {
+impl From<Text<&str>> for BilingualText {
+    fn from([zh, en]: Text<&str>) -> Self {
         Self { zh: zh.into(), en: en.into() }
     }
 }

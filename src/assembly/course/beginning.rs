@@ -5,14 +5,12 @@
 //! too late is no reason to wait ([`Course::excuse_notice`]); then the voting keeps its length.
 
 use super::act::{Actor, OpeningSummary};
-use super::guard::{DAY, Step, checked, days, unless};
+use super::guard::{Step, checked, days, unless};
 use super::timetable::due;
 use super::{Announcement, Course, CourseRefusal, LegalPeriod, Override, Phase};
 use crate::assembly::role::Role;
 use crate::election::rules::RuleSet;
-
-/// An hour in milliseconds.
-const HOUR: i64 = 3_600_000;
+use crate::election::time::{DAY_MS, HOUR_MS};
 
 impl Course {
     /// Whether the notice period was set aside at such a time.
@@ -101,8 +99,8 @@ impl Step<'_> {
         let window = self.rules.vote_window_days.value;
         let least = days(window.min).min(closes.saturating_sub(opens));
         let (late, left) = (self.act.at.saturating_sub(opens), closes.saturating_sub(self.act.at));
-        let failed = self.act.by == Actor::Schedule && late < DAY;
-        if left.saturating_add(HOUR) < least && !failed {
+        let failed = self.act.by == Actor::Schedule && late < DAY_MS;
+        if left.saturating_add(HOUR_MS) < least && !failed {
             let refusal = CourseRefusal::VoteWindow { min: window.min, max: window.max };
             self.set_aside(LegalPeriod::VoteWindow, Some(self.act.at.saturating_add(least)), refusal)?;
         }

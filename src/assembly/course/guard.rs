@@ -10,9 +10,7 @@ use crate::assembly::role::Role;
 use crate::crypto::hash::Digest;
 use crate::election::rules::{Period, RuleSet, Rules};
 use crate::election::text::check_text;
-
-/// A day in milliseconds. The rule set's zone has a fixed offset, so every day has as many.
-pub(super) const DAY: i64 = 86_400_000;
+use crate::election::time::DAY_MS;
 
 /// Characters of a reason.
 const REASON: usize = 1_000;
@@ -313,7 +311,7 @@ pub(super) fn unless(good: bool, refusal: CourseRefusal) -> Result<(), CourseRef
 }
 
 pub(super) fn days(count: u16) -> i64 {
-    i64::from(count).saturating_mul(DAY)
+    i64::from(count).saturating_mul(DAY_MS)
 }
 
 /// Checks that a reason is given and printable.

@@ -7,9 +7,7 @@
 use super::act::{Act, Action};
 use super::{Course, CourseRefusal, LegalPeriod, NoticeRecords, PeriodEvidence};
 use crate::election::rules::RuleSet;
-
-/// A day in milliseconds; local days of the rule set all have as many.
-const DAY: i64 = 86_400_000;
+use crate::election::time::DAY_MS;
 
 /// The most attempts. No action has as many obstacles.
 const MOST: usize = 16;
@@ -81,7 +79,7 @@ impl Course {
                 *opens = end;
             }
             (CourseRefusal::VoteWindow { min, .. }, Action::Announce { opens, closes, .. }) => {
-                *closes = opens.saturating_add(i64::from(min).saturating_mul(DAY));
+                *closes = opens.saturating_add(i64::from(min).saturating_mul(DAY_MS));
             }
             (CourseRefusal::EndsBeforeBeginning, Action::Announce { opens, closes, .. }) => *closes = opens.saturating_add(1),
             (CourseRefusal::TooLate, Action::Announce { opens, .. }) => *opens = act.at,

@@ -3,7 +3,7 @@
 use jiff::civil::Date;
 
 use super::{LegalPeriod, Phase};
-use crate::election::outcome::Language;
+use crate::election::language::{Language, Text};
 use crate::election::rules::CalendarFault;
 use crate::election::text::TextFault;
 
@@ -160,14 +160,10 @@ impl CourseRefusal {
 
     /// The message for people: what it means and what to do.
     pub fn words(&self, language: Language) -> String {
-        let [chinese, english] = self.both();
-        match language {
-            Language::Chinese => chinese,
-            Language::English => english,
-        }
+        language.select(self.both())
     }
 
-    fn both(&self) -> [String; 2] {
+    fn both(&self) -> Text<String> {
         let plain = |chinese: &str, english: &str| [chinese.to_owned(), english.to_owned()];
         match self {
             Self::WrongRole => plain("您的身份不能做这一步，请找组长。", "Your office may not do this; ask the chair."),

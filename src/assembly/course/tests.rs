@@ -12,8 +12,7 @@ use crate::assembly::role::Role;
 use crate::election::log::leaf::State;
 use crate::election::outcome::Language;
 use crate::election::rules::BuiltIn;
-
-const DAY: i64 = 86_400_000;
+use crate::election::time::{DAY_MS, HOUR_MS};
 
 fn rules() -> RuleSet {
     RuleSet::parse(BuiltIn::National.text().as_bytes()).unwrap()
@@ -22,7 +21,7 @@ fn rules() -> RuleSet {
 /// 10:00 in Beijing of a day of 2026.
 fn day(text: &str) -> i64 {
     let date: Date = format!("2026-{text}").parse().unwrap();
-    rules().rules().calendar.value.end_of(date).unwrap() - 14 * 3_600_000
+    rules().rules().calendar.value.end_of(date).unwrap() - 14 * HOUR_MS
 }
 
 fn digest(text: &str) -> Digest {
@@ -67,7 +66,7 @@ fn opening() -> OpeningSummary {
         roll: digest("roll"),
         rules: rules().digest(),
         closes: day(CLOSES),
-        extend_until: Some(day(CLOSES) + 15 * DAY),
+        extend_until: Some(day(CLOSES) + 15 * DAY_MS),
     }
 }
 
@@ -180,7 +179,7 @@ fn all_pairs_of_state_and_action() {
             (last, publish_candidates(candidates)),
             (day("04-01").max(last), to_announce),
             (day(OPENS).max(last), open()),
-            (last, Action::Extend { until: day(CLOSES) + DAY }),
+            (last, Action::Extend { until: day(CLOSES) + DAY_MS }),
             (day(CLOSES).max(last), Action::Close),
             (last, count()),
             (last, Action::PublishResult { certificate: digest("certificate") }),
@@ -243,7 +242,7 @@ fn only_the_chair_and_time_move_a_poll() {
 #[test]
 fn periods_end_at_midnight_of_their_last_day() {
     // Published on Monday 2 March: seven days, the first not counted, end on the 9th at 24:00.
-    let midnight = day("03-09") + 14 * 3_600_000;
+    let midnight = day("03-09") + 14 * HOUR_MS;
     let act = |at| chair(at, Action::OpenNomination { objections: Objections::default() });
     let course = at(Phase::RollPublished);
     let last_day = "2026-03-09".parse().unwrap();
@@ -254,9 +253,9 @@ fn periods_end_at_midnight_of_their_last_day() {
     let course = at(Phase::CandidatesPublished);
     let announce = |opens: i64| {
         let Action::Announce { package, frozen_roll, objections, .. } = announce(Some("candidates")) else { panic!() };
-        chair(day("04-01"), Action::Announce { package, frozen_roll, objections, opens, closes: opens + 10 * DAY })
+        chair(day("04-01"), Action::Announce { package, frozen_roll, objections, opens, closes: opens + 10 * DAY_MS })
     };
-    let first = day("04-16") + 14 * 3_600_000;
+    let first = day("04-16") + 14 * HOUR_MS;
     let CourseRefusal::PeriodRuns { period: LegalPeriod::Notice, last_day } = refused(&course, &announce(first - 1)) else {
         panic!()
     };
@@ -336,8 +335,8 @@ fn every_guard_stands() {
         ),
         (Phase::CandidatesPublished, announced(package, frozen_roll, opens, opens), CourseRefusal::EndsBeforeBeginning),
         (Phase::CandidatesPublished, announced(package, frozen_roll, day("03-31"), closes), CourseRefusal::TooLate),
-        (Phase::CandidatesPublished, announced(package, frozen_roll, opens, opens + 5 * DAY - 1), window),
-        (Phase::CandidatesPublished, announced(package, frozen_roll, opens, opens + 60 * DAY + 1), window),
+        (Phase::CandidatesPublished, announced(package, frozen_roll, opens, opens + 5 * DAY_MS - 1), window),
+        (Phase::CandidatesPublished, announced(package, frozen_roll, opens, opens + 60 * DAY_MS + 1), window),
         (Phase::Announced, chair(day(OPENS) - 1, open()), CourseRefusal::TooEarly),
         (Phase::Announced, chair(day(CLOSES), open()), CourseRefusal::TooLate),
         (
@@ -353,16 +352,20 @@ fn every_guard_stands() {
         (Phase::Announced, other(&|opening| opening.package = digest("other")), CourseRefusal::OpeningDiffers("package")),
         (Phase::Announced, other(&|opening| opening.roll = digest("other")), CourseRefusal::OpeningDiffers("roll")),
         (Phase::Announced, other(&|opening| opening.rules = digest("other")), CourseRefusal::OpeningDiffers("rules")),
-        (Phase::Announced, other(&|opening| opening.closes += DAY), CourseRefusal::OpeningDiffers("closing")),
+        (Phase::Announced, other(&|opening| opening.closes += DAY_MS), CourseRefusal::OpeningDiffers("closing")),
         (
             Phase::Announced,
-            other(&|opening| opening.extend_until = Some(day(CLOSES) + 16 * DAY)),
+            other(&|opening| opening.extend_until = Some(day(CLOSES) + 16 * DAY_MS)),
             CourseRefusal::OpeningDiffers("extension"),
         ),
         (Phase::Open, chair(day(CLOSES) - 1, Action::Close), CourseRefusal::TooEarly),
-        (Phase::Open, chair(day(CLOSES), Action::Extend { until: day(CLOSES) + DAY }), CourseRefusal::TooLate),
+        (Phase::Open, chair(day(CLOSES), Action::Extend { until: day(CLOSES) + DAY_MS }), CourseRefusal::TooLate),
         (Phase::Open, chair(day("05-01"), Action::Extend { until: day(CLOSES) }), CourseRefusal::ExtensionTooLong),
-        (Phase::Open, chair(day("05-01"), Action::Extend { until: day(CLOSES) + 15 * DAY + 1 }), CourseRefusal::ExtensionTooLong),
+        (
+            Phase::Open,
+            chair(day("05-01"), Action::Extend { until: day(CLOSES) + 15 * DAY_MS + 1 }),
+            CourseRefusal::ExtensionTooLong,
+        ),
         (Phase::Closed, counting(false, true), CourseRefusal::SheetMissing),
         (Phase::Closed, counting(true, false), CourseRefusal::AuditFailed),
         (
@@ -449,7 +452,7 @@ fn a_period_is_set_aside_only_by_the_chair_with_a_reason_for_everyone_to_read() 
     assert_eq!(refused(&at(Phase::Published), &hurried), CourseRefusal::WrongRole);
 
     let next = course.apply(&act, &rules()).unwrap();
-    let midnight = day("03-09") + 14 * 3_600_000;
+    let midnight = day("03-09") + 14 * HOUR_MS;
     let reason = "街道要求提前".to_owned();
     assert_eq!(next.overrides(), [Override { period: LegalPeriod::Roll, due: Some(midnight), at: day("03-05"), reason }]);
     // What was not needed is not recorded.
@@ -481,7 +484,7 @@ fn nobody_is_late_by_a_year_whose_holidays_are_not_known() {
     kept["counted"]["at"] = day("12-30").into();
     let course: Course = serde_json::from_value(kept).unwrap();
     let publish = |at| chair(at, Action::PublishResult { certificate: digest("certificate") });
-    let published = course.apply(&publish(day("12-30") + 4 * DAY), &rules()).unwrap();
+    let published = course.apply(&publish(day("12-30") + 4 * DAY_MS), &rules()).unwrap();
     assert_eq!((published.phase(), published.late()), (Phase::Published, &[][..]));
 }
 
@@ -495,7 +498,7 @@ fn a_year_without_a_table_of_holidays_needs_a_reason_but_is_no_dead_end() {
     let mut act = chair(published, publish_roll());
     let course = Course::draft(day("03-01")).apply(&act, &rules).unwrap();
     act.action = Action::OpenNomination { objections: Objections::default() };
-    act.at += 30 * DAY;
+    act.at += 30 * DAY_MS;
     let refusal = refused(&course, &act);
     assert_eq!(refusal.code(), "calendar");
     assert!(refusal.words(Language::Chinese).contains(&format!("{unknown} 年的放假安排")));
@@ -503,7 +506,7 @@ fn a_year_without_a_table_of_holidays_needs_a_reason_but_is_no_dead_end() {
     assert_eq!(course.apply(&act, &rules).unwrap().phase(), Phase::Nominating);
     // And a result of December is filed in January.
     let course = at(Phase::Final);
-    assert!(course.apply(&chair(published + 30 * DAY, Action::File), &rules).is_ok());
+    assert!(course.apply(&chair(published + 30 * DAY_MS, Action::File), &rules).is_ok());
 }
 
 #[test]

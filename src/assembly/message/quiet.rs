@@ -3,12 +3,12 @@
 //! One-time codes and receipts are sent at any time: quiet hours protect owners from being disturbed, and an owner who asks for
 //! a code at 22:00 is waiting with the phone in hand. All other messages wait until the morning.
 
-/// Milliseconds of a day.
-const DAY: i64 = 86_400_000;
-/// Milliseconds of an hour.
-const HOUR: i64 = 3_600_000;
+use crate::election::time::{DAY_MS, HOUR_MS};
+
+/// The local hour at which the quiet hours end.
+pub(crate) const MORNING_HOUR: i64 = 8;
 /// Local hours in which messages go out: from the first, before the second.
-const AWAKE: [i64; 2] = [8, 21];
+const AWAKE: [i64; 2] = [MORNING_HOUR, 21];
 
 /// Whether an owner is waiting for a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -27,13 +27,13 @@ pub fn send_at(purpose: Purpose, at: i64, utc_offset_minutes: i32) -> i64 {
     }
     let [morning, evening] = AWAKE;
     let offset = i64::from(utc_offset_minutes).saturating_mul(60_000);
-    let since_midnight = at.saturating_add(offset).rem_euclid(DAY);
-    if since_midnight < morning.saturating_mul(HOUR) {
-        at.saturating_add(morning.saturating_mul(HOUR)).saturating_sub(since_midnight)
-    } else if since_midnight < evening.saturating_mul(HOUR) {
+    let since_midnight = at.saturating_add(offset).rem_euclid(DAY_MS);
+    if since_midnight < morning.saturating_mul(HOUR_MS) {
+        at.saturating_add(morning.saturating_mul(HOUR_MS)).saturating_sub(since_midnight)
+    } else if since_midnight < evening.saturating_mul(HOUR_MS) {
         at
     } else {
-        at.saturating_add(DAY).saturating_add(morning.saturating_mul(HOUR)).saturating_sub(since_midnight)
+        at.saturating_add(DAY_MS).saturating_add(morning.saturating_mul(HOUR_MS)).saturating_sub(since_midnight)
     }
 }
 

@@ -9,6 +9,7 @@ use zeroize::Zeroizing;
 use super::kind::Kind;
 use super::template::Template;
 use super::text::{Category, ESTATE_PURPOSE, Text, Values};
+use crate::election::language;
 
 /// The templates that the operator has registered.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -44,7 +45,7 @@ pub(crate) struct Registration {
     pub(crate) variables: Vec<String>,
     pub(crate) is_code: bool,
     /// What to register it as, in Chinese and English. The first set follows no rule.
-    pub(crate) rule: Option<[&'static str; 2]>,
+    pub(crate) rule: Option<language::Text>,
 }
 
 const VOTING_CODE: Text = Text::new(
@@ -102,7 +103,7 @@ const PHONE_REACHED: Text = Text::new("phone_reached", Category::Notice, "您的
 /// The purposes of the codes with which somebody votes, as the flows name them.
 const VOTING_PURPOSES: [&str; 2] = ["业主大会投票", "打开您的电子选票"];
 
-const NUMBER_RULE: [&str; 2] = [
+const NUMBER_RULE: language::Text = [
     "报为“通知”：变量只有一个，是不超过 6 位的数字；没有链接",
     "register as 通知 (notice): one variable of up to 6 digits, no link",
 ];

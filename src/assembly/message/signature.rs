@@ -5,6 +5,8 @@
 
 use std::ops::RangeInclusive;
 
+use crate::election::language::Text;
+
 const LENGTH: RangeInclusive<usize> = 2..=12;
 /// Names of a kind of body, which say nothing about who sends. The first is the default of `--sms-signature`.
 const GENERIC: [&str; 8] = ["业主大会", "业主委员会", "业委会", "筹备组", "居委会", "街道办", "物业", "业票"];
@@ -20,7 +22,7 @@ pub(crate) enum SignatureFault {
 
 impl SignatureFault {
     /// What is wrong and what to do, in Chinese and English.
-    pub(crate) const fn advice(self) -> [&'static str; 2] {
+    pub(crate) const fn advice(self) -> Text {
         match self {
             Self::Length => [
                 "短信签名要有 2 到 12 个字。请写在短信公司登记的单位全称或简称",

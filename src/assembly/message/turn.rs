@@ -1,8 +1,10 @@
 //! How often a phone gets a code. Carriers pass on one code a minute to a phone number, five an hour and ten a day, and drop the
 //! others without a word. So codes to one number wait for their turn, whoever asked for them.
 
+use crate::election::time::{DAY_MS, HOUR_MS};
+
 /// Codes that carriers pass on, and the time in which they do, in milliseconds.
-const LIMITS: [(usize, i64); 3] = [(1, 60_000), (5, 3_600_000), (KEPT, 86_400_000)];
+const LIMITS: [(usize, i64); 3] = [(1, 60_000), (5, HOUR_MS), (KEPT, DAY_MS)];
 /// Codes that matter for the next turn.
 pub const KEPT: usize = 10;
 /// Added to each time, in milliseconds: one code may be on its way a little longer than the next.
@@ -23,7 +25,6 @@ mod tests {
     use super::*;
 
     const SECOND: i64 = 1_000;
-    const HOUR: i64 = 3_600 * SECOND;
 
     /// The turns of so many codes that are all asked for at once.
     fn turns(codes: usize) -> Vec<i64> {
@@ -41,14 +42,14 @@ mod tests {
         for (most, within) in LIMITS {
             assert!(turns.windows(most + 1).all(|some| some[most] - some[0] > within), "{most}: {turns:?}");
         }
-        assert!(turns[4] < 5 * 62 * SECOND && turns[5] > HOUR && turns[9] < 2 * HOUR && turns[10] > 24 * HOUR, "{turns:?}");
+        assert!(turns[4] < 5 * 62 * SECOND && turns[5] > HOUR_MS && turns[9] < 2 * HOUR_MS && turns[10] > DAY_MS, "{turns:?}");
     }
 
     #[test]
     fn after_a_pause_a_code_goes_out_at_once() {
         assert_eq!(next_turn(&[], 7), 7);
         assert_eq!(next_turn(&[0], 62 * SECOND), 62 * SECOND);
-        assert_eq!(next_turn(&turns(10), 26 * HOUR), 26 * HOUR);
+        assert_eq!(next_turn(&turns(10), 26 * HOUR_MS), 26 * HOUR_MS);
         assert_eq!(next_turn(&[i64::MAX], 0), i64::MAX);
     }
 }

@@ -47,7 +47,7 @@ pub use layout::{Column, Layout, Mapping, recognise};
 pub use notes::Note;
 pub use preview::{ImportedHolder, Preview, Row, preview, preview_for_estate};
 pub use questions::{AnswersFault, RowAnswer, answers, questions};
-#[cfg(feature = "service")]
-pub(crate) use sheet::MAX_FILE;
 pub use sheet::{Book, Bound, ImportRefusal};
+#[cfg(feature = "service")]
+pub(crate) use sheet::{MAX_FILE, MAX_LINES, MAX_SHEETS};
 pub use template::template;

@@ -3,6 +3,7 @@
 use serde::Serialize;
 
 use super::field::Field;
+use crate::election::language::Text;
 
 /// Most names in one sentence.
 const LISTED: usize = 20;
@@ -21,14 +22,14 @@ pub struct Note {
 }
 
 /// Names in quotes, in Chinese and in English.
-fn listed(names: &[String]) -> [String; 2] {
+fn listed(names: &[String]) -> Text<String> {
     let quoted = names.iter().take(LISTED).map(|name| format!("“{name}”"));
     let quoted: Vec<String> = quoted.chain((names.len() > LISTED).then(|| "…".to_owned())).collect();
     [quoted.concat(), quoted.join(", ")]
 }
 
 /// A text file has no sheets.
-fn sheet(name: &str) -> [String; 2] {
+fn sheet(name: &str) -> Text<String> {
     if name.is_empty() {
         ["文件".into(), "the file".into()]
     } else {

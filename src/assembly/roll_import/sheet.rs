@@ -5,11 +5,11 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 /// Most lines of one sheet that are read; the greatest estate has 30,000 units.
-pub(super) const MAX_LINES: usize = 100_000;
+pub(crate) const MAX_LINES: usize = 100_000;
 /// Most columns that are read.
 pub(super) const MAX_COLUMNS: usize = 128;
 /// Most sheets of one file.
-pub(super) const MAX_SHEETS: usize = 64;
+pub(crate) const MAX_SHEETS: usize = 64;
 /// Most tables of one file.
 pub(super) const MAX_TABLES: usize = 256;
 /// Most cells with content of one file.

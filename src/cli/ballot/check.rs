@@ -5,7 +5,6 @@ use std::path::{Path, PathBuf};
 use clap::{Arg, ArgMatches, Command, value_parser};
 
 use super::{election, election_argument, file, path};
-use crate::cli::lang::Lang;
 use crate::cli::terminal::{complain, print, shown};
 use crate::cli::text::Chinese as _;
 use crate::cli::{Exit, Unusable, files};
@@ -13,8 +12,9 @@ use crate::election::ballot::check::check;
 use crate::election::ballot::hints::{HintedBallot, check_batch};
 use crate::election::ballot::tracker;
 use crate::election::credential::CredentialList;
+use crate::election::language::Language;
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     Command::new("check")
         .about(lang.pick(
             "检查一张选票：格式、证明、签名、是否在名单上",
@@ -31,7 +31,7 @@ pub(super) fn command(lang: Lang) -> Command {
         )
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let (election, credentials) = election(matches, lang)?;
     let ballot_path = path(matches, "ballot").unwrap_or(Path::new("-"));
     let ballot = files::read(ballot_path, lang)?;

@@ -7,7 +7,6 @@ use clap::{ArgMatches, Command};
 use zeroize::Zeroizing;
 
 use super::{election, election_argument, file, path};
-use crate::cli::lang::Lang;
 use crate::cli::terminal::{complain, shown};
 use crate::cli::text::Chinese as _;
 use crate::cli::{Exit, Unusable, files};
@@ -18,9 +17,10 @@ use crate::election::ballot::make::{Sealer, Selection};
 use crate::election::ballot::tracker;
 use crate::election::credential::PrivateCredential;
 use crate::election::json;
+use crate::election::language::Language;
 use crate::election::parameters::Question;
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     Command::new("make")
         .about(
             lang.pick(
@@ -54,7 +54,7 @@ pub(super) fn command(lang: Lang) -> Command {
         .arg(file("hints", lang.pick("另把加速核验的提示写到此文件", "also write hints that speed up checking here")))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let (election, credentials) = election(matches, lang)?;
     let credential_path = path(matches, "credential").unwrap_or(Path::new("-"));
     let choices_path = path(matches, "choices").unwrap_or(Path::new("-"));

@@ -10,16 +10,16 @@ use std::path::{Path, PathBuf};
 
 use clap::{Arg, ArgMatches, Command, value_parser};
 
-use super::lang::Lang;
 use super::terminal::shown;
 use super::text::Chinese as _;
 use super::verify::{Input, Obstacle};
 use super::{Exit, Unusable, files};
 use crate::election::archive::{Payload, Reader};
 use crate::election::credential::CredentialList;
+use crate::election::language::Language;
 use crate::election::parameters::Election;
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     Command::new("ballot")
         .about(lang.pick("制作或检查一张选票", "make or check a single ballot"))
         .subcommand_required(true)
@@ -28,7 +28,7 @@ pub(super) fn command(lang: Lang) -> Command {
         .subcommand(check::command(lang))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     match matches.subcommand() {
         Some(("make", matches)) => make::run(matches, lang),
         Some(("check", matches)) => check::run(matches, lang),
@@ -46,7 +46,7 @@ fn path<'m>(matches: &'m ArgMatches, name: &str) -> Option<&'m Path> {
 }
 
 /// `--election`: a `.bel` archive or an `election.json`.
-fn election_argument(lang: Lang) -> Arg {
+fn election_argument(lang: Language) -> Arg {
     file("election", lang.pick("选举文件 .bel 或 election.json", "an archive .bel, or election.json")).required(true)
 }
 
@@ -54,7 +54,7 @@ fn election_argument(lang: Lang) -> Arg {
 const ELECTION: usize = 16 << 20;
 
 /// The election, and the published credentials if the file is an archive. Of an archive only the Setup is read.
-fn election(matches: &ArgMatches, lang: Lang) -> Result<(Election, Option<CredentialList>), Unusable> {
+fn election(matches: &ArgMatches, lang: Language) -> Result<(Election, Option<CredentialList>), Unusable> {
     let path = path(matches, "election").unwrap_or(Path::new("-"));
     let unusable = |fault: &str| Unusable(format!("{}: {fault}", shown(path)));
     let parse = |bytes: &[u8]| Election::parse(bytes).map_err(|fault| unusable(&fault.say(lang)));

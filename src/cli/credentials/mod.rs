@@ -7,11 +7,11 @@ use clap::{Arg, ArgMatches, Command, value_parser};
 
 use super::confirm::{Stated, stated};
 use super::files::{as_utf8, fault};
-use super::lang::Lang;
 use super::terminal::{flowing, print, printable, shown};
 use super::text::Chinese as _;
 use super::vault::{self, NewVault, Vault};
 use super::{Exit, Unusable, passphrase, random};
+use crate::election::language::Language;
 use crate::election::participants::registrar::{PrivateList, Voters};
 
 /// The longest `voters.json`: 200,000 voters.
@@ -20,7 +20,7 @@ const LONGEST: u64 = 64 << 20;
 const POINTS: &str = "points.json";
 const PRIVATE: &str = "credentials.age";
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     let place = |name: &'static str, value: &'static str, help| {
         Arg::new(name).long(name).value_name(value).required(true).value_parser(value_parser!(PathBuf)).help(help)
     };
@@ -71,7 +71,7 @@ pub(super) fn command(lang: Lang) -> Command {
         )
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     match matches.subcommand() {
         Some(("generate", matches)) => generate(matches, lang),
         Some(("slips", matches)) => slips(matches, lang),
@@ -93,11 +93,13 @@ fn hidden_folder(parent: &Path) -> std::io::Result<tempfile::TempDir> {
 
 /// Shows where the slips will lead, and whether that is what the notice says. A slip that leads to a stranger's site gives the vote
 /// away.
-fn announced(weborigin: &str, uuid: &str, matches: &ArgMatches, lang: Lang) -> Result<bool, Unusable> {
+fn announced(weborigin: &str, uuid: &str, matches: &ArgMatches, lang: Language) -> Result<bool, Unusable> {
     let (weborigin, uuid) = (&printable(weborigin, 200), &printable(uuid, 200));
     let text = match lang {
-        Lang::Zh => format!("通知单上的网址：\n  {weborigin}\n表决编号：\n  {uuid}\n请与张贴的公告和它的公开页逐字核对。\n"),
-        Lang::En => {
+        Language::Chinese => {
+            format!("通知单上的网址：\n  {weborigin}\n表决编号：\n  {uuid}\n请与张贴的公告和它的公开页逐字核对。\n")
+        }
+        Language::English => {
             format!(
                 "The slips lead to:\n  {weborigin}\nThe poll's id:\n  {uuid}\nCompare both with the posted notice and its public page.\n"
             )
@@ -118,8 +120,10 @@ fn announced(weborigin: &str, uuid: &str, matches: &ArgMatches, lang: Lang) -> R
             // A notice may leave the scheme away; it is always this one.
             let same = noticed_plain == own || own.strip_prefix("https://") == Some(noticed_plain);
             (!same).then(|| match lang {
-                Lang::Zh => format!("公告上是“{}”，名单里却是“{own}”：请勿制作资格码，先问清楚", printable(noticed, 200)),
-                Lang::En => {
+                Language::Chinese => {
+                    format!("公告上是“{}”，名单里却是“{own}”：请勿制作资格码，先问清楚", printable(noticed, 200))
+                }
+                Language::English => {
                     format!("the notice says {}, the list {own}: make no slips before this is clear", printable(noticed, 200))
                 }
             })
@@ -136,7 +140,7 @@ fn announced(weborigin: &str, uuid: &str, matches: &ArgMatches, lang: Lang) -> R
     Ok(true)
 }
 
-fn generate(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let (list, folder) = (required(matches, "voters")?, required(matches, "out")?);
     let bytes = as_utf8(vault::read_small(list, LONGEST, lang)?);
     let voters = Voters::parse(bytes.trim_ascii()).map_err(|fault| Unusable(format!("{}: {}", shown(list), fault.say(lang))))?;
@@ -168,13 +172,13 @@ fn generate(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
 
     let (count, private, points) = (made.len(), shown(&private), shown(&points));
     let text = match lang {
-        Lang::Zh => format!(
+        Language::Chinese => format!(
             "做好了 {count} 个投票资格码，已读回核对。\n\
              {points}：请交回系统，不要给别人：它说明哪张选票是谁的（打不开选票）。\n\
              {private}：全部资格码，用口令加密，自己保管。谁打得开它，谁就能替所有人投票。\n\
              要印通知单时运行：yepiao credentials slips --private {private} --out 通知单.csv\n"
         ),
-        Lang::En => format!(
+        Language::English => format!(
             "{count} credentials are made, and were read back.\n\
              {points}: give it back to the service, and to nobody else: it tells whose each ballot is (it opens none).\n\
              {private}: all credentials, encrypted with the passphrase, for you to keep. Whoever opens it can vote for everybody.\n\
@@ -185,7 +189,7 @@ fn generate(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
     Ok(Exit::Good)
 }
 
-fn slips(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+fn slips(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let (private, out) = (required(matches, "private")?, required(matches, "out")?);
     vault::not_there(out, lang)?;
     let passphrase = passphrase::ask(matches, private, lang)?;
@@ -197,8 +201,10 @@ fn slips(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
     vault::write_private(out, list.slips().as_bytes(), lang)?;
     let (count, out) = (list.len(), shown(out));
     let text = match lang {
-        Lang::Zh => format!("{out}：{count} 张通知单，没有加密。印完请立即删除，不要用微信或邮件发送。\n"),
-        Lang::En => format!("{out}: {count} slips, not encrypted. Delete it as soon as they are printed, and never send it.\n"),
+        Language::Chinese => format!("{out}：{count} 张通知单，没有加密。印完请立即删除，不要用微信或邮件发送。\n"),
+        Language::English => {
+            format!("{out}: {count} slips, not encrypted. Delete it as soon as they are printed, and never send it.\n")
+        }
     };
     print(&flowing(&text), lang)?;
     Ok(Exit::Good)

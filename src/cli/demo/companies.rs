@@ -2,11 +2,12 @@
 
 use serde_json::{Value, json};
 
-use super::days::{DAY, Days};
+use super::days::Days;
 use super::people::text;
 use super::road::notice;
 use super::stage::{Stage, day, rfc3339};
 use crate::cli::Unusable;
+use crate::election::time::DAY_MS;
 
 /// Days from the end of the first voting to the beginning of this one.
 const PAUSE: i64 = 10;
@@ -51,8 +52,8 @@ pub(super) fn begin(stage: &mut Stage<'_>, roll_version: &str) -> Result<String,
 
 /// Announces the vote for after the first one.
 pub(super) fn announce(stage: &mut Stage<'_>, poll: &str, days: &Days) -> Result<(), Unusable> {
-    let opens = days.closing.saturating_add(PAUSE * DAY);
-    let closes = opens.saturating_add(VOTING * DAY);
+    let opens = days.closing.saturating_add(PAUSE * DAY_MS);
+    let closes = opens.saturating_add(VOTING * DAY_MS);
     in_poll(stage, poll, |stage| {
         stage.step("announce", &json!({ "opens": rfc3339(opens), "closes": rfc3339(closes) }))?;
         notice(stage, "meeting", &[])

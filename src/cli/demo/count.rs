@@ -13,10 +13,9 @@ use super::trustees::wrong;
 use super::{objections, paper, road};
 use crate::assembly::course::Phase;
 use crate::cli::Unusable;
-use crate::cli::lang::Lang;
 use crate::election::json::to_canonical;
 use crate::election::log::closing::Closing;
-use crate::election::outcome::{Language, reading_label};
+use crate::election::outcome::reading_label;
 use crate::election::participants::custody::Custody;
 use crate::election::record::{Record, audit, files};
 use crate::election::rules::BlankBallots;
@@ -129,10 +128,7 @@ pub(super) fn count(stage: &Stage<'_>, trustees: &mut [Trustee], rng: &mut ChaCh
 /// What was decided by the frozen rules, in the sentences of the result, each once.
 pub(super) fn sentences(stage: &Stage<'_>) -> Result<Vec<String>, Unusable> {
     let result: Value = serde_json::from_str(&stage.client.get(&stage.public("result"))?).unwrap_or_default();
-    let (language, name) = match stage.lang {
-        Lang::Zh => (Language::Chinese, "zh"),
-        Lang::En => (Language::English, "en"),
-    };
+    let (language, name) = (stage.lang, stage.lang.pick("zh", "en"));
     let other = [Some(BlankBallots::Participates), Some(BlankBallots::DoesNotParticipate), None];
     let other = other.map(|blank| reading_label(language, blank));
     let mut said: Vec<String> = Vec::new();

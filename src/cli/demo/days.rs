@@ -5,9 +5,8 @@ use jiff::civil::Date;
 use super::turnout::BY_DAY;
 use crate::assembly::plan::Planner;
 use crate::election::rules::{BuiltIn, Calendar, CalendarFault, Period, RuleSet, Rules};
+use crate::election::time::{DAY_MS, HOUR_MS};
 
-/// A day in milliseconds.
-pub(super) const DAY: i64 = 86_400_000;
 /// Owners vote for so many.
 const VOTING: i64 = 14;
 /// The longest way to the opening that is looked for: with all holidays of a year in it.
@@ -54,19 +53,19 @@ fn around(rules: &Rules, now: i64) -> Option<Days> {
 /// 10:00 of a local day.
 fn morning(calendar: &Calendar, day: Date) -> Option<i64> {
     let midnight = calendar.end_of(day.yesterday().ok()?).ok()?;
-    midnight.checked_add(10 * 3_600_000)
+    midnight.checked_add(10 * HOUR_MS)
 }
 
 /// 10:00 of the first day after a period that begins then.
 fn after(calendar: &Calendar, begins: i64, period: Period) -> Result<i64, CalendarFault> {
     let last = calendar.last_day(calendar.date_at(begins)?, period)?;
-    Ok(calendar.end_of(last)?.saturating_add(10 * 3_600_000))
+    Ok(calendar.end_of(last)?.saturating_add(10 * HOUR_MS))
 }
 
 /// The latest way that leads to this day.
 fn before(rules: &Rules, today: i64) -> Option<Days> {
     let calendar = &rules.calendar.value;
-    let later = |time: i64, days: i64| time.saturating_add(days.saturating_mul(DAY));
+    let later = |time: i64, days: i64| time.saturating_add(days.saturating_mul(DAY_MS));
     let opening = later(today, 1_i64.checked_sub(BY_DAY.len().try_into().ok()?)?);
     calendar.is_rest_day(calendar.date_at(later(opening, AFTERWARDS)).ok()?).ok()?;
     (1..=LONGEST).find_map(|days| {

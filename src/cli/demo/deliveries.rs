@@ -2,11 +2,11 @@
 
 use serde_json::json;
 
-use super::days::DAY;
 use super::people::{list, number};
 use super::stage::{Stage, rfc3339};
 use super::voting::Slip;
 use crate::cli::Unusable;
+use crate::election::time::DAY_MS;
 
 /// Days that the delivery takes.
 const DAYS: usize = 3;
@@ -25,7 +25,7 @@ pub(super) fn deliver(stage: &Stage<'_>, slips: &[Slip], not_reached: &[&Slip], 
     let (canvasser, [first, second]) = (stage.canvasser()?, stage.reviewers()?);
     let (doors, _) = canvasser.get(&stage.path("doors"))?;
     for (round, days_before) in slips.chunks(slips.len().div_ceil(DAYS).max(1)).zip([3_i64, 2, 1]) {
-        stage.until(opening.saturating_sub(days_before.saturating_mul(DAY)))?;
+        stage.until(opening.saturating_sub(days_before.saturating_mul(DAY_MS)))?;
         let at = rfc3339(stage.now()?);
         for slip in round {
             let is_home = not_reached.iter().all(|absent| absent.number != slip.number);

@@ -2,7 +2,7 @@
 
 use chacha20::ChaCha20Rng;
 
-use super::days::{DAY, Days};
+use super::days::Days;
 use super::folder::{Slip, Trustee};
 use super::stage::Stage;
 use super::turnout::{self, Turnout};
@@ -10,9 +10,10 @@ use super::{deliveries, objections, opening, paper, road, roll, voting};
 use crate::assembly::course::Phase;
 use crate::cli::Unusable;
 use crate::election::parameters::Election;
+use crate::election::time::{DAY_MS, HOUR_MS};
 
 /// From 10:00, when the voting begins, to 19:00, when owners are at home; in milliseconds.
-const TO_EVENING: i64 = 9 * 3_600_000;
+const TO_EVENING: i64 = 9 * HOUR_MS;
 /// Voters who do not sign their envelope.
 const UNSIGNED: usize = 2;
 /// Voters who still have their paper, so that a visitor can take an envelope in.
@@ -82,7 +83,7 @@ fn vote(
         stage.until(evening.min(days.today))?;
         by_code = by_code.saturating_add(voting::cast(stage, origin, election, &day.electronic, &mut ballots)?);
         paper::vote(stage, &day.paper, "sound")?;
-        evening = evening.saturating_add(DAY);
+        evening = evening.saturating_add(DAY_MS);
     }
     let all: usize = turnout.days.iter().map(|day| day.electronic.len()).sum();
     let witnessed = all.saturating_sub(by_code);

@@ -8,8 +8,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::cli::Unusable;
 use crate::cli::files::fault;
-use crate::cli::lang::Lang;
 use crate::cli::terminal::shown;
+use crate::election::language::Language;
 
 const FORMAT: &str = "yepiao/demo/v1";
 /// By which the folder is known as the demo's.
@@ -94,12 +94,12 @@ impl State {
 /// The folder.
 pub(super) struct Folder {
     path: PathBuf,
-    lang: Lang,
+    lang: Language,
 }
 
 impl Folder {
     /// Takes the folder, with what the demo had made in it. Refuses one that is of somebody else.
-    pub(super) fn take(path: &Path, lang: Lang) -> Result<(Self, Option<State>), Unusable> {
+    pub(super) fn take(path: &Path, lang: Language) -> Result<(Self, Option<State>), Unusable> {
         let folder = Self { path: path.to_owned(), lang };
         fs::create_dir_all(path).map_err(|error| folder.fault(path, &error))?;
         let mut inside = fs::read_dir(path).map_err(|error| folder.fault(path, &error))?;
@@ -192,20 +192,20 @@ mod tests {
     fn only_an_empty_folder_or_its_own_is_taken() {
         let within = tempfile::tempdir().unwrap();
         let path = within.path().join("demo");
-        let (folder, state) = Folder::take(&path, Lang::En).ok().unwrap();
+        let (folder, state) = Folder::take(&path, Language::English).ok().unwrap();
         assert!(state.is_none());
         let mut state = State::new(8080, "x".into());
         folder.keep(&state).ok().unwrap();
         folder.write("yepiao.db", b"half").ok().unwrap();
         fs::write(path.join("mine"), "of somebody").unwrap();
         // Interrupted, it begins anew and leaves what is not its own.
-        assert!(Folder::take(&path, Lang::En).ok().unwrap().1.is_none());
+        assert!(Folder::take(&path, Language::English).ok().unwrap().1.is_none());
         assert!(!path.join("yepiao.db").exists() && path.join("mine").exists());
         state.reached = Reached::Open;
         folder.keep(&state).ok().unwrap();
-        assert_eq!(Folder::take(&path, Lang::En).ok().unwrap().1.unwrap().port, 8080);
+        assert_eq!(Folder::take(&path, Language::English).ok().unwrap().1.unwrap().port, 8080);
         fs::remove_file(path.join(STATE)).unwrap();
-        assert!(Folder::take(&path, Lang::En).err().unwrap().0.contains("not the demo's"));
+        assert!(Folder::take(&path, Language::English).err().unwrap().0.contains("not the demo's"));
         assert!(path.join("mine").exists());
     }
 }

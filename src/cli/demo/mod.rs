@@ -33,11 +33,11 @@ use clap::{Arg, ArgMatches, Command, value_parser};
 use rand_core::Rng as _;
 
 use super::client::Client;
-use super::lang::Lang;
 use super::service::say;
 use super::terminal::print;
 use super::{Exit, Unusable, random};
 use crate::api::{Job, JobFailure, Keys, Rates, Running, Service, Settings, Sms, SpareSlip, Time, Tour};
+use crate::election::language::Language;
 use crate::election::serial::Serial;
 use folder::{Folder, Reached, State};
 use people::{OFFICES, Person};
@@ -52,7 +52,7 @@ const PAUSE: Duration = Duration::from_millis(50);
 /// The demo asks more often than people.
 const FREELY: Rates = Rates { address: 1_000_000, attempts: 1_000_000, account: 1_000_000 };
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     Command::new("demo")
         .about(lang.pick("演示：一个小区的首次业主大会", "a demo: an estate's first election"))
         .long_about(lang.pick(
@@ -92,7 +92,7 @@ pub(super) fn command(lang: Lang) -> Command {
 }
 
 /// Where to answer: where the links of an earlier demo lead, or where it is asked to.
-fn port(given: Option<u16>, before: Option<&State>, lang: Lang) -> Result<u16, Unusable> {
+fn port(given: Option<u16>, before: Option<&State>, lang: Language) -> Result<u16, Unusable> {
     let port = match (given, before.map(|state| state.port)) {
         (Some(given), Some(before)) if given != before => {
             let what = lang.pick(
@@ -146,10 +146,10 @@ struct Demo {
     tour: Arc<Tour>,
     running: Option<Running>,
     /// The terminal's language.
-    lang: Lang,
+    lang: Language,
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let path = matches.get_one::<PathBuf>("data").cloned().unwrap_or_default();
     let mut rng = random(lang)?;
     let (folder, before) = Folder::take(&path, lang)?;
@@ -200,7 +200,7 @@ impl Demo {
 
     /// Replaces whatever is in the folder by a new estate in which many have voted. The service is a new one too, because its clock
     /// cannot go back.
-    fn make(&mut self, lang: Lang, tells: bool) -> Result<(), Unusable> {
+    fn make(&mut self, lang: Language, tells: bool) -> Result<(), Unusable> {
         let now = i64::try_from(super::seconds_since_1970(lang)?).unwrap_or(0).saturating_mul(1000);
         let no_day = || Unusable(lang.pick("规则里没有节假日", "the rules know no holidays").into());
         let days = days::plan(now).ok_or_else(no_day)?;
@@ -238,7 +238,7 @@ impl Demo {
     }
 
     /// The demo's people, who have their accounts.
-    fn stage<'c>(&self, client: &'c Client, lang: Lang, tells: bool) -> Stage<'c> {
+    fn stage<'c>(&self, client: &'c Client, lang: Language, tells: bool) -> Stage<'c> {
         let mut stage = Stage::new(client, lang, tells);
         stage.people = OFFICES.iter().map(|office| Person::new(client, office)).collect();
         (stage.community, stage.poll) = (self.state.community.clone(), self.state.poll.clone());
@@ -273,7 +273,7 @@ impl Demo {
             if let Some(job) = self.tour.job() {
                 let failed = self.try_twice(job);
                 if let (Some(JobFailure { zh, en }), None) = (&failed, &self.running) {
-                    return Err(Unusable(if self.lang == Lang::Zh { zh } else { en }.clone()));
+                    return Err(Unusable(if self.lang == Language::Chinese { zh } else { en }.clone()));
                 }
                 self.tour.finish_job(job, failed);
             }
@@ -285,15 +285,15 @@ impl Demo {
     /// A visitor's click can get in the way of a step, so a job is tried twice. Once in each language, because the service says why it
     /// refuses in one.
     fn try_twice(&mut self, job: Job) -> Option<JobFailure> {
-        let Unusable(zh) = self.work(job, Lang::Zh).err()?;
+        let Unusable(zh) = self.work(job, Language::Chinese).err()?;
         if self.is_interrupted() {
             return None;
         }
-        let Unusable(en) = self.work(job, Lang::En).err()?;
+        let Unusable(en) = self.work(job, Language::English).err()?;
         Some(JobFailure { zh, en })
     }
 
-    fn work(&mut self, job: Job, lang: Lang) -> Result<(), Unusable> {
+    fn work(&mut self, job: Job, lang: Language) -> Result<(), Unusable> {
         let client = Client::new(self.origin.clone(), lang);
         let stage = self.stage(&client, lang, false);
         match job {

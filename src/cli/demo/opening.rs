@@ -3,15 +3,16 @@
 use chacha20::ChaCha20Rng;
 use serde_json::json;
 
-use super::days::{DAY, Days};
+use super::days::Days;
 use super::folder::Trustee;
 use super::stage::{Stage, rfc3339};
 use super::trustees::{NAMES, NEEDED, make_key};
 use super::voting::{Slip, slips};
 use crate::cli::Unusable;
+use crate::election::time::DAY_MS;
 
 /// By how much a visitor may extend the voting, in milliseconds.
-const EXTENSION: i64 = 14 * DAY;
+const EXTENSION: i64 = 14 * DAY_MS;
 
 /// Binds everything for the voting. Returns the printed slips, and what the trustees keep.
 pub(super) fn prepare(stage: &Stage<'_>, days: &Days, rng: &mut ChaCha20Rng) -> Result<(Vec<Slip>, Vec<Trustee>), Unusable> {

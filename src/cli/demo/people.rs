@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 use zeroize::Zeroizing;
 
 use crate::cli::client::{Answer, Client, Refused};
+use crate::election::language::Text;
 
 /// What somebody is, the login, the name, and the phone.
 pub(super) struct Office {
@@ -16,12 +17,12 @@ pub(super) struct Office {
     /// The person's name.
     pub(super) name: &'static str,
     /// The office for people, Chinese and English.
-    pub(super) titles: [&'static str; 2],
+    pub(super) titles: Text,
     /// Of no owner.
     phone: &'static str,
 }
 
-const fn office(role: &'static str, [login, name]: [&'static str; 2], titles: [&'static str; 2], phone: &'static str) -> Office {
+const fn office(role: &'static str, [login, name]: [&'static str; 2], titles: Text, phone: &'static str) -> Office {
     Office { role, login, name, titles, phone }
 }
 

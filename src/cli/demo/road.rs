@@ -3,13 +3,14 @@
 use rayon::prelude::*;
 use serde_json::{Value, json};
 
-use super::days::{DAY, Days, RULES};
+use super::days::{Days, RULES};
 use super::people::{OFFICES, Person, escaped, list, text};
 use super::roll::FILE;
 use super::stage::{Stage, day, rfc3339};
 use super::{companies, objections, outbox};
 use crate::cli::Unusable;
 use crate::election::rules::RuleSet;
+use crate::election::time::DAY_MS;
 
 /// Who stands, with the forms.
 const NOMINEES: &str = include_str!("nominees.json");
@@ -190,9 +191,9 @@ pub(super) fn announced(stage: &mut Stage<'_>, days: &Days) -> Result<(), Unusab
     notice(stage, "roll", &[])?;
     stage.tell("导入业主名册，隐去姓名公示 7 天", "the owners' roll is taken, and published with masked names for 7 days")?;
 
-    stage.until(days.roll.saturating_add(DAY))?;
+    stage.until(days.roll.saturating_add(DAY_MS))?;
     objections::TO_THE_ROLL.raise(stage)?;
-    stage.until(days.roll.saturating_add(2 * DAY))?;
+    stage.until(days.roll.saturating_add(2 * DAY_MS))?;
     objections::answer_all(stage)?;
     stage.tell("一位业主对名册提出异议，组长核对后答复", "an owner objects to the roll; the chair checks and answers")?;
 

@@ -7,12 +7,12 @@ use serde_json::Value;
 use super::folder::{Folder, Reached, Slip, State};
 use super::people::{NEIGHBOUR, OFFICES};
 use crate::cli::client::{Client, Refused};
-use crate::cli::lang::Lang;
 use crate::cli::qr;
 use crate::cli::terminal::{flowing, hanging, pad, printable, shown};
+use crate::election::language::Language;
 
 /// The first words; `origin` if the demo will go on running.
-pub(super) fn beginning(origin: Option<&str>, lang: Lang) -> String {
+pub(super) fn beginning(origin: Option<&str>, lang: Language) -> String {
     let address = origin.map(|origin| address(origin, lang) + "\n").unwrap_or_default();
     let what = flowing(lang.pick(
         "业票演示：湖光示范小区第一次业主大会会议\n\
@@ -25,12 +25,12 @@ pub(super) fn beginning(origin: Option<&str>, lang: Lang) -> String {
 }
 
 /// The one address that a visitor needs.
-fn address(origin: &str, lang: Lang) -> String {
+fn address(origin: &str, lang: Language) -> String {
     format!("{}{origin}/\n", lang.pick("在浏览器里打开：", "Open in a browser: "))
 }
 
 /// What there is to look at and to try, while it runs.
-pub(super) fn all(client: &Client, origin: &str, folder: &Folder, state: &State, lang: Lang) -> Result<String, Refused> {
+pub(super) fn all(client: &Client, origin: &str, folder: &Folder, state: &State, lang: Language) -> Result<String, Refused> {
     let mut text = String::from("\n");
     let _ = writeln!(text, "{}", turnout(client, &state.poll, lang)?);
     text.push_str(&addresses(origin, &state.poll, lang));
@@ -50,26 +50,26 @@ pub(super) fn all(client: &Client, origin: &str, folder: &Folder, state: &State,
 }
 
 /// How to come to the result.
-fn onwards(folder: &Folder, lang: Lang) -> String {
+fn onwards(folder: &Folder, lang: Language) -> String {
     let head = lang.pick("不用浏览器看结果：停下演示，再运行", "For the result without a browser, stop the demo and run");
     let (program, data, record) = (program(), shown(folder.path()), within(folder, "record.zip"));
     format!("{head}\n  {program} demo --data {data} --until counted\n  {program} verify {record}\n\n")
 }
 
 /// The result, and how to check it.
-pub(super) fn counted(sentences: &[String], folder: &Folder, lang: Lang) -> String {
+pub(super) fn counted(sentences: &[String], folder: &Folder, lang: Language) -> String {
     let mut text = format!("\n{}\n", lang.pick("结果", "The result"));
     for sentence in sentences {
         text.push_str(&hanging("  ", &printable(sentence, 1000)));
     }
     let (program, data, record) = (program(), shown(folder.path()), within(folder, "record.zip"));
     let _ = match lang {
-        Lang::Zh => writeln!(
+        Language::Chinese => writeln!(
             text,
             "\n选举档案在 {record}。任何人都能核验，不需要这个服务：\n  {program} verify {record}\n\n\
              再看看公示的结果：\n  {program} demo --data {data}"
         ),
-        Lang::En => writeln!(
+        Language::English => writeln!(
             text,
             "\nThe record is {record}. Anybody can check it, without this service:\n  {program} verify {record}\n\n\
              To look at the published result:\n  {program} demo --data {data}"
@@ -98,7 +98,7 @@ fn share(part: u64, of: u64) -> String {
 }
 
 /// Who took part up to now.
-fn turnout(client: &Client, poll: &str, lang: Lang) -> Result<String, Refused> {
+fn turnout(client: &Client, poll: &str, lang: Language) -> Result<String, Refused> {
     let seen: Value = serde_json::from_str(&client.get(&format!("api/v1/public/polls/{poll}/turnout"))?).unwrap_or_default();
     let number = |who: &str, what: &str| {
         let counted = seen.get("turnout").and_then(|turnout| turnout.get(who)?.get(what)?.as_u64());
@@ -108,16 +108,16 @@ fn turnout(client: &Client, poll: &str, lang: Lang) -> Result<String, Refused> {
     let (took, whole) = (number("took_part", "area"), number("entitled", "area"));
     let (by_people, by_area) = (share(people, all), share(took, whole));
     Ok(match lang {
-        Lang::Zh => {
+        Language::Chinese => {
             format!("已参加表决：{people} / {all} 人（{by_people}），{} / {} 平方米（{by_area}）\n", area(took), area(whole))
         }
-        Lang::En => {
+        Language::English => {
             format!("took part: {people} of {all} voters ({by_people}), {} of {} m² ({by_area})\n", area(took), area(whole))
         }
     })
 }
 
-fn addresses(origin: &str, poll: &str, lang: Lang) -> String {
+fn addresses(origin: &str, poll: &str, lang: Language) -> String {
     let lines = [
         (lang.pick("公开页", "public page"), format!("{origin}/p/{poll}")),
         (lang.pick("核验页", "auditor's page"), format!("{origin}/verify")),
@@ -131,7 +131,7 @@ fn addresses(origin: &str, poll: &str, lang: Lang) -> String {
     text
 }
 
-fn accounts(password: &str, lang: Lang) -> String {
+fn accounts(password: &str, lang: Language) -> String {
     let head = lang.pick("账号（密码都是", "Accounts (all with the password");
     let mut text = format!("{head} {password}{}\n", lang.pick("）", ")"));
     for office in OFFICES.iter().chain([&NEIGHBOUR]) {
@@ -154,30 +154,32 @@ fn within(folder: &Folder, file: &str) -> String {
     shown(&folder.file(file))
 }
 
-fn trying(slip: &Slip, folder: &Folder, lang: Lang) -> String {
+fn trying(slip: &Slip, folder: &Folder, lang: Language) -> String {
     let Slip { room, name, serial, link } = slip;
     let mut text = match lang {
-        Lang::Zh => format!("投一票：这是 {room} {name} 的投票通知单，编号 {serial}\n\n"),
-        Lang::En => format!("Vote: this is the slip of {name}, {room}, number {serial}\n\n"),
+        Language::Chinese => format!("投一票：这是 {room} {name} 的投票通知单，编号 {serial}\n\n"),
+        Language::English => format!("Vote: this is the slip of {name}, {room}, number {serial}\n\n"),
     };
     text.push_str(&qr::draw(link));
     let others = within(folder, "slips.txt");
     let _ = match lang {
-        Lang::Zh => writeln!(text, "\n  {link}\n\n在浏览器里打开，或者在另一个终端里：\n\n  {} vote '{link}'\n", program()),
-        Lang::En => {
+        Language::Chinese => {
+            writeln!(text, "\n  {link}\n\n在浏览器里打开，或者在另一个终端里：\n\n  {} vote '{link}'\n", program())
+        }
+        Language::English => {
             writeln!(text, "\n  {link}\n\nOpen it in a browser, or in another terminal:\n\n  {} vote '{link}'\n", program())
         }
     };
     text.push_str(&flowing(&match lang {
-        Lang::Zh => format!("验证码在上面“演示短信”的最后一条。还没有用过的通知单都在 {others}。\n\n"),
-        Lang::En => {
+        Language::Chinese => format!("验证码在上面“演示短信”的最后一条。还没有用过的通知单都在 {others}。\n\n"),
+        Language::English => {
             format!("The code is among the messages above, the last one. All slips that are not used yet are in {others}.\n\n")
         }
     }));
     text
 }
 
-fn ending(origin: &str, lang: Lang) -> String {
+fn ending(origin: &str, lang: Language) -> String {
     let day = format!("  curl -H 'Content-Type: application/json' -d '{{\"seconds\":86400}}' \\\n    {origin}/api/test-clock\n");
     let head = lang.pick("时钟往前拨一天", "The clock, a day forward");
     format!(

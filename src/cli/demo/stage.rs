@@ -8,8 +8,8 @@ use super::people::{CANVASSED, OFFICES, Office, Person, list, secret, text};
 use crate::assembly::course::Phase;
 use crate::cli::Unusable;
 use crate::cli::client::{Client, Refused};
-use crate::cli::lang::Lang;
 use crate::cli::terminal::{hanging, print};
+use crate::election::language::Language;
 
 /// The longest that anything is waited for.
 const PATIENCE: Duration = Duration::from_secs(180);
@@ -29,14 +29,14 @@ pub(super) struct Stage<'c> {
     /// The poll's id.
     pub(super) poll: String,
     /// Language of what is said.
-    pub(super) lang: Lang,
+    pub(super) lang: Language,
     /// Whether the terminal is told what happens.
     tells: bool,
 }
 
 impl<'c> Stage<'c> {
     /// Before anybody has joined.
-    pub(super) const fn new(client: &'c Client, lang: Lang, tells: bool) -> Self {
+    pub(super) const fn new(client: &'c Client, lang: Language, tells: bool) -> Self {
         Self { client, people: Vec::new(), community: String::new(), poll: String::new(), lang, tells }
     }
 
@@ -194,10 +194,7 @@ impl<'c> Stage<'c> {
             return Ok(());
         }
         let day = day(self.now()?);
-        let what = match self.lang {
-            Lang::Zh => zh,
-            Lang::En => en,
-        };
+        let what = self.lang.select([zh, en]);
         print(&hanging(&format!("{day}  "), what), self.lang)
     }
 }

@@ -19,7 +19,6 @@ use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use serde_json::{Value, json};
 
 use super::files::as_utf8;
-use super::lang::Lang;
 use super::terminal::{hanging, json_line, print, printable, shown};
 use super::text::Chinese;
 use super::vault::read_small;
@@ -27,6 +26,7 @@ use super::verify::{BAD, GOOD, Within, check, kept_note, paint, read_note, recei
 use super::{Exit, Unusable};
 use crate::crypto::hash::Digest;
 use crate::election::audit::Status;
+use crate::election::language::Language;
 use crate::election::log::checkpoint::{Checkpoint, CheckpointFault};
 use crate::election::log::note::NoteKey;
 use crate::election::log::opening::Opening;
@@ -42,7 +42,7 @@ const TEXT: usize = 300;
 const OPENING: &str = "opening.json";
 const ELECTION: &str = "election.json";
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     let file = |name: &'static str| Arg::new(name).value_name("FILE").value_parser(value_parser!(PathBuf));
     Command::new("receipt")
         .about(lang.pick("核对回执", "check a receipt"))
@@ -94,7 +94,7 @@ impl Found {
         name: &'static str,
         outcome: Result<T, impl Chinese>,
         words: impl FnOnce(&T) -> String,
-        lang: Lang,
+        lang: Language,
     ) -> Option<T> {
         let (holds, said) = match &outcome {
             Ok(value) => (true, words(value)),
@@ -105,7 +105,7 @@ impl Found {
     }
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let path = |name: &str| matches.get_one::<PathBuf>(name).map(PathBuf::as_path);
     // clap demands both.
     let (Some(file), Some(poll)) = (path("file"), matches.get_one::<String>("poll")) else { return Err(Unusable(String::new())) };
@@ -152,7 +152,7 @@ struct Given<'p> {
     file: &'p Path,
     checkpoint: Option<&'p Path>,
     proof: Option<&'p Path>,
-    lang: Lang,
+    lang: Language,
 }
 
 impl Given<'_> {
@@ -192,8 +192,8 @@ impl Given<'_> {
         let outcome = outcome.and_then(|note| Ok(Checkpoint::open(&note, &anchor.log, &[])?.0));
         let lang = self.lang;
         let words = |checkpoint: &Checkpoint| match lang {
-            Lang::Zh => format!("公开记录 {} 条，签名是真的", checkpoint.size),
-            Lang::En => format!("truly signed, for {} entries", checkpoint.size),
+            Language::Chinese => format!("公开记录 {} 条，签名是真的", checkpoint.size),
+            Language::English => format!("truly signed, for {} entries", checkpoint.size),
         };
         found.step(lang.pick("防改码", "Head"), outcome, words, lang)
     }
@@ -204,8 +204,8 @@ impl Given<'_> {
         let (index, lang) = (receipt.leaf.index, self.lang);
         let outcome = receipt.verify_in(checkpoint, proof);
         let words = |(): &()| match lang {
-            Lang::Zh => format!("第 {index} 条就是这张选票"),
-            Lang::En => format!("entry {index} is this ballot"),
+            Language::Chinese => format!("第 {index} 条就是这张选票"),
+            Language::English => format!("entry {index} is this ballot"),
         };
         found.looked = true;
         found.step(lang.pick("公开记录", "Log"), outcome, words, lang);
@@ -276,8 +276,8 @@ impl Given<'_> {
         found.steps.push((lang.pick("选举档案", "Record"), sound, words.to_owned()));
         if let Some(outcome) = checkpoint {
             let words = |checkpoint: &Checkpoint| match lang {
-                Lang::Zh => format!("公开记录的前 {} 条就是当时的那些", checkpoint.size),
-                Lang::En => format!("the first {} entries of the log are those it was signed for", checkpoint.size),
+                Language::Chinese => format!("公开记录的前 {} 条就是当时的那些", checkpoint.size),
+                Language::English => format!("the first {} entries of the log are those it was signed for", checkpoint.size),
             };
             found.step(lang.pick("防改码", "Head"), outcome, words, lang);
         }
@@ -296,13 +296,13 @@ fn tracker(receipt: &Receipt) -> String {
     }
 }
 
-fn human(found: &Found, lang: Lang) -> String {
+fn human(found: &Found, lang: Language) -> String {
     let mut text = String::new();
     for (name, holds, words) in &found.steps {
         text.push_str(&check(lang, if *holds { Status::Passed } else { Status::Failed }, name, words));
     }
     let sentence = match (&found.receipt, lang) {
-        (Some(receipt), Lang::Zh) if found.holds() => {
+        (Some(receipt), Language::Chinese) if found.holds() => {
             let (tracker, log) = (
                 tracker(receipt),
                 if found.looked {
@@ -313,7 +313,7 @@ fn human(found: &Found, lang: Lang) -> String {
             );
             format!("这份回执是真的{log}。查票码 {tracker}。")
         }
-        (Some(receipt), Lang::En) if found.holds() => {
+        (Some(receipt), Language::English) if found.holds() => {
             let log = if found.looked {
                 ", and its ballot stands in the log"
             } else {
@@ -321,8 +321,8 @@ fn human(found: &Found, lang: Lang) -> String {
             };
             format!("The receipt is true{log}. Tracker: {}", tracker(receipt))
         }
-        (_, Lang::Zh) => "没有通过核对。请保留回执和这段文字，提出异议。".to_owned(),
-        (_, Lang::En) => "It does not hold. Keep the receipt and this text, and object.".to_owned(),
+        (_, Language::Chinese) => "没有通过核对。请保留回执和这段文字，提出异议。".to_owned(),
+        (_, Language::English) => "It does not hold. Keep the receipt and this text, and object.".to_owned(),
     };
     let lines = hanging(lang.pick("结论：", "Conclusion: "), &sentence);
     text.push_str(&format!("{}\n", paint(if found.holds() { GOOD } else { BAD }, lines.trim_end())));

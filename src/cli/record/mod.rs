@@ -6,13 +6,13 @@ use std::path::{Path, PathBuf};
 
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 
-use super::lang::Lang;
 use super::terminal::{print, printable, shown};
 use super::text::Chinese as _;
 use super::verify::audited;
 use super::{Exit, Unusable, files, vault};
 use crate::election::archive::{Reader, Tip, Writer};
 use crate::election::json;
+use crate::election::language::Language;
 use crate::election::log::closing::Closing;
 use crate::election::participants::custody::{Contribution, SignedStatement};
 use crate::election::record::{Record, RecordStage, RecordWriter, ToDecrypt, files as names};
@@ -22,7 +22,7 @@ use crate::election::tally::PartialDecryption;
 const SIGNATURE: u64 = 4096;
 const PART: u64 = 16 << 20;
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     let many = |name: &'static str, help| {
         Arg::new(name).long(name).value_name("FILE").action(ArgAction::Append).value_parser(value_parser!(PathBuf)).help(help)
     };
@@ -58,7 +58,7 @@ pub(super) fn command(lang: Lang) -> Command {
         )
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     match matches.subcommand() {
         Some(("add", matches)) => add(matches, lang),
         _ => Ok(Exit::Good),
@@ -69,7 +69,7 @@ fn path<'m>(matches: &'m ArgMatches, name: &str) -> Result<&'m Path, Unusable> {
     matches.get_one::<PathBuf>(name).map(PathBuf::as_path).ok_or_else(|| Unusable(format!("--{name}")))
 }
 
-fn add(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let (old, new) = (path(matches, "record")?, path(matches, "out")?);
     let unusable = |text: &str| Unusable(format!("{}: {text}", shown(old)));
     let (record, audited) = audited(old, lang)?;
@@ -99,15 +99,15 @@ fn add(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
     out.finish()?;
     let (signed, opened, name) = (closing.signatures.len(), parts.len(), shown(new));
     let text = match lang {
-        Lang::Zh => format!("{name}：{signed} 人签名，新收 {opened} 份开票数据\n"),
-        Lang::En => format!("{name}: {signed} signatures, {opened} new parts of the opening\n"),
+        Language::Chinese => format!("{name}：{signed} 人签名，新收 {opened} 份开票数据\n"),
+        Language::English => format!("{name}: {signed} signatures, {opened} new parts of the opening\n"),
     };
     print(&text, lang)?;
     Ok(Exit::Good)
 }
 
 /// The signatures in the record and those received, each trustee's once.
-fn signatures(matches: &ArgMatches, what: &ToDecrypt, lang: Lang) -> Result<Closing, Unusable> {
+fn signatures(matches: &ArgMatches, what: &ToDecrypt, lang: Language) -> Result<Closing, Unusable> {
     let mut all: Vec<_> = what.closing.iter().flat_map(|closing| closing.signatures.clone()).collect();
     for path in matches.get_many::<PathBuf>("signature").into_iter().flatten() {
         let signed: SignedStatement = read(path, SIGNATURE, lang)?;
@@ -125,7 +125,7 @@ fn signatures(matches: &ArgMatches, what: &ToDecrypt, lang: Lang) -> Result<Clos
 }
 
 /// The parts received, checked, by ascending owner.
-fn parts(matches: &ArgMatches, what: &ToDecrypt, lang: Lang) -> Result<Vec<Contribution>, Unusable> {
+fn parts(matches: &ArgMatches, what: &ToDecrypt, lang: Language) -> Result<Vec<Contribution>, Unusable> {
     let mut parts: Vec<Contribution> = Vec::new();
     for path in matches.get_many::<PathBuf>("part").into_iter().flatten() {
         let part: Contribution = read(path, PART, lang)?;
@@ -140,7 +140,7 @@ fn parts(matches: &ArgMatches, what: &ToDecrypt, lang: Lang) -> Result<Vec<Contr
     Ok(parts)
 }
 
-fn read<T: serde::Serialize + serde::de::DeserializeOwned>(path: &Path, most: u64, lang: Lang) -> Result<T, Unusable> {
+fn read<T: serde::Serialize + serde::de::DeserializeOwned>(path: &Path, most: u64, lang: Language) -> Result<T, Unusable> {
     let bytes = files::as_utf8(vault::read_small(path, most, lang)?);
     json::from_canonical(bytes.trim_ascii_end()).map_err(|fault| Unusable(format!("{}: {}", shown(path), fault.say(lang))))
 }

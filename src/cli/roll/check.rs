@@ -12,17 +12,17 @@ use crate::assembly::roll_import::{
     Decision, Estate, Field, HIDDEN_NUMBER, ImportRefusal, Mapping, WordMeaning, describe_missing_columns, preview_for_estate,
     read,
 };
-use crate::cli::lang::Lang;
 use crate::cli::terminal::{print, printable, shown};
 use crate::cli::text::Chinese as _;
 use crate::cli::{Exit, Unusable, files, seconds_since_1970};
+use crate::election::language::Language;
 use crate::election::roll::Counting;
 use crate::election::rules::{RuleSet, find_place};
 
 /// Where the roll's owners live: the local date decides who is a minor.
 const EAST: i8 = 8;
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     let exits = lang.pick(
         "退出码：\n  0  每一行都可以用\n  1  有的行要人来处理（或有一列不认识）\n  2  文件不能用，或参数有误\n证件号码和手机号只显示一部分。",
         "Exit codes:\n  0  every row can be taken\n  1  rows wait for a person, or a column is not understood\n  2  the file cannot be used, or wrong arguments\nNumbers of identity cards and phones are shown in part only.",
@@ -104,7 +104,7 @@ fn parse_word(text: &str) -> Result<WordMeaning, &'static str> {
     Ok(WordMeaning { column, word: word.to_owned(), meaning: meaning.to_owned() })
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let path = matches.get_one::<PathBuf>("file").map_or(Path::new("-"), PathBuf::as_path);
     let as_json = matches.get_flag("json");
     let mapping = matches.get_many::<(String, Field)>("map").into_iter().flatten().cloned().collect();
@@ -120,11 +120,11 @@ pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
         Err(refusal) => {
             let book = read(&bytes).ok().filter(|_| refusal == ImportRefusal::NoColumns);
             let missing = book.as_ref().and_then(describe_missing_columns);
-            let [zh, en] = missing.unwrap_or_else(|| [refusal.say(Lang::Zh), refusal.to_string()]);
+            let [zh, en] = missing.unwrap_or_else(|| [refusal.say(Language::Chinese), refusal.to_string()]);
             if as_json {
                 print(&json::unusable(&en), lang)?;
             }
-            let words = if lang == Lang::Zh { zh } else { en };
+            let words = lang.select([zh, en]);
             return Err(Unusable(format!("{}: {}", shown(path), printable(&words, 400))));
         }
     };
@@ -140,7 +140,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
     Ok(if preview.waiting.is_empty() { Exit::Good } else { Exit::Invalid })
 }
 
-fn rules(matches: &ArgMatches, lang: Lang) -> Result<Counting, Unusable> {
+fn rules(matches: &ArgMatches, lang: Language) -> Result<Counting, Unusable> {
     let named = matches.get_one::<String>("rules").map_or("national", String::as_str);
     let built_in = find_place(named).and_then(|text| RuleSet::parse(text.as_bytes()).ok());
     let rules = match built_in {
@@ -156,7 +156,7 @@ fn rules(matches: &ArgMatches, lang: Lang) -> Result<Counting, Unusable> {
     Ok(Counting { parking_as_area: rules.rules().parking_as_area.value })
 }
 
-fn decisions(matches: &ArgMatches, lang: Lang) -> Result<Vec<Decision>, Unusable> {
+fn decisions(matches: &ArgMatches, lang: Language) -> Result<Vec<Decision>, Unusable> {
     let Some(path) = matches.get_one::<PathBuf>("decisions") else { return Ok(Vec::new()) };
     // The reason is not repeated: it may quote a number.
     serde_json::from_slice(&files::as_utf8(files::read(path, lang)?)).map_err(|error| {
@@ -165,7 +165,7 @@ fn decisions(matches: &ArgMatches, lang: Lang) -> Result<Vec<Decision>, Unusable
     })
 }
 
-fn today(lang: Lang) -> Result<jiff::civil::Date, Unusable> {
+fn today(lang: Language) -> Result<jiff::civil::Date, Unusable> {
     let wrong = || Unusable(lang.pick("系统时间不对", "the system's clock is wrong").into());
     let seconds = i64::try_from(seconds_since_1970(lang)?).map_err(|_| wrong())?;
     let time = jiff::Timestamp::from_second(seconds).map_err(|_| wrong())?;

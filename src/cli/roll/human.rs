@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use crate::assembly::roll_import::{Correction, Field, Note, Preview, Repair, RowCode, RowPosition, Waiting, discreet_name};
-use crate::cli::lang::Lang;
 use crate::cli::terminal::{hanging, printable, shown};
 use crate::cli::text::{repaired, waits};
+use crate::election::language::Language;
 use crate::election::roll::{Finding, Roll, UnitUse};
 use crate::election::weight::SquareMetres;
 
@@ -15,7 +15,7 @@ const EXAMPLES: usize = 5;
 /// Characters of a cell that are shown.
 const TEXT: usize = 60;
 
-pub(super) fn report(path: &Path, preview: &Preview, roll: &Roll, lang: Lang) -> String {
+pub(super) fn report(path: &Path, preview: &Preview, roll: &Roll, lang: Language) -> String {
     let page = Page { preview, roll, lang };
     let mut text = page.facts(path);
     text.push_str(&page.waiting());
@@ -37,7 +37,7 @@ pub(super) fn units_of(roll: &Roll, number: u32) -> Vec<String> {
 struct Page<'p> {
     preview: &'p Preview,
     roll: &'p Roll,
-    lang: Lang,
+    lang: Language,
 }
 
 impl Page<'_> {
@@ -48,8 +48,8 @@ impl Page<'_> {
             let sheet =
                 if layout.sheet.is_empty() { String::new() } else { format!("“{}” ", printable(&layout.sheet, TEXT)) };
             let line = match (layout.heading_line, lang) {
-                (Some(line), Lang::Zh) => format!("列名在第 {line} 行"),
-                (Some(line), Lang::En) => format!("headings in line {line}"),
+                (Some(line), Language::Chinese) => format!("列名在第 {line} 行"),
+                (Some(line), Language::English) => format!("headings in line {line}"),
                 (None, _) => lang.pick("没有列名，按内容认定", "no headings; columns by their content").to_owned(),
             };
             text.push_str(&hanging(lang.pick("名册：", "Roll: "), &format!("{sheet}{line}")));
@@ -57,8 +57,8 @@ impl Page<'_> {
             let columns: Vec<String> = columns
                 .map(|column| {
                     let field = column.field.map_or(lang.pick("？", "?"), |field| match lang {
-                        Lang::Zh => field.title(),
-                        Lang::En => field.key(),
+                        Language::Chinese => field.title(),
+                        Language::English => field.key(),
                     });
                     format!("{}={field}", column.letter)
                 })
@@ -71,14 +71,14 @@ impl Page<'_> {
         let total = self.roll.total();
         let area = SquareMetres(total.area);
         text.push_str(&match lang {
-            Lang::Zh => hanging(
+            Language::Chinese => hanging(
                 "可用：",
                 &format!(
                     "住宅 {homes} 套，商铺 {shops} 间，车位 {parking} 个，储藏 {storage} 间；表决权人 {} 人，面积 {area} 平方米",
                     total.people
                 ),
             ),
-            Lang::En => hanging(
+            Language::English => hanging(
                 "In: ",
                 &format!(
                     "{homes} homes, {shops} shops, {parking} parking spaces, {storage} storage rooms; {} voters, {area} m2",
@@ -93,8 +93,8 @@ impl Page<'_> {
         let sheet = self.preview.layouts.get(at.table).filter(|_| self.preview.layouts.len() > 1);
         let sheet = sheet.map(|layout| format!("“{}” ", printable(&layout.sheet, TEXT))).unwrap_or_default();
         match self.lang {
-            Lang::Zh => format!("{sheet}第 {} 行", at.line),
-            Lang::En => format!("{sheet}line {}", at.line),
+            Language::Chinese => format!("{sheet}第 {} 行", at.line),
+            Language::English => format!("{sheet}line {}", at.line),
         }
     }
 
@@ -122,8 +122,8 @@ impl Page<'_> {
                 }
                 if let Some(count) = cause.map(|rows| rows.len()).filter(|count| *count > 1) {
                     line.push_str(&match self.lang {
-                        Lang::Zh => format!("（共 {count} 行）"),
-                        Lang::En => format!(" ({count} rows)"),
+                        Language::Chinese => format!("（共 {count} 行）"),
+                        Language::English => format!(" ({count} rows)"),
                     });
                 }
                 let others: Vec<String> = wait.others.iter().take(EXAMPLES).map(|at| self.place(*at)).collect();
@@ -150,8 +150,8 @@ impl Page<'_> {
         let Some(first) = self.preview.skipped.first() else { return String::new() };
         let (count, first) = (self.preview.skipped.len(), self.place(*first));
         let what = match self.lang {
-            Lang::Zh => format!("小计、表头、说明等 {count} 行没有当作房屋（最先是{first}）"),
-            Lang::En => format!("{count} lines are no units: sums, headings, notes (the first is {first})"),
+            Language::Chinese => format!("小计、表头、说明等 {count} 行没有当作房屋（最先是{first}）"),
+            Language::English => format!("{count} lines are no units: sums, headings, notes (the first is {first})"),
         };
         format!("\n{}", hanging("", &what))
     }
@@ -189,8 +189,8 @@ impl Page<'_> {
                     let [first, second] = units;
                     let names = names.join("、");
                     lines.push(match lang {
-                        Lang::Zh => format!("{first} 与 {second} 的权利人部分相同（{names}）：仍算两人，请记录决定"),
-                        Lang::En => {
+                        Language::Chinese => format!("{first} 与 {second} 的权利人部分相同（{names}）：仍算两人，请记录决定"),
+                        Language::English => {
                             format!("{first} and {second} share some owners ({names}): still two voters; record a decision")
                         }
                     });
@@ -202,15 +202,15 @@ impl Page<'_> {
                 (Finding::RepresentativesDiffer { voter, .. }, lang) => {
                     let units = units_of(self.roll, *voter).join("、");
                     lines.push(match lang {
-                        Lang::Zh => format!("{units} 写了几位表决代表：只能有一位"),
-                        Lang::En => format!("{units} name several representatives: there can be one only"),
+                        Language::Chinese => format!("{units} 写了几位表决代表：只能有一位"),
+                        Language::English => format!("{units} name several representatives: there can be one only"),
                     });
                 }
                 (Finding::RepresentativeMissing { voter }, lang) => {
                     let units = units_of(self.roll, *voter).join("、");
                     lines.push(match lang {
-                        Lang::Zh => format!("{units} 由几人共有，没有写表决代表"),
-                        Lang::En => format!("{units} has several owners and no representative"),
+                        Language::Chinese => format!("{units} 由几人共有，没有写表决代表"),
+                        Language::English => format!("{units} has several owners and no representative"),
                     });
                 }
                 // Confirmed by a person, or no vote under this rule: in the JSON.
@@ -233,8 +233,8 @@ impl Page<'_> {
                 if note.check { "! " } else { "  " },
                 &printable(
                     match self.lang {
-                        Lang::Zh => &note.zh,
-                        Lang::En => &note.en,
+                        Language::Chinese => &note.zh,
+                        Language::English => &note.en,
                     },
                     600,
                 ),
@@ -253,14 +253,16 @@ impl Page<'_> {
         let (waiting, corrected) = (rows.len(), self.preview.corrected.len());
         let checks = self.preview.notes().iter().any(|note| note.check);
         let sentence = match (waiting, self.lang) {
-            (0, Lang::Zh) if checks => format!("读到的行都可以用，但请先核对上面标“!”的；更正了 {corrected} 处。"),
-            (0, Lang::En) if checks => {
+            (0, Language::Chinese) if checks => format!("读到的行都可以用，但请先核对上面标“!”的；更正了 {corrected} 处。"),
+            (0, Language::English) if checks => {
                 format!("The rows that were read can be taken, but check what is marked “!”; {corrected} corrections.")
             }
-            (0, Lang::Zh) => format!("每一行都可以用；更正了 {corrected} 处。"),
-            (0, Lang::En) => format!("Every row can be taken; {corrected} corrections."),
-            (_, Lang::Zh) => format!("有 {waiting} 行要人来处理，处理前不算在内；更正了 {corrected} 处。"),
-            (_, Lang::En) => format!("{waiting} rows wait for a person and are not counted until then; {corrected} corrections."),
+            (0, Language::Chinese) => format!("每一行都可以用；更正了 {corrected} 处。"),
+            (0, Language::English) => format!("Every row can be taken; {corrected} corrections."),
+            (_, Language::Chinese) => format!("有 {waiting} 行要人来处理，处理前不算在内；更正了 {corrected} 处。"),
+            (_, Language::English) => {
+                format!("{waiting} rows wait for a person and are not counted until then; {corrected} corrections.")
+            }
         };
         format!("\n{}", hanging("", &sentence))
     }

@@ -7,10 +7,10 @@ mod template;
 
 use clap::{ArgMatches, Command};
 
-use super::lang::Lang;
 use super::{Exit, Unusable};
+use crate::election::language::Language;
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     Command::new("roll")
         .about(lang.pick("检查业主名册，或取一份空白模板", "check an owners' roll, or get an empty template"))
         .subcommand_required(true)
@@ -19,7 +19,7 @@ pub(super) fn command(lang: Lang) -> Command {
         .subcommand(template::command(lang))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     match matches.subcommand() {
         Some(("check", matches)) => check::run(matches, lang),
         Some(("template", matches)) => template::run(matches, lang),

@@ -6,11 +6,11 @@ use clap::{Arg, ArgMatches, Command, value_parser};
 
 use crate::assembly::roll_import::template;
 use crate::cli::files::NewFile;
-use crate::cli::lang::Lang;
 use crate::cli::terminal::{print, shown};
 use crate::cli::{Exit, Unusable};
+use crate::election::language::Language;
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     Command::new("template").about(lang.pick("写出一份空白的名册模板（.xlsx）", "write an empty roll (.xlsx) to fill in")).arg(
         Arg::new("out")
             .long("out")
@@ -21,7 +21,7 @@ pub(super) fn command(lang: Lang) -> Command {
     )
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let path = matches.get_one::<PathBuf>("out").map_or(Path::new("template.xlsx"), PathBuf::as_path);
     let bytes = template().map_err(|fault| Unusable(format!("{}: {fault}", shown(path))))?;
     NewFile::holding(path, &bytes, lang)?.finish()?;

@@ -8,14 +8,14 @@ use super::restore::list_undone;
 use super::{erase, options, say, sms};
 use crate::api::{Provider, Service};
 use crate::assembly::message::set::TemplateSet;
-use crate::cli::lang::Lang;
 use crate::cli::terminal::{print, printable, shown};
 use crate::cli::verify::kept_note;
 use crate::cli::{Exit, Unusable, files};
+use crate::election::language::Language;
 use crate::election::log::note::Note;
 use crate::flows::log::RestoreVerdict;
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     let invite = options::with_service(Command::new("invite"), lang)
         .about(lang.pick("打印一个一次性的邀请链接", "print a one-time link"))
         .arg(
@@ -78,7 +78,7 @@ pub(super) fn command(lang: Lang) -> Command {
         .subcommand(erase::command(lang))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let Some((name, matches)) = matches.subcommand() else { return Ok(Exit::Good) };
     if name == "sms-templates" {
         print(&templates(matches, sms::provider(matches, lang)?, lang), lang)?;
@@ -123,7 +123,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
 
 /// The sets of templates, newest first; only the third if that is in use. The texts have the form that the provider's console
 /// wants. Lines with # explain.
-fn templates(matches: &ArgMatches, provider: Provider, lang: Lang) -> String {
+fn templates(matches: &ArgMatches, provider: Provider, lang: Language) -> String {
     if provider.is_codes_only() {
         return String::from(lang.pick(
             "# 阿里云短信认证不用申请模板。请从阿里云赠送的模板里选一个，例如 --sms-template-ids code=100001\n",
@@ -138,8 +138,8 @@ fn templates(matches: &ArgMatches, provider: Provider, lang: Lang) -> String {
     let list = |set: TemplateSet| {
         let mut text = format!("# {}\n", describe_set(set, lang));
         for template in sms.registrations(set, public_url) {
-            if let Some([chinese, english]) = template.rule {
-                text.push_str(&format!("# {}\n", lang.pick(chinese, english)));
+            if let Some(rule) = template.rule {
+                text.push_str(&format!("# {}\n", lang.select(rule)));
             }
             text.push_str(&format!("{}: {}\n", template.name, provider.format_template(&template.words)));
         }
@@ -148,7 +148,7 @@ fn templates(matches: &ArgMatches, provider: Provider, lang: Lang) -> String {
     sets.into_iter().map(list).collect::<Vec<_>>().join("\n")
 }
 
-fn describe_set(set: TemplateSet, lang: Lang) -> &'static str {
+fn describe_set(set: TemplateSet, lang: Language) -> &'static str {
     match set {
         TemplateSet::Third => lang.pick(
             "第 3 套：新报备用这一套。批准以后，服务加上 --sms-templates 3。带链接的那一条不批准，请改用 --sms-templates 3-no-link",
@@ -170,7 +170,7 @@ fn describe_set(set: TemplateSet, lang: Lang) -> &'static str {
 }
 
 /// Shows the checkpoints, each for its own poll; not good as long as a log waits for its own.
-fn resumed(service: &Service, matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+fn resumed(service: &Service, matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let accept_loss = matches.get_flag("accept-loss");
     let mut paths: Vec<PathBuf> = matches.get_many::<PathBuf>("checkpoints").into_iter().flatten().cloned().collect();
     if let Some(folder) = options::backup_folder(matches) {
@@ -225,7 +225,7 @@ fn resumed(service: &Service, matches: &ArgMatches, lang: Lang) -> Result<Exit, 
 }
 
 /// That a log goes on without a known loss, and why that proves nothing.
-fn unproved(poll: &str, found: Option<&RestoreVerdict>, lang: Lang) -> String {
+fn unproved(poll: &str, found: Option<&RestoreVerdict>, lang: Language) -> String {
     let what = match found {
         None => lang.pick("没有检查点，继续。注意：", "goes on without a checkpoint. Warning: "),
         Some(RestoreVerdict::Stale) => {
@@ -245,20 +245,20 @@ fn unproved(poll: &str, found: Option<&RestoreVerdict>, lang: Lang) -> String {
 }
 
 /// When the last entry was written that the backup has.
-fn after(since: Option<i64>, lang: Lang) -> String {
+fn after(since: Option<i64>, lang: Language) -> String {
     let [zh, en] = since.map_or_else(|| ["投票开始", "the voting began"].map(String::from), crate::api::describe_time);
-    if lang == Lang::Zh { zh } else { en }
+    if lang == Language::Chinese { zh } else { en }
 }
 
 /// That entries are missing, and what can be done.
-fn lost(poll: &str, entries: u64, since: Option<i64>, lang: Lang) -> String {
+fn lost(poll: &str, entries: u64, since: Option<i64>, lang: Language) -> String {
     let since = after(since, lang);
     match lang {
-        Lang::Zh => format!(
+        Language::Chinese => format!(
             "{poll}: 备份比检查点旧，缺 {entries} 条记录（{since} 以后的）。先找更新的备份。确实没有，就在命令后面加上 --accept-loss：\
              公开记录会写明缺了什么，{since} 以后投票的业主要再投一次"
         ),
-        Lang::En => format!(
+        Language::English => format!(
             "{poll}: the copy is older than the checkpoint and lacks {entries} entries, written after {since}. Look for a newer \
              backup first. If there is none, add --accept-loss: the public log will say what is missing, and whoever voted after \
              {since} has to vote again"
@@ -267,14 +267,14 @@ fn lost(poll: &str, entries: u64, since: Option<i64>, lang: Lang) -> String {
 }
 
 /// That a log goes on without some entries, and whom that concerns.
-fn accepted(poll: &str, entries: u64, since: Option<i64>, lang: Lang) -> String {
+fn accepted(poll: &str, entries: u64, since: Option<i64>, lang: Language) -> String {
     let since = after(since, lang);
     match lang {
-        Lang::Zh => format!(
+        Language::Chinese => format!(
             "{poll}: 缺 {entries} 条记录，公开记录已经写明，继续。请通知 {since} 以后投票的业主再投一次，或者用纸质选票；投票已经截止的，\
              由组长决定：照常计票（档案会写明缺了什么），或者取消表决，重新发起\n"
         ),
-        Lang::En => format!(
+        Language::English => format!(
             "{poll}: goes on without {entries} entries, and the public log says so. Ask everybody who voted after {since} to vote \
              again, or on paper. If the voting has ended, the chair either counts what is there, with the loss in the \
              record, or cancels the poll and begins another\n"

@@ -9,13 +9,13 @@ use tempfile::NamedTempFile;
 
 use super::{options, rotate};
 use crate::cli::files::fault;
-use crate::cli::lang::Lang;
 use crate::cli::terminal::{print, shown};
 use crate::cli::{Exit, Unusable};
+use crate::election::language::Language;
 use crate::flows::audit::{self, ChainStatus};
 use crate::store::{self, BackupFault, Connection, identity};
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     options::with_database(Command::new("backup"), lang)
         .about(
             lang.pick("备份数据库，并检查备份完好；服务可以照常运行", "copy the database while it is used, and check the copy"),
@@ -42,7 +42,7 @@ pub(super) fn command(lang: Lang) -> Command {
 }
 
 /// What is wrong with a copy, in the user's language.
-pub(super) fn say_copy(path: &Path, copy: &BackupFault, lang: Lang) -> Unusable {
+pub(super) fn say_copy(path: &Path, copy: &BackupFault, lang: Language) -> Unusable {
     let what = match copy {
         BackupFault::Postgres => lang.pick(
             "PostgreSQL 请用 yepiao backup --rotate 或 pg_dump --format=custom 备份",
@@ -55,19 +55,19 @@ pub(super) fn say_copy(path: &Path, copy: &BackupFault, lang: Lang) -> Unusable 
 }
 
 /// An empty file of nobody else's in the folder of `path`.
-pub(super) fn beside(path: &Path, lang: Lang) -> Result<NamedTempFile, Unusable> {
+pub(super) fn beside(path: &Path, lang: Language) -> Result<NamedTempFile, Unusable> {
     let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
     NamedTempFile::new_in(folder).map_err(|error| fault(path, lang.pick("不能写入", "cannot be written"), &error, lang))
 }
 
 /// Writes a finished file through to the disk and gives it its name.
-pub(super) fn keep(file: NamedTempFile, path: &Path, lang: Lang) -> Result<(), Unusable> {
+pub(super) fn keep(file: NamedTempFile, path: &Path, lang: Language) -> Result<(), Unusable> {
     let kept = file.as_file().sync_all().and_then(|()| file.persist_noclobber(path).map_err(|error| error.error));
     kept.map(drop).map_err(|error| fault(path, lang.pick("不能写入", "cannot be written"), &error, lang))
 }
 
 /// Goes through the audit log of a copy.
-pub(super) fn audited(path: &Path, copy: &mut Connection, lang: Lang) -> Result<Vec<ChainStatus>, Unusable> {
+pub(super) fn audited(path: &Path, copy: &mut Connection, lang: Language) -> Result<Vec<ChainStatus>, Unusable> {
     let chains = audit::verify(copy).map_err(|error| say_copy(path, &error.into(), lang))?;
     match chains.iter().find_map(|chain| Some((chain, chain.fault?))) {
         None => Ok(chains),
@@ -83,7 +83,7 @@ pub(super) fn copy_sqlite(
     connection: &mut Connection,
     file: &NamedTempFile,
     path: &Path,
-    lang: Lang,
+    lang: Language,
 ) -> Result<Vec<ChainStatus>, Unusable> {
     store::copy_to(connection, file.path()).map_err(|fault| say_copy(path, &fault, lang))?;
     let mut copy = store::open_and_verify_backup(file.path()).map_err(|fault| say_copy(path, &fault, lang))?;
@@ -104,7 +104,7 @@ fn hash_file(path: &Path) -> io::Result<String> {
 }
 
 /// Gives a checked backup its name. Prints that name, the file's digest and the heads of the audit log.
-pub(super) fn finish(file: NamedTempFile, path: &Path, chains: &[ChainStatus], lang: Lang) -> Result<(), Unusable> {
+pub(super) fn finish(file: NamedTempFile, path: &Path, chains: &[ChainStatus], lang: Language) -> Result<(), Unusable> {
     let digest = hash_file(file.path()).map_err(|error| fault(path, lang.pick("不能读取", "cannot be read"), &error, lang))?;
     keep(file, path, lang)?;
     let mut text = format!("{}\nSHA-256 {digest}\n", shown(path));
@@ -115,7 +115,7 @@ pub(super) fn finish(file: NamedTempFile, path: &Path, chains: &[ChainStatus], l
     print(&text, lang)
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let Some(path) = matches.get_one::<PathBuf>("file") else { return rotate::run(matches, lang) };
     let mut connection = options::connect(matches, lang)?;
     let file = beside(path, lang)?;

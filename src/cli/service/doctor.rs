@@ -4,13 +4,13 @@ use clap::{Arg, ArgAction, ArgMatches, Command};
 
 use crate::api::checks::{self, Finding, KeyedSetup, Level, Setup};
 use crate::api::{Keys, SmsSender, check_identity};
-use crate::cli::lang::Lang;
 use crate::cli::service::{options, sms};
 use crate::cli::terminal::{print, printable};
 use crate::cli::{Exit, Unusable};
+use crate::election::language::Language;
 use crate::flows::secrets::Secrets;
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     options::with_service(Command::new("doctor"), lang)
         .about(lang.pick("检查密钥、数据库、操作日志、短信等", "check secrets, database, audit log, messages and more"))
         .arg(Arg::new("online").long("online").action(ArgAction::SetTrue).help(lang.pick(
@@ -26,7 +26,7 @@ struct Opened {
     sender: Result<SmsSender, String>,
 }
 
-fn open_secrets(matches: &ArgMatches, lang: Lang) -> Result<Opened, String> {
+fn open_secrets(matches: &ArgMatches, lang: Language) -> Result<Opened, String> {
     let text = options::secrets(matches, lang).map_err(|Unusable(message)| message)?;
     let is_test = Secrets::read(&text).map_err(|fault| fault.to_string())?.is_test;
     let keys = Keys::Text(text);
@@ -36,18 +36,18 @@ fn open_secrets(matches: &ArgMatches, lang: Lang) -> Result<Opened, String> {
     Ok(Opened { keys, is_test, sender })
 }
 
-fn format_line(finding: &Finding, lang: Lang) -> String {
+fn format_line(finding: &Finding, lang: Language) -> String {
     let mark = match finding.level {
         Level::Good => lang.pick("正常", "good"),
         Level::Note => lang.pick("注意", "NOTE"),
         Level::Bad => lang.pick("不好", "BAD "),
     };
-    let [subject, state, advice] = [&finding.subject, &finding.state, &finding.advice]
-        .map(|[zh, en]| printable(if lang == Lang::Zh { zh } else { en }, 600));
+    let [subject, state, advice] =
+        [&finding.subject, &finding.state, &finding.advice].map(|text| printable(lang.select(text.each_ref()), 600));
     format!("{mark}  {subject}: {state}{advice}\n")
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let holidays = options::holidays(matches, lang);
     let (https_ca_file, backup_folder) = (options::https_ca_file(matches), options::backup_folder(matches));
     let opened = open_secrets(matches, lang);

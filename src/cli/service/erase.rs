@@ -4,12 +4,12 @@ use clap::{Arg, ArgMatches, Command};
 
 use super::{options, say};
 use crate::api::Service;
-use crate::cli::lang::Lang;
 use crate::cli::terminal::{print, printable};
 use crate::cli::{Exit, Unusable};
+use crate::election::language::{Language, Text};
 use crate::flows::retention::estate::Outcome;
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     let confirm = lang.pick("小区的名称；不写就只看要删什么", "the estate's name; without it, only says what would be erased");
     options::with_service(Command::new("erase-community"), lang)
         .about(lang.pick("删除一个小区的全部资料，不能恢复", "erase an estate with everything in it, for good"))
@@ -17,12 +17,11 @@ pub(super) fn command(lang: Lang) -> Command {
         .arg(Arg::new("confirm").long("confirm").value_name("NAME").help(confirm))
 }
 
-pub(super) fn run(service: &Service, matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(service: &Service, matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let text = |name: &str| matches.get_one::<String>(name).map(String::as_str);
     let outcome =
         service.erase_community(text("community").unwrap_or_default(), text("confirm")).map_err(|fault| say(&fault, lang))?;
-    let [chinese, english] = describe(&outcome);
-    let said = printable(if lang == Lang::Zh { &chinese } else { &english }, 1000);
+    let said = printable(&lang.select(describe(&outcome)), 1000);
     if !matches!(outcome, Outcome::Erased { .. }) {
         return Err(Unusable(said));
     }
@@ -30,7 +29,7 @@ pub(super) fn run(service: &Service, matches: &ArgMatches, lang: Lang) -> Result
     Ok(Exit::Good)
 }
 
-fn describe(outcome: &Outcome) -> [String; 2] {
+fn describe(outcome: &Outcome) -> Text<String> {
     match outcome {
         Outcome::Unknown => [
             "没有这个小区。编号在工作台这个小区的网址里".into(),

@@ -17,12 +17,12 @@ mod sms;
 
 use clap::{ArgMatches, Command};
 
-use super::lang::Lang;
 use super::{Exit, Unusable, demo, vote};
 use crate::api::StartFault;
+use crate::election::language::Language;
 
 /// All commands that need the feature `service`. `cli/absent.rs` names them for a program without it.
-pub(super) fn commands(lang: Lang) -> [Command; 13] {
+pub(super) fn commands(lang: Language) -> [Command; 13] {
     [
         demo::command(lang),
         vote::command(lang),
@@ -42,7 +42,7 @@ pub(super) fn commands(lang: Lang) -> [Command; 13] {
 }
 
 /// Runs one of them; None if it is none of them.
-pub(super) fn run(name: &str, matches: &ArgMatches, lang: Lang) -> Option<Result<Exit, Unusable>> {
+pub(super) fn run(name: &str, matches: &ArgMatches, lang: Language) -> Option<Result<Exit, Unusable>> {
     Some(match name {
         "demo" => demo::run(matches, lang),
         "vote" => vote::run(matches, lang),
@@ -62,7 +62,7 @@ pub(super) fn run(name: &str, matches: &ArgMatches, lang: Lang) -> Option<Result
 }
 
 /// A fault of the service in the user's language: what it concerns, then the program's own words.
-pub(super) fn say(fault: &StartFault, lang: Lang) -> Unusable {
+pub(super) fn say(fault: &StartFault, lang: Language) -> Unusable {
     let head = match fault {
         StartFault::Secrets(_) => lang.pick("密钥不能用", "secrets"),
         StartFault::TestClock => lang.pick("测试时钟只能配合测试密钥", "test clock"),

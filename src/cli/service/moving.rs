@@ -4,20 +4,20 @@ use clap::{Arg, ArgMatches, Command};
 use rand_core::Rng as _;
 
 use super::{options, say};
-use crate::cli::lang::Lang;
 use crate::cli::terminal::{print, printable};
 use crate::cli::{Exit, Unusable, random};
+use crate::election::language::Language;
 use crate::flows::moving::{self, MoveFault, Outcome};
 use crate::store::{self, Connection};
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     let to = Arg::new("to").long("to").env("YEPIAO_MOVE_TO").hide_env_values(true).value_name("URL").required(true);
     options::with_database(Command::new("move"), lang)
         .about(lang.pick("把停下的服务从 SQLite 搬到 PostgreSQL", "move a stopped service from SQLite to PostgreSQL"))
         .arg(to.help(lang.pick("新的空数据库：postgres://…", "the new, empty database: postgres://…")))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let to = matches.get_one::<String>("to").map_or("", String::as_str);
     if store::sqlite_path(options::database(matches)).is_none() || store::sqlite_path(to).is_some() {
         let advice = lang.pick(
@@ -41,35 +41,37 @@ pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
     Ok(Exit::Good)
 }
 
-fn describe_outcome(outcome: &Outcome, lang: Lang) -> String {
+fn describe_outcome(outcome: &Outcome, lang: Language) -> String {
     let Outcome::Moved { tables, log_count } = outcome else {
         return lang.pick("上次已经搬完，这次没有改动。", "The move was finished before; nothing was changed.").into();
     };
     let (table_count, row_count) = (tables.len(), tables.iter().map(|table| table.row_count).fold(0, u64::saturating_add));
     match lang {
-        Lang::Zh => format!("搬完了：{table_count} 张表、{row_count} 行，两边完全相同；{log_count} 份记录都核对过。"),
-        Lang::En => {
+        Language::Chinese => format!("搬完了：{table_count} 张表、{row_count} 行，两边完全相同；{log_count} 份记录都核对过。"),
+        Language::English => {
             format!("Moved {row_count} rows in {table_count} tables, which are the same in both; {log_count} logs are whole.")
         }
     }
 }
 
-fn describe_fault(fault: &MoveFault, lang: Lang) -> Unusable {
+fn describe_fault(fault: &MoveFault, lang: Language) -> Unusable {
     let is_technical = matches!(fault, MoveFault::Migration(_) | MoveFault::Store(_) | MoveFault::Flow(_));
     let text = match (lang, fault) {
-        (Lang::En, _) if is_technical => format!("{fault}. Nothing is lost; run the same command again"),
-        (Lang::En, _) => fault.to_string(),
-        (Lang::Zh, MoveFault::SourceInUse) => "还有程序开着这个 SQLite 数据库，请先停止服务".into(),
-        (Lang::Zh, MoveFault::SourceIsBackup) => {
+        (Language::English, _) if is_technical => format!("{fault}. Nothing is lost; run the same command again"),
+        (Language::English, _) => fault.to_string(),
+        (Language::Chinese, MoveFault::SourceInUse) => "还有程序开着这个 SQLite 数据库，请先停止服务".into(),
+        (Language::Chinese, MoveFault::SourceIsBackup) => {
             "这个文件是备份，可能缺最新的选票。请搬服务自己的数据库，或者先用 yepiao restore 恢复".into()
         }
-        (Lang::Zh, MoveFault::MovedElsewhere) => {
+        (Language::Chinese, MoveFault::MovedElsewhere) => {
             "这个数据库已经搬到另一个 PostgreSQL 数据库，请用那一个；那一个丢了的话，请看 docs/move.md".into()
         }
-        (Lang::Zh, MoveFault::TargetInUse) => "这个 PostgreSQL 数据库里已经有账号或小区，请换一个新的空数据库".into(),
-        (Lang::Zh, MoveFault::TableDiffers(table)) => format!("两边的 {table} 表不一样，没有搬"),
-        (Lang::Zh, MoveFault::LogBroken(id)) => format!("记录 {id} 前后对不上，没有搬。请留好数据库和备份，运行 yepiao doctor"),
-        (Lang::Zh, _) => format!("没有搬完，资料没有丢，请再运行一次。系统原话：{fault}"),
+        (Language::Chinese, MoveFault::TargetInUse) => "这个 PostgreSQL 数据库里已经有账号或小区，请换一个新的空数据库".into(),
+        (Language::Chinese, MoveFault::TableDiffers(table)) => format!("两边的 {table} 表不一样，没有搬"),
+        (Language::Chinese, MoveFault::LogBroken(id)) => {
+            format!("记录 {id} 前后对不上，没有搬。请留好数据库和备份，运行 yepiao doctor")
+        }
+        (Language::Chinese, _) => format!("没有搬完，资料没有丢，请再运行一次。系统原话：{fault}"),
     };
     Unusable(printable(&text, 600))
 }

@@ -2,15 +2,15 @@
 
 use clap::Command;
 
-use crate::cli::lang::Lang;
 use crate::cli::terminal::print;
 use crate::cli::{Exit, Unusable};
+use crate::election::language::Language;
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     Command::new("openapi").about(lang.pick("打印 REST 接口的 OpenAPI 说明", "print the REST service's OpenAPI document"))
 }
 
-pub(super) fn run(lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(lang: Language) -> Result<Exit, Unusable> {
     print(&crate::api::openapi().map_err(Unusable)?, lang)?;
     Ok(Exit::Good)
 }

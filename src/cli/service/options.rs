@@ -8,15 +8,15 @@ use zeroize::Zeroizing;
 
 use crate::api::{BackupFolder, Keys, Rates, Service, Settings, Site, Sms, Time};
 use crate::assembly::message::set::TemplateSet;
-use crate::cli::lang::Lang;
 use crate::cli::terminal::{print, printable, shown};
 use crate::cli::{Exit, Unusable, files};
+use crate::election::language::Language;
 use crate::election::rules::{HolidayTable, RulesFault};
 use crate::flows::log::continuity::Replication;
 use crate::store::{self, Connection, Link};
 
 /// Adds the database.
-pub(super) fn with_database(command: Command, lang: Lang) -> Command {
+pub(super) fn with_database(command: Command, lang: Language) -> Command {
     command.arg(
         Arg::new("database")
             .long("database")
@@ -29,7 +29,7 @@ pub(super) fn with_database(command: Command, lang: Lang) -> Command {
 }
 
 /// Adds what a service is set up with.
-pub(super) fn with_service(command: Command, lang: Lang) -> Command {
+pub(super) fn with_service(command: Command, lang: Language) -> Command {
     let number = |name: &'static str, env: &'static str, default: &'static str, zh, en| {
         let parser = value_parser!(u32).range(1..=1_000_000);
         Arg::new(name).long(name).env(env).value_name("N").default_value(default).value_parser(parser).help(lang.pick(zh, en))
@@ -172,7 +172,7 @@ pub(super) fn with_service(command: Command, lang: Lang) -> Command {
 }
 
 /// The option `--backup-dir`.
-pub(super) fn backup_dir_arg(lang: Lang) -> Arg {
+pub(super) fn backup_dir_arg(lang: Language) -> Arg {
     Arg::new("backup-dir").long("backup-dir").env("YEPIAO_BACKUP_DIR").value_name("FOLDER").help(lang.pick(
         "备份文件夹：存放 yepiao backup --rotate 的备份，以及各个表决最新的检查点",
         "the folder for the backups of yepiao backup --rotate, and for the latest checkpoint of each poll",
@@ -199,7 +199,7 @@ fn number(matches: &ArgMatches, name: &str) -> u32 {
 }
 
 /// The text of the secrets: from the file, which nobody else may read, or from the environment.
-pub(super) fn secrets(matches: &ArgMatches, lang: Lang) -> Result<Zeroizing<String>, Unusable> {
+pub(super) fn secrets(matches: &ArgMatches, lang: Language) -> Result<Zeroizing<String>, Unusable> {
     if let Some(path) = matches.get_one::<PathBuf>("secrets-file") {
         refuse_readable(path, lang)?;
         return files::read_text(path, lang);
@@ -217,7 +217,7 @@ pub(super) fn secrets(matches: &ArgMatches, lang: Lang) -> Result<Zeroizing<Stri
 }
 
 #[cfg(unix)]
-fn refuse_readable(path: &Path, lang: Lang) -> Result<(), Unusable> {
+fn refuse_readable(path: &Path, lang: Language) -> Result<(), Unusable> {
     use std::os::unix::fs::PermissionsExt as _;
     let found =
         std::fs::metadata(path).map_err(|error| files::fault(path, lang.pick("不能读取", "cannot be read"), &error, lang))?;
@@ -229,12 +229,12 @@ fn refuse_readable(path: &Path, lang: Lang) -> Result<(), Unusable> {
 }
 
 #[cfg(not(unix))]
-fn refuse_readable(_: &Path, _: Lang) -> Result<(), Unusable> {
+fn refuse_readable(_: &Path, _: Language) -> Result<(), Unusable> {
     Ok(())
 }
 
 /// The file of holidays, if one is named. What is not set in the environment is often there with nothing in it.
-pub(super) fn holidays(matches: &ArgMatches, lang: Lang) -> Result<Option<HolidayTable>, Unusable> {
+pub(super) fn holidays(matches: &ArgMatches, lang: Language) -> Result<Option<HolidayTable>, Unusable> {
     let Some(path) = matches.get_one::<String>("holidays").filter(|path| !path.is_empty()).map(Path::new) else {
         return Ok(None);
     };
@@ -247,7 +247,7 @@ pub(super) fn holidays(matches: &ArgMatches, lang: Lang) -> Result<Option<Holida
 }
 
 /// Place, cause and remedy of a fault in a file of holidays.
-fn describe_holiday_fault(text: &str, fault: &RulesFault, lang: Lang) -> String {
+fn describe_holiday_fault(text: &str, fault: &RulesFault, lang: Language) -> String {
     let Some(number) = HolidayTable::unreadable_line(text) else {
         let remedy = match fault.key.as_str() {
             "calendar.value.years" => "years 里要写上年份，例如 [2028]",
@@ -258,20 +258,20 @@ fn describe_holiday_fault(text: &str, fault: &RulesFault, lang: Lang) -> String 
             "calendar.basis" => "国务院公布的写 \"S\"，自己估计的写 \"A\"",
             _ => "请核对日期：假期的结束不能早于开始，调休上班的日子要是周六或周日",
         };
-        return if lang == Lang::Zh { format!("{remedy}（{fault}）") } else { fault.to_string() };
+        return if lang == Language::Chinese { format!("{remedy}（{fault}）") } else { fault.to_string() };
     };
     let line = text.lines().nth(number.saturating_sub(1)).unwrap_or_default().trim();
     // What stands between straight quotes may be Chinese.
     let mut outside = line.split('"').step_by(2).flat_map(str::chars);
     match (outside.find(|sign| "“”‘’，：＝【】［］｛｝－\u{3000}".contains(*sign)), lang) {
-        (Some(sign), Lang::Zh) => format!("第 {number} 行有中文标点 {sign} ，请改成英文的，引号写成 \"：{line}"),
-        (Some(sign), Lang::En) => {
+        (Some(sign), Language::Chinese) => format!("第 {number} 行有中文标点 {sign} ，请改成英文的，引号写成 \"：{line}"),
+        (Some(sign), Language::English) => {
             format!("line {number} has the Chinese sign {sign}; write the plain one, and quotes as \": {line}")
         }
-        (None, Lang::Zh) => {
+        (None, Language::Chinese) => {
             format!("第 {number} 行或这一段写法不对，请照 docs/holidays.md 的例子核对名称、引号、逗号和日期：{line}")
         }
-        (None, Lang::En) => {
+        (None, Language::English) => {
             let cause = fault.reason.lines().last().unwrap_or_default();
             format!("line {number}: {cause}; compare it with the example in docs/holidays.md: {line}")
         }
@@ -293,7 +293,7 @@ pub(super) fn now(matches: &ArgMatches) -> i64 {
 }
 
 /// What the options say.
-fn settings(matches: &ArgMatches, lang: Lang) -> Result<Settings, Unusable> {
+fn settings(matches: &ArgMatches, lang: Language) -> Result<Settings, Unusable> {
     check_files(matches, false, lang)?;
     Ok(Settings {
         database: database(matches).to_owned(),
@@ -324,7 +324,7 @@ pub(super) fn replication(matches: &ArgMatches) -> Replication {
 }
 
 /// Opens the service that the options describe.
-pub(super) fn service(matches: &ArgMatches, lang: Lang) -> Result<Service, Unusable> {
+pub(super) fn service(matches: &ArgMatches, lang: Language) -> Result<Service, Unusable> {
     Service::open_with_replication(settings(matches, lang)?, replication(matches)).map_err(|fault| super::say(&fault, lang))
 }
 
@@ -356,17 +356,17 @@ pub(super) fn public_url(matches: &ArgMatches) -> &str {
 }
 
 /// What is wrong with the files of the database, before anything opens it. `exists`: the command makes no new one.
-pub(super) fn check_files(matches: &ArgMatches, exists: bool, lang: Lang) -> Result<(), Unusable> {
+pub(super) fn check_files(matches: &ArgMatches, exists: bool, lang: Language) -> Result<(), Unusable> {
     let Some(path) = store::sqlite_path(database(matches)) else { return Ok(()) };
     let file = printable(path, 4096);
     if let Some(journal) = store::find_orphaned_journal(path) {
         let journal = shown(&journal);
         return Err(Unusable(match lang {
-            Lang::Zh => format!(
+            Language::Chinese => format!(
                 "{file} 不在，它最新的记录还在 {journal} 里：别删。把 {file} 放回原处；或者把 {journal} 移到它旁边，两个文件一起用 \
                  yepiao restore 恢复"
             ),
-            Lang::En => format!(
+            Language::English => format!(
                 "{file} is not there, and its newest entries are in {journal}: keep that. Put {file} back, or move {journal} beside it \
                  and take both with yepiao restore"
             ),
@@ -380,22 +380,22 @@ pub(super) fn check_files(matches: &ArgMatches, exists: bool, lang: Lang) -> Res
 }
 
 /// Connects to a database that is there, for a command that is no service.
-pub(super) fn connect(matches: &ArgMatches, lang: Lang) -> Result<Connection, Unusable> {
+pub(super) fn connect(matches: &ArgMatches, lang: Language) -> Result<Connection, Unusable> {
     Ok(connect_with_link(matches, lang)?.0)
 }
 
 /// The same, with the way to the server.
-pub(super) fn connect_with_link(matches: &ArgMatches, lang: Lang) -> Result<(Connection, Link), Unusable> {
+pub(super) fn connect_with_link(matches: &ArgMatches, lang: Language) -> Result<(Connection, Link), Unusable> {
     check_files(matches, true, lang)?;
     open(matches, lang)
 }
 
-fn open(matches: &ArgMatches, lang: Lang) -> Result<(Connection, Link), Unusable> {
+fn open(matches: &ArgMatches, lang: Language) -> Result<(Connection, Link), Unusable> {
     Connection::open_with_timeout(database(matches), None).map_err(|error| super::say(&error.into(), lang))
 }
 
 /// `yepiao migrate`.
-pub(super) fn migrate(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn migrate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     check_files(matches, false, lang)?;
     let (mut connection, _) = open(matches, lang)?;
     let done = store::migrate(&mut connection).map_err(|fault| super::say(&fault.into(), lang))?;

@@ -5,19 +5,19 @@ use std::path::PathBuf;
 use clap::{Arg, ArgMatches, Command, value_parser};
 
 use crate::cli::files::NewFile;
-use crate::cli::lang::Lang;
 use crate::cli::terminal::print;
 use crate::cli::{Exit, Unusable};
 use crate::crypto::hash::Digest;
+use crate::election::language::Language;
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     let out = Arg::new("out").long("out").value_name("DIR").value_parser(value_parser!(PathBuf));
     Command::new("pages")
         .about(lang.pick("打印离线网页的 SHA-256", "print the SHA-256 of the pages that work offline"))
         .arg(out.help(lang.pick("同时把它们存到这个文件夹里", "also save them in this folder")))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let without = lang.pick(
         "这个程序没有网页；请先运行 npm ci --prefix src/web，再重新编译",
         "this program has no pages; run npm ci --prefix src/web and compile again",

@@ -15,12 +15,12 @@ use super::backup::{audited, beside, keep, say_copy};
 use super::{options, say};
 use crate::api::describe_time;
 use crate::cli::files::{fault, read};
-use crate::cli::lang::Lang;
 use crate::cli::terminal::{print, shown};
 use crate::cli::{Exit, Unusable, random, seconds_since_1970};
+use crate::election::language::Language;
 use crate::store::{self, Connection, StoreError, restoration};
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     options::with_database(Command::new("restore"), lang)
         .about(
             lang.pick(
@@ -37,7 +37,7 @@ pub(super) fn command(lang: Lang) -> Command {
 }
 
 /// Returns the latest time of which the copy knows.
-fn mark(connection: &mut Connection, source: &str, rng: &mut ChaCha20Rng, lang: Lang) -> Result<Option<i64>, Unusable> {
+fn mark(connection: &mut Connection, source: &str, rng: &mut ChaCha20Rng, lang: Language) -> Result<Option<i64>, Unusable> {
     let now = i64::try_from(seconds_since_1970(lang)?).unwrap_or(0).saturating_mul(1000);
     store::migrate(connection).map_err(|fault| say(&fault.into(), lang))?;
     let mut bytes = [0; 10];
@@ -51,17 +51,17 @@ fn mark(connection: &mut Connection, source: &str, rng: &mut ChaCha20Rng, lang: 
 }
 
 /// What a copy that knows nothing after `since` may have undone beside votes, and what to do about each.
-pub(super) fn list_undone(since: Option<i64>, lang: Lang) -> String {
+pub(super) fn list_undone(since: Option<i64>, lang: Language) -> String {
     let Some([local_since, since]) = since.map(describe_time) else { return String::new() };
     match lang {
-        Lang::Zh => format!(
+        Language::Chinese => format!(
             "{local_since} 以后办的事可能没有保存下来。请和每个小区的组长（工作台也会提醒）逐项核对，重办一遍：\n\
              \x20 · 通知单：挂失、作废的又能投票了，补发的不能用。请重新补发\n\
              \x20 · 人员：移除、解除职务的人又有了权限，改过的密码回到了原来的。请重新移除、重设\n\
              \x20 · 异议：“我没投过”、其他异议和答复不见了。请通知业主重新提出\n\
              \x20 · 其他：信封、委托、作废的选票、业主登记、名册更正、表决的步骤。请重新登记\n"
         ),
-        Lang::En => format!(
+        Language::English => format!(
             "What was done after {since} may be undone. Go through this list with each chair (their desks show it too):\n\
              \x20 · slips: one that was replaced or made void votes again, and its replacement does not; replace it again\n\
              \x20 · roles: whoever was removed or dismissed is back, and so are old passwords; remove and reset them again\n\
@@ -71,7 +71,7 @@ pub(super) fn list_undone(since: Option<i64>, lang: Lang) -> String {
     }
 }
 
-fn told(what: &str, since: Option<i64>, lang: Lang) -> Result<Exit, Unusable> {
+fn told(what: &str, since: Option<i64>, lang: Language) -> Result<Exit, Unusable> {
     let next = lang.pick(
         "已经恢复。进行中的表决先停着，下一步请运行 yepiao admin resume：它会拿备份文件夹里的检查点来核对；存在别处的，把文件名写在命令后面",
         "marked as restored: a poll that is open goes on when its last signed checkpoint is given: yepiao admin resume FILE… (those in \
@@ -82,7 +82,7 @@ fn told(what: &str, since: Option<i64>, lang: Lang) -> Result<Exit, Unusable> {
 }
 
 /// Refuses where a database is, or what belongs to one: laid beside a copy, a journal would be mixed into it.
-fn refuse_existing(target: &Path, lang: Lang) -> Result<(), Unusable> {
+fn refuse_existing(target: &Path, lang: Language) -> Result<(), Unusable> {
     for beside in [""].iter().chain(&store::SIDECAR_SUFFIXES) {
         let there = PathBuf::from(format!("{}{beside}", target.display()));
         if there.try_exists().unwrap_or(true) {
@@ -99,7 +99,7 @@ fn refuse_existing(target: &Path, lang: Lang) -> Result<(), Unusable> {
 
 /// Copies the journals beside a database that was not closed in order, so that its newest entries are restored, too. They are deleted
 /// with the returned value, unless SQLite has done that already.
-fn journals(file: &Path, new: &Path, lang: Lang) -> Result<Vec<TempPath>, Unusable> {
+fn journals(file: &Path, new: &Path, lang: Language) -> Result<Vec<TempPath>, Unusable> {
     let mut copied = Vec::new();
     for end in ["-wal", "-journal"] {
         let from = PathBuf::from(format!("{}{end}", file.display()));
@@ -114,7 +114,7 @@ fn journals(file: &Path, new: &Path, lang: Lang) -> Result<Vec<TempPath>, Unusab
     Ok(copied)
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let url = options::database(matches);
     let mut rng = random(lang)?;
     let file = matches.get_one::<PathBuf>("file");

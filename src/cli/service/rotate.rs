@@ -8,11 +8,11 @@ use clap::ArgMatches;
 
 use crate::api::BackupFolder;
 use crate::cli::files::fault;
-use crate::cli::lang::Lang;
 use crate::cli::service::backup::{audited, copy_sqlite, finish};
 use crate::cli::service::{options, say};
 use crate::cli::terminal::{print, printable, shown};
 use crate::cli::{Exit, Unusable, seconds_since_1970};
+use crate::election::language::Language;
 use crate::flows::audit;
 use crate::store::{self, DumpFault, Millis};
 
@@ -22,7 +22,7 @@ const UNFINISHED_PREFIX: &str = ".yepiao-unfinished-";
 /// An unfinished backup that has not grown for this long was left by a program that was killed.
 const ABANDONED_AFTER: Duration = Duration::from_secs(12 * 3600);
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let Some(folder) = options::backup_folder(matches) else {
         let text = lang.pick(
             "没有备份文件夹：请用 --backup-dir 或 YEPIAO_BACKUP_DIR 指定。用 yepiao setup 设置过的，请运行 sudo yepiaoctl backup --rotate",
@@ -89,7 +89,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
 }
 
 /// The number of backups to keep. What is not set in the environment is often there with nothing in it.
-fn parse_keep(matches: &ArgMatches, lang: Lang) -> Result<usize, Unusable> {
+fn parse_keep(matches: &ArgMatches, lang: Language) -> Result<usize, Unusable> {
     let Some(text) = matches.get_one::<String>("backup-keep").filter(|text| !text.is_empty()) else { return Ok(DEFAULT_KEEP) };
     text.parse().ok().filter(|keep| *keep > 0).ok_or_else(|| {
         let what = lang.pick("请写保留的份数，至少是 1", "write how many backups to keep, at least 1");
@@ -107,7 +107,7 @@ fn remove_abandoned(folder: &BackupFolder) {
     }
 }
 
-fn describe_dump_fault(path: &Path, fault: &DumpFault, lang: Lang) -> Unusable {
+fn describe_dump_fault(path: &Path, fault: &DumpFault, lang: Language) -> Unusable {
     let what = match fault {
         DumpFault::NoConnection(_) => lang.pick("数据库不能用", "database"),
         DumpFault::CannotRun { .. } => lang.pick(

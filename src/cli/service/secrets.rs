@@ -8,11 +8,11 @@ use tempfile::NamedTempFile;
 use zeroize::Zeroizing;
 
 use crate::cli::files::fault;
-use crate::cli::lang::Lang;
 use crate::cli::terminal::{print, shown};
 use crate::cli::{Exit, Unusable, random};
+use crate::election::language::Language;
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     Command::new("secrets")
         .about(lang.pick("生成服务的密钥文件", "make the file of keys that the service needs"))
         .arg(
@@ -27,13 +27,13 @@ pub(super) fn command(lang: Lang) -> Command {
 }
 
 /// New secrets, whose keys are named after the day.
-pub(super) fn generate(is_test: bool, lang: Lang) -> Result<Zeroizing<String>, Unusable> {
+pub(super) fn generate(is_test: bool, lang: Language) -> Result<Zeroizing<String>, Unusable> {
     let day = jiff::Timestamp::from_second(i64::try_from(crate::cli::seconds_since_1970(lang)?).unwrap_or(0));
     let id = day.map_or_else(|_| "k1".into(), |day| day.to_string().chars().take(10).collect::<String>());
     Ok(crate::flows::secrets::generate(&mut random(lang)?, &id, is_test))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let path = matches.get_one::<PathBuf>("out").cloned().unwrap_or_default();
     let text = generate(matches.get_flag("test"), lang)?;
     let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty()).map_or(PathBuf::from("."), PathBuf::from);

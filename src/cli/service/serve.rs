@@ -4,12 +4,12 @@ use clap::{Arg, ArgMatches, Command, value_parser};
 use tracing_subscriber::EnvFilter;
 
 use super::{options, say};
-use crate::cli::lang::Lang;
 use crate::cli::terminal::complain;
 use crate::cli::{Exit, Unusable};
+use crate::election::language::Language;
 use crate::flows::cache::DEFAULT_CACHE_BYTES;
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     options::with_service(Command::new("serve"), lang)
         .about(lang.pick("运行服务", "run the service"))
         .arg(
@@ -53,7 +53,7 @@ pub(super) fn command(lang: Lang) -> Command {
 }
 
 /// Logs go to standard error, one event a line.
-fn log(matches: &ArgMatches, lang: Lang) -> Result<(), Unusable> {
+fn log(matches: &ArgMatches, lang: Language) -> Result<(), Unusable> {
     let filter = matches.get_one::<String>("log").map_or("info", String::as_str);
     let filter =
         EnvFilter::builder().parse(filter).map_err(|_| Unusable(lang.pick("--log: 写法不对", "--log: not a filter").into()))?;
@@ -65,7 +65,7 @@ fn log(matches: &ArgMatches, lang: Lang) -> Result<(), Unusable> {
     set.map_err(|error| Unusable(error.to_string()))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     log(matches, lang)?;
     if matches.get_flag("test-clock") {
         complain(lang.pick("测试时钟：这不是正式的服务", "test clock: this is no real service"));

@@ -7,15 +7,15 @@ use zeroize::Zeroizing;
 
 use super::{options, say};
 use crate::api::{Keys, Provider, ProviderSettings, Service, SmsFault, SmsSender, StartFault, Way};
-use crate::cli::lang::Lang;
 use crate::cli::terminal::{complain, print, printable};
 use crate::cli::{Exit, Unusable};
+use crate::election::language::Language;
 
 /// The longest line that is read as a phone number, in bytes.
 const MAX_LINE_BYTES: u64 = 200;
 
 /// Adds the options of providers. They are checked when they are used, so that a fault is explained in the user's language.
-pub(super) fn with_provider(command: Command, lang: Lang) -> Command {
+pub(super) fn with_provider(command: Command, lang: Language) -> Command {
     let option = |name: &'static str, env: &'static str, value: &'static str, zh, en| {
         Arg::new(name).long(name).env(env).value_name(value).help(lang.pick(zh, en))
     };
@@ -71,27 +71,26 @@ pub(super) fn provider_settings(matches: &ArgMatches) -> ProviderSettings {
     }
 }
 
-fn describe(fault: &SmsFault, lang: Lang) -> String {
-    let SmsFault([zh, en]) = fault;
-    printable(if lang == Lang::Zh { zh } else { en }, 600)
+fn describe(fault: &SmsFault, lang: Language) -> String {
+    printable(lang.select(fault.0.each_ref()), 600)
 }
 
-fn refuse_settings(fault: &SmsFault, lang: Lang) -> Unusable {
+fn refuse_settings(fault: &SmsFault, lang: Language) -> Unusable {
     say(&StartFault::Sms(describe(fault, lang)), lang)
 }
 
 /// The provider that the options name.
-pub(super) fn provider(matches: &ArgMatches, lang: Lang) -> Result<Provider, Unusable> {
+pub(super) fn provider(matches: &ArgMatches, lang: Language) -> Result<Provider, Unusable> {
     provider_settings(matches).parse_provider().map_err(|fault| refuse_settings(&fault, lang))
 }
 
 /// Gives the service the provider that the options describe. Its set of templates has to be chosen already.
-pub(super) fn connect_provider(service: Service, matches: &ArgMatches, lang: Lang) -> Result<Service, Unusable> {
+pub(super) fn connect_provider(service: Service, matches: &ArgMatches, lang: Language) -> Result<Service, Unusable> {
     service.with_sms_provider(&provider_settings(matches)).map_err(|fault| refuse_settings(&fault, lang))
 }
 
 /// Builds a sender from the options, without a database.
-pub(super) fn sender(matches: &ArgMatches, keys: &Keys, lang: Lang) -> Result<SmsSender, Unusable> {
+pub(super) fn sender(matches: &ArgMatches, keys: &Keys, lang: Language) -> Result<SmsSender, Unusable> {
     let mut sender =
         SmsSender::open(&options::sms(matches), keys, options::public_url(matches)).map_err(|fault| say(&fault, lang))?;
     sender.set_templates(options::sms_templates(matches));
@@ -99,14 +98,14 @@ pub(super) fn sender(matches: &ArgMatches, keys: &Keys, lang: Lang) -> Result<Sm
     Ok(sender)
 }
 
-pub(super) fn test_command(lang: Lang) -> Command {
+pub(super) fn test_command(lang: Language) -> Command {
     options::with_service(Command::new("sms-test"), lang).about(
         lang.pick("马上发一条测试短信；手机号从标准输入读", "send a test message now, to the phone number on standard input"),
     )
 }
 
 /// Reads the number from standard input, because other users of the machine can see a command's arguments.
-fn read_phone(lang: Lang) -> Result<Zeroizing<String>, Unusable> {
+fn read_phone(lang: Language) -> Result<Zeroizing<String>, Unusable> {
     let input = std::io::stdin();
     if input.is_terminal() {
         complain(lang.pick("请输入手机号，再按回车：", "Type a mobile number and press Enter:"));
@@ -117,7 +116,7 @@ fn read_phone(lang: Lang) -> Result<Zeroizing<String>, Unusable> {
     Ok(line)
 }
 
-pub(super) fn run_test(service: Service, matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run_test(service: Service, matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let service = connect_provider(service.with_template_set(options::sms_templates(matches)), matches, lang)?;
     let not_sent = |why: &str| Unusable(format!("{}{why}", lang.pick("没有发出：", "not sent: ")));
     if service.sms().way() == Way::Outbox {

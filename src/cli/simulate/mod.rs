@@ -17,12 +17,12 @@ use clap::{Arg, ArgMatches, Command, value_parser};
 use rand_core::{Rng as _, SeedableRng as _};
 
 use super::files::{NewFile, fault};
-use super::lang::Lang;
 use super::terminal::{print, shown};
 use super::text::Chinese as _;
 use super::{Exit, Unusable, files};
 use crate::crypto::hash::Digest;
 use crate::election::archive::Timestamp;
+use crate::election::language::Language;
 use crate::election::participants::ceremony::Shape;
 use crate::election::trustees::Item;
 use election::{Outputs, has_room, hold};
@@ -51,7 +51,7 @@ struct Plan {
 /// 2026-01-01T00:00:00Z: the time in archives made from a seed, so that they are the same bytes every day.
 const SEEDED_TIME: u64 = 1_767_225_600;
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     let number = |name: &'static str, range: std::ops::RangeInclusive<i64>, zh, en| {
         let parser = value_parser!(u32).range(range);
         Arg::new(name).long(name).value_name("N").value_parser(parser).help(lang.pick(zh, en))
@@ -111,7 +111,7 @@ fn parse_trustees(text: &str) -> Result<(u32, u32), String> {
 
 /// What is asked for, if it can be simulated.
 /// Reads `--trustee-list`. People write it by hand or with `echo`, so spaces and line ends are as they like.
-fn read_trustees(path: &Path, lang: Lang) -> Result<Vec<Item>, Unusable> {
+fn read_trustees(path: &Path, lang: Language) -> Result<Vec<Item>, Unusable> {
     serde_json::from_slice(&files::as_utf8(files::read(path, lang)?)).map_err(|error| {
         let what = lang.pick(
             "不是受托人公钥的列表：[第一个文件的内容,第二个文件的内容]",
@@ -121,7 +121,7 @@ fn read_trustees(path: &Path, lang: Lang) -> Result<Vec<Item>, Unusable> {
     })
 }
 
-fn plan(matches: &ArgMatches, lang: Lang) -> Result<Plan, Unusable> {
+fn plan(matches: &ArgMatches, lang: Language) -> Result<Plan, Unusable> {
     let refuse = |zh, en| Err(Unusable(lang.pick(zh, en).to_owned()));
     let number = |name| matches.get_one::<u32>(name).copied();
     let voters = number("voters").unwrap_or_default();
@@ -157,7 +157,7 @@ fn plan(matches: &ArgMatches, lang: Lang) -> Result<Plan, Unusable> {
     Ok(plan)
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let plan = plan(matches, lang)?;
     let (mut rng, time) = match matches.get_one::<String>("seed") {
         Some(seed) => (ChaCha20Rng::from_seed(Digest::of(format!("yepiao/simulate/v1|{seed}").as_bytes()).0), SEEDED_TIME),

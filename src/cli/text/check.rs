@@ -1,11 +1,11 @@
 //! Name of each check, and what it means that it passed. Each fits one line of 80 columns. `election::audit::Check` says why a check is
 //! needed.
 
-use crate::cli::lang::Lang;
 use crate::election::audit::Check;
+use crate::election::language::Language;
 
 /// What a check is called.
-pub(crate) const fn name(check: Check, lang: Lang) -> &'static str {
+pub(crate) const fn name(check: Check, lang: Language) -> &'static str {
     match check {
         Check::Bytes => lang.pick("文件", "File"),
         Check::Digests => lang.pick("内容", "Contents"),
@@ -27,7 +27,7 @@ pub(crate) const fn name(check: Check, lang: Lang) -> &'static str {
 }
 
 /// What holds if the check passed.
-pub(crate) const fn meaning(check: Check, lang: Lang) -> &'static str {
+pub(crate) const fn meaning(check: Check, lang: Language) -> &'static str {
     match check {
         Check::Bytes => lang.pick("文件完整，没有夹带别的东西", "complete, with nothing hidden in it"),
         Check::Digests => lang.pick("每份内容都与它的校验码相符", "every part matches the code it is filed under"),
@@ -56,7 +56,7 @@ mod tests {
 
     #[test]
     fn every_check_has_a_name_and_a_meaning_of_its_own() {
-        for lang in [Lang::Zh, Lang::En] {
+        for lang in [Language::Chinese, Language::English] {
             let mut names: Vec<_> = Check::ALL.iter().map(|check| name(*check, lang)).collect();
             let mut meanings: Vec<_> = Check::ALL.iter().map(|check| meaning(*check, lang)).collect();
             for texts in [&mut names, &mut meanings] {
@@ -66,8 +66,8 @@ mod tests {
             }
         }
         for check in Check::ALL {
-            assert!(!name(check, Lang::Zh).is_ascii() && name(check, Lang::En).is_ascii());
-            assert!(!meaning(check, Lang::Zh).is_ascii() && meaning(check, Lang::En).is_ascii());
+            assert!(!name(check, Language::Chinese).is_ascii() && name(check, Language::English).is_ascii());
+            assert!(!meaning(check, Language::Chinese).is_ascii() && meaning(check, Language::English).is_ascii());
         }
     }
 }

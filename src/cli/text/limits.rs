@@ -1,6 +1,6 @@
 //! What an archive alone does not prove, and what would prove it.
 
-use crate::cli::lang::Lang;
+use crate::election::language::Language;
 
 /// Something that no archive can show.
 #[derive(Debug, Clone, Copy)]
@@ -37,7 +37,7 @@ impl Limit {
     }
 
     /// What is not proved.
-    pub(crate) const fn what(self, lang: Lang) -> &'static str {
+    pub(crate) const fn what(self, lang: Language) -> &'static str {
         match self {
             Self::OmittedBallots => lang.pick("有没有人的选票被漏掉。", "Whether any ballot was left out."),
             Self::Weights => {
@@ -54,7 +54,7 @@ impl Limit {
     }
 
     /// What to do about it. `compared`: the file was found to continue an older copy.
-    pub(crate) const fn remedy(self, compared: bool, lang: Lang) -> &'static str {
+    pub(crate) const fn remedy(self, compared: bool, lang: Language) -> &'static str {
         match self {
             Self::OmittedBallots if compared => lang.pick(
                 "旧文件里的选票都在；在那以后投的，请投票人拿回执图片上的查票码到公开记录里查。",

@@ -1,7 +1,7 @@
 //! Messages for faults of the public log: checkpoints, receipts, leaves.
 
 use super::Chinese;
-use crate::cli::lang::Lang;
+use crate::election::language::Language;
 use crate::election::log::checkpoint::CheckpointFault;
 use crate::election::log::leaf::State;
 use crate::election::log::note::NoteFault;
@@ -116,15 +116,15 @@ impl Chinese for LogProblem {
 }
 
 /// A state of a poll, as it stands in the log.
-pub(crate) const fn state_word(state: State, lang: Lang) -> &'static str {
+pub(crate) const fn state_word(state: State, lang: Language) -> &'static str {
     match (lang, state) {
-        (Lang::Zh, state) => state_name(state),
-        (Lang::En, State::Closed) => "closed",
-        (Lang::En, State::Counted) => "counted",
-        (Lang::En, State::Published) => "published",
-        (Lang::En, State::Final) => "final",
-        (Lang::En, State::Filed) => "filed",
-        (Lang::En, State::Cancelled) => "cancelled",
+        (Language::Chinese, state) => state_name(state),
+        (Language::English, State::Closed) => "closed",
+        (Language::English, State::Counted) => "counted",
+        (Language::English, State::Published) => "published",
+        (Language::English, State::Final) => "final",
+        (Language::English, State::Filed) => "filed",
+        (Language::English, State::Cancelled) => "cancelled",
     }
 }
 

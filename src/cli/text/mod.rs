@@ -27,9 +27,9 @@ mod tests;
 
 use std::fmt::Display;
 
-use super::lang::Lang;
 use crate::crypto::group::NotAPoint;
 use crate::election::json::JsonFault;
+use crate::election::language::Language;
 
 pub(crate) use check::{meaning, name};
 pub(crate) use limits::LIMITS;
@@ -44,10 +44,10 @@ pub(crate) trait Chinese: Display {
     fn zh(&self) -> String;
 
     /// The sentence in `lang`.
-    fn say(&self, lang: Lang) -> String {
+    fn say(&self, lang: Language) -> String {
         match lang {
-            Lang::Zh => self.zh(),
-            Lang::En => self.to_string(),
+            Language::Chinese => self.zh(),
+            Language::English => self.to_string(),
         }
     }
 }

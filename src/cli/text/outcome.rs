@@ -1,8 +1,8 @@
 //! Texts of an archive's report: the stage of the election, the result of each check, the conclusion.
 
 use super::record::load_again;
-use crate::cli::lang::Lang;
 use crate::election::audit::{Report, Stage, Status};
+use crate::election::language::Language;
 
 /// A sign for a check's outcome. Never alone: [`word`] stands beside it.
 pub(crate) const fn sign(status: Status) -> &'static str {
@@ -15,7 +15,7 @@ pub(crate) const fn sign(status: Status) -> &'static str {
 }
 
 /// A check's outcome in a word.
-pub(crate) const fn word(status: Status, lang: Lang) -> &'static str {
+pub(crate) const fn word(status: Status, lang: Language) -> &'static str {
     match status {
         Status::Passed => lang.pick("通过", "passed"),
         Status::Failed => lang.pick("不通过", "FAILED"),
@@ -25,7 +25,7 @@ pub(crate) const fn word(status: Status, lang: Lang) -> &'static str {
 }
 
 /// How far the election had come.
-pub(crate) const fn stage(stage: Stage, lang: Lang) -> &'static str {
+pub(crate) const fn stage(stage: Stage, lang: Language) -> &'static str {
     match stage {
         Stage::Nothing => lang.pick("读不出这是哪一次选举", "no election can be read in it"),
         Stage::Open => lang.pick("投票中，还没有截止", "voting is open"),
@@ -37,7 +37,7 @@ pub(crate) const fn stage(stage: Stage, lang: Lang) -> &'static str {
 }
 
 /// The sentence a court clerk reads. In Chinese the file is never called 有效: that word is the law's, for the vote itself.
-pub(crate) fn conclusion(report: &Report, lang: Lang) -> String {
+pub(crate) fn conclusion(report: &Report, lang: Language) -> String {
     if report.stage == Stage::Nothing {
         let text = lang.pick(
             "这份文件已损坏，读不出选举的内容，什么也不能证明。请重新下载。",
@@ -48,9 +48,11 @@ pub(crate) fn conclusion(report: &Report, lang: Lang) -> String {
     if !report.is_valid() {
         let bad = report.checks.iter().filter(|ran| matches!(ran.status, Status::Failed | Status::Impossible)).count();
         let first = match lang {
-            Lang::Zh => format!("这份文件有问题：{bad} 项检查没有通过，里面的数字不能采信。"),
-            Lang::En if bad == 1 => "This file is not valid: 1 check did not pass; its numbers must not be relied on.".to_owned(),
-            Lang::En => format!("This file is not valid: {bad} checks did not pass; its numbers must not be relied on."),
+            Language::Chinese => format!("这份文件有问题：{bad} 项检查没有通过，里面的数字不能采信。"),
+            Language::English if bad == 1 => {
+                "This file is not valid: 1 check did not pass; its numbers must not be relied on.".to_owned()
+            }
+            Language::English => format!("This file is not valid: {bad} checks did not pass; its numbers must not be relied on."),
         };
         return format!("{first}{}", load_again(lang));
     }

@@ -1,11 +1,11 @@
 //! Texts of a record's report: its checks, the stage of the poll, what a record does not prove, the conclusion.
 
-use crate::cli::lang::Lang;
 use crate::election::audit::{Report, Status};
+use crate::election::language::Language;
 use crate::election::record::{RecordCheck, RecordReport, RecordStage};
 
 /// What a check is called.
-pub(crate) const fn record_check(check: RecordCheck, lang: Lang) -> &'static str {
+pub(crate) const fn record_check(check: RecordCheck, lang: Language) -> &'static str {
     match check {
         RecordCheck::Container => lang.pick("压缩包", "Zip"),
         RecordCheck::Files => lang.pick("文件齐全", "Files"),
@@ -31,7 +31,7 @@ pub(crate) const fn record_check(check: RecordCheck, lang: Lang) -> &'static str
 }
 
 /// What holds if the check passed.
-pub(crate) const fn record_meaning(check: RecordCheck, lang: Lang) -> &'static str {
+pub(crate) const fn record_meaning(check: RecordCheck, lang: Language) -> &'static str {
     match check {
         RecordCheck::Container => lang.pick("只装着档案的文件，没有夹带", "holds the record's files and nothing hidden"),
         RecordCheck::Files => lang.pick("该有的文件都在，没有多余的", "all that belong to this stage, no others"),
@@ -57,7 +57,7 @@ pub(crate) const fn record_meaning(check: RecordCheck, lang: Lang) -> &'static s
 }
 
 /// How far the poll had come.
-pub(crate) const fn record_stage(stage: RecordStage, lang: Lang) -> &'static str {
+pub(crate) const fn record_stage(stage: RecordStage, lang: Language) -> &'static str {
     match stage {
         RecordStage::Closed => lang.pick("投票已截止，等计票受托人签字", "voting has ended; the trustees have not signed yet"),
         RecordStage::Cancelled => lang.pick("已取消，不会有结果", "cancelled: there will be no result"),
@@ -110,7 +110,7 @@ impl RecordLimit {
     }
 
     /// What is not proved.
-    pub(crate) const fn what(self, lang: Lang) -> &'static str {
+    pub(crate) const fn what(self, lang: Language) -> &'static str {
         match self {
             Self::Omitted => lang.pick("有没有选票根本没进公开记录。", "Whether a ballot never reached the log."),
             Self::Roll => lang.pick("名册上的人和面积对不对。", "Whether people and areas on the roll are right."),
@@ -121,7 +121,7 @@ impl RecordLimit {
     }
 
     /// What to do about it.
-    pub(crate) const fn remedy(self, lang: Lang) -> &'static str {
+    pub(crate) const fn remedy(self, lang: Language) -> &'static str {
         match self {
             Self::Omitted => lang.pick(
                 "投票人请加 --receipt 核对自己的回执；公告栏上的防改码请加 --checkpoint 核对。",
@@ -144,7 +144,7 @@ impl RecordLimit {
 }
 
 /// What to do about a file that is not valid. Copies that people pass on are often not the one that was published.
-pub(super) const fn load_again(lang: Lang) -> &'static str {
+pub(super) const fn load_again(lang: Language) -> &'static str {
     lang.pick(
         "请先从公布的网址重新下载，再查一次；如果还是这样，请留着它，提出异议。",
         " Load it again from where it was published and check it once more; if nothing changes, keep it, and object.",
@@ -152,7 +152,7 @@ pub(super) const fn load_again(lang: Lang) -> &'static str {
 }
 
 /// The sentence a court clerk reads, about the record alone.
-pub(crate) fn record_conclusion(report: &RecordReport, lang: Lang) -> String {
+pub(crate) fn record_conclusion(report: &RecordReport, lang: Language) -> String {
     let wrong = |status: Status| matches!(status, Status::Failed | Status::Impossible);
     let in_archive = |archive: &Report| archive.checks.iter().filter(|ran| wrong(ran.status)).count();
     let own = report.checks.iter().filter(|ran| wrong(ran.status)).count();
@@ -167,11 +167,13 @@ pub(crate) fn record_conclusion(report: &RecordReport, lang: Lang) -> String {
     }
     if !report.is_valid() {
         let first = match lang {
-            Lang::Zh => format!("这份档案有问题：{bad} 项检查没有通过，里面的数字不能采信。"),
-            Lang::En if bad == 1 => {
+            Language::Chinese => format!("这份档案有问题：{bad} 项检查没有通过，里面的数字不能采信。"),
+            Language::English if bad == 1 => {
                 "This record is not valid: 1 check did not pass; its numbers must not be relied on.".to_owned()
             }
-            Lang::En => format!("This record is not valid: {bad} checks did not pass; its numbers must not be relied on."),
+            Language::English => {
+                format!("This record is not valid: {bad} checks did not pass; its numbers must not be relied on.")
+            }
         };
         // These files gain fields from version to version, and an honest record must not be objected to for that.
         let growing = [RecordCheck::Manifest, RecordCheck::Rules, RecordCheck::Package];

@@ -2,7 +2,7 @@
 
 use super::Chinese;
 use crate::assembly::roll_import::{Bound, ImportRefusal, Repair, RowCode};
-use crate::cli::lang::Lang;
+use crate::election::language::Language;
 
 impl Chinese for ImportRefusal {
     fn zh(&self) -> String {
@@ -30,7 +30,7 @@ impl Chinese for ImportRefusal {
 }
 
 /// Why a row waits, and what to do.
-pub(crate) const fn waits(code: RowCode, lang: Lang) -> &'static str {
+pub(crate) const fn waits(code: RowCode, lang: Language) -> &'static str {
     match code {
         RowCode::IdLostDigits => lang.pick(
             "证件号码丢了位数（表格只保留 15 位数字）；请按证件重填，先把格子设为文本",
@@ -81,7 +81,7 @@ pub(crate) const fn waits(code: RowCode, lang: Lang) -> &'static str {
 }
 
 /// What was put right.
-pub(crate) const fn repaired(code: Repair, lang: Lang) -> &'static str {
+pub(crate) const fn repaired(code: Repair, lang: Language) -> &'static str {
     match code {
         Repair::Spacing => lang.pick("多余的空格、全角字符", "spaces and full-width characters"),
         Repair::Place => lang.pick("楼栋、单元、房号的写法", "other ways of writing a place"),

@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use super::{Chinese, waits};
 use crate::assembly::roll_import::{Bound, ImportRefusal, RowCode};
-use crate::cli::lang::Lang;
 use crate::crypto::group::{NotAPoint, Point};
 use crate::crypto::hash::Digest;
 use crate::election::archive::{ArchiveFault, EventKind, HeaderField, Role};
@@ -12,6 +11,7 @@ use crate::election::audit::Fault;
 use crate::election::ballot::{BallotFault, Part, Place};
 use crate::election::credential::CredentialsFault;
 use crate::election::json::JsonFault;
+use crate::election::language::Language;
 use crate::election::parameters::ParametersFault;
 use crate::election::tally::{QuorumFault, ResultFault, ShareFault};
 use crate::election::trustees::TrusteesFault;
@@ -150,7 +150,7 @@ fn every_fault_is_said_in_chinese() {
     faults.extend([setup(), ballots(), count()].concat());
     let mut seen = BTreeSet::new();
     for fault in &faults {
-        let (zh, en) = (fault.say(Lang::Zh), fault.say(Lang::En));
+        let (zh, en) = (fault.say(Language::Chinese), fault.say(Language::English));
         println!("{zh}\n{en}\n");
         assert!(is_chinese(&zh), "{zh}");
         assert!(!is_chinese(&en) && !en.is_empty(), "{en}");
@@ -175,8 +175,8 @@ fn what_is_said_about_a_roll_is_chinese_too() {
     let said: Vec<[String; 2]> = refusals
         .into_iter()
         .chain(bounds.map(ImportRefusal::TooLarge))
-        .map(|refusal| [Lang::Zh, Lang::En].map(|lang| refusal.say(lang)))
-        .chain(RowCode::ALL.map(|code| [Lang::Zh, Lang::En].map(|lang| waits(code, lang).to_owned())))
+        .map(|refusal| [Language::Chinese, Language::English].map(|lang| refusal.say(lang)))
+        .chain(RowCode::ALL.map(|code| [Language::Chinese, Language::English].map(|lang| waits(code, lang).to_owned())))
         .collect();
     for [zh, en] in &said {
         assert!(is_chinese(zh) && !is_chinese(en), "{zh}: {en}");

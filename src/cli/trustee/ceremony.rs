@@ -9,10 +9,10 @@ use clap::{Arg, ArgMatches, Command, value_parser};
 use super::key::Key;
 use super::{key_argument, place, required};
 use crate::cli::files::NewFile;
-use crate::cli::lang::Lang;
 use crate::cli::terminal::{flowing, print, shown};
 use crate::cli::text::Chinese as _;
 use crate::cli::{Exit, Unusable, passphrase, random, vault};
+use crate::election::language::Language;
 use crate::election::participants::ceremony::Shape;
 use crate::election::participants::custody::{Custody, Progress, SeatFault, Step, Table};
 
@@ -21,7 +21,7 @@ const LONGEST: u64 = 1 << 20;
 /// The longest joint key: 255 members' certificates, polynomials and keys have less than 3 MB.
 const LONGEST_JOINT: u64 = 16 << 20;
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     let number = |name: &'static str, help| {
         Arg::new(name).long(name).value_name("N").value_parser(value_parser!(u32).range(1..=255)).help(help)
     };
@@ -69,7 +69,7 @@ pub(super) fn command(lang: Lang) -> Command {
         .arg(vault::work_argument(lang))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let (private, folder) = (required(matches, "key")?, required(matches, "folder")?);
     let begins = matches.get_one::<u32>("member");
     if begins.is_none() && !private.exists() {
@@ -110,7 +110,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
 }
 
 /// The first time: a key file with a fresh place in a joint key.
-fn begin<'p>(matches: &ArgMatches, private: &'p Path, member: u32, lang: Lang) -> Result<Key<'p>, Unusable> {
+fn begin<'p>(matches: &ArgMatches, private: &'p Path, member: u32, lang: Language) -> Result<Key<'p>, Unusable> {
     vault::not_there(private, lang)?;
     let number = |name: &str| matches.get_one::<u32>(name).copied().unwrap_or_default();
     let count = |number: u32| usize::try_from(number).unwrap_or_default();
@@ -133,7 +133,7 @@ fn file_name(step: Step, member: usize) -> String {
 }
 
 /// The messages in the folder. A line feed that a mail program or an editor put behind one is no part of it.
-fn table(folder: &Path, members: usize, lang: Lang) -> Result<Table, Unusable> {
+fn table(folder: &Path, members: usize, lang: Language) -> Result<Table, Unusable> {
     let mut table = Table::default();
     for step in Step::ALL {
         for member in 1..=members {
@@ -148,7 +148,7 @@ fn table(folder: &Path, members: usize, lang: Lang) -> Result<Table, Unusable> {
 }
 
 /// The joint key is the same for everybody: another in its place is an error, not to be overwritten.
-fn publish_joint(path: &Path, joint: &[u8], lang: Lang) -> Result<(), Unusable> {
+fn publish_joint(path: &Path, joint: &[u8], lang: Language) -> Result<(), Unusable> {
     if !path.exists() {
         return NewFile::holding(path, joint, lang)?.finish();
     }
@@ -160,7 +160,7 @@ fn publish_joint(path: &Path, joint: &[u8], lang: Lang) -> Result<(), Unusable> 
     Err(Unusable(format!("{}: {text}", shown(path))))
 }
 
-fn blamed(folder: &Path, fault: &SeatFault, lang: Lang) -> Unusable {
+fn blamed(folder: &Path, fault: &SeatFault, lang: Language) -> Unusable {
     let advice = lang.pick(
         "请当面或打电话问那位成员，换一份新的文件；问清楚以前不要再做下去",
         "ask that member in person or by telephone for a new file, and do not go on before it is clear",
@@ -169,42 +169,44 @@ fn blamed(folder: &Path, fault: &SeatFault, lang: Lang) -> Unusable {
 }
 
 /// What the member reads.
-fn told(progress: &Progress, index: usize, shape: Shape, folder: &Path, lang: Lang) -> String {
+fn told(progress: &Progress, index: usize, shape: Shape, folder: &Path, lang: Language) -> String {
     let (members, threshold, place) = (shape.members(), shape.threshold(), shown(folder));
     let mut text = match lang {
-        Lang::Zh => format!("您是第 {index} 号成员，共 {members} 人，开票要 {threshold} 人。\n"),
-        Lang::En => format!("You are member {index} of {members}; {threshold} are needed to open the votes.\n"),
+        Language::Chinese => format!("您是第 {index} 号成员，共 {members} 人，开票要 {threshold} 人。\n"),
+        Language::English => format!("You are member {index} of {members}; {threshold} are needed to open the votes.\n"),
     };
     for (step, _) in &progress.publish {
         let name = file_name(*step, index);
         text.push_str(&match lang {
-            Lang::Zh => format!("第 {} 轮：写好了 {name}，请发给其他每一位成员。\n", step.number()),
-            Lang::En => format!("Round {}: {name} is ready; send it to every other member.\n", step.number()),
+            Language::Chinese => format!("第 {} 轮：写好了 {name}，请发给其他每一位成员。\n", step.number()),
+            Language::English => format!("Round {}: {name} is ready; send it to every other member.\n", step.number()),
         });
     }
     if let Some(certificates) = &progress.certificates {
         let code = certificates.spoken();
         text.push_str(&match lang {
-            Lang::Zh => format!("与其他成员通电话，核对这些数字，人人都应相同：\n  {code}\n"),
-            Lang::En => format!("Read these digits to the other members by telephone; they are the same for all:\n  {code}\n"),
+            Language::Chinese => format!("与其他成员通电话，核对这些数字，人人都应相同：\n  {code}\n"),
+            Language::English => {
+                format!("Read these digits to the other members by telephone; they are the same for all:\n  {code}\n")
+            }
         });
     }
     if let Some((step, missing)) = &progress.missing {
         let names = missing.iter().map(|member| file_name(*step, *member)).collect::<Vec<_>>();
         text.push_str(&match lang {
-            Lang::Zh => format!("{place} 里还缺：{}。\n收齐以后，再运行同一条命令。\n", names.join("、")),
-            Lang::En => {
+            Language::Chinese => format!("{place} 里还缺：{}。\n收齐以后，再运行同一条命令。\n", names.join("、")),
+            Language::English => {
                 format!("Still missing in {place}: {}.\nWhen they are there, run the same command again.\n", names.join(", "))
             }
         });
     }
     if progress.joint.is_some() {
         text.push_str(&match lang {
-            Lang::Zh => format!(
+            Language::Chinese => format!(
                 "共管钥匙做好了：{JOINT}，请交给主持人，它是公开的。\n\
                  等其他成员的程序也说做好了，才算完成。自己的钥匙文件和口令保管好，开票时要用。\n"
             ),
-            Lang::En => format!(
+            Language::English => format!(
                 "The joint key is made: {JOINT}. Give it to the organiser; it is public.\n\
                  It is done when every other member's program says the same. Keep your key file and passphrase for the opening.\n"
             ),

@@ -3,10 +3,10 @@
 use clap::{ArgMatches, Command};
 
 use super::material::{arguments, with_checked_record};
-use crate::cli::lang::Lang;
 use crate::cli::{Exit, Unusable};
+use crate::election::language::Language;
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     Command::new("check")
         .about(lang.pick(
             "核对整套档案，显示将要签名的内容；不需要钥匙",
@@ -15,6 +15,6 @@ pub(super) fn command(lang: Lang) -> Command {
         .args(arguments(lang))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     with_checked_record(matches, lang, |_| Ok(Exit::Good))
 }

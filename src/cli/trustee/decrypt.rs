@@ -8,11 +8,11 @@ use super::key::Key;
 use super::material::{arguments, with_checked_record};
 use super::{backup, key_argument, place, required};
 use crate::cli::files::NewFile;
-use crate::cli::lang::Lang;
 use crate::cli::terminal::{complain, flowing, print, shown};
 use crate::cli::text::Chinese as _;
 use crate::cli::{Exit, Unusable, passphrase, vault};
 use crate::election::json;
+use crate::election::language::Language;
 use crate::election::log::closing::{Closing, ClosingSignature};
 use crate::election::participants::custody::SignedStatement;
 use crate::election::record::ToDecrypt;
@@ -20,7 +20,7 @@ use crate::election::record::ToDecrypt;
 /// The longest signature file.
 const SIGNATURE: u64 = 4096;
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     Command::new("decrypt")
         .about(lang.pick("够人数签名以后，做自己的一份开票数据", "when enough have signed, make the own part of the opening"))
         .args(arguments(lang))
@@ -37,14 +37,14 @@ pub(super) fn command(lang: Lang) -> Command {
         .arg(passphrase::argument(lang))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let (private, out) = (required(matches, "key")?, required(matches, "out")?);
     vault::not_there(out, lang)?;
     with_checked_record(matches, lang, |what| decrypt(what, private, out, matches, lang))
 }
 
 /// Writes the decryption shares to `out`, if the signatures suffice.
-fn decrypt(what: &ToDecrypt, private: &Path, out: &Path, matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+fn decrypt(what: &ToDecrypt, private: &Path, out: &Path, matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let closing = closing(matches, what, lang)?;
     let faults = closing.faults(&what.trustees, &what.statement);
     if !faults.is_empty() {
@@ -56,8 +56,10 @@ fn decrypt(what: &ToDecrypt, private: &Path, out: &Path, matches: &ArgMatches, l
     let part = Key::open(private, matches, lang)?.locked(what)?.decrypt(what, &closing)?;
     NewFile::holding(out, &part, lang)?.finish()?;
     let text = match lang {
-        Lang::Zh => format!("开票数据做好了：{}，请交给主持人。\n丢了可以再运行一次，得到的是同样的内容。\n", shown(out)),
-        Lang::En => format!(
+        Language::Chinese => {
+            format!("开票数据做好了：{}，请交给主持人。\n丢了可以再运行一次，得到的是同样的内容。\n", shown(out))
+        }
+        Language::English => format!(
             "The part is made: give {} to the organiser.\nIf it gets lost, run this again: it gives the same bytes.\n",
             shown(out)
         ),
@@ -67,7 +69,7 @@ fn decrypt(what: &ToDecrypt, private: &Path, out: &Path, matches: &ArgMatches, l
 }
 
 /// Collects the signatures from the record and from files, one for each trustee.
-fn closing(matches: &ArgMatches, what: &ToDecrypt, lang: Lang) -> Result<Closing, Unusable> {
+fn closing(matches: &ArgMatches, what: &ToDecrypt, lang: Language) -> Result<Closing, Unusable> {
     let mut signatures: Vec<ClosingSignature> = what.closing.iter().flat_map(|closing| closing.signatures.clone()).collect();
     for path in matches.get_many::<PathBuf>("signature").into_iter().flatten() {
         let refused = |why: &str| Unusable(format!("{}: {why}", shown(path)));

@@ -4,10 +4,10 @@ use clap::{Arg, ArgMatches, Command};
 use zeroize::Zeroizing;
 
 use super::{given, key, key_argument, name_argument, place, required};
-use crate::cli::lang::Lang;
 use crate::cli::terminal::{flowing, print, shown};
 use crate::cli::text::Chinese as _;
 use crate::cli::{Exit, Unusable, passphrase, vault};
+use crate::election::language::Language;
 use crate::election::participants::custody::Custody;
 
 /// The longest private file of the tool: a share has a kilobyte.
@@ -15,7 +15,7 @@ const PRIVATE: u64 = 1 << 16;
 /// The longest list of trustees.
 const TRUSTEES: u64 = 16 << 20;
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     let single = |argument: Arg| argument.conflicts_with_all(["member-key", "dkey", "trustees"]);
     Command::new("import")
         .about(lang.pick("收下 belenios-tool 做的钥匙，才能签名开票", "take a key that belenios-tool made"))
@@ -36,7 +36,7 @@ pub(super) fn command(lang: Lang) -> Command {
         .arg(vault::work_argument(lang))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let private = required(matches, "key")?;
     vault::not_there(private, lang)?;
     let secret = |name: &str| vault::read_small(required(matches, name)?, PRIVATE, lang).map(Zeroizing::new);
@@ -52,11 +52,11 @@ pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
     key::create(private, &custody, matches, lang)?.finish()?;
     let private = shown(private);
     let text = match lang {
-        Lang::Zh => format!(
+        Language::Chinese => format!(
             "收下了，已读回核对：{private}\n公钥（请与受托人名单核对）：\n  {public}\n\
              以后只用 {private} 签名、开票。belenios-tool 的那几个文件没有“只签一份”的锁：请删掉，绝不要再用它们解密。\n"
         ),
-        Lang::En => format!(
+        Language::English => format!(
             "Taken, and read back: {private}\nPublic key (compare with the list of trustees):\n  {public}\n\
              From now on sign and decrypt with {private} only. The files of belenios-tool have no lock that keeps them to one \
              statement: delete them, and never decrypt with them.\n"

@@ -5,16 +5,21 @@ use std::path::Path;
 use clap::ArgMatches;
 use zeroize::Zeroizing;
 
-use crate::cli::lang::Lang;
 use crate::cli::terminal::shown;
 use crate::cli::text::Chinese as _;
 use crate::cli::vault::{NewVault, Vault};
 use crate::cli::{Unusable, passphrase, random, vault};
+use crate::election::language::Language;
 use crate::election::participants::custody::Custody;
 use crate::election::record::ToDecrypt;
 
 /// A key file that is written and was read back, but has not got its name.
-pub(super) fn create<'p>(path: &'p Path, custody: &Custody, matches: &ArgMatches, lang: Lang) -> Result<NewVault<'p>, Unusable> {
+pub(super) fn create<'p>(
+    path: &'p Path,
+    custody: &Custody,
+    matches: &ArgMatches,
+    lang: Language,
+) -> Result<NewVault<'p>, Unusable> {
     let passphrase = passphrase::choose(matches, path, lang)?;
     sealed(path, custody, &passphrase, matches, lang)
 }
@@ -24,7 +29,7 @@ fn sealed<'p>(
     custody: &Custody,
     passphrase: &str,
     matches: &ArgMatches,
-    lang: Lang,
+    lang: Language,
 ) -> Result<NewVault<'p>, Unusable> {
     let text = custody.to_json().map_err(|fault| Unusable(fault.say(lang)))?;
     NewVault::create(path, &text, passphrase, vault::work(matches, lang), lang)
@@ -35,25 +40,25 @@ pub(super) struct Key<'p> {
     path: &'p Path,
     vault: Vault<'p>,
     custody: Custody,
-    lang: Lang,
+    lang: Language,
 }
 
 impl<'p> Key<'p> {
     /// A new key file, at once in use: the passphrase is asked for once.
-    pub(super) fn begin(path: &'p Path, custody: &Custody, matches: &ArgMatches, lang: Lang) -> Result<Self, Unusable> {
+    pub(super) fn begin(path: &'p Path, custody: &Custody, matches: &ArgMatches, lang: Language) -> Result<Self, Unusable> {
         let passphrase = passphrase::choose(matches, path, lang)?;
         sealed(path, custody, &passphrase, matches, lang)?.finish()?;
         Self::opened(path, passphrase, lang)
     }
 
     /// Opens the file for this process alone.
-    pub(super) fn open(path: &'p Path, matches: &ArgMatches, lang: Lang) -> Result<Self, Unusable> {
+    pub(super) fn open(path: &'p Path, matches: &ArgMatches, lang: Language) -> Result<Self, Unusable> {
         // Nobody types a passphrase for a file that is not there.
         vault::read_small(path, vault::LARGEST, lang)?;
         Self::opened(path, passphrase::ask(matches, path, lang)?, lang)
     }
 
-    fn opened(path: &'p Path, passphrase: Zeroizing<String>, lang: Lang) -> Result<Self, Unusable> {
+    fn opened(path: &'p Path, passphrase: Zeroizing<String>, lang: Language) -> Result<Self, Unusable> {
         let (vault, plaintext) = Vault::open(path, passphrase, lang)?;
         let custody = Custody::parse(&plaintext);
         let custody = custody.map_err(|fault| Unusable(format!("{}: {}", shown(path), fault.say(lang))))?;

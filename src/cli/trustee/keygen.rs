@@ -4,15 +4,15 @@ use clap::{ArgMatches, Command};
 
 use super::{key, key_argument, name_argument, place, required};
 use crate::cli::files::NewFile;
-use crate::cli::lang::Lang;
 use crate::cli::terminal::{flowing, print, printable, shown};
 use crate::cli::text::Chinese as _;
 use crate::cli::{Exit, Unusable, passphrase, random, vault};
 use crate::election::json;
+use crate::election::language::Language;
 use crate::election::participants::custody::Custody;
 use crate::election::trustees::Item;
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     Command::new("keygen")
         .about(lang.pick("做一把自己的钥匙；开票时缺了它不行", "make a key of one's own, without which nothing is opened"))
         .arg(key_argument(lang))
@@ -22,7 +22,7 @@ pub(super) fn command(lang: Lang) -> Command {
         .arg(vault::work_argument(lang))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let (private, public) = (required(matches, "key")?, required(matches, "out")?);
     vault::not_there(private, lang)?;
     vault::not_there(public, lang)?;
@@ -42,7 +42,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
 
     let (private, public) = (shown(private), shown(public));
     let text = match lang {
-        Lang::Zh => format!(
+        Language::Chinese => format!(
             "钥匙做好了，已读回核对。\n\
              公钥：{shown_key}\n\n\
              请做三件事：\n\
@@ -50,7 +50,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
              2. {private} 自己保管，不交给任何人；口令另外记好。两样缺了任何一样，票就开不出来，没有人能补。\n\
              3. 可以把 {private} 抄一份到另一个 U 盘，锁好。注意：备份不知道您后来签过什么，签名以后不要再用备份。\n"
         ),
-        Lang::En => format!(
+        Language::English => format!(
             "The key is made, and was read back.\n\
              Public key: {shown_key}\n\n\
              Please do three things:\n\

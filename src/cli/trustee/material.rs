@@ -5,12 +5,12 @@ use std::path::PathBuf;
 use clap::{Arg, ArgAction, ArgMatches, value_parser};
 
 use super::required;
-use crate::cli::lang::Lang;
 use crate::cli::terminal::{complain, flowing, print, printable, shown};
 use crate::cli::text::Chinese as _;
 use crate::cli::verify::{address, audited, describe_exposure, describe_losses, entries, kept_note};
 use crate::cli::{Exit, Unusable, vault};
 use crate::crypto::hash::Digest;
+use crate::election::language::Language;
 use crate::election::log::checkpoint::{Checkpoint, CheckpointFault};
 use crate::election::log::leaf::State;
 use crate::election::log::loss::Loss;
@@ -20,7 +20,7 @@ use crate::election::weight::{SquareMetres, Weight};
 /// The longest checkpoint: many cosigners.
 const CHECKPOINT: u64 = 256 << 10;
 
-pub(super) fn arguments(lang: Lang) -> [Arg; 3] {
+pub(super) fn arguments(lang: Language) -> [Arg; 3] {
     [
         Arg::new("record")
             .value_name("RECORD")
@@ -55,7 +55,7 @@ struct Known {
 }
 
 impl Known {
-    fn of(matches: &ArgMatches, audited: &AuditedRecord, lang: Lang) -> Result<Result<Self, LaterFault>, Unusable> {
+    fn of(matches: &ArgMatches, audited: &AuditedRecord, lang: Language) -> Result<Result<Self, LaterFault>, Unusable> {
         let mut since = Vec::new();
         let mut grown = false;
         for path in matches.get_many::<PathBuf>("later").into_iter().flatten() {
@@ -85,7 +85,7 @@ impl Known {
     }
 
     /// Says at which address the service shows the missing entries.
-    fn to_fetch(&self, origin: &str, lang: Lang) -> String {
+    fn to_fetch(&self, origin: &str, lang: Language) -> String {
         let address = address(origin, self.leaf_hashes.len()).unwrap_or_default();
         format!("{}{}", lang.pick("后来的公开记录在 ", "the entries since: "), printable(&address, 400))
     }
@@ -95,7 +95,7 @@ impl Known {
 /// why and returns [`Exit::Invalid`] without calling `next`.
 pub(super) fn with_checked_record(
     matches: &ArgMatches,
-    lang: Lang,
+    lang: Language,
     next: impl FnOnce(&ToDecrypt) -> Result<Exit, Unusable>,
 ) -> Result<Exit, Unusable> {
     match Material::read(matches, lang) {
@@ -132,7 +132,7 @@ impl From<Unusable> for Refused {
 
 impl Material {
     /// Checks the whole record and the checkpoints. Prints everything that is wrong.
-    fn read(matches: &ArgMatches, lang: Lang) -> Result<Self, Refused> {
+    fn read(matches: &ArgMatches, lang: Language) -> Result<Self, Refused> {
         let path = required(matches, "record")?;
         let (_, audited) = audited(path, lang)?;
         let known = Known::of(matches, &audited, lang)?;
@@ -200,7 +200,7 @@ impl Material {
     }
 
     /// The text that shows a person what would be signed.
-    fn shown(&self, lang: Lang) -> String {
+    fn shown(&self, lang: Language) -> String {
         let Self { what, report, kept, warnings } = self;
         let parameters = what.election.parameters();
         let log = report.log;
@@ -208,38 +208,42 @@ impl Material {
         let (uuid, digest) = (&parameters.uuid, what.statement.digest());
         let (statement, code) = (&what.statement, digest.spoken());
         let mut text = match lang {
-            Lang::Zh => format!("核对通过：{name}（{uuid}）\n"),
-            Lang::En => format!("The record is valid: {name} ({uuid})\n"),
+            Language::Chinese => format!("核对通过：{name}（{uuid}）\n"),
+            Language::English => format!("The record is valid: {name} ({uuid})\n"),
         };
         if let Some(part) = &report.participation {
             text.push_str(&match lang {
-                Lang::Zh => format!("有权表决：{}\n参加表决：{}\n", weight(part.entitled, lang), weight(part.took_part, lang)),
-                Lang::En => {
+                Language::Chinese => {
+                    format!("有权表决：{}\n参加表决：{}\n", weight(part.entitled, lang), weight(part.took_part, lang))
+                }
+                Language::English => {
                     format!("Entitled:  {}\nTook part: {}\n", weight(part.entitled, lang), weight(part.took_part, lang))
                 }
             });
         }
         text.push_str(&match lang {
-            Lang::Zh => format!("计入的电子选票 {} 张，纸质表决 {} 人，公开记录 {} 条\n", log.counting, log.papers, log.leaves),
-            Lang::En => {
+            Language::Chinese => {
+                format!("计入的电子选票 {} 张，纸质表决 {} 人，公开记录 {} 条\n", log.counting, log.papers, log.leaves)
+            }
+            Language::English => {
                 format!("{} ballots count, {} voters on paper, {} entries in the log\n", log.counting, log.papers, log.leaves)
             }
         });
         text.extend(warnings.iter().flat_map(|warning| [warning, "\n"]));
         text.push_str(&match (lang, kept) {
-            (Lang::Zh, 0) => "没有与以前的防改码比对（--checkpoint）：有没有删过选票，只能看别人保存的\n".to_owned(),
-            (Lang::Zh, _) => format!("与您保存的 {kept} 份防改码一致\n"),
-            (Lang::En, 0) => {
+            (Language::Chinese, 0) => "没有与以前的防改码比对（--checkpoint）：有没有删过选票，只能看别人保存的\n".to_owned(),
+            (Language::Chinese, _) => format!("与您保存的 {kept} 份防改码一致\n"),
+            (Language::English, 0) => {
                 "No kept head of the log was compared (--checkpoint): only others can tell whether it was cut\n".to_owned()
             }
-            (Lang::En, _) => format!("It continues the {kept} kept heads of the log that were given\n"),
+            (Language::English, _) => format!("It continues the {kept} kept heads of the log that were given\n"),
         });
         text.push_str(&match lang {
-            Lang::Zh => format!(
+            Language::Chinese => format!(
                 "\n将要签名的声明：\n  {statement}\n它的摘要：\n  {digest}\n\
                  请与其他受托人通电话，逐位核对这些数字，人人都应相同：\n  {code}\n"
             ),
-            Lang::En => format!(
+            Language::English => format!(
                 "\nThe statement to be signed:\n  {statement}\nIts digest:\n  {digest}\n\
                  Compare these digits with the other trustees by telephone; they are the same for all:\n  {code}\n"
             ),
@@ -249,9 +253,9 @@ impl Material {
 }
 
 /// `350 人，31,250.00 ㎡`.
-fn weight(Weight { people, area }: Weight, lang: Lang) -> String {
+fn weight(Weight { people, area }: Weight, lang: Language) -> String {
     match lang {
-        Lang::Zh => format!("{people} 人，{} 平方米", SquareMetres(area)),
-        Lang::En => format!("{people} people, {} m²", SquareMetres(area)),
+        Language::Chinese => format!("{people} 人，{} 平方米", SquareMetres(area)),
+        Language::English => format!("{people} people, {} m²", SquareMetres(area)),
     }
 }

@@ -15,10 +15,10 @@ use std::path::{Path, PathBuf};
 
 use clap::{Arg, ArgMatches, Command, value_parser};
 
-use super::lang::Lang;
 use super::{Exit, Unusable};
+use crate::election::language::Language;
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     let about = lang.pick("受托人：做钥匙、核对、签名、开票", "for trustees: make a key, check, sign, decrypt");
     let order = lang.pick(
         "先后次序：\n  1. 表决开始以前：keygen（一人一把钥匙），或 ceremony（几个人共管一把钥匙）；\n     钥匙是用 belenios-tool 做的，用 import 收进来\n  2. 投票截止以后：check 核对档案，与其他受托人通电话核对数字\n  3. sign 签名（要输入别人念的数字）；够人数签了以后，decrypt 开票\n每次表决都要做新的钥匙。钥匙文件和口令自己保管，不交给任何人。",
@@ -37,7 +37,7 @@ pub(super) fn command(lang: Lang) -> Command {
         .subcommand(decrypt::command(lang))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     match matches.subcommand() {
         Some(("keygen", matches)) => keygen::run(matches, lang),
         Some(("ceremony", matches)) => ceremony::run(matches, lang),
@@ -64,13 +64,13 @@ fn required<'m>(matches: &'m ArgMatches, name: &str) -> Result<&'m Path, Unusabl
 }
 
 /// `--key`.
-fn key_argument(lang: Lang) -> Arg {
+fn key_argument(lang: Language) -> Arg {
     place("key", "FILE", lang.pick("自己的钥匙文件（用口令加密）", "the own key file, encrypted with a passphrase"))
         .required(true)
 }
 
 /// `--name`: stands in the public list.
-fn name_argument(lang: Lang) -> Arg {
+fn name_argument(lang: Language) -> Arg {
     Arg::new("name")
         .long("name")
         .value_name("TEXT")
@@ -80,7 +80,7 @@ fn name_argument(lang: Lang) -> Arg {
 }
 
 /// Said before a key is locked.
-const fn backup(lang: Lang) -> &'static str {
+const fn backup(lang: Language) -> &'static str {
     lang.pick(
         "先把钥匙锁定到这份声明，再往下做。备份里没有这道锁：从现在起，请不要再用这把钥匙的任何备份。",
         "First the key is locked to this statement. A backup has no such lock: from now on use no copy of this key.",

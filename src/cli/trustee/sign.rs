@@ -12,12 +12,12 @@ use super::material::{arguments, with_checked_record};
 use super::{backup, key_argument, place, required};
 use crate::cli::confirm::{Stated, heard_otherwise, stated};
 use crate::cli::files::NewFile;
-use crate::cli::lang::Lang;
 use crate::cli::terminal::{complain, flowing, print, shown};
 use crate::cli::{Exit, Unusable, passphrase, vault};
+use crate::election::language::Language;
 use crate::election::record::ToDecrypt;
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     Command::new("sign")
         .about(lang.pick(
             "核对档案，锁定钥匙，然后签名；这把钥匙不签第二份",
@@ -42,7 +42,7 @@ pub(super) fn command(lang: Lang) -> Command {
         .arg(passphrase::argument(lang))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let (private, out) = (required(matches, "key")?, required(matches, "out")?);
     vault::not_there(out, lang)?;
     with_checked_record(matches, lang, |what| match compared(what, matches, lang)? {
@@ -52,14 +52,14 @@ pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
 }
 
 /// Locks the key to the statement, then writes the signature to `out`.
-fn sign(what: &ToDecrypt, private: &Path, out: &Path, matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+fn sign(what: &ToDecrypt, private: &Path, out: &Path, matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let key = Key::open(private, matches, lang)?;
     complain(backup(lang));
     let signature = key.locked(what)?.sign(what)?;
     NewFile::holding(out, &signature, lang)?.finish()?;
     let text = match lang {
-        Lang::Zh => format!("已签名：{}，请交给主持人。\n够人数签了以后，再运行 yepiao trustee decrypt。\n", shown(out)),
-        Lang::En => {
+        Language::Chinese => format!("已签名：{}，请交给主持人。\n够人数签了以后，再运行 yepiao trustee decrypt。\n", shown(out)),
+        Language::English => {
             format!("Signed: give {} to the organiser.\nWhen enough have signed, run yepiao trustee decrypt.\n", shown(out))
         }
     };
@@ -69,7 +69,7 @@ fn sign(what: &ToDecrypt, private: &Path, out: &Path, matches: &ArgMatches, lang
 
 /// Compares the digits with those that another trustee read out. `None` if the key may sign: they are the same, there is no other
 /// trustee, or `--not-compared` was given.
-fn compared(what: &ToDecrypt, matches: &ArgMatches, lang: Lang) -> Result<Option<Exit>, Unusable> {
+fn compared(what: &ToDecrypt, matches: &ArgMatches, lang: Language) -> Result<Option<Exit>, Unusable> {
     // A single trustee has nobody to compare with.
     if what.trustees.owners().len() <= 1 {
         return Ok(None);
@@ -85,12 +85,12 @@ fn compared(what: &ToDecrypt, matches: &ArgMatches, lang: Lang) -> Result<Option
     let wrong = |heard: &str| {
         let group = heard_otherwise(what.statement.digest(), heard)?;
         Some(match (group, lang) {
-            (0, Lang::Zh) => "应是 13 组、每组三位数字；请照对方念的从头输入".to_owned(),
-            (0, Lang::En) => "13 groups of three digits are needed, as the other trustee reads them".to_owned(),
-            (group, Lang::Zh) => format!(
+            (0, Language::Chinese) => "应是 13 组、每组三位数字；请照对方念的从头输入".to_owned(),
+            (0, Language::English) => "13 groups of three digits are needed, as the other trustee reads them".to_owned(),
+            (group, Language::Chinese) => format!(
                 "第 {group} 组不同。请对方再念一遍；如果真的不同，你们看到的不是同一份档案：不要签名，马上告诉其他受托人和监督人"
             ),
-            (group, Lang::En) => format!(
+            (group, Language::English) => format!(
                 "group {group} differs. Let it be read again; if it does differ, you do not see the same record: do not sign, and tell \
                  the other trustees and the supervisor at once"
             ),

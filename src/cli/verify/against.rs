@@ -1,8 +1,8 @@
 //! `--against OLDER.bel`: checks that an older copy is the beginning of the file.
 
 use super::input::{Input, Obstacle, Watched};
-use crate::cli::lang::Lang;
 use crate::election::archive::{Comparison, is_prefix};
+use crate::election::language::Language;
 
 /// How the file stands to the older copy.
 pub(super) struct Against {
@@ -39,8 +39,8 @@ impl Against {
     }
 
     /// What came of it, in one sentence for the list of checks.
-    pub(super) fn finding(&self, lang: Lang) -> String {
-        let zh = lang == Lang::Zh;
+    pub(super) fn finding(&self, lang: Language) -> String {
+        let zh = lang == Language::Chinese;
         let record = |event: Option<u64>| match (event, zh) {
             (Some(event), true) => format!("，记录 {event}"),
             (Some(event), false) => format!(" (event {event})"),
@@ -48,18 +48,18 @@ impl Against {
         };
         match self.outcome {
             Comparison::Continues { events } if self.same_length => match lang {
-                Lang::Zh => format!("与旧文件完全相同，共 {events} 条记录"),
-                Lang::En => format!("the two files are the same: {events} events"),
+                Language::Chinese => format!("与旧文件完全相同，共 {events} 条记录"),
+                Language::English => format!("the two files are the same: {events} events"),
             },
             Comparison::Continues { events } => match lang {
-                Lang::Zh => format!("旧文件的 {events} 条记录都原样在开头"),
-                Lang::En => format!("begins with all {events} events of it, unchanged"),
+                Language::Chinese => format!("旧文件的 {events} 条记录都原样在开头"),
+                Language::English => format!("begins with all {events} events of it, unchanged"),
             },
             Comparison::Differs { offset, event } => {
                 let record = record(event);
                 match lang {
-                    Lang::Zh => format!("从字节 {offset} 起不同{record}：旧文件里有的内容被改过，或这是两次不同的选举"),
-                    Lang::En => format!(
+                    Language::Chinese => format!("从字节 {offset} 起不同{record}：旧文件里有的内容被改过，或这是两次不同的选举"),
+                    Language::English => format!(
                         "the files differ from byte {offset} on{record}: what the older copy holds was changed, or these are two \
                          different elections"
                     ),
@@ -68,16 +68,20 @@ impl Against {
             Comparison::Shorter { offset, event } => {
                 let record = record(event);
                 match lang {
-                    Lang::Zh => format!("这份文件到字节 {offset} 就没有了{record}：旧文件后面的内容被删掉，或两份文件给反了"),
-                    Lang::En => format!(
+                    Language::Chinese => {
+                        format!("这份文件到字节 {offset} 就没有了{record}：旧文件后面的内容被删掉，或两份文件给反了")
+                    }
+                    Language::English => format!(
                         "this file ends at byte {offset}{record}: what the older copy holds after that was removed, or the two files \
                          were given the wrong way round"
                     ),
                 }
             }
             Comparison::Torn { offset } => match lang {
-                Lang::Zh => format!("旧文件自己不完整，到字节 {offset} 就断了；它有的内容都没有改。请换一份完整的旧文件"),
-                Lang::En => format!(
+                Language::Chinese => {
+                    format!("旧文件自己不完整，到字节 {offset} 就断了；它有的内容都没有改。请换一份完整的旧文件")
+                }
+                Language::English => format!(
                     "the older copy itself is incomplete, it breaks off at byte {offset}; nothing in it was changed. Use a complete \
                      older copy"
                 ),

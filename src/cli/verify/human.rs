@@ -4,11 +4,11 @@ use anstyle::{AnsiColor, Style};
 
 use super::against::Against;
 use super::totals::{Counted, counted};
-use crate::cli::lang::Lang;
 use crate::cli::terminal::{hanging, pad, printable, width, wrap};
 use crate::cli::text::{Chinese, LIMITS, conclusion, meaning, name, sign, stage, word};
 use crate::election::archive::Comparison;
 use crate::election::audit::{CheckResult, Fault, Finding, Report, Stage, Status, Totals};
+use crate::election::language::Language;
 
 pub(in crate::cli) const GOOD: Style = AnsiColor::Green.on_default().bold();
 pub(in crate::cli) const BAD: Style = AnsiColor::Red.on_default().bold();
@@ -20,7 +20,7 @@ pub(super) const TEXT: usize = 1000;
 const ANSWER: usize = 48;
 
 /// The whole report. `older` is the name of the older copy and how the file stands to it.
-pub(super) fn report(file: &str, report: &Report, older: Option<(&str, &Against)>, lang: Lang) -> String {
+pub(super) fn report(file: &str, report: &Report, older: Option<(&str, &Against)>, lang: Language) -> String {
     let page = Page { lang, report };
     let (older, against) = older.unzip();
     let mut text = page.facts(file, older);
@@ -38,7 +38,7 @@ pub(super) fn report(file: &str, report: &Report, older: Option<(&str, &Against)
 
 /// A report in the making.
 pub(super) struct Page<'r> {
-    pub(super) lang: Lang,
+    pub(super) lang: Language,
     pub(super) report: &'r Report,
 }
 
@@ -58,8 +58,8 @@ impl Page<'_> {
         }
         facts.push((lang.pick("进度", "Stage"), stage(self.report.stage, lang).to_owned()));
         let column = match lang {
-            Lang::Zh => 10,
-            Lang::En => 11,
+            Language::Chinese => 10,
+            Language::English => 11,
         };
         let mut text = String::new();
         for (label, file) in files {
@@ -95,8 +95,8 @@ impl Page<'_> {
         match ran.failures.saturating_sub(shown) {
             0 => {}
             more => text.push_str(&match self.lang {
-                Lang::Zh => format!("    · 还有 {more} 处\n"),
-                Lang::En => format!("    · and {more} more\n"),
+                Language::Chinese => format!("    · 还有 {more} 处\n"),
+                Language::English => format!("    · and {more} more\n"),
             }),
         }
         text
@@ -110,10 +110,10 @@ impl Page<'_> {
         }
         let offset = finding.offset;
         match (self.lang, finding.height) {
-            (Lang::Zh, Some(height)) => format!("字节 {offset}：记录 {height}：{fault}"),
-            (Lang::Zh, None) => format!("字节 {offset}：{fault}"),
-            (Lang::En, Some(height)) => format!("byte {offset}: event {height}: {fault}"),
-            (Lang::En, None) => format!("byte {offset}: {fault}"),
+            (Language::Chinese, Some(height)) => format!("字节 {offset}：记录 {height}：{fault}"),
+            (Language::Chinese, None) => format!("字节 {offset}：{fault}"),
+            (Language::English, Some(height)) => format!("byte {offset}: event {height}: {fault}"),
+            (Language::English, None) => format!("byte {offset}: {fault}"),
         }
     }
 
@@ -131,18 +131,18 @@ impl Page<'_> {
         // Where everybody counts 1, the second number would only repeat the first.
         let weighted = entitled.0 != entitled.1;
         let line = |label: &str, (voters, weight): (u64, u64)| match (self.lang, weighted) {
-            (Lang::Zh, true) => format!("  {label}{voters} 人，合计 {weight} 票\n"),
-            (Lang::Zh, false) => format!("  {label}{voters} 人，每人 1 票\n"),
-            (Lang::En, true) => format!("  {label}{voters} voters, weight {weight}\n"),
-            (Lang::En, false) => format!("  {label}{voters} voters, 1 vote each\n"),
+            (Language::Chinese, true) => format!("  {label}{voters} 人，合计 {weight} 票\n"),
+            (Language::Chinese, false) => format!("  {label}{voters} 人，每人 1 票\n"),
+            (Language::English, true) => format!("  {label}{voters} voters, weight {weight}\n"),
+            (Language::English, false) => format!("  {label}{voters} voters, 1 vote each\n"),
         };
         let mut text = self.heading("参加情况", "Turnout");
         text.push_str(&self.warning());
         text.push_str(&line(self.lang.pick("有权投票  ", "entitled  "), *entitled));
         text.push_str(&line(self.lang.pick("已经计入  ", "counted   "), *counted));
         text.push_str(&match self.lang {
-            Lang::Zh => format!("  选票      {ballots} 张，重投的只算最后一张\n"),
-            Lang::En => format!("  ballots   {ballots}; of each voter only the last one counts\n"),
+            Language::Chinese => format!("  选票      {ballots} 张，重投的只算最后一张\n"),
+            Language::English => format!("  ballots   {ballots}; of each voter only the last one counts\n"),
         });
         if weighted {
             let note = self.lang.pick(
@@ -177,8 +177,8 @@ impl Page<'_> {
     fn question(&self, number: u32, counted: &Counted<'_>) -> String {
         let lang = self.lang;
         let head = match lang {
-            Lang::Zh => format!("  第 {number} 题  "),
-            Lang::En => format!("  Question {number}: "),
+            Language::Chinese => format!("  第 {number} 题  "),
+            Language::English => format!("  Question {number}: "),
         };
         let mut rows: Vec<(String, u64)> =
             counted.answers.iter().map(|(answer, count)| (printable(answer, TEXT), *count)).collect();
@@ -240,10 +240,10 @@ impl Page<'_> {
 }
 
 /// `✓ 通过  选票  每张都…`
-pub(in crate::cli) fn check(lang: Lang, status: Status, name: &str, meaning: &str) -> String {
+pub(in crate::cli) fn check(lang: Language, status: Status, name: &str, meaning: &str) -> String {
     let (words, names) = match lang {
-        Lang::Zh => (8, 10),
-        Lang::En => (9, 15),
+        Language::Chinese => (8, 10),
+        Language::English => (9, 15),
     };
     let mark = format!("{} {}", sign(status), pad(word(status, lang), words));
     let name = pad(name, names);

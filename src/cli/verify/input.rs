@@ -7,9 +7,9 @@ use std::fs::{self, File};
 use std::io::{self, BufReader, Read, Seek, SeekFrom};
 use std::path::Path;
 
-use crate::cli::lang::Lang;
 use crate::cli::terminal::{printable, shown};
 use crate::cli::text::Chinese as _;
+use crate::election::language::Language;
 use crate::election::log::note::NoteFault;
 use crate::election::record::container::NotAContainer;
 use crate::election::record::{NotARecord, Record};
@@ -46,7 +46,7 @@ pub(in crate::cli) enum Obstacle {
 
 impl Obstacle {
     /// Place, what is wrong, what to do; in one line behind the file's name.
-    pub(in crate::cli) fn line(&self, path: &Path, lang: Lang) -> String {
+    pub(in crate::cli) fn line(&self, path: &Path, lang: Language) -> String {
         let file = shown(path);
         let text = match self {
             Self::Missing => {
@@ -85,15 +85,15 @@ impl Obstacle {
             Self::NoNote(fault) => {
                 let fault = fault.say(lang);
                 return match lang {
-                    Lang::Zh => format!("{file}：不是回执或防改码，或者复制时损坏了（{fault}），没有查成；请用最初保存的那一份"),
-                    Lang::En => format!("{file}: no receipt or head, or damaged in copying ({fault}); use the file as it was first saved"),
+                    Language::Chinese => format!("{file}：不是回执或防改码，或者复制时损坏了（{fault}），没有查成；请用最初保存的那一份"),
+                    Language::English => format!("{file}: no receipt or head, or damaged in copying ({fault}); use the file as it was first saved"),
                 };
             }
             Self::System(offset, error) => {
                 let error = printable(&error.to_string(), 200);
                 return match lang {
-                    Lang::Zh => format!("{file}：字节 {offset}：读不出来（系统原话：{error}）；请换一份，或检查磁盘"),
-                    Lang::En => format!("{file}: byte {offset}: cannot be read: {error}; try another copy, or check the disk"),
+                    Language::Chinese => format!("{file}：字节 {offset}：读不出来（系统原话：{error}）；请换一份，或检查磁盘"),
+                    Language::English => format!("{file}: byte {offset}: cannot be read: {error}; try another copy, or check the disk"),
                 };
             }
         };
@@ -230,7 +230,7 @@ mod tests {
         let mut watched = Watched::new((&archive[..20_000]).chain(BadDisk));
         let report = audit(&mut watched, &mut |_| {});
         assert!(!report.is_valid());
-        let line = watched.obstacle().unwrap().line(Path::new("a.bel"), Lang::En);
+        let line = watched.obstacle().unwrap().line(Path::new("a.bel"), Language::English);
         assert_eq!(line, "a.bel: byte 20000: cannot be read: bad sector; try another copy, or check the disk");
 
         let mut watched = Watched::new(archive);

@@ -5,11 +5,11 @@ use serde::{Serialize, Serializer};
 
 use super::against::Against;
 use super::totals::counted;
-use crate::cli::lang::Lang;
 use crate::cli::terminal::json_line as line;
 use crate::cli::text::LIMITS;
 use crate::election::archive::{Comparison, Timestamp};
 use crate::election::audit::{CheckResult, Report, Stage, Status, Totals};
+use crate::election::language::Language;
 
 /// The format, for `yepiao verify --help`. English in both languages, as the object itself.
 pub(super) const DESCRIPTION: &str = r#"JSON (--json), format yepiao/verify/v1: one object in one line on stdout.
@@ -189,7 +189,10 @@ pub(super) fn object(file: &str, report: &Report, against: Option<(&str, &Agains
         totals: totals(report),
         checks: report.checks.iter().map(check).collect(),
         against: against.map(|(file, against)| compared(file, against)),
-        not_proven: LIMITS.iter().map(|limit| NotProven { code: limit.code(), text: limit.what(Lang::En).to_owned() }).collect(),
+        not_proven: LIMITS
+            .iter()
+            .map(|limit| NotProven { code: limit.code(), text: limit.what(Language::English).to_owned() })
+            .collect(),
     })
 }
 

@@ -23,10 +23,10 @@ use std::path::{Path, PathBuf};
 
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 
-use super::lang::Lang;
 use super::terminal::{print, shown};
 use super::{Exit, Unusable};
 use crate::election::audit::{Report, audit};
+use crate::election::language::Language;
 use against::{Against, Unreadable};
 pub(super) use human::{BAD, GOOD, check, paint};
 use input::Watched;
@@ -36,7 +36,7 @@ pub(super) use record::{
     Within, address, audited, describe_exposure, describe_losses, entries, kept_note, read_note, receipt_within,
 };
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     let file = |id: &'static str| Arg::new(id).value_parser(value_parser!(PathBuf));
     let about = lang.pick(
         "检查选举档案（record.zip）或其中的 .bel 文件，逐项说明结果",
@@ -91,7 +91,7 @@ pub(super) fn command(lang: Lang) -> Command {
         ))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     // clap demands the file; without one there would be nothing to name.
     let Some(path) = matches.get_one::<PathBuf>("file") else { return Err(Unusable(String::new())) };
     let older = matches.get_one::<PathBuf>("against").map(PathBuf::as_path);
@@ -100,7 +100,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
     let later: Vec<&Path> = matches.get_many::<PathBuf>("later").into_iter().flatten().map(PathBuf::as_path).collect();
     let unusable = |culprit: &Path, obstacle: &Obstacle| {
         if as_json {
-            print(&json::unusable(&path.to_string_lossy(), &obstacle.line(culprit, Lang::En)), lang)?;
+            print(&json::unusable(&path.to_string_lossy(), &obstacle.line(culprit, Language::English)), lang)?;
         }
         Err(Unusable(obstacle.line(culprit, lang)))
     };
@@ -148,7 +148,7 @@ struct Checked {
 
 impl Checked {
     /// Checks the file at `path`. Err: the file that cannot be used, and why.
-    fn new<'p>(path: &'p Path, older: Option<&'p Path>, lang: Lang) -> Result<Self, (&'p Path, Obstacle)> {
+    fn new<'p>(path: &'p Path, older: Option<&'p Path>, lang: Language) -> Result<Self, (&'p Path, Obstacle)> {
         let mut newer = Input::archive(path).map_err(|obstacle| (path, obstacle))?;
         // The comparison first: it is fast, and an unreadable copy should not be noticed after minutes.
         let against = match older {

@@ -5,13 +5,13 @@ use std::io::{self, BufRead as _};
 use zeroize::Zeroizing;
 
 use crate::cli::Unusable;
-use crate::cli::lang::Lang;
 use crate::cli::terminal::{complain, printable};
 use crate::election::ballot::make::Selection;
+use crate::election::language::Language;
 use crate::election::parameters::Question;
 
 /// The next line of standard input.
-pub(super) fn line(lang: Lang) -> Result<Zeroizing<String>, Unusable> {
+pub(super) fn line(lang: Language) -> Result<Zeroizing<String>, Unusable> {
     let mut line = Zeroizing::new(String::with_capacity(256));
     let read = io::stdin().lock().read_line(&mut line);
     match read {
@@ -21,11 +21,11 @@ pub(super) fn line(lang: Lang) -> Result<Zeroizing<String>, Unusable> {
 }
 
 /// Every question, until the answer can be sealed.
-pub(super) fn choices(questions: &[Question], lang: Lang) -> Result<Vec<Selection>, Unusable> {
+pub(super) fn choices(questions: &[Question], lang: Language) -> Result<Vec<Selection>, Unusable> {
     questions.iter().map(|question| choice(question, lang)).collect()
 }
 
-fn choice(question: &Question, lang: Lang) -> Result<Selection, Unusable> {
+fn choice(question: &Question, lang: Language) -> Result<Selection, Unusable> {
     complain(&format!("\n{}", printable(&question.question, 1000)));
     for (number, answer) in (1_usize..).zip(&question.answers) {
         complain(&format!("  {number}. {}", printable(answer, 200)));
@@ -34,8 +34,8 @@ fn choice(question: &Question, lang: Lang) -> Result<Selection, Unusable> {
     let (min, max) = (question.min, question.max);
     let what = if min == max { format!("{max}") } else { format!("{min}-{max}") };
     complain(&match lang {
-        Lang::Zh => format!("请输入 {what} 个编号，用空格隔开{blank}："),
-        Lang::En => format!("type {what} of the numbers with spaces between{blank}:"),
+        Language::Chinese => format!("请输入 {what} 个编号，用空格隔开{blank}："),
+        Language::English => format!("type {what} of the numbers with spaces between{blank}:"),
     });
     loop {
         let typed = line(lang)?;

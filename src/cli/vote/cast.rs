@@ -9,9 +9,9 @@ use super::Poll;
 use crate::cli::Unusable;
 use crate::cli::client::{Client, Refused};
 use crate::cli::files::NewFile;
-use crate::cli::lang::Lang;
 use crate::cli::receipt::proof;
 use crate::cli::terminal::complain;
+use crate::election::language::Language;
 use crate::election::log::checkpoint::Checkpoint;
 use crate::election::log::note::Note;
 use crate::election::log::receipt::Receipt;
@@ -35,7 +35,7 @@ pub(super) fn find_receipt(client: &Client, tracker: &str) -> Result<Option<Valu
 }
 
 /// Sends the ballot until there is a receipt, or until it is certain that there will be none.
-pub(super) fn cast(client: &Client, token: &str, body: &Value, tracker: &str, lang: Lang) -> Result<Value, Unusable> {
+pub(super) fn cast(client: &Client, token: &str, body: &Value, tracker: &str, lang: Language) -> Result<Value, Unusable> {
     let mut pauses = PAUSES.into_iter();
     loop {
         let refused = match client.post("ballots", body, Some(token)) {
@@ -68,7 +68,7 @@ pub(super) fn keep(
     poll: &Poll,
     (answer, tracker): (&Value, &str),
     path: Option<&Path>,
-    lang: Lang,
+    lang: Language,
 ) -> Result<bool, Unusable> {
     let text = answer.get("receipt").and_then(Value::as_str).unwrap_or_default();
     if let Some(path) = path {

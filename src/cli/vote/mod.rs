@@ -18,7 +18,6 @@ use zeroize::Zeroizing;
 use super::ballot::read_choices;
 use super::client::Client;
 use super::files::{self, NewFile};
-use super::lang::Lang;
 use super::terminal::{complain, print, printable};
 use super::text::Chinese as _;
 use super::{Exit, Unusable, random};
@@ -31,12 +30,13 @@ use crate::election::ballot::make::{Sealer, Selection};
 use crate::election::ballot::tracker;
 use crate::election::credential::CredentialList;
 use crate::election::json::to_canonical;
+use crate::election::language::Language;
 use crate::election::log::opening::Opening;
 use crate::election::parameters::Election;
 use link::Link;
 use session::Slip;
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     let file = |name: &'static str, zh, en| {
         let parser = value_parser!(PathBuf);
         Arg::new(name).long(name).value_name("FILE").value_parser(parser).help(lang.pick(zh, en))
@@ -94,7 +94,7 @@ pub(super) fn command(lang: Lang) -> Command {
         )
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let given = matches.get_one::<String>("link").map_or("", String::as_str);
     let text = if given == "-" { ask::line(lang)? } else { Zeroizing::new(given.to_owned()) };
     let link = Link::parse(&text).ok_or_else(|| {
@@ -156,7 +156,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
 }
 
 /// Fetches the receipt of the last ballot that was cast with the slip. Casts nothing.
-fn fetch_lost(client: &Client, poll: &Poll, tracker: &str, path: Option<&Path>, lang: Lang) -> Result<Exit, Unusable> {
+fn fetch_lost(client: &Client, poll: &Poll, tracker: &str, path: Option<&Path>, lang: Language) -> Result<Exit, Unusable> {
     let answer = cast::find_receipt(client, tracker)?;
     let answer = answer.ok_or_else(|| Unusable(lang.pick("公开记录里没有这张选票", "the log has no such ballot").into()))?;
     let in_log = cast::keep(client, poll, (&answer, tracker), path, lang)?;
@@ -169,7 +169,7 @@ fn fetch_lost(client: &Client, poll: &Poll, tracker: &str, path: Option<&Path>, 
 }
 
 /// Says what was done, and what the receipt is worth.
-fn say(what: &str, tracker: &str, in_log: bool, lang: Lang) -> Result<Exit, Unusable> {
+fn say(what: &str, tracker: &str, in_log: bool, lang: Language) -> Result<Exit, Unusable> {
     let receipt = if in_log {
         lang.pick("，回执与公开记录相符", ", and its receipt fits the public log")
     } else {
@@ -185,7 +185,7 @@ fn say(what: &str, tracker: &str, in_log: bool, lang: Lang) -> Result<Exit, Unus
 }
 
 /// Says which candidates cannot be elected any more, before anything is chosen. The ballot still has their names.
-fn tell_struck(poll: &str, lang: Lang) {
+fn tell_struck(poll: &str, lang: Language) {
     let shown: Value = serde_json::from_str(poll).unwrap_or_default();
     let struck = shown.get("struck").and_then(Value::as_array).into_iter().flatten();
     for name in struck.filter_map(|one| one.get("name")?.as_str()) {
@@ -202,7 +202,7 @@ struct Poll {
 }
 
 impl Poll {
-    fn fetch(client: &Client, link: &Link, lang: Lang) -> Result<Self, Unusable> {
+    fn fetch(client: &Client, link: &Link, lang: Language) -> Result<Self, Unusable> {
         let differs =
             || Unusable(lang.pick("服务给出的表决资料前后不符", "what the service shows of the poll contradicts itself").into());
         let opening = client.get("opening/opening.json")?;

@@ -9,9 +9,9 @@ use zeroize::Zeroizing;
 use super::ask;
 use crate::cli::Unusable;
 use crate::cli::client::{Client, Refused};
-use crate::cli::lang::Lang;
 use crate::cli::terminal::complain;
 use crate::crypto::group::{Encoding, Scalar};
+use crate::election::language::Language;
 use crate::election::parameters::Election;
 use crate::election::possession::Possession;
 
@@ -79,7 +79,7 @@ pub(super) fn recognise(
     session: &Session,
     chosen: Option<&str>,
     rng: &mut ChaCha20Rng,
-    lang: Lang,
+    lang: Language,
 ) -> Result<Zeroizing<String>, Unusable> {
     let takes = |level: &str| session.levels.iter().any(|known| known == level);
     let only = session.levels.as_slice() == ["official"];
@@ -95,10 +95,10 @@ pub(super) fn recognise(
             Ok(sent) => {
                 let wait = sent.get("wait_seconds").and_then(Value::as_i64).unwrap_or(0);
                 complain(&match (lang, wait) {
-                    (Lang::Zh, 0) => "验证码已发到名册上的手机。验证码：".to_owned(),
-                    (Lang::En, 0) => "a code was sent to the phone on the roll. The code:".to_owned(),
-                    (Lang::Zh, _) => format!("这部手机刚收过别的验证码，您的 {wait} 秒后发到名册上的手机。验证码："),
-                    (Lang::En, _) => {
+                    (Language::Chinese, 0) => "验证码已发到名册上的手机。验证码：".to_owned(),
+                    (Language::English, 0) => "a code was sent to the phone on the roll. The code:".to_owned(),
+                    (Language::Chinese, _) => format!("这部手机刚收过别的验证码，您的 {wait} 秒后发到名册上的手机。验证码："),
+                    (Language::English, _) => {
                         format!("the phone on the roll has just got another code; yours comes in {wait} s. The code:")
                     }
                 });
@@ -127,7 +127,7 @@ pub(super) fn recognise(
     Ok(Zeroizing::new(text(&token, "access_token")))
 }
 
-fn ask_digits(lang: Lang) -> Result<Zeroizing<String>, Unusable> {
+fn ask_digits(lang: Language) -> Result<Zeroizing<String>, Unusable> {
     complain(lang.pick("证件号码的后四位：", "the last four characters of the ID number:"));
     ask::line(lang)
 }
@@ -139,7 +139,7 @@ fn wait_for_others(
     slip: &Slip<'_>,
     session: &Session,
     rng: &mut ChaCha20Rng,
-    lang: Lang,
+    lang: Language,
 ) -> Result<Zeroizing<String>, Unusable> {
     for _ in 0..LOOKS {
         let (nonce, proof) = proof(client, election, slip, rng)?;

@@ -20,6 +20,7 @@ use crate::election::jcs::{from_jcs, to_jcs};
 use crate::election::json::JsonFault;
 use crate::election::parameters::Election;
 use crate::election::rules::Extension;
+use crate::election::time::DAY_MS;
 
 /// `opening.json`. All digests are SHA-256 of the exact bytes in the record.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -235,9 +236,9 @@ impl Opening {
     /// Checks that the rule set allows the extension that the opening provides for; `election`: whether a committee is elected.
     /// A day is 24 hours, because the rule set's zone has a fixed offset.
     pub fn check_extension(&self, rule: Extension, election: bool) -> Result<(), OpeningFault> {
-        const DAY: u64 = 86_400_000;
         let Some(until) = self.closing.extend_until else { return Ok(()) };
-        let longest = rule.days(election).map(|days| self.closing.at.saturating_add(u64::from(days).saturating_mul(DAY)));
+        let longest =
+            rule.days(election).map(|days| self.closing.at.saturating_add(u64::from(days).saturating_mul(DAY_MS.unsigned_abs())));
         if longest.is_some_and(|longest| until <= longest) { Ok(()) } else { Err(OpeningFault::Extension) }
     }
 

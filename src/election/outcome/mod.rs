@@ -26,8 +26,10 @@ pub use majority::{Approval, Both, Majority, Standing, Subject, least_participat
 pub use material::{Disputed, material_to_candidate, material_to_choice, material_to_matter};
 pub use matter::{Matter, MatterReading, MatterVerdict, MatterVotes};
 pub use sentence::{
-    Language, candidate_sentence, choice_sentences, committee_sentence, matter_sentence, participation_sentence, reading_label,
+    candidate_sentence, choice_sentences, committee_sentence, matter_sentence, participation_sentence, reading_label,
     struck_sentence,
 };
 pub(in crate::election) use sentence::{extent_sentence, matter_in_figures, nobody_sentence, participation_in_figures};
+
+pub use super::language::Language;
 pub use turnout::{OutcomeFault, Readings, Turnout, few_paper_ballots_show_choices};

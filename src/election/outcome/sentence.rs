@@ -4,20 +4,10 @@ use super::choice::ChoiceReading;
 use super::committee::{CommitteeReading, CommitteeVerdict};
 use super::majority::{Both, Majority, Standing};
 use super::matter::{MatterReading, MatterVerdict};
+use crate::election::language::Language::{self, Chinese, English};
 use crate::election::rules::BlankBallots;
 use crate::election::strike::{Strike, StrikeCause};
 use crate::election::weight::{SquareMetres, Weight};
-
-/// The language of a sentence. The Chinese one is the one that is announced.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Language {
-    /// 中文.
-    Chinese,
-    /// English.
-    English,
-}
-
-use Language::{Chinese, English};
 
 /// `489 人、41523.45 ㎡`.
 fn figures(language: Language, weight: Weight) -> String {

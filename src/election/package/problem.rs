@@ -4,6 +4,7 @@ use std::fmt;
 
 use super::{PackageFault, PackageProblem};
 use crate::election::json::JsonFault;
+use crate::election::language::Text;
 
 /// Why bytes are not a valid package, or not the package of this poll.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -92,7 +93,7 @@ impl AgendaProblem {
         Self::OF_VERSION_2.into_iter().find(|problem| problem.to_string() == reason)
     }
 
-    fn describe(&self) -> (&'static str, [String; 2]) {
+    fn describe(&self) -> (&'static str, Text<String>) {
         let (code, chinese, english) = match self {
             Self::Package(problem) => return (problem.code(), problem.words()),
             Self::NeedsVersion2 => ("needs_version_2", "版本 1 不能有这项内容", "version 1 cannot have this"),

@@ -2,6 +2,8 @@
 //!
 //! Never edit the two texts: the service writes a record again for each download, and its digest is on the posted result.
 
+use crate::election::language::Text;
+
 /// [`super::files::README_ZH`] as the first records have it.
 pub const README_ZH: &str = include_str!("readme.zh.txt");
 /// [`super::files::README_EN`] as the first records have it.
@@ -9,7 +11,7 @@ pub const README_EN: &str = include_str!("readme.en.txt");
 
 /// What both files begin with if the package has version 2. Programs that know only version 1 cannot tell that from a forgery.
 #[cfg(feature = "service")]
-pub(crate) const VERSION_2_NOTES: [&str; 2] = [
+pub(crate) const VERSION_2_NOTES: Text = [
     "请用新版的业票核对。本档案的 package.json 是版本 2，旧版的程序和以前保存的核验页读不懂它：它们给不出结果，\n\
      还会误说“档案有问题”。新版的核验页在下载本档案的网站上，网址以 /verify 结尾。\n\n",
     "Check this record with a recent Yepiao. Its package.json has version 2. Older programs and saved pages cannot read that:\n\
@@ -17,7 +19,7 @@ pub(crate) const VERSION_2_NOTES: [&str; 2] = [
 ];
 
 /// The Chinese and the English file of new records. The first ones end with the claim that they hold nobody's choice.
-pub(crate) fn revised_readmes() -> [String; 2] {
+pub(crate) fn revised_readmes() -> Text<String> {
     [
         README_ZH.replace(
             "选票是加密的，本档案里没有任何人的选择。",

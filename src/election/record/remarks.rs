@@ -17,6 +17,7 @@ use crate::election::outcome::{Turnout, few_paper_ballots_show_choices};
 use crate::election::roll;
 use crate::election::rules::{Identification, NonResponse, Rules, Window};
 use crate::election::strike::Strike;
+use crate::election::time::DAY_MS;
 use crate::election::weight::Weight;
 
 /// Remarks on a record without faults.
@@ -148,10 +149,10 @@ impl Remarks {
 }
 
 fn window(facts: &RecordFacts<'_>) -> Option<VoteWindow> {
-    const DAY: u64 = 86_400_000;
     let (from, planned, days) = (facts.history.opened?, facts.opening?.closing.at, facts.rules.vote_window_days.value);
     let length = planned.saturating_sub(from);
-    let allowed = u64::from(days.min).saturating_mul(DAY)..=u64::from(days.max).saturating_mul(DAY);
+    let day = DAY_MS.unsigned_abs();
+    let allowed = u64::from(days.min).saturating_mul(day)..=u64::from(days.max).saturating_mul(day);
     let until = facts.history.extended.unwrap_or(planned);
     Some(VoteWindow { from, until, days, kept: allowed.contains(&length) })
 }

@@ -15,6 +15,7 @@ use jiff::tz::Offset;
 use serde::{Deserialize, Deserializer, de};
 
 use super::values::{DayUnit, Period};
+use crate::election::time::DAY_MS;
 
 /// Time zone and rest days, part of the rule set.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
@@ -95,7 +96,7 @@ impl Calendar {
     pub fn end_at(&self, utc_ms: i64) -> Result<(Date, i64), CalendarFault> {
         let day = self.date_at(utc_ms.saturating_sub(1))?;
         // Days have 24 hours here.
-        let begins = self.end_of(day)?.saturating_sub(86_400_000);
+        let begins = self.end_of(day)?.saturating_sub(DAY_MS);
         Ok((day, utc_ms.saturating_sub(begins).div_euclid(60_000)))
     }
 

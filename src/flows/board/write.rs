@@ -1,4 +1,4 @@
-//! Posts an entry on the board, and takes one down.
+//! Posts entries on the board, and takes them down.
 
 use jiff::civil::Date;
 
@@ -9,33 +9,31 @@ use crate::assembly::notice::draft::spoken;
 use crate::assembly::pasted::clean_line;
 use crate::crypto::hash::Digest;
 use crate::election::package::Annex;
+use crate::election::time::DAY_MS;
 use crate::flows::audit::{self, Action};
 use crate::flows::board::{CONTENT_COLUMN, Entry, find_correction, list_accounts, list_valid, load};
 use crate::flows::fields::invalid_field;
-use crate::flows::{
-    CommunityAccess, Context, Error, Refusal, Result, annexes, column, communities, expiry, fields, polls, shares,
-};
+use crate::flows::limits::MAX_BOARD_ENTRIES_PER_DAY;
+use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, annexes, column, communities, fields, polls, shares};
 use crate::store::board::{self, EntryState, Row};
 use crate::store::community;
 
-/// In characters.
+/// Maximum length of a title, in characters.
 const MAX_TITLE_LEN: usize = 200;
 const MAX_TEXT_LEN: usize = 20_000;
-/// How many entries in one day stop the staff from writing more. Entries are kept for good.
-const MAX_ENTRIES_PER_DAY: usize = 50;
 
-/// What is to be posted.
+/// The input for a new board entry.
 pub(crate) struct NewEntry {
     pub(crate) kind: EntryKind,
     pub(crate) title: String,
-    /// A paragraph on each line. Greeting, signature and date are added.
+    /// The text, with one paragraph per line. Greeting, signature and date are added.
     pub(crate) text: String,
     pub(crate) signer: Convener,
     pub(crate) period: Option<Window>,
     pub(crate) annexes: Vec<Annex>,
-    /// Digests of what the entry reports on. They are printed below it.
+    /// The digests of the documents that the entry refers to. They are printed below the text.
     pub(crate) names: Vec<Digest>,
-    /// Where the estate's page shows more, without `#/`.
+    /// A route on the estate's page that shows more details, without the leading `#/`.
     pub(crate) link: Option<String>,
     /// The id of the entry that this one replaces.
     pub(crate) corrects: Option<String>,
@@ -43,7 +41,7 @@ pub(crate) struct NewEntry {
     pub(crate) final_sum: Option<FinalSum>,
 }
 
-/// What the work of a poll's item cost, in fen.
+/// The final cost of a project that a poll's item approved, in fen (0.01 yuan).
 pub(crate) struct FinalSum {
     pub(crate) poll: String,
     pub(crate) item: u16,
@@ -51,7 +49,7 @@ pub(crate) struct FinalSum {
 }
 
 impl NewEntry {
-    /// A text that the owners' committee signs.
+    /// Creates a text-only entry, signed by the owners' committee.
     pub(crate) fn new(kind: EntryKind, title: impl Into<String>, text: impl Into<String>) -> Self {
         Self {
             kind,
@@ -69,7 +67,8 @@ impl NewEntry {
     }
 }
 
-/// Freezes an entry and puts it on the board. The caller must have checked the right to do so; `account` is for the audit log.
+/// Validates an entry and posts it on the board. The caller must have checked the permission; `account` is only for the audit
+/// log.
 pub(crate) fn post(ctx: &mut Context<'_>, community: &str, account: Option<&str>, mut entry: NewEntry) -> Result<Entry> {
     for annex in &mut entry.annexes {
         annex.title = clean_line(&annex.title);
@@ -129,16 +128,17 @@ pub(crate) fn post(ctx: &mut Context<'_>, community: &str, account: Option<&str>
     Ok(Entry { row, content: Some(content), corrected_by: None })
 }
 
-/// Posts an entry that somebody wrote at the desk.
+/// Posts an entry for a staff member, unless the daily limit is reached.
 pub(crate) fn post_by_staff(ctx: &mut Context<'_>, access: &CommunityAccess, entry: NewEntry) -> Result<Entry> {
-    let since = ctx.now.saturating_sub(expiry::DAY_MS);
-    if board::list(ctx.conn, access.community())?.iter().filter(|row| row.posted_at > since).count() >= MAX_ENTRIES_PER_DAY {
+    let since = ctx.now.saturating_sub(DAY_MS);
+    if board::list(ctx.conn, access.community())?.iter().filter(|row| row.posted_at > since).count() >= MAX_BOARD_ENTRIES_PER_DAY
+    {
         return Err(Refusal::BoardDayFull.into());
     }
     post(ctx, access.community(), Some(&access.caller().account), entry)
 }
 
-/// Returns the number of the entry to be corrected.
+/// Checks that the entry `id` can be corrected, and returns its number.
 fn check_correction(rows: &[Row], id: &str, kind: EntryKind) -> Result<u32> {
     let Some(corrected) = rows.iter().find(|row| row.id == id && row.kind == kind) else {
         let messages = [
@@ -180,7 +180,8 @@ fn check_accounts(ctx: &mut Context<'_>, community: &str, entry: &NewEntry, toda
     Ok(())
 }
 
-/// Checks a final sum against the vote. One work has one final sum, or parts of it could add up to more than was carried.
+/// Checks a project's final cost against the approved amount. A project can have only one final cost; otherwise several entries
+/// could add up to more than was approved.
 fn settle(ctx: &mut Context<'_>, community: &str, entry: &NewEntry, sum: &FinalSum) -> Result<Settlement> {
     let poll = match polls::load_public(ctx, &sum.poll) {
         Ok((poll, estate)) if estate.id == community && entry.kind == EntryKind::Fund => poll,
@@ -202,7 +203,7 @@ fn settle(ctx: &mut Context<'_>, community: &str, entry: &NewEntry, sum: &FinalS
     Ok(Settlement { poll: sum.poll.clone(), item: sum.item, name: cost.name, voted_sum: cost.amount, final_sum: sum.amount })
 }
 
-/// Takes down an entry's files, or all of it, because of personal data. Its number, kind, day and digest stay on the board.
+/// Takes down a whole entry or only its files, to remove personal data. Its number, kind, date and digest stay on the board.
 pub(crate) fn take_down(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, only_files: bool) -> Result<Entry> {
     community::lock(ctx.conn, access.community())?;
     let entry = load(ctx, access.community(), id)?;
@@ -211,7 +212,7 @@ pub(crate) fn take_down(ctx: &mut Context<'_>, access: &CommunityAccess, id: &st
             board::take_files_down(ctx.conn, id, ctx.now)?;
         }
         (EntryState::Posted | EntryState::FilesTakenDown, false) => board::take_down(ctx.conn, id, ctx.now)?,
-        // Nothing of what was asked for is there.
+        // There is nothing left to take down.
         _ => return Ok(entry),
     }
     audit::record_in_community(ctx, access, Action::BoardTakenDown, id, &[("only_files", only_files.into())])?;

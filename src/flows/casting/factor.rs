@@ -6,6 +6,7 @@ use subtle::ConstantTimeEq as _;
 use crate::assembly::roll_import::typed;
 use crate::election::rules::{Identification, RuleSet};
 use crate::election::serial::Serial;
+use crate::election::time::DAY_MS;
 use crate::flows::audit::{self, Action};
 use crate::flows::casting::session::{
     IdentifiedVoter, RENEWAL_PERIOD_MS, load_active_session, pairing_digest, require_identified,
@@ -23,7 +24,7 @@ use crate::store::voter::{self, Voter};
 /// Maximum number of times that wrong pairing digits or ID digits can be entered in one session.
 const MAX_ATTEMPTS: i64 = 5;
 /// Limits how often a voter's last four ID digits can be tried, across all sessions, as there are only 10,000 combinations.
-pub(super) const ID_DIGITS_LIMIT: RateLimit = RateLimit { max: 10, period: 24 * 60 * 60 * 1000, min_interval: 0 };
+pub(super) const ID_DIGITS_LIMIT: RateLimit = RateLimit { max: 10, period: DAY_MS, min_interval: 0 };
 
 /// Refuses an identification level that the rule set does not accept.
 pub(in crate::flows) fn check_level_allowed(rules: &RuleSet, level: Identification) -> Result<(), Refusal> {

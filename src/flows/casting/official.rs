@@ -10,6 +10,7 @@
 use zeroize::Zeroizing;
 
 use crate::election::rules::Identification;
+use crate::election::time::DAY_MS;
 use crate::flows::audit::{self, Action};
 use crate::flows::casting::factor::{check_level_allowed, code_subject, confirm_session, load_voter};
 use crate::flows::casting::session::load_active_session;
@@ -19,7 +20,7 @@ use crate::store::code::{self, RateLimit};
 use crate::store::{Millis, cast_session, slip, voter};
 
 /// Limits how many references one voter can request, across all sessions.
-const REFERENCE_LIMIT: RateLimit = RateLimit { max: 20, period: 24 * 60 * 60 * 1000, min_interval: 0 };
+const REFERENCE_LIMIT: RateLimit = RateLimit { max: 20, period: DAY_MS, min_interval: 0 };
 
 /// The id by which the real-name service refers to a voting session.
 pub(crate) struct SessionReference {

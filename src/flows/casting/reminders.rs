@@ -7,8 +7,10 @@ use std::collections::BTreeMap;
 
 use crate::assembly::course::{CourseRefusal, Phase};
 use crate::assembly::message::quiet::{self, Purpose};
+use crate::election::time::DAY_MS;
 use crate::flows::audit::{self, Action};
 use crate::flows::casting::{CastingPoll, notify, session, turnout};
+use crate::flows::limits::STAIR_REMINDER_DAYS;
 use crate::flows::polls::{self, Poll};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, communities};
 pub(crate) use crate::store::reminder::StairReminder;
@@ -16,9 +18,8 @@ use crate::store::voter::{self, Voter};
 use crate::store::{Millis, community, reminder};
 
 /// How long before the end of the voting a requested reminder is sent: two days.
-const LEAD_TIME_MS: Millis = 2 * 24 * 60 * 60 * 1000;
-/// Minimum time between two reminders to the same stair, in milliseconds: three days.
-const STAIR_INTERVAL_MS: Millis = 3 * 24 * 60 * 60 * 1000;
+const LEAD_TIME_MS: Millis = 2 * DAY_MS;
+const STAIR_INTERVAL_MS: Millis = STAIR_REMINDER_DAYS * DAY_MS;
 /// The maximum number of reminders sent in one batch.
 const BATCH_SIZE: i64 = 200;
 

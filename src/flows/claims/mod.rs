@@ -19,6 +19,7 @@ use zeroize::Zeroizing;
 use crate::assembly::roll_import::typed;
 use crate::election::roll::UnitAddress;
 use crate::election::serial::Serial;
+use crate::election::time::DAY_MS;
 use crate::flows::files::{self, Kind, Owner, SanitisedFile};
 use crate::flows::submission_limits::Submitter;
 use crate::flows::{Context, Error, Refusal, Result, StorageLocation, audit, expiry, fields, token};
@@ -29,7 +30,7 @@ use crate::store::{Millis, StoreError, community};
 /// The column that stores a claimant's sealed personal data.
 const PERSON_COLUMN: &str = "claims.person";
 /// How long a decided claim is kept, in milliseconds.
-const RETENTION_MS: Millis = expiry::CLAIM_RETENTION_DAYS * expiry::DAY_MS;
+const RETENTION_MS: Millis = expiry::CLAIM_RETENTION_DAYS * DAY_MS;
 /// Maximum number of undecided claims in one community ([`Submitter::may_submit`]). It is more than the number of units sold per
 /// year in the largest community.
 const MAX_PENDING_CLAIMS: i64 = 2000;

@@ -29,6 +29,7 @@ use crate::assembly::message::phone::takes_sms;
 use crate::assembly::message::text::ESTATE_PURPOSE;
 use crate::assembly::message::turn::{KEPT, next_turn};
 use crate::election::serial::typed_characters;
+use crate::election::time::DAY_MS;
 use crate::flows::messages::{self, NewMessage};
 use crate::flows::{Context, Error, Refusal, column, fields, token};
 use crate::store::Millis;
@@ -40,7 +41,6 @@ const CODE_TTL_MS: Millis = 10 * 60_000;
 const MAX_ATTEMPTS: i64 = 5;
 /// Minimum time between two codes for the same subject, in milliseconds.
 const MIN_INTERVAL_MS: Millis = 60_000;
-const DAY_MS: Millis = 24 * 60 * 60 * 1000;
 /// The rate limit for codes per subject. Exceeding it can be reported to the caller, because that reveals nothing about the roll.
 const SUBJECT_RATE_LIMIT: RateLimit = RateLimit { max: 10, period: DAY_MS, min_interval: MIN_INTERVAL_MS };
 /// Maximum time that a code may wait until it can be sent to the phone, in milliseconds. Users would not wait longer.

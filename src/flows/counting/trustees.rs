@@ -7,6 +7,7 @@
 use crate::assembly::course::{CourseRefusal, Phase};
 use crate::crypto::elgamal::Ciphertext;
 use crate::election::json::from_canonical;
+use crate::election::language::Text;
 use crate::election::log::closing::ClosingSignature;
 use crate::election::participants::custody::{Contribution, DecryptFault, SignedStatement};
 use crate::election::record::ToDecrypt;
@@ -116,7 +117,7 @@ impl Submission {
     }
 
     /// Builds an error that names the trustee and describes the problem.
-    fn submission_error(&self, pointer: &str, code: &'static str, [chinese, english]: [&str; 2]) -> Error {
+    fn submission_error(&self, pointer: &str, code: &'static str, [chinese, english]: Text<&str>) -> Error {
         let (place, name) = (self.trustee.place, &self.trustee.name);
         let messages = [
             format!("第 {place} 位受托人{name}交来的材料不对：{chinese}"),
@@ -217,7 +218,7 @@ pub(crate) fn submit_shares(ctx: &mut Context<'_>, secret: &str, text: &str) -> 
 }
 
 /// Returns the error code and the Chinese and English message for invalid decryption shares.
-const fn describe_fault(fault: &DecryptFault) -> (&'static str, [&'static str; 2]) {
+const fn describe_fault(fault: &DecryptFault) -> (&'static str, Text) {
     match fault {
         DecryptFault::Json(_) => ("form", ["不是程序写出的原样", "it is not as the program wrote it"]),
         DecryptFault::OtherStatement => ("other_statement", ["是为另一份声明做的", "it was made for another statement"]),

@@ -1,5 +1,6 @@
 //! Applies the changes that an estate or a poll has chosen to a rule set, and explains why one is refused.
 
+use crate::election::language::Text;
 use crate::election::rules::{AdjustFault, Adjustment, Latitude, RuleSet, RulesFault, adjusted, cited};
 use crate::flows::{Error, Fault, InvalidField, Result};
 
@@ -31,7 +32,7 @@ fn adjustment_error(fault: &AdjustFault, base_rules: &str, changes: &[Adjustment
 }
 
 /// Explains which values the statute allows for a rule, and cites the source.
-fn explain_statute(base_rules: &str, key: &str) -> [String; 2] {
+fn explain_statute(base_rules: &str, key: &str) -> Text<String> {
     let rule = cited(base_rules).into_iter().flatten().find(|rule| rule.key == key);
     let (value, source) = rule.map(|rule| (rule.value, rule.source)).unwrap_or_default();
     let number = value.get("count").unwrap_or(&value);

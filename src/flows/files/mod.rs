@@ -11,6 +11,7 @@ pub(crate) use media::MediaType;
 use ring::digest::{SHA256, digest};
 use zeroize::Zeroizing;
 
+use crate::flows::limits::{MAX_ANNEXES, MAX_LIST_SCANS};
 use crate::flows::{Context, Error, Fault, Refusal, Result, StorageLocation};
 use crate::store::Millis;
 use crate::store::file::{self, File, OwnerKind, StoredMediaType};
@@ -69,7 +70,8 @@ impl Kind {
             Self::Posting => 12,
             Self::PaperSheet => 1,
             Self::Document => 40,
-            Self::ListScan | Self::Annex => 500,
+            Self::ListScan => MAX_LIST_SCANS,
+            Self::Annex => MAX_ANNEXES,
         }
     }
 

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::assembly::course::Phase;
 use crate::assembly::filing::list_papers;
 use crate::assembly::notice::Kind;
+use crate::election::language::Text;
 use crate::flows::audit::{self, Action};
 use crate::flows::memos::{self, Memo, MemoContent};
 use crate::flows::polls::{self, Poll};
@@ -66,7 +67,7 @@ pub(crate) struct ChecklistItem {
     /// The folder to which the document is uploaded.
     pub(crate) folder: String,
     /// The document's name in Chinese and English.
-    pub(crate) name: [String; 2],
+    pub(crate) name: Text<String>,
 }
 
 /// The checklist: the documents that the items and the rule set require, then those that the office asked for.
@@ -81,7 +82,7 @@ pub(crate) fn checklist(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Checkl
 }
 
 /// Lists the steps still needed for filing, other than the checklist's documents. Each has a code and a Chinese and English text.
-pub(crate) fn list_missing_steps(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<(&'static str, [String; 2])>> {
+pub(crate) fn list_missing_steps(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<(&'static str, Text<String>)>> {
     let mut is_result_posted = false;
     for notice in notices::page(ctx, poll, "", i64::MAX)?.iter().filter(|notice| notice.text.kind == Kind::Result) {
         is_result_posted |= !notices::list_postings(ctx, notice, "", 1)?.is_empty();

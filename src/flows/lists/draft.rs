@@ -1,10 +1,11 @@
-//! The staff write a list. It can be changed and deleted until it is published.
+//! Drafts of named lists. The staff can change or delete a list until it is published.
 
 use crate::assembly::list::{Content, Purpose, Question};
 use crate::election::outcome::Subject;
 use crate::election::package::ask::FAVOUR_AGAINST_ABSTAIN;
 use crate::election::package::{Part, may_have_extent};
 use crate::flows::audit::Action;
+use crate::flows::limits::MAX_UNFINISHED_LISTS;
 use crate::flows::lists::voters::Electorate;
 use crate::flows::lists::{self, NamedList, trace};
 use crate::flows::{CommunityAccess, Context, Error, FieldFault, Refusal, Result, annexes, fields, rolls};
@@ -12,7 +13,7 @@ use crate::store::community;
 use crate::store::named_list::{self, StoredState};
 
 const MAX_TITLE_LEN: usize = 100;
-/// Enough for the 议事规则 or the 管理规约 of a large estate.
+/// Enough for the rules of procedure (议事规则) or the management covenant (管理规约) of a large estate.
 const MAX_TEXT_LEN: usize = 30_000;
 const MAX_QUESTIONS: usize = 10;
 const MAX_QUESTION_LEN: usize = 200;
@@ -20,13 +21,11 @@ const MAX_OPTIONS: usize = 9;
 const MAX_OPTION_LEN: usize = 60;
 const MAX_PARTS: usize = 200;
 const MAX_DAYS: u16 = 90;
-/// How many lists of a community's staff can be drafts or running.
-const MAX_UNFINISHED: usize = 30;
 
 pub(crate) fn create(ctx: &mut Context<'_>, access: &CommunityAccess, purpose: Purpose, input: Content) -> Result<NamedList> {
     community::lock(ctx.conn, access.community())?;
     let rows = named_list::list_by_community(ctx.conn, access.community())?;
-    if rows.iter().filter(|row| lists::is_for_staff(row) && row.ended_at.is_none()).count() >= MAX_UNFINISHED {
+    if rows.iter().filter(|row| lists::is_for_staff(row) && row.ended_at.is_none()).count() >= MAX_UNFINISHED_LISTS {
         return Err(Refusal::TooManyLists.into());
     }
     let content = validate(ctx, access.community(), purpose, input)?;
@@ -100,7 +99,7 @@ fn validate(ctx: &mut Context<'_>, community: &str, purpose: Purpose, input: Con
     Ok(Content { title, text, extent, annexes, questions, subject, convener, days })
 }
 
-/// Refuses an extent with a part in which nobody has a vote.
+/// Refuses an extent that includes a building or stair with no voters.
 pub(super) fn check_extent(extent: &[Part], electorate: &Electorate) -> Result<()> {
     let is_empty = |part: &Part| !electorate.voters.iter().flat_map(|voter| &voter.units).any(|unit| part.covers(unit));
     let Some((position, part)) = extent.iter().enumerate().find(|(_, part)| is_empty(part)) else { return Ok(()) };

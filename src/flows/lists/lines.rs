@@ -1,4 +1,5 @@
-//! Appends lines to a list, and reads them against a roll.
+//! The lines of a list. A line is one response of one voter. This module appends lines, and decides by the roll which of them
+//! count.
 
 use std::collections::{HashMap, HashSet};
 
@@ -7,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use crate::assembly::list::{self, Line, Purpose, Signer, Status, Totals, Way};
 use crate::election::roll::UnitAddress;
 use crate::flows::audit::Action;
+use crate::flows::limits::MAX_LINES_PER_VOTER;
 use crate::flows::lists::voters::{Electorate, ListVoter};
 use crate::flows::lists::{NamedList, steps, trace};
 use crate::flows::{CommunityAccess, Context, FieldFault, Refusal, Result, ResultExt as _, StorageLocation, fields};
@@ -16,53 +18,52 @@ use crate::store::{Millis, account};
 const LINE_COLUMN: &str = "list_lines.content";
 const EVIDENCE_COLUMN: &str = "list_lines.evidence";
 const MAX_COMMENT_LEN: usize = 1_000;
-/// How many lines an owner can add to one list, and how many the staff can for them. Neither uses up the other's.
-const MAX_LINES: usize = 30;
 
-/// An owner's own words.
+/// A free-text comment by an owner.
 #[derive(Clone, Serialize, Deserialize)]
 pub(crate) struct Remark {
-    /// The paragraph of a draft, from 1. `None` for the whole text.
+    /// The number of the draft's paragraph, from 1. `None` if the comment is about the whole text.
     pub(crate) paragraph: Option<u32>,
     pub(crate) text: String,
 }
 
-/// What an owner says in a line.
+/// An owner's response: answers, a comment, or a withdrawal.
 #[derive(Clone, Default, Serialize, Deserialize)]
 pub(crate) struct Statement {
-    /// The position of the chosen option for each question.
+    /// For each question, the index of the chosen option.
     pub(crate) answers: Vec<Option<usize>>,
     pub(crate) comment: Option<Remark>,
     pub(crate) is_withdrawal: bool,
 }
 
-/// What shows that a line which somebody entered is the owner's.
+/// The proof that a line entered by somebody else really comes from the owner.
 #[derive(Default, Serialize, Deserialize)]
 pub(crate) struct Evidence {
-    /// As drawn on the screen: an SVG path in a 600 × 300 box.
+    /// The signature drawn on the screen, as an SVG path in a 600 × 300 box.
     pub(crate) signature: Option<String>,
-    /// The id of the scan of the sheet or the mandate.
+    /// The id of the scan of the signed sheet or the proxy's mandate.
     pub(crate) scan: Option<String>,
-    /// The name of who signed for the owner.
+    /// The name of the proxy who signed for the owner.
     pub(crate) agent: Option<String>,
 }
 
 /// A line to be appended.
 pub(crate) struct NewLine {
-    /// 32 hexadecimal digits that the sender drew.
+    /// A random id from the client, as 32 hexadecimal digits. It makes retries safe.
     pub(crate) id: String,
     pub(crate) way: Way,
     /// When the owner signed.
     pub(crate) at: Millis,
     pub(crate) statement: Statement,
     pub(crate) evidence: Evidence,
-    /// The account that entered it.
+    /// The staff account that entered the line.
     pub(crate) entered_by: Option<String>,
-    /// The number of a line of the same voter that was mistyped.
+    /// The number of the same voter's earlier line, if this line corrects a typing error in it.
     pub(crate) corrects: Option<i64>,
 }
 
-/// The sealed part of a line. It names the voter as the roll did then, so that it can be read after a sale.
+/// The encrypted part of a line. It copies the voter's names and flats from the roll, so that the line stays readable after a
+/// flat is sold.
 #[derive(Serialize, Deserialize)]
 pub(crate) struct LineContent {
     pub(crate) units: Vec<UnitAddress>,
@@ -73,11 +74,11 @@ pub(crate) struct LineContent {
     corrects: Option<i64>,
 }
 
-/// A line with what became of it.
+/// A decrypted line, matched to a voter, with its status: counted, replaced or lapsed.
 pub(crate) struct ReviewedLine {
     pub(crate) row: LineRow,
     pub(crate) content: LineContent,
-    /// The signer's position in the electorate. `None` if they are no longer in it.
+    /// The signer's index in the electorate. `None` if the signer is no longer a voter.
     pub(crate) voter: Option<usize>,
     pub(crate) status: Status,
     is_mistyped: bool,
@@ -88,26 +89,26 @@ impl ReviewedLine {
         let statement = &self.content.statement;
         Line {
             signer: self.voter.map_or(Signer::Gone(&self.row.voter), Signer::Voter),
-            // Its day may be the very mistake, so every other line of the voter replaces it.
+            // The date itself may be the typing error, so treat this line as older than all the voter's other lines.
             signed_at: if self.is_mistyped { Millis::MIN } else { self.row.signed_at },
             number: self.row.number,
             answers: (!statement.is_withdrawal).then_some(statement.answers.as_slice()),
         }
     }
 
-    /// Whether it is the last word of its voter.
+    /// Whether this is the voter's latest line.
     pub(crate) fn is_last(&self) -> bool {
         self.status != Status::Replaced
     }
 }
 
-/// The stored id of a line, and whether it was stored just now.
+/// The id of a stored line, and whether this call created it.
 pub(crate) struct Appended {
     pub(crate) id: String,
     pub(crate) is_new: bool,
 }
 
-/// Appends a line to a locked list. A line that is there already changes nothing, also after the list has ended.
+/// Appends a line to a locked list. Sending an existing line again succeeds and changes nothing, even after the list has ended.
 pub(crate) fn append(ctx: &mut Context<'_>, list: &NamedList, voter: &ListVoter, new: NewLine) -> Result<Appended> {
     let NewLine { id, way, at, statement, evidence, entered_by, corrects } = new;
     if id.len() != 32 || !id.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f')) {
@@ -125,7 +126,7 @@ pub(crate) fn append(ctx: &mut Context<'_>, list: &NamedList, voter: &ListVoter,
     }
     let statement = validate(list, statement)?;
     let enterers = named_list::list_enterers(ctx.conn, list_id, &voter.key)?;
-    if enterers.iter().filter(|enterer| enterer.is_some() == entered_by.is_some()).count() >= MAX_LINES {
+    if enterers.iter().filter(|enterer| enterer.is_some() == entered_by.is_some()).count() >= MAX_LINES_PER_VOTER {
         return Err(Refusal::TooManyLines.into());
     }
     let number = named_list::count_lines(ctx.conn, list_id)?.saturating_add(1);
@@ -196,7 +197,7 @@ pub(super) fn open_content(ctx: &Context<'_>, row: &LineRow) -> Result<LineConte
     Ok(ctx.vault.open_json(StorageLocation(LINE_COLUMN, &row.id), &row.content)?)
 }
 
-/// Reads all lines of a list, in the order of arrival. The caller has checked who may see them.
+/// Decrypts all lines of a list, in order of arrival, and sets the status of each. The caller must have checked the permission.
 pub(crate) fn review(ctx: &mut Context<'_>, list: &NamedList, electorate: &Electorate) -> Result<Vec<ReviewedLine>> {
     let mut lines = Vec::new();
     for row in named_list::lines(ctx.conn, &list.row.id)? {
@@ -215,14 +216,14 @@ pub(crate) fn review(ctx: &mut Context<'_>, list: &NamedList, electorate: &Elect
     Ok(lines)
 }
 
-/// The totals of reviewed lines, without a verdict.
+/// Adds up the lines that count. The totals have no verdict.
 pub(crate) fn count(list: &NamedList, electorate: &Electorate, lines: &[ReviewedLine]) -> Result<Totals> {
     let areas: Vec<u64> = electorate.voters.iter().map(|voter| voter.area).collect();
     let lines: Vec<Line<'_>> = lines.iter().map(ReviewedLine::to_line).collect();
     Ok(list::count(&list.content.questions, &areas, &lines).or_fault("a roll that is too large to count")?)
 }
 
-/// The totals as they stand, without a verdict.
+/// Returns the list's current totals, without a verdict.
 pub(crate) fn count_progress(ctx: &mut Context<'_>, list: &NamedList) -> Result<Totals> {
     if let Some(totals) = &list.figures.totals {
         return Ok(Totals { verdict: None, ..totals.clone() });
@@ -232,7 +233,7 @@ pub(crate) fn count_progress(ctx: &mut Context<'_>, list: &NamedList) -> Result<
     count(list, &electorate, &reviewed)
 }
 
-/// The evidence of each line, by the line's id. The caller has checked who may see it.
+/// Returns the evidence of each line, by line id. The caller must have checked the permission.
 pub(crate) fn load_evidence(ctx: &mut Context<'_>, list: &NamedList) -> Result<HashMap<String, Evidence>> {
     let mut evidence_by_line = HashMap::new();
     for (id, sealed) in named_list::list_evidence(ctx.conn, &list.row.id)? {
@@ -242,17 +243,17 @@ pub(crate) fn load_evidence(ctx: &mut Context<'_>, list: &NamedList) -> Result<H
     Ok(evidence_by_line)
 }
 
-/// A line as the staff read it.
+/// A line with the details that the staff can see.
 pub(crate) struct LineDetails {
     pub(crate) line: ReviewedLine,
-    /// The key that the voter has now.
+    /// The voter's current key.
     pub(crate) voter_key: String,
     pub(crate) evidence: Evidence,
-    /// The name of who entered it.
+    /// The name of the staff member who entered the line.
     pub(crate) enterer: Option<String>,
 }
 
-/// Returns all lines with names and evidence, and logs who read them.
+/// Returns all lines with names and evidence, and records the access in the audit log.
 pub(crate) fn read(ctx: &mut Context<'_>, access: &CommunityAccess, list: &NamedList) -> Result<Vec<LineDetails>> {
     let electorate = Electorate::for_list(ctx, list)?;
     let lines = review(ctx, list, &electorate)?;

@@ -5,6 +5,7 @@ use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use crate::election::log::checkpoint::Checkpoint;
+use crate::election::time::DAY_MS;
 use crate::flows::log::proof::contains_checkpoint;
 use crate::flows::log::resume::record_lost_checkpoint;
 use crate::flows::log::writer::parse_checkpoint;
@@ -13,7 +14,7 @@ use crate::store::identity::{self, Identity, IdentityChange};
 use crate::store::{Millis, log, restoration};
 
 /// How long an instance remembers a log's head after it last wrote ballots to that log.
-const HEAD_TTL_MS: Millis = 7 * 24 * 3_600_000;
+const HEAD_TTL_MS: Millis = 7 * DAY_MS;
 
 /// The replication mode of the PostgreSQL standbys, as configured by the operator.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

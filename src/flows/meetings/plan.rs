@@ -1,4 +1,4 @@
-//! Before a meeting: its draft, the agenda on the board, and calling it off.
+//! The steps before a meeting: drafting it, posting its agenda, and cancelling it.
 
 use jiff::civil::{Date, Time};
 
@@ -9,20 +9,19 @@ use crate::assembly::term::Term;
 use crate::flows::audit::{self, Action};
 use crate::flows::board::{self, NewEntry};
 use crate::flows::fields::{self, invalid_field};
+use crate::flows::limits::MAX_MEETINGS_PER_TERM;
 use crate::flows::meetings::{Meeting, PLAN_COLUMN, load_setting, load_term_in_office, lock, save};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, column, committee};
 use crate::store::community;
 use crate::store::meeting::{self, MeetingRow, MeetingState};
 
 pub(super) const MAX_ITEMS: usize = 20;
-/// More than one a week for five years.
-const MAX_MEETINGS_PER_TERM: usize = 300;
-/// In characters.
+/// Maximum length of an agenda item, in characters.
 const MAX_ITEM_LEN: usize = 200;
 const MAX_PLACE_LEN: usize = 100;
 const MAX_REASON_LEN: usize = 200;
 
-/// A meeting as somebody has typed it.
+/// A meeting's plan as entered, before validation.
 pub(crate) struct PlanInput {
     pub(crate) day: String,
     pub(crate) time: String,
@@ -31,7 +30,7 @@ pub(crate) struct PlanInput {
     pub(crate) demanded_on: Option<String>,
 }
 
-/// Moves the refusal of a text to where that text stands in a list.
+/// Gives a field error the JSON pointer of an array element. Other refusals are unchanged.
 pub(super) fn point_at(pointer: String, refusal: Refusal) -> Error {
     match refusal {
         Refusal::Field { reason, .. } => Error::field(pointer, reason.code(), reason.messages()),
@@ -74,7 +73,7 @@ fn check_demand(text: &str, term: &Term, meeting_day: Date) -> Result<Date> {
     })
 }
 
-/// Creates a draft. Its day may be past, for a meeting that was held without this program.
+/// Creates a draft. The date may be in the past, to record a meeting that was held without this program.
 pub(crate) fn create(ctx: &mut Context<'_>, access: &CommunityAccess, input: &PlanInput) -> Result<Meeting> {
     community::lock(ctx.conn, access.community())?;
     let stored = committee::require_current(ctx, access.community())?;
@@ -115,7 +114,7 @@ pub(crate) fn update(
     save(ctx, access, Meeting { day, plan, ..meeting }, Action::MeetingDrafted)
 }
 
-/// Deletes a meeting of which nothing was posted or signed.
+/// Deletes a meeting that has no posted notice and no signed minutes.
 pub(crate) fn discard(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<()> {
     let meeting = lock(ctx, access, id, None, &[MeetingState::Draft, MeetingState::Held])?;
     if meeting.called_on.is_some() {
@@ -126,8 +125,8 @@ pub(crate) fn discard(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str)
     audit::record_in_community(ctx, access, Action::MeetingDiscarded, id, &[])
 }
 
-/// Puts the agenda on the board. Less notice than the law asks is not refused, because some meetings are urgent: the minutes
-/// name the day of posting.
+/// Posts the agenda on the board. Shorter notice than the law requires is allowed, because some meetings are urgent; the minutes
+/// then show the posting date.
 pub(crate) fn post_agenda(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, version: i64) -> Result<Meeting> {
     let mut meeting = lock(ctx, access, id, Some(version), &[MeetingState::Draft])?;
     let today = load_setting(ctx, access)?.today;
@@ -141,7 +140,7 @@ pub(crate) fn post_agenda(ctx: &mut Context<'_>, access: &CommunityAccess, id: &
     save(ctx, access, meeting, Action::MeetingCalled)
 }
 
-/// Calls a meeting off, with an entry that replaces its agenda on the board.
+/// Cancels a meeting, and posts a board entry that replaces its agenda.
 pub(crate) fn cancel(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, reason: &str) -> Result<Meeting> {
     let mut meeting = lock(ctx, access, id, None, &[MeetingState::Called])?;
     let reason = fields::line("reason", reason, MAX_REASON_LEN)?;

@@ -5,6 +5,7 @@ use zeroize::Zeroizing;
 use crate::assembly::nomination::review::Person;
 use crate::assembly::nomination::{Nomination, Origin};
 use crate::assembly::roll_import::typed;
+use crate::election::language::Text;
 use crate::election::roll::UnitAddress;
 use crate::flows::audit::{self, Action};
 use crate::flows::files::SanitisedFile;
@@ -17,7 +18,7 @@ use crate::flows::polls::{self, Poll};
 use crate::flows::{CommunityAccess, Context, FieldFault, Refusal, Result, fields, rolls};
 use crate::store::nomination::NominationStatus;
 
-const NOT_ON_ROLL_MESSAGES: [&str; 2] = [
+const NOT_ON_ROLL_MESSAGES: Text = [
     "名册上这一户没有找到这个人。请核对姓名和房号；同一户有同名的，请填证件号码",
     "The roll has no such person for this flat. Check name and address; for namesakes in one flat give the ID number",
 ];

@@ -3,6 +3,7 @@
 
 use crate::assembly::course::{LegalPeriod, NoticeRecord, NoticeRecords, Phase};
 use crate::assembly::notice::Kind;
+use crate::election::language::Text;
 use crate::flows::Result;
 use crate::flows::notices::posting::posting_summary;
 use crate::flows::notices::{Context, Digest, Notice, Poll, notice, rows};
@@ -91,7 +92,7 @@ impl CurrentNotice {
     }
 
     /// Explains in Chinese and English why the notice is not considered posted everywhere. Returns `None` if it is fully posted.
-    pub(crate) fn describe_posting_gap(&self) -> Option<[String; 2]> {
+    pub(crate) fn describe_posting_gap(&self) -> Option<Text<String>> {
         if self.posted_since.is_some() {
             return None;
         }

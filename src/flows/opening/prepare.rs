@@ -12,6 +12,7 @@ use crate::election::log::rules::Schedule;
 use crate::election::package::Agenda;
 use crate::election::parameters::{Election, Parameters};
 use crate::election::rules::RuleSet;
+use crate::election::time::DAY_MS;
 use crate::election::trustees::Trustees;
 use crate::flows::audit::{self, Action};
 use crate::flows::polls::{self, Poll};
@@ -25,8 +26,6 @@ use crate::store::{Millis, timer, trustee, voter};
 /// Maximum length of a cosigner's name, in characters.
 const MAX_NAME_LEN: usize = 200;
 const MAX_COSIGNERS: usize = 8;
-/// A day in milliseconds. All days are equally long, because the rule set's time zone has a fixed offset.
-const DAY_MS: Millis = 86_400_000;
 
 /// The options that the chair chooses for the opening.
 #[derive(Debug, Clone)]

@@ -8,6 +8,7 @@ use crate::crypto::hash::Digest;
 use crate::election::log::leaf::Entry;
 use crate::election::log::opening::Opening;
 use crate::election::log::rules::Rules;
+use crate::election::time::HOUR_MS;
 use crate::flows::opening::prepare;
 use crate::flows::paper::offline;
 use crate::flows::polls::{self, Poll, WaiverReasons};
@@ -20,7 +21,6 @@ use crate::store::{Millis, opening, timer};
 pub(crate) const BATCH_SIZE: usize = 32;
 /// Delay before a refused step is tried again, in milliseconds.
 const RETRY_DELAY_MS: Millis = 60_000;
-const HOUR_MS: Millis = 3_600_000;
 
 pub(crate) fn list_timers(ctx: &mut Context<'_>, poll: &str) -> Result<Vec<Timer>> {
     Ok(timer::list(ctx.conn, poll)?)

@@ -10,6 +10,7 @@ use zeroize::Zeroizing;
 use crate::assembly::course::{CourseRefusal, Phase};
 use crate::crypto::hash::Digest;
 use crate::election::json;
+use crate::election::language::Text;
 use crate::election::participants::ceremony::{CeremonyFault, Certificates, MessageFault, Polynomials, Shape};
 use crate::election::participants::custody::Step;
 use crate::election::trustees::{Item, Trustees};
@@ -262,7 +263,7 @@ fn check(state: &CeremonyState, seat: &TrusteeRow, step: i64, message: &str) -> 
 /// Checks an individual trustee's public key. It must be valid, have a proof of possession, carry the name that the chair
 /// entered, and not be used by another trustee.
 fn check_individual_key(state: &CeremonyState, seat: &TrusteeRow, message: &str) -> Result<()> {
-    let refuse = |code, messages: [&str; 2]| Err(Error::field("/message", code, messages));
+    let refuse = |code, messages: Text<&str>| Err(Error::field("/message", code, messages));
     let Ok(Item::Single(key)) = json::from_canonical::<Item>(message.as_bytes()) else {
         return refuse("form", ["不是一把公钥", "not a public key"]);
     };

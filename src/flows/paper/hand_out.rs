@@ -1,5 +1,6 @@
 //! Issues paper ballots: prints a stock of them, assigns them to voters, and records that a voter has received one.
 
+use crate::election::language::Text;
 use crate::election::serial::Serial;
 use crate::flows::audit::{self, Action};
 use crate::flows::opening::voters::VoterFilter;
@@ -192,7 +193,7 @@ fn select_voters(ctx: &mut Context<'_>, poll: &str, recipients: Recipients) -> R
             }
             for (index, request) in list.iter().enumerate() {
                 let field_error =
-                    |field: &str, code, messages: [&str; 2]| Error::field(format!("/voters/{index}/{field}"), code, messages);
+                    |field: &str, code, messages: Text<&str>| Error::field(format!("/voters/{index}/{field}"), code, messages);
                 let unknown = ["名册里没有这个序号", "the roll has no such voter"];
                 let row =
                     voter::by_number(ctx.conn, poll, request.number)?.ok_or_else(|| field_error("number", "unknown", unknown))?;

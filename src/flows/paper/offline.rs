@@ -11,7 +11,9 @@ use crate::assembly::course::Phase;
 use crate::election::channels::line::minute;
 use crate::election::envelope::LaterEntry;
 use crate::election::log::leaf::Entry;
+use crate::election::time::HOUR_MS;
 use crate::flows::audit::{self, Action};
+use crate::flows::limits::ENVELOPE_GRACE_HOURS;
 use crate::flows::memos::{self, MemoContent};
 use crate::flows::paper::receive::{DelayedRecord, EnvelopeVerdict, ReceivedPaper, find_outstanding_paper, record_return};
 use crate::flows::paper::{check_can_issue_papers, check_teller, decrypt_serial, find, seals};
@@ -20,8 +22,8 @@ use crate::flows::{CommunityAccess, Context, Fault, Refusal, Result, documents, 
 use crate::store::memo::MemoKind;
 use crate::store::{Millis, envelope, log as logs, paper};
 
-/// How long envelopes can be entered after the voting ends, in milliseconds. The result is usually due in 3 days; this takes 2.
-pub(in crate::flows) const GRACE_PERIOD_MS: Millis = 48 * 3_600_000;
+/// How long envelopes can be entered after the voting ends, in milliseconds.
+pub(in crate::flows) const GRACE_PERIOD_MS: Millis = ENVELOPE_GRACE_HOURS * HOUR_MS;
 
 /// A memo which records that the tellers requested the offline form.
 #[derive(Serialize, Deserialize)]

@@ -11,8 +11,8 @@ use zeroize::Zeroizing;
 use crate::assembly::list::Way;
 use crate::assembly::message::set::Decision;
 use crate::assembly::roll_import::typed;
+use crate::election::time::{DAY_MS, HOUR_MS};
 use crate::flows::doors::visits::check_signature;
-use crate::flows::expiry::DAY_MS;
 use crate::flows::lists::lines::{Evidence, ReviewedLine};
 use crate::flows::lists::voters::{Electorate, ListVoter};
 use crate::flows::lists::{steps, trace};
@@ -27,7 +27,7 @@ use crate::store::petition::{self, PetitionRow};
 use crate::store::{Millis, account};
 
 /// How long the pass of an initiator who comes back is valid: a day at the doors. It may be on a borrowed computer.
-const PASS_TTL_MS: Millis = 12 * 60 * 60 * 1000;
+const PASS_TTL_MS: Millis = 12 * HOUR_MS;
 /// For how many days the pass from the opening is valid: while the petition can run, and a month to print its table.
 const OPENING_PASS_DAYS: u16 = OPEN_DAYS + 30;
 

@@ -4,9 +4,9 @@ use zeroize::Zeroizing;
 
 use crate::assembly::message::phone::takes_sms;
 use crate::assembly::roll_import::typed;
+use crate::election::time::DAY_MS;
 use crate::flows::claimed_identity::ClaimedIdentity;
 use crate::flows::codes::{self, CodeScope, Purpose};
-use crate::flows::expiry::DAY_MS;
 use crate::flows::lists::voters::ListVoter;
 use crate::flows::{Context, Error, FieldFault, Refusal, Result, fields, token};
 use crate::store::code::{self, RateLimit};

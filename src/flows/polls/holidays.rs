@@ -7,13 +7,14 @@
 
 use crate::assembly::course::{PeriodDates, Phase};
 use crate::election::rules::{CalendarFault, HolidayTable, RuleSet};
+use crate::election::time::DAY_MS;
 use crate::flows::Result;
 use crate::flows::estate_rules::{holiday_table_error, rules_for_region};
 use crate::flows::polls::{Context, Fault, Poll};
 use crate::store::{Connection, Millis, poll};
 
 /// How far beyond a poll's last known period to check for missing holidays, in milliseconds. This gives time to add them.
-const LOOKAHEAD_MS: Millis = 60 * 86_400_000;
+const LOOKAHEAD_MS: Millis = 60 * DAY_MS;
 
 /// The states in which the rules are fixed and still used to compute dates.
 const RUNNING_PHASES: [Phase; 8] = [

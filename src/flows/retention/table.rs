@@ -1,6 +1,7 @@
 //! Lists every kind of personal data with its purpose, audience and retention. Staff and `/privacy` show it, and `SECURITY.md` has
 //! a copy.
 
+use crate::election::language::Text;
 use crate::flows::expiry::{
     CLAIM_RETENTION_DAYS, IMPORT_RETENTION_DAYS, ISSUE_RETENTION_YEARS, LIST_RETENTION_YEARS, MAX_TERM_YEARS,
     PETITION_RETENTION_DAYS, RECORD_PUBLIC_DAYS, ROLL_RETENTION_YEARS,
@@ -11,9 +12,9 @@ const DEFAULT_YEARS: i64 = 3;
 
 /// A kind of personal data, in Chinese and English.
 pub(crate) struct DataKind {
-    pub(crate) description: [&'static str; 2],
-    pub(crate) purpose: [&'static str; 2],
-    pub(crate) audience: [&'static str; 2],
+    pub(crate) description: Text,
+    pub(crate) purpose: Text,
+    pub(crate) audience: Text,
     pub(crate) until: RetentionLimit,
 }
 
@@ -45,7 +46,7 @@ pub(crate) enum RetentionLimit {
 
 impl RetentionLimit {
     /// Describes the retention limit in Chinese and English, including its actual duration.
-    pub(crate) fn descriptions(self) -> [String; 2] {
+    pub(crate) fn descriptions(self) -> Text<String> {
         match self {
             Self::RollPeriod => ["名册公示期满".into(), "the roll's period of publication ends".into()],
             Self::Voting => ["投票截止".into(), "the voting ends".into()],
@@ -108,10 +109,10 @@ impl RetentionLimit {
     }
 }
 
-const AUDIENCE_PUBLIC: [&str; 2] = ["所有人", "everybody"];
-const AUDIENCE_SERVICE: [&str; 2] = ["只有系统自己", "the service alone"];
-const AUDIENCE_STAFF: [&str; 2] = ["有职责的工作人员", "staff whose duty it is"];
-const PURPOSE_EVIDENCE: [&str; 2] = ["有争议时作证据", "evidence in a dispute"];
+const AUDIENCE_PUBLIC: Text = ["所有人", "everybody"];
+const AUDIENCE_SERVICE: Text = ["只有系统自己", "the service alone"];
+const AUDIENCE_STAFF: Text = ["有职责的工作人员", "staff whose duty it is"];
+const PURPOSE_EVIDENCE: Text = ["有争议时作证据", "evidence in a dispute"];
 
 /// All kinds of personal data, ordered from most to least public.
 pub(crate) const DATA_KINDS: &[DataKind] = &[

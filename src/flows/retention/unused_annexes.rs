@@ -2,12 +2,13 @@
 
 use std::collections::HashSet;
 
+use crate::election::time::DAY_MS;
+use crate::flows::limits::UNUSED_ANNEX_DAYS;
 use crate::flows::polls::Poll;
-use crate::flows::{Context, Result, annexes, board, expiry, lists};
+use crate::flows::{Context, Result, annexes, board, lists};
 use crate::store::{Millis, poll};
 
-/// How long a file is kept that no poll names, so that there is time to save the draft: a week.
-const UNNAMED_LIFETIME_MS: Millis = 7 * expiry::DAY_MS;
+const UNNAMED_LIFETIME_MS: Millis = UNUSED_ANNEX_DAYS * DAY_MS;
 
 /// The ids of the files that are due for deletion: they are not new, and nothing names them but polls and lists in `erased`.
 pub(super) fn list(ctx: &mut Context<'_>, community: &str, erased: &HashSet<String>) -> Result<Vec<String>> {

@@ -4,6 +4,7 @@ use serde_json::Value;
 
 use crate::assembly::roll_import::{self, Book, ImportRefusal, Mapping, describe_missing_columns, recognise};
 use crate::crypto::hash::Digest;
+use crate::election::time::DAY_MS;
 use crate::flows::audit::{self, Action};
 use crate::flows::rolls::import::{CELLS_COLUMN, DECISIONS_COLUMN, counting_rule_and_today};
 use crate::flows::rolls::version::latest;
@@ -12,7 +13,7 @@ use crate::store::roll_import::{self as stored_import, Import, ImportStatus};
 
 const MAX_OPEN_IMPORTS: usize = 20;
 /// Maximum age of an open import, in milliseconds: 30 days. Older ones are discarded when the next import starts.
-const MAX_IMPORT_AGE_MS: i64 = 30 * 24 * 60 * 60 * 1000;
+const MAX_IMPORT_AGE_MS: i64 = 30 * DAY_MS;
 
 /// A file that was recognised as a roll.
 pub(crate) struct File {

@@ -9,6 +9,7 @@ use crate::api::transaction;
 use crate::assembly::message::kind::Kind;
 use crate::assembly::message::phone::takes_sms;
 use crate::assembly::message::set::template_title;
+use crate::election::language::Text;
 use crate::flows::messages::{OutgoingMessage, SendOutcome, Topic};
 use crate::flows::sms_holds::HoldReason;
 use crate::flows::{codes, fields};
@@ -26,7 +27,7 @@ pub(crate) enum SmsLevel {
 pub(crate) struct SmsFinding {
     pub(crate) level: SmsLevel,
     /// What was found and what to do, in Chinese and English.
-    pub(crate) words: [String; 2],
+    pub(crate) words: Text<String>,
 }
 
 impl SmsFinding {
@@ -40,7 +41,7 @@ impl SmsFinding {
 
 impl ProviderError {
     /// Says what is wrong and what to do, in Chinese and English.
-    fn explain(&self) -> [String; 2] {
+    fn explain(&self) -> Text<String> {
         let [zh, en] = match self.class {
             ErrorClass::Hold(reason) => return reason.explain(&self.code),
             ErrorClass::Refused => {

@@ -19,13 +19,11 @@ use ureq::Agent;
 use zeroize::Zeroizing;
 
 use crate::api::gateway::{Gateway, GatewayMessage, http};
+use crate::election::time::{DAY_MS, HOUR_MS, MINUTE_MS};
 use crate::flows::messages::SendOutcome;
 use crate::flows::secrets::SmsKeys;
 use crate::flows::sms_holds::{HoldCause, HoldReason};
 
-const MINUTE_MS: i64 = 60_000;
-const HOUR_MS: i64 = 60 * MINUTE_MS;
-const DAY_MS: i64 = 24 * HOUR_MS;
 /// Providers count days in Beijing time.
 const BEIJING_OFFSET_MS: i64 = 8 * HOUR_MS;
 /// The pause after an attempt without an answer. It gives the carrier time to report, so that the lookup finds the message.

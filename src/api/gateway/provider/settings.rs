@@ -10,6 +10,7 @@ use crate::api::gateway::webhook::Webhook;
 use crate::api::gateway::{SmsFault, SmsSender, Way, http};
 use crate::api::urls;
 use crate::assembly::message::set;
+use crate::election::language::Text;
 use crate::flows::secrets::SmsKeys;
 
 const DEFAULT_REGION: &str = "ap-guangzhou";
@@ -43,7 +44,7 @@ impl Provider {
     }
 
     /// The product's name in Chinese and English.
-    pub(crate) const fn labels(self) -> [&'static str; 2] {
+    pub(crate) const fn labels(self) -> Text {
         match self {
             Self::Webhook => ["自己的短信网关", "a gateway of your own"],
             Self::Aliyun => ["阿里云短信服务", "Alibaba Cloud SMS"],

@@ -12,6 +12,7 @@ use crate::api::print::{Document, shorten_digest};
 use crate::assembly::fund::Yuan;
 use crate::assembly::list::table::{TableRow, label_unit};
 use crate::assembly::list::{Purpose, Totals};
+use crate::election::language::Language;
 use crate::election::weight::Weight;
 use crate::flows::lists::NamedList;
 use crate::flows::lists::comments::{self, Comment};
@@ -159,7 +160,7 @@ impl ListSheets<'_> {
             rows.extend([Vec::new(), SHARE_HEADINGS.iter().copied().map(Cell::text).collect()]);
             rows.extend(data.shares.iter().map(to_share_row));
         }
-        build_table_xlsx(TITLE, &headings, rows, false, self.calendar.utc_offset_minutes)
+        build_table_xlsx(TITLE, &headings, rows, Language::Chinese, self.calendar.utc_offset_minutes)
     }
 
     fn list_totals(&self, totals: &Totals) -> Vec<Vec<Cell>> {

@@ -10,6 +10,7 @@ use crate::api::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, pad_fo
 use crate::api::views::polls::BilingualText;
 use crate::api::{Call, CommunityPath, PathParams, PendingAnswer, QueryParams, Router, add_routes, parse_cursor_key, to_rfc3339};
 use crate::assembly::search::Search;
+use crate::election::language::Text;
 use crate::flows::access;
 use crate::flows::audit_list::{self, AuditRecord};
 use crate::flows::roles::Right;
@@ -82,8 +83,8 @@ impl AuditEntry {
 
 impl ListRow for AuditRecord {
     const NAME: &'static str = "audit";
-    const TITLE: crate::api::list::BilingualStr = ["操作记录", "Audit log"];
-    const STATES: &'static [(&'static str, crate::api::list::BilingualStr)] =
+    const TITLE: Text = ["操作记录", "Audit log"];
+    const STATES: &'static [(&'static str, Text)] =
         &[("look", ["查看个人信息", "Looks at personal data"]), ("change", ["其他操作", "Other actions"])];
     const ORDERS: &'static [Order<Self>] =
         &[Order::Natural("oldest"), Order::Desc("newest", |record| pad_for_sorting(record.entry.seq))];

@@ -4,11 +4,12 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
-use crate::api::list::{BilingualStr, Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell};
+use crate::api::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell};
 use crate::api::routes::claims::StoredFile;
 use crate::api::views::voters::Claim;
 use crate::api::{Answer, Body, Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, QueryParams, Router, add_routes, reply};
 use crate::assembly::search::Search;
+use crate::election::language::Text;
 use crate::election::roll::{AreaBasis, UnitAddress, UnitUse};
 use crate::flows::claims::{self, DocumentData, RollChange};
 use crate::flows::rolls::{Owner, UnitContent};
@@ -145,7 +146,7 @@ struct NewUnit {
 }
 
 /// Labels for the legal bases of claims.
-const BASIS_LABELS: &[(&str, BilingualStr)] = &[
+const BASIS_LABELS: &[(&str, Text)] = &[
     ("certificate", ["不动产权证书（房产证）", "Title deed"]),
     ("contract", ["购房合同", "Contract of sale"]),
     ("judgment", ["法院判决或仲裁裁决", "Judgment or award"]),
@@ -156,8 +157,8 @@ const BASIS_LABELS: &[(&str, BilingualStr)] = &[
 
 impl ListRow for claim::Claim {
     const NAME: &'static str = "claims";
-    const TITLE: BilingualStr = ["业主登记", "Claims"];
-    const STATES: &'static [(&'static str, BilingualStr)] = &[
+    const TITLE: Text = ["业主登记", "Claims"];
+    const STATES: &'static [(&'static str, Text)] = &[
         ("open", ["等待审核", "To be decided"]),
         ("confirmed", ["已经确认", "Confirmed"]),
         ("rejected", ["没有通过", "Rejected"]),

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
-use crate::api::list::{BilingualStr, Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell};
+use crate::api::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell};
 use crate::api::routes::nominations::form::SubmittedForm;
 use crate::api::routes::nominations::{Nomination, NominationPath, nomination_reply};
 use crate::api::{
@@ -13,6 +13,7 @@ use crate::api::{
 use crate::assembly::nomination::review::{Reason, Review, Verdict};
 use crate::assembly::role::Role as Office;
 use crate::assembly::search::Search;
+use crate::election::language::Text;
 use crate::flows::audit::Action;
 use crate::flows::nominations::{self, Content};
 use crate::flows::{Context, Error, Right, access, polls};
@@ -155,8 +156,8 @@ struct NominationRow {
 
 impl ListRow for NominationRow {
     const NAME: &'static str = "nominations";
-    const TITLE: BilingualStr = ["报名", "Nominations"];
-    const STATES: &'static [(&'static str, BilingualStr)] = &[
+    const TITLE: Text = ["报名", "Nominations"];
+    const STATES: &'static [(&'static str, Text)] = &[
         ("awaits_consent", ["等本人同意", "Nominee has to agree"]),
         ("in_review", ["正在审查", "In review"]),
         ("accepted", ["通过审查", "Accepted"]),
@@ -191,7 +192,7 @@ impl ListRow for NominationRow {
 }
 
 /// Display names of the origins of a nomination.
-const ORIGIN_LABELS: &[(&str, BilingualStr)] = &[
+const ORIGIN_LABELS: &[(&str, Text)] = &[
     ("self_nominated", ["自荐", "Self-nominated"]),
     ("owners", ["业主推荐", "By other owners"]),
     ("body", ["居委会、街道推荐", "By a public body"]),

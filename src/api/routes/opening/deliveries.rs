@@ -4,10 +4,11 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::api::clock::{parse_time_field, to_rfc3339};
-use crate::api::list::{BilingualStr, Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting};
+use crate::api::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting};
 use crate::api::views::voters::SlipListItem;
 use crate::api::{Body, Call, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes, parse_cursor_key, reply};
 use crate::assembly::search::Search;
+use crate::election::language::Text;
 use crate::flows::doors::visits;
 use crate::flows::opening::deliveries::{self, CorrectionReason, DeliveryMethod, DeliveryReport, SlipSummary};
 use crate::flows::opening::format_address;
@@ -101,7 +102,7 @@ struct DeliveriesQuery {
     waiting: Option<bool>,
 }
 
-const METHOD_LABELS: &[(&str, BilingualStr)] = &[
+const METHOD_LABELS: &[(&str, Text)] = &[
     ("in_person", ["交给本人", "To the owner"]),
     ("household", ["交给同住的成年家人", "To the household"]),
     ("letterbox", ["放进信箱或者门缝", "Into the letterbox"]),
@@ -110,8 +111,8 @@ const METHOD_LABELS: &[(&str, BilingualStr)] = &[
 
 impl ListRow for SlipSummary {
     const NAME: &'static str = "deliveries";
-    const TITLE: BilingualStr = ["通知单送达", "Delivery of slips"];
-    const STATES: &'static [(&'static str, BilingualStr)] = &[
+    const TITLE: Text = ["通知单送达", "Delivery of slips"];
+    const STATES: &'static [(&'static str, Text)] = &[
         ("waiting", ["还没有送", "To deliver"]),
         ("handed_over", ["已送达", "Delivered"]),
         ("sent", ["已发短信", "Sent by SMS"]),

@@ -10,10 +10,11 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use words::Instruction;
 
-use crate::api::list::{BilingualStr, Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting};
+use crate::api::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting};
 use crate::api::views::voters::PaperListItem;
 use crate::api::{Body, Call, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes, reply};
 use crate::assembly::search::Search;
+use crate::election::language::Text;
 use crate::election::serial::Serial;
 use crate::flows::paper::{self, EnvelopeVerdict, IssuedPaper, PaperRequest, PaperSummary, ReceivedPaper, Recipients, Verdict};
 use crate::flows::{FieldFault, Refusal, Right, access, polls};
@@ -158,8 +159,8 @@ impl From<ReceivedPaper> for ReceivedPaperView {
 
 impl ListRow for PaperSummary {
     const NAME: &'static str = "papers";
-    const TITLE: BilingualStr = ["纸质选票", "Paper ballots"];
-    const STATES: &'static [(&'static str, BilingualStr)] = &[
+    const TITLE: Text = ["纸质选票", "Paper ballots"];
+    const STATES: &'static [(&'static str, Text)] = &[
         ("unused", ["还没有用", "Not used"]),
         ("issued", ["已登记给业主", "Issued"]),
         ("handed_over", ["已交给业主", "Handed over"]),

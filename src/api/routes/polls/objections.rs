@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
 use crate::api::limits::Submission;
-use crate::api::list::{BilingualStr, Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting};
+use crate::api::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting};
 use crate::api::views::rolls::Weights;
 use crate::api::{
     Answer, Body, Call, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, PublicPollPath, QueryParams, Router,
@@ -13,6 +13,7 @@ use crate::api::{
 };
 use crate::assembly::course::Phase;
 use crate::assembly::search::Search;
+use crate::election::language::Text;
 use crate::election::weight::Weight;
 use crate::flows::objections::{self, ObjectionInput, is_after_announcement};
 use crate::flows::statement::Statement;
@@ -214,7 +215,7 @@ impl From<Objection> for ObjectionListItem {
 }
 
 /// Display names of the subjects of objections.
-const SUBJECT_LABELS: &[(&str, BilingualStr)] = &[
+const SUBJECT_LABELS: &[(&str, Text)] = &[
     ("roll", ["业主名册", "The roll"]),
     ("candidates", ["候选人", "The candidates"]),
     ("notice", ["会议公告", "The notice"]),
@@ -223,13 +224,13 @@ const SUBJECT_LABELS: &[(&str, BilingualStr)] = &[
 ];
 
 /// Display names of the decisions.
-const DECISION_LABELS: &[(&str, BilingualStr)] =
+const DECISION_LABELS: &[(&str, Text)] =
     &[("upheld", ["成立", "Upheld"]), ("partly", ["部分成立", "Upheld in part"]), ("rejected", ["不成立", "Rejected"])];
 
 impl ListRow for Objection {
     const NAME: &'static str = "objections";
-    const TITLE: BilingualStr = ["异议", "Objections"];
-    const STATES: &'static [(&'static str, BilingualStr)] =
+    const TITLE: Text = ["异议", "Objections"];
+    const STATES: &'static [(&'static str, Text)] =
         &[("open", ["等待答复", "To be answered"]), ("answered", ["已经答复", "Answered"])];
     const ORDERS: &'static [Order<Self>] =
         &[Order::Natural("oldest"), Order::Desc("newest", |objection| pad_for_sorting(objection.number))];

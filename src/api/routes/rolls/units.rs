@@ -4,12 +4,13 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
-use crate::api::list::{BilingualStr, Cell, Column, ListPage, ListQuery, ListRow, Order, pad_for_sorting};
+use crate::api::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, pad_for_sorting};
 use crate::api::routes::rolls::versions::{RollVersion, USE_LABELS};
 use crate::api::routes::rolls::views::LookupPurposeBody;
 use crate::api::views::rolls::Address;
 use crate::api::{Body, Call, CommunityPath, PathParams, PendingAnswer, QueryParams, Router, add_routes, reply};
 use crate::assembly::search::Search;
+use crate::election::language::Text;
 use crate::election::roll::{AreaBasis, IdentityKind, UnitUse};
 use crate::flows::rolls::correct::{CorrectedOwner, Correction, correct};
 use crate::flows::rolls::units::{self, UnitSummary};
@@ -63,8 +64,8 @@ impl From<UnitSummary> for RollUnit {
 
 impl ListRow for UnitSummary {
     const NAME: &'static str = "units";
-    const TITLE: BilingualStr = ["房屋", "Flats"];
-    const STATES: &'static [(&'static str, BilingualStr)] = USE_LABELS;
+    const TITLE: Text = ["房屋", "Flats"];
+    const STATES: &'static [(&'static str, Text)] = USE_LABELS;
     const ORDERS: &'static [Order<Self>] = &[
         Order::Natural("address"),
         Order::Desc("largest", |unit| pad_for_sorting(unit.area.unwrap_or_default())),

@@ -3,12 +3,12 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::list::BilingualStr;
 use crate::api::views::rolls::{RollChange, RollVoter, Weights};
 use crate::api::{
     Body, Call, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result, Router, add_routes,
     parse_cursor_key, reply, to_rfc3339,
 };
+use crate::election::language::Text;
 use crate::election::roll::{Change, Finding};
 use crate::flows::rolls::create::SavedVersion;
 use crate::flows::rolls::version::{self, Version};
@@ -115,7 +115,7 @@ struct RollVersionDetails {
 }
 
 /// Display names of the uses of units.
-pub(super) const USE_LABELS: &[(&str, BilingualStr)] = &[
+pub(super) const USE_LABELS: &[(&str, Text)] = &[
     ("residential", ["住宅", "Flat"]),
     ("shop", ["商铺", "Shop"]),
     ("parking", ["车位", "Parking space"]),

@@ -2,11 +2,12 @@
 
 use zeroize::Zeroizing;
 
-use crate::api::list::{BilingualStr, Cell, Column, ListPage, ListQuery, ListRow, Order, pad_for_sorting};
+use crate::api::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, pad_for_sorting};
 use crate::api::routes::rolls::versions::VersionPath;
 use crate::api::views::rolls::RollVoter;
 use crate::api::{Call, PathParams, PendingAnswer, QueryParams, Router, add_routes, parse_cursor_key};
 use crate::assembly::search::Search;
+use crate::election::language::Text;
 use crate::flows::rolls::voters::{VoterPager, VoterSummary};
 use crate::flows::{Context, Error, Right, access};
 
@@ -17,9 +18,8 @@ fn counted_unit_count(voter: &VoterSummary) -> usize {
 
 impl ListRow for VoterSummary {
     const NAME: &'static str = "voters";
-    const TITLE: BilingualStr = ["表决权人", "Voters"];
-    const STATES: &'static [(&'static str, BilingualStr)] =
-        &[("several", ["几套房", "Several units"]), ("one", ["一套房", "One unit"])];
+    const TITLE: Text = ["表决权人", "Voters"];
+    const STATES: &'static [(&'static str, Text)] = &[("several", ["几套房", "Several units"]), ("one", ["一套房", "One unit"])];
     const ORDERS: &'static [Order<Self>] = &[
         Order::Natural("number"),
         Order::Desc("largest", |voter| pad_for_sorting(voter.masked.area)),

@@ -4,12 +4,13 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
-use crate::api::list::{BilingualStr, Cell, Column, ListPage, ListQuery, ListRow, Order};
+use crate::api::list::{Cell, Column, ListPage, ListQuery, ListRow, Order};
 use crate::api::{
     Answer, Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, PublicPollPath, QueryParams, Router, add_routes, reply,
     to_rfc3339,
 };
 use crate::assembly::search::Search;
+use crate::election::language::Text;
 use crate::election::roll::UnitAddress;
 use crate::flows::casting::requests::{self, PendingRequest, RequestKind};
 use crate::flows::{Right, access, polls};
@@ -85,8 +86,8 @@ impl From<PendingRequest> for VoterRequest {
 
 impl ListRow for PendingRequest {
     const NAME: &'static str = "voter-requests";
-    const TITLE: BilingualStr = ["业主的申请", "Requests of owners"];
-    const STATES: &'static [(&'static str, BilingualStr)] =
+    const TITLE: Text = ["业主的申请", "Requests of owners"];
+    const STATES: &'static [(&'static str, Text)] =
         &[("paper", ["纸质选票", "Paper ballot"]), ("slip", ["补领通知单", "New slip"])];
     const ORDERS: &'static [Order<Self>] = &[Order::Natural("oldest"), Order::Desc("newest", |request| request.id.clone())];
     const COLUMNS: &'static [Column<Self>] = &[

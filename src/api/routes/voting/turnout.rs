@@ -3,10 +3,11 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::api::list::{BilingualStr, Cell, Column, ListRow, Order};
+use crate::api::list::{Cell, Column, ListRow, Order};
 use crate::api::views::PeopleAndArea;
 use crate::api::{Answer, Call, PathParams, PendingAnswer, PollPath, PublicPollPath, Router, add_routes, reply};
 use crate::assembly::search::Search;
+use crate::election::language::Text;
 use crate::flows::casting::turnout::{self, Turnout};
 use crate::flows::{Right, access, log, staff};
 
@@ -56,7 +57,7 @@ fn count_to_cell(count: u64) -> Cell {
 
 impl ListRow for StairTurnout {
     const NAME: &'static str = "turnout";
-    const TITLE: BilingualStr = ["投票情况", "Turnout"];
+    const TITLE: Text = ["投票情况", "Turnout"];
     const ORDERS: &'static [Order<Self>] = &[Order::Natural("address")];
     const COLUMNS: &'static [Column<Self>] = &[
         Column(["楼栋", "Building"], |row| Cell::text(&row.building)),

@@ -15,23 +15,23 @@ fn because(period: LegalPeriod) -> PeriodEvidence {
 fn by_itself_it_begins_in_time_or_not_at_all() {
     let announced = at(Phase::Announced);
     // The last board got the notice on 6 April: fifteen days end on the 21st, after the announced beginning.
-    for late in [0, DAY, 10 * DAY] {
+    for late in [0, DAY_MS, 10 * DAY_MS] {
         let refusal = refused(&announced, &opens(Actor::Schedule, day(OPENS) + late, Some(day("04-06"))));
         assert_eq!(refusal.code(), "period_runs", "{late}");
     }
     // After a service was down, owners vote as soon as it is back, as long as five days are left.
     let in_time = |late| announced.apply(&opens(Actor::Schedule, day(OPENS) + late, Some(day("04-02"))), &rules());
-    let enough = day(CLOSES) - day(OPENS) - 5 * DAY;
-    assert!(enough > DAY && in_time(enough).is_ok());
-    assert_eq!(in_time(enough + DAY).unwrap_err().code(), "vote_window");
+    let enough = day(CLOSES) - day(OPENS) - 5 * DAY_MS;
+    assert!(enough > DAY_MS && in_time(enough).is_ok());
+    assert_eq!(in_time(enough + DAY_MS).unwrap_err().code(), "vote_window");
 }
 
 #[test]
 fn whoever_begins_it_late_leaves_enough_days_or_says_why() {
     let announced = at(Phase::Announced);
     let begin = |at| opens(Actor::Person(Role::Chair), at, Some(day("04-06")));
-    assert!(announced.apply(&begin(day(CLOSES) - 5 * DAY), &rules()).is_ok());
-    let short = begin(day(CLOSES) - 4 * DAY);
+    assert!(announced.apply(&begin(day(CLOSES) - 5 * DAY_MS), &rules()).is_ok());
+    let short = begin(day(CLOSES) - 4 * DAY_MS);
     assert_eq!(refused(&announced, &short).code(), "vote_window");
     let next = announced.apply_with(&short, &because(LegalPeriod::VoteWindow), &rules()).unwrap();
     assert_eq!(next.overrides().iter().map(|own| own.period).collect::<Vec<_>>(), [LegalPeriod::VoteWindow]);

@@ -19,11 +19,11 @@ fn stage(plan: &[Stage], phase: Phase) -> Stage {
 /// Takes every step at 8:00 of its planned day, with each notice at its last board at 23:00, `late` days after its step.
 fn follow(set: &RuleSet, history: &History, plan: &[Stage], late: i64) -> Result<Course, CourseRefusal> {
     let (calendar, from) = (&set.rules().calendar.value, |phase| stage(plan, phase).from);
-    let morning = |phase| calendar.end_of(from(phase)).unwrap() - 16 * 3_600_000;
-    let posted = |phase| calendar.end_of(add_days(from(phase), late).unwrap()).unwrap() - 3_600_000;
+    let morning = |phase| calendar.end_of(from(phase)).unwrap() - 16 * HOUR_MS;
+    let posted = |phase| calendar.end_of(add_days(from(phase), late).unwrap()).unwrap() - HOUR_MS;
     let Voting { opens, closes } = Planner::new(set.rules()).propose_voting(from(Phase::Announced), history.formed).unwrap();
     assert_eq!(calendar.date_at(opens), Ok(from(Phase::Open)));
-    assert!(closes - opens >= ((MIN_VOTING_DAYS - 1) * DAY).min(i64::from(set.rules().vote_window_days.value.max) * DAY));
+    assert!(closes - opens >= ((MIN_VOTING_DAYS - 1) * DAY_MS).min(i64::from(set.rules().vote_window_days.value.max) * DAY_MS));
 
     let objections = Objections::default();
     let (roll, rules) = (digest("roll"), set.digest());
@@ -112,7 +112,7 @@ fn a_voting_has_a_week_more_if_a_long_holiday_falls_into_it() {
     let set = rules();
     let days = |announced| {
         let Voting { opens, closes } = Planner::new(set.rules()).propose_voting(date(announced), None).unwrap();
-        (closes - opens) / DAY + 1
+        (closes - opens) / DAY_MS + 1
     };
     assert_eq!([days("2026-07-06"), days("2026-09-07")], [16, 23]);
 }

@@ -3,19 +3,20 @@
 use super::meaning::Meaning;
 use crate::assembly::roll_import::field::Field;
 use crate::assembly::roll_import::sheet::{Book, Line};
+use crate::election::language::Text;
 
 /// In how many lines of a sheet the headings are searched.
 const HEAD: usize = 40;
 
 /// What every roll needs, with its names.
-const NEEDED: [(&[Field], [&str; 2]); 3] = [
+const NEEDED: [(&[Field], Text); 3] = [
     (&[Field::Room, Field::Address], ["房号", "room"]),
     (&[Field::Area], ["面积", "area"]),
     (&[Field::Name], ["业主姓名", "owner"]),
 ];
 
 /// The line that comes nearest to a roll's headings and what it lacks, in Chinese and English. `None` if there is none.
-pub(crate) fn describe_missing_columns(book: &Book) -> Option<[String; 2]> {
+pub(crate) fn describe_missing_columns(book: &Book) -> Option<Text<String>> {
     let find_needed = |line: &Line| {
         let fields: Vec<Field> = line.cells.iter().filter_map(|cell| Meaning::of(&cell.text).field()).collect();
         NEEDED.map(|(wanted, _)| fields.len() > 1 && wanted.iter().any(|field| fields.contains(field)))

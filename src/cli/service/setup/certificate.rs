@@ -11,10 +11,10 @@ use rustls::sign::CertifiedKey;
 use rustls::{CertificateError, Error, RootCertStore};
 use zeroize::Zeroizing;
 
-use crate::cli::lang::Lang;
 use crate::cli::service::setup::typed::{Domain, unquoted};
 use crate::cli::terminal::printable;
 use crate::cli::{Unusable, files};
+use crate::election::language::{Language, Text};
 
 /// A certificate for the domain that is valid now, with its issuers.
 pub(super) struct Chain {
@@ -24,7 +24,7 @@ pub(super) struct Chain {
     certificates: Vec<CertificateDer<'static>>,
 }
 
-fn read_pem(typed: &str, lang: Lang) -> Result<Zeroizing<String>, Unusable> {
+fn read_pem(typed: &str, lang: Language) -> Result<Zeroizing<String>, Unusable> {
     let path = if Path::new(typed).exists() { typed.to_owned() } else { unquoted(typed) };
     if path.is_empty() {
         let fault = lang.pick("请先把文件传到服务器上，再填它的完整路径", "copy the file to the server, then give its full path");
@@ -33,7 +33,7 @@ fn read_pem(typed: &str, lang: Lang) -> Result<Zeroizing<String>, Unusable> {
     files::read_text(Path::new(&path), lang)
 }
 
-pub(super) fn read_chain(typed: &str, domain: &Domain, lang: Lang) -> Result<Chain, Unusable> {
+pub(super) fn read_chain(typed: &str, domain: &Domain, lang: Language) -> Result<Chain, Unusable> {
     let fault = |zh, en| Unusable(format!("{}: {}", printable(typed, 200), lang.pick(zh, en)));
     let pem = read_pem(typed, lang)?;
     let certificates: Vec<_> = CertificateDer::pem_slice_iter(pem.as_bytes()).collect::<Result<_, _>>().unwrap_or_default();
@@ -76,15 +76,15 @@ impl Chain {
 }
 
 /// Reads the private key of a chain.
-pub(super) fn read_key(typed: &str, chain: &Chain, lang: Lang) -> Result<Zeroizing<String>, Unusable> {
+pub(super) fn read_key(typed: &str, chain: &Chain, lang: Language) -> Result<Zeroizing<String>, Unusable> {
     let pem = read_pem(typed, lang)?;
     match find_key_fault(&pem, chain) {
         None => Ok(pem),
-        Some([zh, en]) => Err(Unusable(format!("{}: {}", printable(typed, 200), lang.pick(zh, en)))),
+        Some(text) => Err(Unusable(format!("{}: {}", printable(typed, 200), lang.select(text)))),
     }
 }
 
-fn find_key_fault(pem: &str, chain: &Chain) -> Option<[&'static str; 2]> {
+fn find_key_fault(pem: &str, chain: &Chain) -> Option<Text> {
     let key = PrivateKeyDer::from_pem_slice(pem.as_bytes()).ok();
     // Caddy knows more kinds of keys than rustls, so only a proven mismatch is refused.
     match key.map(|key| CertifiedKey::from_der(chain.certificates.clone(), key, &ring::default_provider())) {

@@ -6,9 +6,9 @@ use clap::ArgMatches;
 use zeroize::Zeroizing;
 
 use crate::assembly::roll_import::typed::half_width;
-use crate::cli::lang::Lang;
 use crate::cli::terminal::{flowing, hanging, print, printable};
 use crate::cli::{Unusable, files};
+use crate::election::language::{Language, Text};
 
 /// The longest line that is read, in bytes.
 const MAX_LINE_BYTES: u64 = 4096;
@@ -19,7 +19,7 @@ const CLEAR: &str = "-";
 pub(super) struct Dialogue<'m> {
     pub(super) matches: &'m ArgMatches,
     pub(super) is_interactive: bool,
-    pub(super) lang: Lang,
+    pub(super) lang: Language,
 }
 
 impl Dialogue<'_> {
@@ -28,20 +28,20 @@ impl Dialogue<'_> {
     }
 
     /// The text in the operator's language.
-    pub(super) fn pick<T>(&self, [zh, en]: [T; 2]) -> T {
-        if self.lang == Lang::Zh { zh } else { en }
+    pub(super) fn pick<T>(&self, text: Text<T>) -> T {
+        self.lang.select(text)
     }
 
-    pub(super) fn say(&self, words: [&str; 2]) -> Result<(), Unusable> {
+    pub(super) fn say(&self, words: Text<&str>) -> Result<(), Unusable> {
         print(&flowing(self.pick(words)), self.lang)
     }
 
     /// Says what only somebody who answers questions needs.
-    pub(super) fn explain(&self, words: [&str; 2]) -> Result<(), Unusable> {
+    pub(super) fn explain(&self, words: Text<&str>) -> Result<(), Unusable> {
         if self.is_interactive { self.say(words) } else { Ok(()) }
     }
 
-    pub(super) fn warn(&self, words: [&str; 2]) -> Result<(), Unusable> {
+    pub(super) fn warn(&self, words: Text<&str>) -> Result<(), Unusable> {
         print(&hanging(self.lang.pick("注意  ", "NOTE  "), &printable(self.pick(words), 1000)), self.lang)
     }
 
@@ -62,7 +62,7 @@ impl Dialogue<'_> {
     pub(super) fn ask<T>(
         &self,
         flag: &str,
-        label: [&str; 2],
+        label: Text<&str>,
         earlier: &str,
         parse: impl Fn(&str) -> Result<T, Unusable>,
     ) -> Result<T, Unusable> {
@@ -98,7 +98,7 @@ impl Dialogue<'_> {
     pub(super) fn choose(
         &self,
         flag: &str,
-        choices: &[(&'static str, [&str; 2])],
+        choices: &[(&'static str, Text<&str>)],
         earlier: &str,
     ) -> Result<&'static str, Unusable> {
         let numbered = || (1..=u8::MAX).map(|number| number.to_string()).zip(choices);
@@ -119,7 +119,7 @@ impl Dialogue<'_> {
     }
 
     /// Asks for yes or no. Where nothing may be asked, the answer is `usual`.
-    pub(super) fn confirm(&self, question: [&str; 2], usual: bool) -> Result<bool, Unusable> {
+    pub(super) fn confirm(&self, question: Text<&str>, usual: bool) -> Result<bool, Unusable> {
         self.ask("", question, if usual { "y" } else { "n" }, |typed| match half_width(typed).to_lowercase().as_str() {
             "y" | "yes" | "是" | "好" => Ok(true),
             "n" | "no" | "否" | "不" => Ok(false),

@@ -2,7 +2,6 @@
 
 use zeroize::Zeroizing;
 
-use crate::cli::lang::Lang;
 use crate::cli::service::secrets;
 use crate::cli::service::setup::caddy::{self, Https};
 use crate::cli::service::setup::dialogue::Dialogue;
@@ -10,6 +9,7 @@ use crate::cli::service::setup::machine::{self, HOME, Machine, PROGRAM, USER};
 use crate::cli::service::setup::settings_file::SettingsFile;
 use crate::cli::service::setup::typed::Domain;
 use crate::cli::{Unusable, files};
+use crate::election::language::Language;
 use crate::flows::secrets::Secrets;
 use crate::store;
 
@@ -36,7 +36,7 @@ pub(super) struct Plan {
 }
 
 impl Plan {
-    pub(super) fn read(machine: &Machine, lang: Lang) -> Result<Self, Unusable> {
+    pub(super) fn read(machine: &Machine, lang: Language) -> Result<Self, Unusable> {
         let text = machine.read(SETTINGS)?;
         let settings = SettingsFile::parse(text.as_ref().map_or(DEFAULT_SETTINGS, |text| text.as_str()));
         let path = settings.get_or("YEPIAO_SECRETS_FILE", DEFAULT_SECRETS_FILE);
@@ -69,7 +69,7 @@ impl Plan {
     }
 }
 
-fn install_program(machine: &Machine, lang: Lang) -> Result<(), Unusable> {
+fn install_program(machine: &Machine, lang: Language) -> Result<(), Unusable> {
     let running = std::env::current_exe().map_err(|error| Unusable(error.to_string()))?;
     if machine.path(PROGRAM).canonicalize().ok().as_ref() != Some(&running) {
         machine.write(PROGRAM, &files::read(&running, lang)?, 0o755, None)?;
@@ -77,7 +77,7 @@ fn install_program(machine: &Machine, lang: Lang) -> Result<(), Unusable> {
     PACKAGE_FILES.into_iter().try_for_each(|(path, content, mode)| machine.write(path, content.as_bytes(), mode, None))
 }
 
-fn add_user(lang: Lang) -> Result<(), Unusable> {
+fn add_user(lang: Language) -> Result<(), Unusable> {
     let options = ["--system", "--user-group", "--home-dir", HOME, "--no-create-home", "--shell", "/sbin/nologin", USER];
     let added = machine::run("useradd", &options);
     let fault = lang.pick("不能建立用户 yepiao", "the user yepiao cannot be made");

@@ -9,6 +9,7 @@ use crate::cli::service::setup::machine::{self, Machine, Outcome};
 use crate::cli::service::setup::sms;
 use crate::cli::terminal::print;
 use crate::cli::{Unusable, client, qr};
+use crate::election::language::Text;
 
 /// How long the service may take to answer, and Caddy to get a certificate.
 const START_TIMEOUT: Duration = Duration::from_secs(45);
@@ -67,7 +68,7 @@ pub(super) fn start_all(
 }
 
 /// The output of a program without whose success there is no way on.
-fn require(dialogue: &Dialogue<'_>, outcome: Outcome, fault: [&str; 2]) -> Result<String, Unusable> {
+fn require(dialogue: &Dialogue<'_>, outcome: Outcome, fault: Text<&str>) -> Result<String, Unusable> {
     if outcome.is_success { Ok(outcome.output) } else { Err(Unusable(format!("{}: {}", dialogue.pick(fault), outcome.reason()))) }
 }
 

@@ -9,10 +9,10 @@ use std::process::{Command, Stdio};
 
 use zeroize::Zeroizing;
 
-use crate::cli::lang::Lang;
 use crate::cli::service::setup::settings_file::SettingsFile;
 use crate::cli::terminal::printable;
 use crate::cli::{Unusable, files};
+use crate::election::language::Language;
 
 pub(super) const PROGRAM: &str = "/usr/bin/yepiao";
 pub(super) const HOME: &str = "/var/lib/yepiao";
@@ -41,7 +41,7 @@ impl Outcome {
 
 pub(super) struct Machine {
     root: Option<PathBuf>,
-    lang: Lang,
+    lang: Language,
 }
 
 fn run_to_end(command: &mut Command, input: &str) -> Outcome {
@@ -96,7 +96,7 @@ fn replace_file(path: &Path, content: &[u8], mode: u32, owner: Option<Owner>) ->
 }
 
 impl Machine {
-    pub(super) fn new(root: Option<&Path>, lang: Lang) -> Result<Self, Unusable> {
+    pub(super) fn new(root: Option<&Path>, lang: Language) -> Result<Self, Unusable> {
         if root.is_none() && !rustix::process::geteuid().is_root() {
             let fault =
                 lang.pick("需要管理员权限。请在命令前面加上 sudo 再运行", "this needs root. Run it again with sudo in front");

@@ -19,12 +19,12 @@ use std::path::PathBuf;
 
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 
-use crate::cli::lang::Lang;
 use crate::cli::{Exit, Unusable};
+use crate::election::language::Language;
 use dialogue::Dialogue;
 use machine::Machine;
 
-pub(super) fn command(lang: Lang) -> Command {
+pub(super) fn command(lang: Language) -> Command {
     let answer =
         |name: &'static str, value: &'static str, zh, en| Arg::new(name).long(name).value_name(value).help(lang.pick(zh, en));
     Command::new("setup")
@@ -84,7 +84,7 @@ pub(super) fn command(lang: Lang) -> Command {
         ])
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let machine = Machine::new(matches.get_one::<PathBuf>("root").map(PathBuf::as_path), lang)?;
     let dialogue = Dialogue { matches, is_interactive: !matches.get_flag("yes"), lang };
     if dialogue.is_interactive && !std::io::stdin().is_terminal() {

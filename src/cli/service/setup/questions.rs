@@ -8,7 +8,6 @@ use zeroize::Zeroizing;
 
 use crate::api::Site;
 use crate::cli::Unusable;
-use crate::cli::lang::Lang;
 use crate::cli::service::setup::caddy::{self, Https};
 use crate::cli::service::setup::dialogue::Dialogue;
 use crate::cli::service::setup::install::Plan;
@@ -16,10 +15,11 @@ use crate::cli::service::setup::machine::{Machine, USER};
 use crate::cli::service::setup::typed::{self, Domain};
 use crate::cli::service::setup::{certificate, sms};
 use crate::cli::terminal::{pad, print, printable};
+use crate::election::language::{Language, Text};
 
 /// Remembers the answer about the certificate. The service does not read it.
 const HTTPS_VARIABLE: &str = "YEPIAO_SETUP_HTTPS";
-const HTTPS_CHOICES: [(&str, [&str; 2]); 3] = [
+const HTTPS_CHOICES: [(&str, Text); 3] = [
     ("auto", ["自动申请：免费，自动续期", "automatic: free, and renewed by itself"]),
     ("files", ["用自己的证书文件", "certificate files of my own"]),
     ("proxy", ["我自己配置反向代理（已经有 Nginx、宝塔等）", "I run a proxy myself, such as Nginx"]),
@@ -189,7 +189,7 @@ fn ask_filing_numbers(dialogue: &Dialogue<'_>, plan: &mut Plan) -> Result<(), Un
     site.findings().into_iter().try_for_each(|words| dialogue.warn(words))
 }
 
-fn parse_backup_folder(answer: &str, machine: &Machine, lang: Lang) -> Result<String, Unusable> {
+fn parse_backup_folder(answer: &str, machine: &Machine, lang: Language) -> Result<String, Unusable> {
     let text = typed::unquoted(answer);
     let path: PathBuf = Path::new(&text).components().collect();
     let has_plain_signs = text.chars().all(|sign| sign.is_alphanumeric() || "/._-".contains(sign));
@@ -217,7 +217,7 @@ fn parse_backup_folder(answer: &str, machine: &Machine, lang: Lang) -> Result<St
     Ok(if is_shared { path.join(USER) } else { path }.to_string_lossy().into_owned())
 }
 
-fn print_summary(dialogue: &Dialogue<'_>, plan: &Plan, provider: [&str; 2]) -> Result<(), Unusable> {
+fn print_summary(dialogue: &Dialogue<'_>, plan: &Plan, provider: Text<&str>) -> Result<(), Unusable> {
     let setting = |variable| plan.settings.get_or(variable, dialogue.lang.pick("（没有）", "(none)"));
     let https = HTTPS_CHOICES.into_iter().find(|(word, _)| *word == setting(HTTPS_VARIABLE));
     let rows = [

@@ -15,10 +15,11 @@ use crate::cli::service::setup::settings_file::SettingsFile;
 use crate::cli::service::setup::typed;
 use crate::cli::terminal::{print, printable};
 use crate::cli::{Unusable, files, seconds_since_1970};
+use crate::election::language::Text;
 use crate::flows::secrets::Secrets;
 
-const LATER: [&str; 2] = ["以后再说", "later"];
-const CHOICES: [(&str, [&str; 2]); 5] = [
+const LATER: Text = ["以后再说", "later"];
+const CHOICES: [(&str, Text); 5] = [
     ("aliyun", ["阿里云短信服务（要单位的证照）", "Alibaba Cloud SMS (for organisations)"]),
     (
         "aliyun-verify",
@@ -36,7 +37,7 @@ pub(super) fn find_provider(settings: &SettingsFile) -> Option<Provider> {
 }
 
 /// Asks until the service would accept the answers. Returns the name of what was chosen.
-pub(super) fn ask(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut Plan) -> Result<[&'static str; 2], Unusable> {
+pub(super) fn ask(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut Plan) -> Result<Text, Unusable> {
     dialogue.explain([
         "\n5/6 短信\n业主投票时要收短信验证码。还没有短信账户，就选 5。",
         "\n5/6 SMS\nOwners get a code by SMS when they vote. Choose 5 if you have no account yet.",

@@ -5,8 +5,8 @@ use std::fmt;
 use crate::assembly::pasted::clean_line;
 use crate::assembly::roll_import::typed::half_width;
 use crate::cli::Unusable;
-use crate::cli::lang::Lang;
 use crate::cli::terminal::is_obeyed;
+use crate::election::language::Language;
 
 /// The longest name or contact, in characters.
 const MAX_TEXT_LEN: usize = 200;
@@ -29,7 +29,7 @@ impl fmt::Display for Domain {
 
 impl Domain {
     /// Takes the domain out of a name or a whole link.
-    pub(super) fn parse(typed: &str, lang: Lang) -> Result<Self, Unusable> {
+    pub(super) fn parse(typed: &str, lang: Language) -> Result<Self, Unusable> {
         let text = compact(typed).to_lowercase();
         let host =
             text.split_once("//").map_or(text.as_str(), |(_, rest)| rest).split(['/', '?', '#']).next().unwrap_or_default();
@@ -73,7 +73,7 @@ pub(super) fn compact(typed: &str) -> String {
 }
 
 /// A line that people will read. Quote and backslash, which shell and systemd read differently, become their typographic forms.
-pub(super) fn text(typed: &str, lang: Lang) -> Result<String, Unusable> {
+pub(super) fn text(typed: &str, lang: Language) -> Result<String, Unusable> {
     let text = clean_line(typed).replace('\'', "’").replace('\\', "＼");
     if text.chars().count() > MAX_TEXT_LEN || text.chars().any(is_obeyed) {
         return Err(Unusable(
@@ -84,12 +84,12 @@ pub(super) fn text(typed: &str, lang: Lang) -> Result<String, Unusable> {
 }
 
 /// A filing number without the label that websites put before it.
-pub(super) fn filing_number(typed: &str, lang: Lang) -> Result<String, Unusable> {
+pub(super) fn filing_number(typed: &str, lang: Language) -> Result<String, Unusable> {
     text(&compact(typed).rsplit(':').next().unwrap_or_default().to_uppercase(), lang)
 }
 
 /// An id or an address: visible ASCII without quotes.
-pub(super) fn token(typed: &str, lang: Lang) -> Result<String, Unusable> {
+pub(super) fn token(typed: &str, lang: Language) -> Result<String, Unusable> {
     let token = unquoted(typed);
     if !token.bytes().all(|byte| byte.is_ascii_graphic() && !b"'\"\\".contains(&byte)) {
         let fault =

@@ -18,10 +18,11 @@ use crate::election::package::Package;
 use crate::election::parameters::{Election, Parameters};
 use crate::election::roll::{Counting, MaskedRoll};
 use crate::election::rules::RuleSet;
+use crate::election::time::DAY_MS;
 use crate::election::{jcs, roll};
 
 /// How long people may vote.
-const WINDOW: u64 = 20 * 24 * 3_600_000;
+const WINDOW: u64 = 20 * DAY_MS.unsigned_abs();
 /// The cosigner of the log.
 const WITNESS: &str = "jiedao.example.cn/log-witness";
 

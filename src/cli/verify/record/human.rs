@@ -1,7 +1,6 @@
 //! The report on a record for people.
 
 use super::{Checked, Given, ballots, remarks};
-use crate::cli::lang::Lang;
 use crate::cli::terminal::{hanging, pad, printable, shown, width, wrap};
 use crate::cli::text::{
     Chinese as _, RECORD_LIMITS, meaning, name, record_check, record_conclusion, record_meaning, record_stage, state_word,
@@ -10,6 +9,7 @@ use crate::cli::verify::human::{BAD, GOOD, HEADING, Page, TEXT, check, paint};
 use crate::election::audit::{Report, Status};
 use crate::election::certificate::{Decision, DecisionItem};
 use crate::election::envelope::EnvelopeCounts;
+use crate::election::language::Language;
 use crate::election::record::{
     AuditedRecord, ContinuedLog, RecordCheck, RecordCheckResult, RecordComparison, RecordReport, Side,
 };
@@ -21,7 +21,7 @@ const ANSWER: usize = 30;
 const ADDRESS: usize = 400;
 
 /// The whole report.
-pub(super) fn report(given: &Given<'_>, checked: &Checked, lang: Lang) -> String {
+pub(super) fn report(given: &Given<'_>, checked: &Checked, lang: Language) -> String {
     let report = &checked.record.report;
     let page = RecordPage { lang, report };
     let mut text = page.facts(given);
@@ -43,7 +43,7 @@ pub(super) fn report(given: &Given<'_>, checked: &Checked, lang: Lang) -> String
 }
 
 struct RecordPage<'r> {
-    lang: Lang,
+    lang: Language,
     report: &'r RecordReport,
 }
 
@@ -67,8 +67,8 @@ impl RecordPage<'_> {
         }
         facts.push((lang.pick("进度", "Stage"), record_stage(self.report.stage, lang).to_owned()));
         let column = match lang {
-            Lang::Zh => 10,
-            Lang::En => 11,
+            Language::Chinese => 10,
+            Language::English => 11,
         };
         let files = [(lang.pick("文件", "File"), Some(given.path)), (lang.pick("旧文件", "Older copy"), given.older)];
         let mut text = String::new();
@@ -120,8 +120,8 @@ impl RecordPage<'_> {
         let shown = u64::try_from(ran.findings.len()).unwrap_or(u64::MAX);
         match (lang, ran.failures.saturating_sub(shown)) {
             (_, 0) => {}
-            (Lang::Zh, more) => text.push_str(&format!("    · 还有 {more} 处\n")),
-            (Lang::En, more) => text.push_str(&format!("    · and {more} more\n")),
+            (Language::Chinese, more) => text.push_str(&format!("    · 还有 {more} 处\n")),
+            (Language::English, more) => text.push_str(&format!("    · and {more} more\n")),
         }
         text
     }
@@ -138,10 +138,10 @@ impl RecordPage<'_> {
         let file = side.file();
         let status = if archive.is_valid() { Status::Passed } else { Status::Failed };
         let summary = match (lang, archive.is_valid()) {
-            (Lang::Zh, true) => format!("{file} 自身的 {passed} 项检查都通过"),
-            (Lang::Zh, false) => format!("{file} 自身的检查没有都通过："),
-            (Lang::En, true) => format!("all {passed} checks of {file} itself passed"),
-            (Lang::En, false) => format!("not all checks of {file} itself passed:"),
+            (Language::Chinese, true) => format!("{file} 自身的 {passed} 项检查都通过"),
+            (Language::Chinese, false) => format!("{file} 自身的检查没有都通过："),
+            (Language::English, true) => format!("all {passed} checks of {file} itself passed"),
+            (Language::English, false) => format!("not all checks of {file} itself passed:"),
         };
         let mut text = check(lang, status, title, &summary);
         let page = Page { lang, report: archive };
@@ -165,8 +165,8 @@ impl RecordPage<'_> {
         if let Some(outcome) = &checked.checkpoint {
             let found = match outcome {
                 Ok(checkpoint) => match lang {
-                    Lang::Zh => format!("公开记录的前 {} 条就是当时的那些", checkpoint.size),
-                    Lang::En => format!("the first {} entries of the log are those it was signed for", checkpoint.size),
+                    Language::Chinese => format!("公开记录的前 {} 条就是当时的那些", checkpoint.size),
+                    Language::English => format!("the first {} entries of the log are those it was signed for", checkpoint.size),
                 },
                 Err(fault) if checked.head_is_later() => {
                     format!(
@@ -232,11 +232,11 @@ impl RecordPage<'_> {
         }
         let log = self.report.log;
         let line = match lang {
-            Lang::Zh => format!(
+            Language::Chinese => format!(
                 "公开记录 {} 条：收到选票 {} 张，计入 {} 张；纸质选票 {} 人。",
                 log.leaves, log.ballots, log.counting, log.papers
             ),
-            Lang::En => format!(
+            Language::English => format!(
                 "The log has {} entries: {} ballots, of which {} count; {} voters on paper.",
                 log.leaves, log.ballots, log.counting, log.papers
             ),
@@ -247,8 +247,8 @@ impl RecordPage<'_> {
             let names: Vec<String> = self.report.cosigned.iter().map(|name| printable(name, TEXT)).collect();
             let names = names.join(lang.pick("、", ", "));
             let line = match lang {
-                Lang::Zh => format!("防改码另有见证人签名：{names}。"),
-                Lang::En => format!("Its head is cosigned by {names}."),
+                Language::Chinese => format!("防改码另有见证人签名：{names}。"),
+                Language::English => format!("Its head is cosigned by {names}."),
             };
             text.push_str(&hanging("  ", &line));
         }
@@ -268,8 +268,8 @@ impl RecordPage<'_> {
         let turnout = item.turnout();
         let lang = self.lang;
         let head = match lang {
-            Lang::Zh => format!("  第 {number} 项  "),
-            Lang::En => format!("  Item {number}: "),
+            Language::Chinese => format!("  第 {number} 项  "),
+            Language::English => format!("  Item {number}: "),
         };
         let mut text = hanging(&head, &printable(item.title(), TEXT));
         // Both channels together: the totals of the smaller one alone would show choices.
@@ -294,8 +294,8 @@ impl RecordPage<'_> {
         }
         for sentence in item.sentences() {
             let said = match lang {
-                Lang::Zh => &sentence.zh,
-                Lang::En => &sentence.en,
+                Language::Chinese => &sentence.zh,
+                Language::English => &sentence.en,
             };
             text.push_str(&hanging("    → ", &printable(said, TEXT)));
         }
@@ -363,7 +363,7 @@ impl RecordPage<'_> {
 }
 
 /// Beside "failed", what would hold reads like the opposite unless it is called a demand.
-const fn demand(status: Status, lang: Lang) -> &'static str {
+const fn demand(status: Status, lang: Language) -> &'static str {
     match status {
         Status::Failed | Status::Impossible => lang.pick("要求：", "required: "),
         Status::Passed | Status::NotReached => "",
@@ -371,7 +371,7 @@ const fn demand(status: Status, lang: Lang) -> &'static str {
 }
 
 /// An answer's name; those of a matter have names for machines.
-pub(super) fn answer(item: &DecisionItem, name: &str, lang: Lang) -> String {
+pub(super) fn answer(item: &DecisionItem, name: &str, lang: Language) -> String {
     let is_choice = matches!(item, DecisionItem::Choice(_));
     match name {
         "都不同意" if is_choice => lang.pick("都不同意", "none of them").to_owned(),
@@ -384,45 +384,49 @@ pub(super) fn answer(item: &DecisionItem, name: &str, lang: Lang) -> String {
     }
 }
 
-fn figures(weight: Weight, lang: Lang) -> String {
+fn figures(weight: Weight, lang: Language) -> String {
     let area = SquareMetres(weight.area);
     match lang {
-        Lang::Zh => format!("{} 人，{area} ㎡", weight.people),
-        Lang::En => format!("{} people, {area} m²", weight.people),
+        Language::Chinese => format!("{} 人，{area} ㎡", weight.people),
+        Language::English => format!("{} people, {area} m²", weight.people),
     }
 }
 
 /// What the log says since, in one sentence.
-fn since(grown: &ContinuedLog, lang: Lang) -> String {
+fn since(grown: &ContinuedLog, lang: Language) -> String {
     let later = grown.later;
     match (grown.state.map(|state| state_word(state, lang)), lang) {
-        (Some(state), Lang::Zh) => format!("接在档案后面，多 {later} 条；表决后来到了“{state}”"),
-        (None, Lang::Zh) => format!("接在档案后面，多 {later} 条"),
-        (Some(state), Lang::En) => format!("{later} more, which continue the log; the poll came to: {state}"),
-        (None, Lang::En) => format!("{later} more, which continue the log"),
+        (Some(state), Language::Chinese) => format!("接在档案后面，多 {later} 条；表决后来到了“{state}”"),
+        (None, Language::Chinese) => format!("接在档案后面，多 {later} 条"),
+        (Some(state), Language::English) => format!("{later} more, which continue the log; the poll came to: {state}"),
+        (None, Language::English) => format!("{later} more, which continue the log"),
     }
 }
 
 /// What came of the comparison, in one sentence.
-fn compared(against: RecordComparison, lang: Lang) -> String {
+fn compared(against: RecordComparison, lang: Language) -> String {
     match (against, lang) {
-        (RecordComparison::Continues { leaves, same: true }, Lang::Zh) => format!("公开记录完全相同，共 {leaves} 条"),
-        (RecordComparison::Continues { leaves, same: true }, Lang::En) => format!("the logs are the same: {leaves} entries"),
-        (RecordComparison::Continues { leaves, same: false }, Lang::Zh) => format!("旧文件的 {leaves} 条记录都原样在开头"),
-        (RecordComparison::Continues { leaves, same: false }, Lang::En) => {
+        (RecordComparison::Continues { leaves, same: true }, Language::Chinese) => format!("公开记录完全相同，共 {leaves} 条"),
+        (RecordComparison::Continues { leaves, same: true }, Language::English) => {
+            format!("the logs are the same: {leaves} entries")
+        }
+        (RecordComparison::Continues { leaves, same: false }, Language::Chinese) => {
+            format!("旧文件的 {leaves} 条记录都原样在开头")
+        }
+        (RecordComparison::Continues { leaves, same: false }, Language::English) => {
             format!("begins with all {leaves} entries of it, unchanged")
         }
         (RecordComparison::OtherPoll, _) => lang.pick("旧文件是另一次表决的档案", "the older copy is of another poll").to_owned(),
-        (RecordComparison::Differs { index }, Lang::Zh) => {
+        (RecordComparison::Differs { index }, Language::Chinese) => {
             format!("公开记录第 {index} 条起不同：其中一份损坏了，或者被改过；请都重新下载，再比一次")
         }
-        (RecordComparison::Differs { index }, Lang::En) => {
+        (RecordComparison::Differs { index }, Language::English) => {
             format!("the logs differ from entry {index} on: one is damaged or was changed; load both again and compare once more")
         }
-        (RecordComparison::Shorter { leaves }, Lang::Zh) => {
+        (RecordComparison::Shorter { leaves }, Language::Chinese) => {
             format!("这份的公开记录只有 {leaves} 条，旧文件还有更多：有的被删掉，或两份给反了")
         }
-        (RecordComparison::Shorter { leaves }, Lang::En) => {
+        (RecordComparison::Shorter { leaves }, Language::English) => {
             format!("this log ends after {leaves} entries, the older one goes on: some were removed, or the files were swapped")
         }
         (RecordComparison::Withdrawn, _) => lang

@@ -7,7 +7,6 @@ use serde_json::Value;
 
 use super::json_remarks::{RemarksObject, remarks};
 use super::{Checked, Given};
-use crate::cli::lang::Lang;
 use crate::cli::terminal::json_line as line;
 use crate::cli::text::{RECORD_LIMITS, record_stage_code};
 use crate::cli::verify::json::{CheckObject, NotProven, check};
@@ -15,6 +14,7 @@ use crate::crypto::hash::Digest;
 use crate::election::audit::{Report, Status};
 use crate::election::certificate::DecisionItem;
 use crate::election::envelope::EnvelopeCounts;
+use crate::election::language::Language;
 use crate::election::log::leaf::State;
 use crate::election::log::loss::{Loss, LostVotes};
 use crate::election::log::replay::{Fate, LoggedVoid};
@@ -258,7 +258,7 @@ pub(super) fn object(given: &Given<'_>, checked: &Checked) -> String {
         }),
         not_proven: RECORD_LIMITS
             .iter()
-            .map(|limit| NotProven { code: limit.code(), text: limit.what(Lang::En).to_owned() })
+            .map(|limit| NotProven { code: limit.code(), text: limit.what(Language::English).to_owned() })
             .collect(),
     })
 }

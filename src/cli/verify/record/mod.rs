@@ -18,10 +18,10 @@ use std::path::Path;
 use super::input::{Input, Obstacle, Watched};
 use super::progress::Line;
 use crate::cli::files::as_utf8;
-use crate::cli::lang::Lang;
 use crate::cli::terminal::print;
 use crate::cli::vault::read_small;
 use crate::cli::{Exit, Unusable};
+use crate::election::language::Language;
 use crate::election::log::checkpoint::{Checkpoint, CheckpointFault};
 use crate::election::log::loss::Loss;
 use crate::election::log::note::{MAX_NOTE, Note, NoteFault};
@@ -29,7 +29,7 @@ use crate::election::log::receipt::{Receipt, ReceiptFault};
 use crate::election::record::{AuditedRecord, ContinuedLog, LaterFault, Record, RecordComparison, audit, compare};
 
 /// Opens and checks a record for another command, which goes on with it if nothing is wrong.
-pub(in crate::cli) fn audited(path: &Path, lang: Lang) -> Result<(Record<Watched<File>>, AuditedRecord), Unusable> {
+pub(in crate::cli) fn audited(path: &Path, lang: Language) -> Result<(Record<Watched<File>>, AuditedRecord), Unusable> {
     let mut line = Line::new(lang, 0);
     let record = open(path).map_err(|(path, obstacle)| Unusable(obstacle.line(path, lang)))?;
     line.of(record.size());
@@ -52,7 +52,7 @@ pub(in crate::cli) fn receipt_within(
     path: &Path,
     receipt: &Path,
     checkpoint: Option<&Path>,
-    lang: Lang,
+    lang: Language,
 ) -> Result<Within, Unusable> {
     let trouble = |(path, obstacle): Trouble<'_>| Unusable(obstacle.line(path, lang));
     let given = Given { path, older: None, checkpoint, later: Vec::new(), receipt: Some(receipt) };
@@ -97,7 +97,7 @@ type Trouble<'p> = (&'p Path, Obstacle);
 
 impl Checked {
     /// Checks the record and what was given beside it.
-    pub(super) fn new<'p>(given: &Given<'p>, input: Input, lang: Lang) -> Result<Self, Trouble<'p>> {
+    pub(super) fn new<'p>(given: &Given<'p>, input: Input, lang: Language) -> Result<Self, Trouble<'p>> {
         let path = given.path;
         let mut line = Line::new(lang, 0);
         let newer = input.record().map_err(|obstacle| (path, obstacle))?;
@@ -191,7 +191,7 @@ pub(in crate::cli) fn kept_note(bytes: &[u8]) -> Result<Note, NoteFault> {
 }
 
 /// Reads the file of such a note for another command.
-pub(in crate::cli) fn read_note(path: &Path, lang: Lang) -> Result<Note, Unusable> {
+pub(in crate::cli) fn read_note(path: &Path, lang: Language) -> Result<Note, Unusable> {
     let bytes = read_small(path, u64::try_from(MAX_NOTE).unwrap_or(u64::MAX), lang)?;
     kept_note(&bytes).map_err(|fault| Unusable(Obstacle::NoNote(fault).line(path, lang)))
 }
@@ -215,7 +215,7 @@ fn promise(note: &Note, record: &AuditedRecord) -> Result<Receipt, ReceiptFault>
 }
 
 /// Prints what was found out.
-pub(super) fn report(given: &Given<'_>, checked: &Checked, as_json: bool, lang: Lang) -> Result<Exit, Unusable> {
+pub(super) fn report(given: &Given<'_>, checked: &Checked, as_json: bool, lang: Language) -> Result<Exit, Unusable> {
     let text = if as_json { json::object(given, checked) } else { human::report(given, checked, lang) };
     print(&text, lang)?;
     Ok(if checked.holds() { Exit::Good } else { Exit::Invalid })

@@ -1,11 +1,11 @@
 //! Remarks in the report for people: what a reader must know beside the result.
 
-use crate::cli::lang::Lang;
 use crate::cli::terminal::{hanging, printable};
 use crate::cli::verify::human::TEXT;
 use crate::election::certificate::Decision;
 use crate::election::envelope::EnvelopeCounts;
 use crate::election::exposure::{SAFE_VOTERS, is_small};
+use crate::election::language::Language;
 use crate::election::log::opening::Maker;
 use crate::election::record::{AuditedRecord, ChosenBy, ExposedChoice, RecordReport, SecondTally, TallyPart};
 use crate::election::rules::Identification;
@@ -15,7 +15,7 @@ use crate::election::weight::{SquareMetres, Weight};
 const LISTED: usize = 20;
 
 /// Everything, a paragraph each; empty if there is nothing.
-pub(super) fn remarks(record: &AuditedRecord, lang: Lang) -> String {
+pub(super) fn remarks(record: &AuditedRecord, lang: Language) -> String {
     let report = &record.report;
     let mut said = Vec::new();
     said.extend(window(report, lang));
@@ -30,28 +30,28 @@ pub(super) fn remarks(record: &AuditedRecord, lang: Lang) -> String {
         said.extend(exposed.iter().take(LISTED).map(|exposed| shown(exposed, outcome, lang)));
         let more = exposed.len().saturating_sub(LISTED);
         said.extend((more > 0).then(|| match lang {
-            Lang::Zh => format!("还有 {more} 处这样的合计，用 --json 看全部"),
-            Lang::En => format!("and {more} more such totals; --json lists all of them"),
+            Language::Chinese => format!("还有 {more} 处这样的合计，用 --json 看全部"),
+            Language::English => format!("and {more} more such totals; --json lists all of them"),
         }));
     }
     said.iter().map(|line| hanging("  · ", line)).collect()
 }
 
 /// The envelopes that did not come the usual way.
-pub(super) fn envelopes(EnvelopeCounts { proxy, guardian, help, afterwards }: EnvelopeCounts, lang: Lang) -> String {
+pub(super) fn envelopes(EnvelopeCounts { proxy, guardian, help, afterwards }: EnvelopeCounts, lang: Language) -> String {
     match lang {
-        Lang::Zh => {
+        Language::Chinese => {
             format!(
                 "纸质选票里，委托代投 {proxy} 张，监护人代投 {guardian} 张，上门帮扶 {help} 张；两人事后补录 {afterwards} 张（含按时封箱、截止后取出的）。"
             )
         }
-        Lang::En => format!(
+        Language::English => format!(
             "Of the papers, {proxy} came by proxy, {guardian} by guardian, {help} with help; {afterwards} entered afterwards by two, or taken from sealed boxes."
         ),
     }
 }
 
-const fn maker(maker: Maker, lang: Lang) -> &'static str {
+const fn maker(maker: Maker, lang: Language) -> &'static str {
     match maker {
         Maker::Authority => lang.pick(
             "投票资格码由投票系统以外的人制作。",
@@ -66,14 +66,16 @@ const fn maker(maker: Maker, lang: Lang) -> &'static str {
 }
 
 /// How long people could vote, if not as long as the rules want.
-fn window(report: &RecordReport, lang: Lang) -> Option<String> {
+fn window(report: &RecordReport, lang: Language) -> Option<String> {
     const HOUR: u64 = 3_600_000;
     let window = report.remarks.window.filter(|window| !window.kept)?;
     let hours = window.until.saturating_sub(window.from).div_euclid(HOUR);
     let (days, hours, least, most) = (hours.div_euclid(24), hours.rem_euclid(24), window.days.min, window.days.max);
     Some(match lang {
-        Lang::Zh => format!("投票历时 {days} 天 {hours} 小时，规则是 {least} 到 {most} 天：应有公布过的理由，请查公告。"),
-        Lang::En => format!(
+        Language::Chinese => {
+            format!("投票历时 {days} 天 {hours} 小时，规则是 {least} 到 {most} 天：应有公布过的理由，请查公告。")
+        }
+        Language::English => format!(
             "People could vote for {days} days and {hours} hours; the rules have {least} to {most} days. A reason must have been \
              published: see the notices."
         ),
@@ -81,54 +83,56 @@ fn window(report: &RecordReport, lang: Lang) -> Option<String> {
 }
 
 /// Both totals, where parking makes a difference.
-fn parking(report: &RecordReport, lang: Lang) -> Option<String> {
+fn parking(report: &RecordReport, lang: Language) -> Option<String> {
     let totals = report.remarks.parking?;
     let figures = |weight: Weight| match lang {
-        Lang::Zh => format!("{} 人、{} ㎡", weight.people, SquareMetres(weight.area)),
-        Lang::En => format!("{} owners with {} m²", weight.people, SquareMetres(weight.area)),
+        Language::Chinese => format!("{} 人、{} ㎡", weight.people, SquareMetres(weight.area)),
+        Language::English => format!("{} owners with {} m²", weight.people, SquareMetres(weight.area)),
     };
     let (with, without) = (figures(totals.with_parking), figures(totals.without_parking));
     Some(match (lang, totals.parking_counts) {
-        (Lang::Zh, true) => format!("车位计入面积，全体是 {with}；不计入则是 {without}。本次按规则计入。"),
-        (Lang::Zh, false) => format!("车位不计入面积，全体是 {without}；计入则是 {with}。本次按规则不计入。"),
-        (Lang::En, true) => format!("With parking as area, as the rules have it, all are {with}; without, {without}."),
-        (Lang::En, false) => format!("Without parking as area, as the rules have it, all are {without}; with it, {with}."),
+        (Language::Chinese, true) => format!("车位计入面积，全体是 {with}；不计入则是 {without}。本次按规则计入。"),
+        (Language::Chinese, false) => format!("车位不计入面积，全体是 {without}；计入则是 {with}。本次按规则不计入。"),
+        (Language::English, true) => format!("With parking as area, as the rules have it, all are {with}; without, {without}."),
+        (Language::English, false) => {
+            format!("Without parking as area, as the rules have it, all are {without}; with it, {with}.")
+        }
     })
 }
 
-fn uncosigned(report: &RecordReport, lang: Lang) -> Option<String> {
+fn uncosigned(report: &RecordReport, lang: Language) -> Option<String> {
     let names: Vec<String> = report.remarks.uncosigned.iter().map(|name| printable(name, TEXT)).collect();
     let names = names.join(lang.pick("、", ", "));
     (!names.is_empty()).then(|| match lang {
-        Lang::Zh => format!("约定的见证人没有在公开记录的防改码上签名：{names}。请问清楚原因。"),
-        Lang::En => format!("The head of the log is not cosigned by {names}, whom the opening names: ask why."),
+        Language::Chinese => format!("约定的见证人没有在公开记录的防改码上签名：{names}。请问清楚原因。"),
+        Language::English => format!("The head of the log is not cosigned by {names}, whom the opening names: ask why."),
     })
 }
 
 /// What is only assumed is never shown as law.
-fn assumed(report: &RecordReport, lang: Lang) -> Option<String> {
+fn assumed(report: &RecordReport, lang: Language) -> Option<String> {
     let assumed = &report.remarks.rules.as_ref()?.assumed;
     let (count, keys) = (assumed.len(), assumed.join(lang.pick("、", ", ")));
     (count > 0).then(|| match lang {
-        Lang::Zh => format!("规则里有 {count} 项没有法律出处，是假定的：{keys}。"),
-        Lang::En => format!("{count} values of the rules are assumed, not found in any law: {keys}."),
+        Language::Chinese => format!("规则里有 {count} 项没有法律出处，是假定的：{keys}。"),
+        Language::English => format!("{count} values of the rules are assumed, not found in any law: {keys}."),
     })
 }
 
 /// How voters were recognised; the weak way is called so.
-fn levels(report: &RecordReport, lang: Lang) -> Option<String> {
+fn levels(report: &RecordReport, lang: Language) -> Option<String> {
     let levels = &report.remarks.levels;
     if levels.is_empty() {
         return None;
     }
     let each = levels.iter().map(|(level, weight)| match lang {
-        Lang::Zh => format!("{} {} 人", level_name(*level, lang), weight.people),
-        Lang::En => format!("{} {}", weight.people, level_name(*level, lang)),
+        Language::Chinese => format!("{} {} 人", level_name(*level, lang), weight.people),
+        Language::English => format!("{} {}", weight.people, level_name(*level, lang)),
     });
     let each = each.collect::<Vec<_>>().join(lang.pick("，", ", "));
     let mut text = match lang {
-        Lang::Zh => format!("怎样核验是不是本人：{each}。"),
-        Lang::En => format!("How those who took part were recognised: {each}."),
+        Language::Chinese => format!("怎样核验是不是本人：{each}。"),
+        Language::English => format!("How those who took part were recognised: {each}."),
     };
     if levels.get(&Identification::Digits).is_some_and(|weight| weight.people > 0) {
         text.push_str(lang.pick(
@@ -139,7 +143,7 @@ fn levels(report: &RecordReport, lang: Lang) -> Option<String> {
     Some(text)
 }
 
-pub(super) const fn level_name(level: Identification, lang: Lang) -> &'static str {
+pub(super) const fn level_name(level: Identification, lang: Language) -> &'static str {
     match level {
         Identification::Sms => lang.pick("短信验证码", "by a code sent to the phone"),
         Identification::Witness => lang.pick("当面看证件", "by somebody who saw an identity card"),
@@ -148,37 +152,39 @@ pub(super) const fn level_name(level: Identification, lang: Lang) -> &'static st
     }
 }
 
-fn unique(report: &RecordReport, lang: Lang) -> Option<String> {
+fn unique(report: &RecordReport, lang: Language) -> Option<String> {
     let entitled = report.participation?.entitled.people;
     let unique = report.remarks.unique_areas;
     let percent = unique.saturating_mul(100).checked_div(entitled)?;
     Some(match lang {
-        Lang::Zh => format!(
+        Language::Chinese => format!(
             "{entitled} 位业主中有 {unique} 位（{percent}%）的面积与别人都不同：从公开记录看得出他们投没投、什么时候投的。"
         ),
-        Lang::En => format!(
+        Language::English => format!(
             "{unique} of {entitled} owners ({percent}%) have an area unlike all others: the log shows whether and when they voted."
         ),
     })
 }
 
 /// What the totals show of choices, a paragraph each.
-pub(in crate::cli) fn describe_exposure(record: &AuditedRecord, lang: Lang) -> Vec<String> {
+pub(in crate::cli) fn describe_exposure(record: &AuditedRecord, lang: Language) -> Vec<String> {
     let (exposed, log) = (record.totals.count_exposed(), record.report.log);
     let channels = [
         (lang.pick("用手机", "by phone"), log.counting, exposed.electronic),
         (lang.pick("用纸质选票", "on paper"), log.papers, exposed.paper),
     ];
     let of_channel = |(way, voters, exposed): (&str, u64, Option<u64>)| match (exposed, lang) {
-        (Some(count @ 1..), Lang::Zh) => {
+        (Some(count @ 1..), Language::Chinese) => {
             Some(format!("{way}投票的 {voters} 人中，至少 {count} 人的某项选择可以从合计推算出来。"))
         }
-        (Some(count @ 1..), Lang::En) => {
+        (Some(count @ 1..), Language::English) => {
             Some(format!("For at least {count} of the {voters} who voted {way}, a choice follows from the totals."))
         }
         _ if !is_small(voters) => None,
-        (_, Lang::Zh) => Some(format!("{way}投票的只有 {voters} 人，不到 {SAFE_VOTERS} 人：从合计可能推算出其中一些人的选择。")),
-        (_, Lang::En) => {
+        (_, Language::Chinese) => {
+            Some(format!("{way}投票的只有 {voters} 人，不到 {SAFE_VOTERS} 人：从合计可能推算出其中一些人的选择。"))
+        }
+        (_, Language::English) => {
             Some(format!("Only {voters} voted {way}, fewer than {SAFE_VOTERS}: the totals may show some of their choices."))
         }
     };
@@ -190,7 +196,7 @@ pub(in crate::cli) fn describe_exposure(record: &AuditedRecord, lang: Lang) -> V
     channels.into_iter().filter_map(of_channel).chain([always.to_owned()]).collect()
 }
 
-fn shown(exposed: &ExposedChoice, outcome: &Decision, lang: Lang) -> String {
+fn shown(exposed: &ExposedChoice, outcome: &Decision, lang: Language) -> String {
     let number = exposed.item.saturating_add(1);
     let name = |at: usize| {
         let item = outcome.items.get(exposed.item)?;
@@ -203,32 +209,34 @@ fn shown(exposed: &ExposedChoice, outcome: &Decision, lang: Lang) -> String {
     };
     let answer = printable(&answer, TEXT);
     let what = match (lang, exposed.chosen_by) {
-        (Lang::Zh, ChosenBy::One) => format!("第 {number} 项“{answer}”，{apart}只有 1 人选"),
-        (Lang::Zh, ChosenBy::AllButOne) => format!("第 {number} 项“{answer}”，{apart}只有 1 人没有选"),
-        (Lang::Zh, ChosenBy::All) => format!("第 {number} 项“{answer}”，{apart}人人都选：各人的选择就都知道了"),
-        (Lang::En, ChosenBy::One) => format!("Item {number}, {answer}: chosen by 1 ({apart})"),
-        (Lang::En, ChosenBy::AllButOne) => format!("Item {number}, {answer}: chosen by all but 1 ({apart})"),
-        (Lang::En, ChosenBy::All) => format!("Item {number}, {answer}: chosen by everybody ({apart}), so each choice is known"),
+        (Language::Chinese, ChosenBy::One) => format!("第 {number} 项“{answer}”，{apart}只有 1 人选"),
+        (Language::Chinese, ChosenBy::AllButOne) => format!("第 {number} 项“{answer}”，{apart}只有 1 人没有选"),
+        (Language::Chinese, ChosenBy::All) => format!("第 {number} 项“{answer}”，{apart}人人都选：各人的选择就都知道了"),
+        (Language::English, ChosenBy::One) => format!("Item {number}, {answer}: chosen by 1 ({apart})"),
+        (Language::English, ChosenBy::AllButOne) => format!("Item {number}, {answer}: chosen by all but 1 ({apart})"),
+        (Language::English, ChosenBy::All) => {
+            format!("Item {number}, {answer}: chosen by everybody ({apart}), so each choice is known")
+        }
     };
     let who = match (lang, exposed.chosen_by, exposed.among) {
         (_, ChosenBy::All, _) => String::new(),
-        (Lang::Zh, _, 0 | 1) => "：由面积看得出是哪一户".to_owned(),
-        (Lang::Zh, _, among) => format!("：由面积看得出是 {among} 户中的一户"),
-        (Lang::En, _, 0 | 1) => "; the area tells which home".to_owned(),
-        (Lang::En, _, among) => format!("; the area leaves {among} homes"),
+        (Language::Chinese, _, 0 | 1) => "：由面积看得出是哪一户".to_owned(),
+        (Language::Chinese, _, among) => format!("：由面积看得出是 {among} 户中的一户"),
+        (Language::English, _, 0 | 1) => "; the area tells which home".to_owned(),
+        (Language::English, _, among) => format!("; the area leaves {among} homes"),
     };
     format!("{what}{who}{}", lang.pick("。", "."))
 }
 
 /// The second tally, never to be taken for the result.
-pub(super) fn second(second: &SecondTally, lang: Lang) -> String {
+pub(super) fn second(second: &SecondTally, lang: Language) -> String {
     let (people, area) = (second.silent.people, SquareMetres(second.silent.area));
     let intro = match lang {
-        Lang::Zh => format!(
+        Language::Chinese => format!(
             "规则里写明不表决的计入多数，所以另计一次。没有表决的业主 {people} 人、面积 {area} ㎡；只有送达有证明、事先告知过后果的才能这样算，\
              档案里没有这些证明。以下按全部计入，是最多的情况，不是结果。"
         ),
-        Lang::En => format!(
+        Language::English => format!(
             "The rules let the silent follow the majority, so there is a second tally, apart. {people} owners with {area} m² did not \
              vote. Only those count whose ballot was delivered with proof and who were warned, and no record holds that proof: \
              this is with all of them, the most there can be, and not the result."
@@ -237,8 +245,8 @@ pub(super) fn second(second: &SecondTally, lang: Lang) -> String {
     let mut text = hanging("  ", &intro);
     for (number, item) in (1_u32..).zip(&second.items) {
         let head = match lang {
-            Lang::Zh => format!("  第 {number} 项  "),
-            Lang::En => format!("  Item {number}: "),
+            Language::Chinese => format!("  第 {number} 项  "),
+            Language::English => format!("  Item {number}: "),
         };
         text.push_str(&hanging(&head, &printable(&item.title, TEXT)));
         if item.sentences.is_empty() {
@@ -247,8 +255,8 @@ pub(super) fn second(second: &SecondTally, lang: Lang) -> String {
         }
         for sentence in &item.sentences {
             let said = match lang {
-                Lang::Zh => &sentence.zh,
-                Lang::En => &sentence.en,
+                Language::Chinese => &sentence.zh,
+                Language::English => &sentence.en,
             };
             text.push_str(&hanging("    → ", &printable(said, TEXT)));
         }

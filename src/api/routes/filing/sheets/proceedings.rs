@@ -1,10 +1,11 @@
 //! Reports on the course of the meeting: minutes, ballot boxes, mandates, notices and objections.
 
-use crate::api::list::{BilingualStr, Cell, ListRow as _, label_cell};
+use crate::api::list::{Cell, ListRow as _, label_cell};
 use crate::api::routes::filing::sheets::cover::format_decrypting_trustees;
 use crate::api::routes::filing::sheets::result::{format_weight, read_tie_break, split_sentences};
 use crate::api::routes::filing::sheets::{Report, SheetContext};
 use crate::api::views::MANDATE_KIND_LABELS;
+use crate::election::language::Text;
 use crate::election::paper::Serials;
 use crate::flows::filing::{self, figures};
 use crate::flows::mandates::{self, Mandate, Terms};
@@ -154,7 +155,7 @@ pub(super) fn build_mandates_report(ctx: &mut Context<'_>, source: &SheetContext
 
 /// Builds the report on where and when notices were posted (公告张贴记录).
 pub(super) fn build_postings_report(ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<Report, Error> {
-    const STATE_LABELS: &[(&str, BilingualStr)] =
+    const STATE_LABELS: &[(&str, Text)] =
         &[("hangs", ["张贴着", "Hangs"]), ("gone", ["不见了", "Gone"]), ("taken_down", ["撤下", "Taken down"])];
     let mut report = Report::new("公告张贴记录");
     for (number, notice) in (1_u32..).zip(notices::public_page(ctx, &source.poll.row.id, "", i64::MAX)?) {
@@ -175,7 +176,7 @@ pub(super) fn build_postings_report(ctx: &mut Context<'_>, source: &SheetContext
 
 /// Builds the report of objections and their public answers.
 pub(super) fn build_objections_report(ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<Report, Error> {
-    const DECISION_LABELS: &[(&str, BilingualStr)] =
+    const DECISION_LABELS: &[(&str, Text)] =
         &[("upheld", ["成立", "Upheld"]), ("partly", ["部分成立", "Partly upheld"]), ("rejected", ["不成立", "Rejected"])];
     let mut report = Report::new("异议和答复");
     let rows = objections::page(ctx, source.poll, None, 0, i64::MAX)?.into_iter().map(|objection| {

@@ -2,11 +2,12 @@
 
 use std::cmp::Reverse;
 
-use crate::api::list::{BilingualStr, Cell, label_cell};
+use crate::api::list::{Cell, label_cell};
 use crate::api::print::poster::{format_percentage, offer_label, verdict_label};
 use crate::api::print::report::BlankSize;
 use crate::api::routes::filing::sheets::{Report, SheetContext};
 use crate::assembly::nomination::shown_building;
+use crate::election::language::Text;
 use crate::election::outcome::Subject;
 use crate::election::package::AgendaItem;
 use crate::election::weight::{SquareMetres, Weight};
@@ -14,7 +15,7 @@ use crate::flows::filing::figures::{self, ItemKind, ItemOutcome, ItemTotals, Opt
 use crate::flows::ties::TieResult;
 use crate::flows::{Context, Error, ties};
 
-const ANSWER_LABELS: &[(&str, BilingualStr)] =
+const ANSWER_LABELS: &[(&str, Text)] =
     &[("favour", ["同意", "For"]), ("against", ["反对", "Against"]), ("abstain", ["弃权", "Abstention"])];
 /// The spreadsheet's columns. The printed version shows the item as a heading instead of a column.
 const SUMMARY_COLUMNS: [&str; 6] = ["事项", "项目", "人数", "人数占比", "面积㎡", "面积占比"];
