@@ -1,10 +1,10 @@
 /** What the form of the accounts finds before the service is asked. */
 import { expect, it } from 'vitest';
-import { beginFields, findFaults, type Fields } from '../src/desk/board/fields.ts';
+import { initialFields, validateEntry, type Fields } from '../src/desk/board/fields.ts';
 
 const LAST = { entry: 'e', period: { from: '2025-01-01', until: '2025-12-31' }, accounts: { opening: 0, income: 1_200_000, spent: 0, closing: 1_200_000 } };
 const SOUND: Fields = {
-  ...beginFields({ signer: 'owners_committee', works: [] }),
+  ...initialFields({ signer: 'owners_committee', works: [] }),
   kind: 'accounts',
   from: '2026-01-01',
   until: '2026-06-30',
@@ -14,7 +14,7 @@ const SOUND: Fields = {
   closing: 1_620_000,
   annexes: [{ title: '收支明细', sha256: '', bytes: 1 }],
 };
-const listWrong = (changes: Partial<Fields>): string[] => Object.keys(findFaults({ ...SOUND, ...changes }, undefined, LAST, '2026-06-30'));
+const listWrong = (changes: Partial<Fields>): string[] => Object.keys(validateEntry({ ...SOUND, ...changes }, undefined, LAST, '2026-06-30'));
 
 it('all faults of the accounts are found at once', () => {
   expect(listWrong({})).toEqual([]);

@@ -1,9 +1,9 @@
 /** The desk's forms for named lists: finding a flat as it is typed, the moment of a signature on paper, and what a poll hands over. */
 import { expect, it } from 'vitest';
 import { emptyPoll, newQuestion } from '../src/desk/items/questions.ts';
-import { bodyOf, emptyList, findAmount, fromPoll, TEMPLATES } from '../src/desk/lists/form.ts';
+import { toRequestBody, emptyList, findAmount, fromPoll, TEMPLATES } from '../src/desk/lists/form.ts';
 import { findHouseholds } from '../src/desk/lists/households.ts';
-import { findSigningDays, findSigningMoment } from '../src/desk/lists/signed-at.ts';
+import { findSigningDays, findSigningTime } from '../src/desk/lists/signed-at.ts';
 
 it('finds a flat however it is typed, and not its longer neighbours', () => {
   const homes = ['3/1/101', '3/1/1101', '13/1/101', '东区/1/202'].map((flat) => {
@@ -23,18 +23,18 @@ it('dates a paper at the end of its day, but never after the list’s end', () =
   const [during, after] = [Date.parse('2026-03-05T02:00:00Z'), Date.parse('2026-03-12T02:00:00Z')];
   expect(findSigningDays(period, during)).toEqual({ first: '2026-03-02', last: '2026-03-05' });
   expect(findSigningDays(period, after).last).toBe('2026-03-09');
-  expect(findSigningMoment('2026-03-05', period, during)).toBeUndefined();
-  expect(findSigningMoment('2026-03-04', period, during)).toBe('2026-03-04T15:59:59.000Z');
-  expect(findSigningMoment('2026-03-09', period, after)).toBe('2026-03-09T15:59:59.000Z');
+  expect(findSigningTime('2026-03-05', period, during)).toBeUndefined();
+  expect(findSigningTime('2026-03-04', period, during)).toBe('2026-03-04T15:59:59.000Z');
+  expect(findSigningTime('2026-03-09', period, after)).toBe('2026-03-09T15:59:59.000Z');
 });
 
 it('fills the gaps of a template with what was typed, as it was typed', () => {
-  const { text } = bodyOf({ ...emptyList(), ...TEMPLATES.lift.fill(), values: { 电梯装在哪里: '北侧$&' } });
+  const { text } = toRequestBody({ ...emptyList(), ...TEMPLATES.lift.fill(), values: { 电梯装在哪里: '北侧$&' } });
   expect(text).toContain('拟在北侧$&加装电梯一部，预计总费用【请填写：');
 });
 
 it('gives a price its unit, and finds it again for the shares', () => {
-  const write = (price: string): string => bodyOf({ ...emptyList(), ...TEMPLATES.lift.fill(), values: { 预计总费用是多少元: price } }).text;
+  const write = (price: string): string => toRequestBody({ ...emptyList(), ...TEMPLATES.lift.fill(), values: { 预计总费用是多少元: price } }).text;
   for (const price of ['480000', '48万', '４８ 万元']) expect(write(price), price).toContain('预计总费用480,000.00 元。');
   expect(write('约 48 万元')).toContain('预计总费用约 48 万元。');
   expect([write('480000'), write('约 48 万元'), write(''), '共 48 万元，补贴 20 万元'].map(findAmount)).toEqual([48_000_000, 48_000_000, null, null]);
@@ -44,7 +44,7 @@ it('takes over from a poll all that owners would have read of its matter', () =>
   const annex = { title: '报价', sha256: 'ab', bytes: 1 };
   const matter = { ...newQuestion('use_of_fund', []), title: '是否修屋顶', text: '重做防水。', amount: 1_000_050, annexes: [annex] };
   const poll = { ...emptyPoll(), title: '屋顶', text: '漏了三年。', extent: [{ building: '3' }], annexes: [annex], questions: [matter] };
-  expect(bodyOf(fromPoll(poll, matter))).toMatchObject({
+  expect(toRequestBody(fromPoll(poll, matter))).toMatchObject({
     purpose: 'signed_vote',
     subject: 'use_of_fund',
     title: '是否修屋顶',

@@ -1,7 +1,7 @@
 /** What the forms of a meeting work out themselves, and how 今天 words a duty. */
 import { expect, it } from 'vitest';
 import type { Schema } from '../src/base/asked.ts';
-import { decide, splitAgenda } from '../src/desk/meetings/meeting.ts';
+import { computeVerdict, splitAgenda } from '../src/desk/meetings/meeting.ts';
 import { listDuties } from '../src/desk/today/duties.ts';
 
 const ARTICLE = { basis: 'L', source: '《吉林省物业管理条例》第 49 条' };
@@ -14,7 +14,7 @@ it('a pasted agenda loses its numbers and empty lines, but no figure', () => {
 it('the verdict while ticking is the service’s', () => {
   const laws = { quorum_law: ARTICLE, majority_law: ARTICLE };
   const [seven, five] = [4, 3].map(
-    (needed) => (present: number, agreed: number) => decide({ present: needed, agreed: needed, agreed_of_seats: 4, ...laws }, present, agreed),
+    (needed) => (present: number, agreed: number) => computeVerdict({ present: needed, agreed: needed, agreed_of_seats: 4, ...laws }, present, agreed),
   );
   expect([seven?.(3, 3), seven?.(4, 3), seven?.(4, 4), five?.(3, 3)]).toEqual(['too_few_present', 'not_passed', 'passed', 'passed_with_seats_empty']);
 });

@@ -1,14 +1,14 @@
-/** The estate's board, in the words that the desk and the estate's page share. */
+/** Types and labels for the notice board, shared by the desk and the estate's page. */
 import { said, type Said } from '../audit/said.ts';
 import type { RowOf, Schema } from './asked.ts';
 import { dayNamed } from './figures.ts';
 
-export type Entry = Schema<'BoardEntry'>;
-export type Line = RowOf<'/api/v1/public/communities/{community}/board'>;
-export type Kind = Entry['kind'];
+export type BoardEntry = Schema<'BoardEntry'>;
+export type BoardItem = RowOf<'/api/v1/public/communities/{community}/board'>;
+export type EntryKind = BoardEntry['kind'];
 export type Accounts = Schema<'BoardAccounts'>;
 
-export const KINDS: Readonly<Record<Kind, Said>> = {
+export const KINDS: Readonly<Record<EntryKind, Said>> = {
   notice: said('通知', 'Notice'),
   decision: said('业主的决定', 'Owners’ decision'),
   committee: said('业委会', 'Committee'),
@@ -20,8 +20,8 @@ export const KINDS: Readonly<Record<Kind, Said>> = {
   expenses: said('业委会经费', 'Committee’s expenses'),
 };
 
-/** In the order of the sum. */
-export const FIGURES: readonly (readonly [keyof Accounts, Said])[] = [
+/** In the order of the calculation: opening + income - spent = closing. */
+export const ACCOUNT_FIGURES: readonly (readonly [keyof Accounts, Said])[] = [
   ['opening', said('期初余额', 'Opening balance')],
   ['income', said('本期收入', 'Income')],
   ['spent', said('本期支出', 'Spent')],
@@ -36,5 +36,5 @@ export function describePeriod({ from, until }: Schema<'BoardPeriod'>): Said {
   return said(`${first.zh}至${last.zh}`, `${first.en} to ${last.en}`);
 }
 
-/** The address of a line that is a poll's notice. Before the poll has a page, the notice stands alone. */
-export const noticeAddress = ({ poll, digest }: Line): string => (poll ? `/p/${poll}#/notices/${digest}` : `/api/v1/public/notices/${digest}/print`);
+/** Returns the URL of a poll's notice on the board. If the poll has no public page yet, it is the notice's print view. */
+export const pollNoticeUrl = ({ poll, digest }: BoardItem): string => (poll ? `/p/${poll}#/notices/${digest}` : `/api/v1/public/notices/${digest}/print`);

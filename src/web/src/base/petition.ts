@@ -1,10 +1,10 @@
-/** Petitions in words, for the estate's page and the desk. */
+/** Types and labels for petitions, shared by the estate's page and the desk. */
 import { said, type Said } from '../audit/said.ts';
 import type { Schema } from './asked.ts';
 import { area, dayNamed, people } from './figures.ts';
 
 export type Petition = Schema<'Petition'>;
-export type Details = Schema<'PetitionDetails'>;
+export type PetitionDetails = Schema<'PetitionDetails'>;
 
 export const TITLES: Readonly<Record<Petition['kind'], Said>> = {
   meeting: said('提议召开业主大会临时会议', 'Call an extraordinary assembly'),
@@ -19,7 +19,7 @@ export const STATES: Readonly<Record<Petition['state'], Said>> = {
   lapsed: said('已过期', 'Lapsed'),
 };
 
-export const WAYS: Readonly<Record<Details['signatures'][number]['way'], Said>> = {
+export const CHANNEL_LABELS: Readonly<Record<PetitionDetails['signatures'][number]['way'], Said>> = {
   phone: said('手机验证', 'by phone'),
   door: said('上门签字', 'at the door'),
   paper: said('纸质表', 'on paper'),
@@ -27,22 +27,22 @@ export const WAYS: Readonly<Record<Details['signatures'][number]['way'], Said>> 
 };
 
 export const UNCHECKED = said('未核对', 'Not checked');
-export const TABLE = said('联名签名册', 'Table of signatures');
-export const DIGEST = said('签名册校验码', 'Digest of the list');
+export const TABLE_TITLE = said('联名签名册', 'Table of signatures');
+export const DIGEST_LABEL = said('签名册校验码', 'Digest of the list');
 
-/** How many have to sign: in figures where the totals are known, else in per cent. */
-export function describeNeed(threshold: Petition['threshold']): Said {
+/** Says how many owners must sign: as numbers if the estate's totals are known, otherwise as a percentage. */
+export function describeThreshold(threshold: Petition['threshold']): Said {
   const share = said(`${threshold.percent}%`, `${threshold.percent}%`);
-  const heads = threshold.people === undefined ? share : people(threshold.people);
-  const floor = threshold.area === undefined ? share : area(threshold.area);
+  const peopleText = threshold.people === undefined ? share : people(threshold.people);
+  const areaText = threshold.area === undefined ? share : area(threshold.area);
   return {
-    people: said(`签名的业主要达到 ${heads.zh}`, `It takes ${heads.en} of the owners`),
-    both: said(`人数要达到 ${heads.zh}，面积也要达到 ${floor.zh}`, `It takes ${heads.en} of the owners and ${floor.en} of the area`),
-    either: said(`人数达到 ${heads.zh}，或者面积达到 ${floor.zh}，就够了`, `It takes ${heads.en} of the owners or ${floor.en} of the area`),
+    people: said(`签名的业主要达到 ${peopleText.zh}`, `It takes ${peopleText.en} of the owners`),
+    both: said(`人数要达到 ${peopleText.zh}，面积也要达到 ${areaText.zh}`, `It takes ${peopleText.en} of the owners and ${areaText.en} of the area`),
+    either: said(`人数达到 ${peopleText.zh}，或者面积达到 ${areaText.zh}，就够了`, `It takes ${peopleText.en} of the owners or ${areaText.en} of the area`),
   }[threshold.of];
 }
 
-/** What a petition that is handed in asks of whom, and by when. */
+/** Says who must act on a petition that was handed in, and by when. */
 export function describeDue({ kind }: Petition, day: string): Said {
   const { zh, en } = dayNamed(day);
   return kind === 'first_meeting'
@@ -53,8 +53,8 @@ export function describeDue({ kind }: Petition, day: string): Said {
       );
 }
 
-/** Stands for the source of a period that no statute of the place sets, which alone would read as if nothing had to be done. */
-export const DEFAULT_PERIODS = {
+/** Shown instead of the legal source when no local law sets the deadline. Saying only "a default" would suggest that the duty itself is optional. */
+export const DEFAULT_PERIOD_NOTES = {
   answer_petition: said(
     '开会是法定义务（《物业管理条例》第 13 条）。只有天数是本系统定的，当地另有规定的，按当地的。',
     'The law requires the assembly (Property Management Regulation, article 13). Only the number of days is this program’s; a local rule goes first.',
@@ -62,10 +62,10 @@ export const DEFAULT_PERIODS = {
   form_group: said('期限的天数是本系统定的，当地另有规定的，按当地的。', 'The number of days is this program’s; a local rule goes first.'),
 };
 
-export function describeCheck({ signed, reached }: NonNullable<Details['check']>): Said {
-  const [heads, floor] = [people(signed.people), area(signed.area)];
+export function describeRollCheck({ signed, reached }: NonNullable<PetitionDetails['check']>): Said {
+  const [peopleText, areaText] = [people(signed.people), area(signed.area)];
   return said(
-    `按现在的业主名册核对：相符的有 ${heads.zh}、${floor.zh}，${reached ? '达到' : '没有达到'}要求。`,
-    `By today’s roll, ${heads.en} with ${floor.en} have signed, which is ${reached ? 'enough' : 'not enough'}.`,
+    `按现在的业主名册核对：相符的有 ${peopleText.zh}、${areaText.zh}，${reached ? '达到' : '没有达到'}要求。`,
+    `By today’s roll, ${peopleText.en} with ${areaText.en} have signed, which is ${reached ? 'enough' : 'not enough'}.`,
   );
 }

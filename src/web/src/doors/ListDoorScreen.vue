@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One door of a named list: the owner answers, or withdraws, and signs on the glass. */
+/** A canvasser's visit for a named list: the owner answers or withdraws, and signs on the screen. */
 import { computed, ref, shallowRef, watch } from 'vue';
 import { said, type Said } from '../audit/said.ts';
 import { room } from '../base/figures.ts';
@@ -7,7 +7,7 @@ import { say } from '../base/lang.ts';
 import FoldPart from '../base/parts/FoldPart.vue';
 import PrivacyNote from '../base/parts/PrivacyNote.vue';
 import AnswerFields from '../estate/lists/AnswerFields.vue';
-import { checkEntry, createEntry, toLine } from '../estate/lists/answers.ts';
+import { validateResponseInput, createResponseInput, toResponseBody } from '../estate/lists/answers.ts';
 import { PURPOSES } from '../estate/lists/headline.ts';
 import type { NamedList } from '../estate/lists/list.ts';
 import ReadersNote from '../estate/lists/ReadersNote.vue';
@@ -37,19 +37,19 @@ const { list, household } = defineProps<{ list: NamedList; household: Household 
 const emit = defineEmits<{ signed: [Pick<DoorLine, 'answers' | 'comment' | 'withdraw' | 'signature'>] }>();
 const isDraft = computed(() => list.purpose === 'comments');
 const intent = ref<'answer' | 'withdraw' | undefined>(household.answered && !isDraft.value ? undefined : 'answer');
-const entry = ref(createEntry(list));
+const entry = ref(createResponseInput(list));
 const signature = ref('');
 const complaint = shallowRef<Said>();
 watch([entry, signature], () => (complaint.value = undefined), { deep: true });
 
-/** Without signal the phone does not hear that the list has ended. */
+/** Without a signal, the phone is not told that the list has ended. */
 const isOver = (): boolean => now() >= Date.parse(list.closes_at);
 
 function submit(): void {
   const withdraws = intent.value === 'withdraw';
-  const gap = withdraws ? undefined : checkEntry(list, entry.value);
+  const gap = withdraws ? undefined : validateResponseInput(list, entry.value);
   complaint.value = isOver() ? T.over : (gap ?? (signature.value ? undefined : DOORS.signHere));
-  if (!complaint.value) emit('signed', { ...(withdraws ? { withdraw: true } : toLine(entry.value)), signature: signature.value });
+  if (!complaint.value) emit('signed', { ...(withdraws ? { withdraw: true } : toResponseBody(entry.value)), signature: signature.value });
 }
 </script>
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The estate's page: four tabs, and the screens below them. */
+/** The estate's page: four tabs, and the screens that they link to. */
 import { ChevronLeft, House, Megaphone, MessagesSquare, Vote, type IconNode } from 'lucide';
 import { computed, nextTick, useTemplateRef, watch } from 'vue';
 import { wordsOf } from '../base/aloud.ts';
@@ -26,25 +26,25 @@ const ALL_TABS: readonly { tab: Tab; icon: IconNode }[] = [
 ];
 const TABS = ALL_TABS.filter(({ tab }) => tab === '' || tab in SCREENS);
 
-const asked = ask(() => fetchJson(`communities/${encodeURIComponent(estateId)}`));
+const estateQuery = ask(() => fetchJson(`communities/${encodeURIComponent(estateId)}`));
 const content = useTemplateRef<HTMLElement>('content');
 const screen = computed(() => new Map(Object.entries(SCREENS)).get(place.value.part));
 const isTab = computed(() => !place.value.more && TABS.some(({ tab }) => tab === place.value.part));
 
 watch(place, async () => {
-  // WeChat keeps a page open for days.
-  if (isTab.value) void asked.again();
+  // Reload the data, because WeChat keeps a page open for days.
+  if (isTab.value) void estateQuery.again();
   await Promise.all([nextTick(), screen.value?.load().catch(() => undefined)]);
-  // A screen is drawn a moment after its code has come.
+  // A screen is rendered shortly after its code has loaded, so wait for that.
   setTimeout(() => {
     window.scrollTo(0, 0);
     content.value?.querySelector('h1')?.focus();
   });
 });
 
-// WeChat puts the title on the card of a shared link.
+// WeChat shows the document's title in the preview of a shared link.
 watch(
-  () => [screen.value?.tab && say(TAB_NAMES[screen.value.tab]), asked.value?.name ?? say(TAB_NAMES[''])].filter(Boolean).join(' · '),
+  () => [screen.value?.tab && say(TAB_NAMES[screen.value.tab]), estateQuery.value?.name ?? say(TAB_NAMES[''])].filter(Boolean).join(' · '),
   (text) => (document.title = text),
   { immediate: true },
 );
@@ -53,32 +53,32 @@ watch(
 <template>
   <PhoneFrame class="board estate" :reads="() => wordsOf(content ?? undefined)" @click.capture="dropSecondTap">
     <template #head>
-      <BrandMark v-if="isTab" :name="place.part ? asked.value?.name : undefined" />
+      <BrandMark v-if="isTab" :name="place.part ? estateQuery.value?.name : undefined" />
       <template v-else>
         <a class="tool back" :href="linkTo(screen?.tab ?? '')"><AppIcon :icon="ChevronLeft" />{{ say(W.back) }}</a>
-        <b lang="zh-CN">{{ asked.value?.name }}</b>
+        <b lang="zh-CN">{{ estateQuery.value?.name }}</b>
       </template>
     </template>
 
     <main ref="content" class="tinted">
-      <template v-if="asked.value">
-        <HomeScreen v-if="!place.part" :estate="asked.value" />
-        <component :is="toComponent(screen.load)" v-else-if="screen" :key="`${place.part}/${place.more}`" :estate="asked.value" :more="place.more" />
+      <template v-if="estateQuery.value">
+        <HomeScreen v-if="!place.part" :estate="estateQuery.value" />
+        <component :is="toComponent(screen.load)" v-else-if="screen" :key="`${place.part}/${place.more}`" :estate="estateQuery.value" :subpath="place.more" />
         <template v-else>
-          <h1 tabindex="-1">{{ say(W.noPart) }}</h1>
-          <a class="button" href="#/">{{ say(W.toFirst) }}</a>
+          <h1 tabindex="-1">{{ say(W.unknownScreen) }}</h1>
+          <a class="button" href="#/">{{ say(W.backToEstate) }}</a>
         </template>
       </template>
-      <template v-else-if="asked.problem?.status === 404">
-        <h1 tabindex="-1">{{ say(W.unknown) }}</h1>
-        <p class="card">{{ say(W.unknownNext) }}</p>
-        <a class="button" href="/#estates">{{ say(W.toFront) }}</a>
+      <template v-else-if="estateQuery.problem?.status === 404">
+        <h1 tabindex="-1">{{ say(W.unknownEstate) }}</h1>
+        <p class="card">{{ say(W.unknownEstateHint) }}</p>
+        <a class="button" href="/#estates">{{ say(W.toFrontPage) }}</a>
       </template>
-      <AskedPart v-else :asked="asked" />
+      <AskedPart v-else :asked="estateQuery" />
     </main>
 
-    <footer v-if="asked.value && lang === 'en'" class="remarks"><p>{{ say(W.original) }}</p></footer>
-    <nav v-if="asked.value && isTab" class="tab-bar" :aria-label="say(W.tabs)">
+    <footer v-if="estateQuery.value && lang === 'en'" class="remarks"><p>{{ say(W.untranslatedNote) }}</p></footer>
+    <nav v-if="estateQuery.value && isTab" class="tab-bar" :aria-label="say(W.tabs)">
       <a v-for="{ tab, icon } in TABS" :key="tab" :href="linkTo(tab)" :aria-current="tab === place.part ? 'page' : undefined"><AppIcon :icon="icon" />{{ say(TAB_NAMES[tab]) }}</a>
     </nav>
   </PhoneFrame>

@@ -3,10 +3,10 @@ import type { Schema } from '../base/asked.ts';
 
 export type Estate = Schema<'PublicEstate'>;
 
-/** As the page's address names it. */
+/** The estate's id, taken from the page's URL. */
 export const estateId = location.pathname.split('/')[2] ?? '';
 
-/** Path of something public about this estate. */
+/** Builds the API path of one of this estate's public resources. */
 export const path = <Rest extends string>(rest: Rest): `communities/${string}/${Rest}` => `communities/${encodeURIComponent(estateId)}/${rest}`;
-/** The same as an address, for links and pictures. */
-export const address = (rest: string): string => `/api/v1/public/${path(rest)}`;
+/** Like `path`, but with the API's prefix, for use in links and images. */
+export const apiUrl = (rest: string): string => `/api/v1/public/${path(rest)}`;

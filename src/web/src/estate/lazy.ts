@@ -2,11 +2,11 @@ import { defineAsyncComponent, type Component } from 'vue';
 import LoadFailed from './parts/LoadFailed.vue';
 import type { Loader } from './registry.ts';
 
-const made = new Map<Loader, Component>();
+const componentCache = new Map<Loader, Component>();
 
-/** The component of a loader, the same one each time. */
+/** Returns the async component for a loader. It is cached, so a loader always gives the same component. */
 export function toComponent(loader: Loader): Component {
-  const component = made.get(loader) ?? defineAsyncComponent({ loader, errorComponent: LoadFailed });
-  made.set(loader, component);
+  const component = componentCache.get(loader) ?? defineAsyncComponent({ loader, errorComponent: LoadFailed });
+  componentCache.set(loader, component);
   return component;
 }

@@ -1,8 +1,8 @@
 <script setup lang="ts">
-/** 公告栏: the code for the stairs, and all that is posted. */
+/** The notice board (公告栏): the QR poster for the stairwells, and all posted entries. */
 import { computed } from 'vue';
 import type { Page } from '../../base/asked.ts';
-import { CORRECTED, KINDS, noticeAddress, TAKEN_DOWN, type Line } from '../../base/board.ts';
+import { CORRECTED, KINDS, pollNoticeUrl, TAKEN_DOWN, type BoardItem } from '../../base/board.ts';
 import { say } from '../../base/lang.ts';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import { day } from '../calendar.ts';
@@ -17,8 +17,8 @@ import { T } from './words.ts';
 const { community } = defineProps<{ community: string }>();
 const place = usePlace();
 const isRehearsal = computed(() => place.community.value?.rehearsal_of !== undefined);
-const address = `${location.origin}/e/${community}`;
-const page = (cursor: string | undefined): Promise<Page<Line>> =>
+const estatePageUrl = `${location.origin}/e/${community}`;
+const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> =>
   read(api.GET('/api/v1/communities/{community}/board', { params: { path: { community }, query: cursor ? { cursor } : {} } }));
 </script>
 
@@ -29,25 +29,25 @@ const page = (cursor: string | undefined): Promise<Page<Line>> =>
   </PageActions>
   <section class="card">
     <h2>{{ say(T.page) }}</h2>
-    <p>{{ say(isRehearsal ? T.noPage : T.pageWhat) }}</p>
+    <p>{{ say(isRehearsal ? T.noPage : T.pageHint) }}</p>
     <div v-if="!isRehearsal" class="actions">
       <PrintButton :path="`/api/v1/communities/${community}/board/poster`" :name="say(T.poster)" />
-      <a class="button" :href="address" target="_blank" rel="noopener">{{ say(T.openPage) }}</a>
-      <CopyButton class="button" :text="address">{{ say(T.copyPage) }}</CopyButton>
+      <a class="button" :href="estatePageUrl" target="_blank" rel="noopener">{{ say(T.openPage) }}</a>
+      <CopyButton class="button" :text="estatePageUrl">{{ say(T.copyPage) }}</CopyButton>
     </div>
   </section>
   <section class="card">
     <h2>{{ say(T.posted) }}</h2>
-    <MoreRows :page="page">
+    <MoreRows :page="loadPage">
       <template #default="{ rows }">
         <ul class="list">
           <li v-for="line in rows" :key="line.digest">
             <div class="grow">
               <RouterLink v-if="line.id" :to="linkTo(`board/${line.id}`, community)">{{ line.title || say(TAKEN_DOWN) }}</RouterLink>
-              <a v-else :href="noticeAddress(line)" target="_blank" rel="noopener" lang="zh-CN">{{ line.title }}</a>
-              <p>{{ say(line.id ? KINDS[line.kind] : T.ofPoll) }} · {{ say(day(line.posted_at)) }}</p>
+              <a v-else :href="pollNoticeUrl(line)" target="_blank" rel="noopener" lang="zh-CN">{{ line.title }}</a>
+              <p>{{ say(line.id ? KINDS[line.kind] : T.pollNotice) }} · {{ say(day(line.posted_at)) }}</p>
             </div>
-            <span v-if="line.state === 'files_taken_down'" class="tag">{{ say(T.filesDown) }}</span>
+            <span v-if="line.state === 'files_taken_down'" class="tag">{{ say(T.filesTakenDown) }}</span>
             <span v-if="line.corrected" class="tag warn">{{ say(CORRECTED) }}</span>
           </li>
         </ul>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Loads what a new entry or a correction begins from. */
+/** Loads the default values for a new entry or a correction, then shows the form. */
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
@@ -12,7 +12,7 @@ const { community, id = '' } = defineProps<{
   /** The entry to correct. */
   id?: string;
 }>();
-const asked = ask(() =>
+const formQuery = ask(() =>
   Promise.all([
     read(api.GET('/api/v1/communities/{community}/board/defaults', { params: { path: { community } } })),
     id ? read(api.GET('/api/v1/communities/{community}/board/{entry}', { params: { path: { community, entry: id } } })) : undefined,
@@ -22,7 +22,7 @@ const asked = ask(() =>
 
 <template>
   <h1>{{ say(id ? T.correct : T.write) }}</h1>
-  <AskedPart v-slot="{ value: [defaults, corrected] }" :asked="asked">
-    <EntryForm :community="community" :defaults="defaults" :corrected="corrected" />
+  <AskedPart v-slot="{ value: [defaults, entryToCorrect] }" :asked="formQuery">
+    <EntryForm :community="community" :defaults="defaults" :entry-to-correct="entryToCorrect" />
   </AskedPart>
 </template>

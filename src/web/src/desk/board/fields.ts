@@ -1,90 +1,93 @@
-/** The form of an entry: what it begins with, and what is sent. */
+/** The form for a board entry: its initial values, its validation and its request body. */
 import type { Said } from '../../audit/said.ts';
 import type { Annex } from '../../base/annex.ts';
 import type { Schema } from '../../base/asked.ts';
-import type { Accounts, Entry, Kind } from '../../base/board.ts';
+import type { Accounts, BoardEntry, EntryKind } from '../../base/board.ts';
 import { CONVENERS, type Convener } from '../../base/conveners.ts';
 import { dayNamed } from '../../base/figures.ts';
 import { money } from '../../base/money.ts';
 import { addDays } from '../meetings/meeting.ts';
-import { FAULTS, T } from './words.ts';
+import { VALIDATION_ERRORS, T } from './words.ts';
 
 export type Defaults = Schema<'BoardDefaults'>;
-export type Work = Defaults['works'][number];
+export type Repair = Defaults['works'][number];
 
 export interface Fields extends Record<keyof Accounts | 'finalSum', number | null> {
-  kind: Kind;
+  kind: EntryKind;
   title: string;
   text: string;
   signer: Convener;
   from: string;
   until: string;
   annexes: readonly Annex[];
-  /** The key of the work that is settled; empty if none is. */
+  /** The key of the repair whose final cost this entry reports, or empty if there is none. */
   work: string;
 }
 
-export const toWorkKey = ({ poll, item }: { poll: string; item: number }): string => `${poll}/${String(item)}`;
+export const toRepairKey = ({ poll, item }: { poll: string; item: number }): string => `${poll}/${String(item)}`;
 
-/** A correction begins with what it corrects. */
-export function beginFields({ signer }: Defaults, corrected?: Entry): Fields {
-  const { title = '', text = '', signature = '', period, annexes = [], accounts, settlement } = corrected?.content ?? {};
+/** For a correction, the form is prefilled with the entry being corrected. */
+export function initialFields({ signer }: Defaults, entryToCorrect?: BoardEntry): Fields {
+  const { title = '', text = '', signature = '', period, annexes = [], accounts, settlement } = entryToCorrect?.content ?? {};
   return {
-    kind: corrected?.kind ?? 'notice',
+    kind: entryToCorrect?.kind ?? 'notice',
     title,
     text,
-    signer: (Object.keys(CONVENERS) as Convener[]).find((other) => signature.endsWith(CONVENERS[other].zh)) ?? signer,
+    signer: (Object.keys(CONVENERS) as Convener[]).find((convener) => signature.endsWith(CONVENERS[convener].zh)) ?? signer,
     ...(period ?? { from: '', until: '' }),
     annexes,
     ...(accounts ?? { opening: null, income: null, spent: null, closing: null }),
-    work: settlement ? toWorkKey(settlement) : '',
+    work: settlement ? toRepairKey(settlement) : '',
     finalSum: settlement?.final_sum ?? null,
   };
 }
 
-/** The period whose accounts 今天 asks for. Its first day stands only in the duty's words. */
+/** Returns the period whose accounts are due. Its first day is parsed from the duty's text, because the API has no field for it. */
 export function findDuePeriod(duties: readonly Schema<'OpenDuty'>[]): Schema<'BoardPeriod'> | undefined {
   const due = duties.find(({ duty }) => duty === 'post_accounts');
   const first = due?.about?.match(/\d+/g)?.slice(0, 3);
   return due && first && { from: first.map((part) => part.padStart(2, '0')).join('-'), until: due.subject };
 }
 
-/** New accounts are those that are due. They begin on the day after the last ones, with their closing balance. */
-export const beginAccounts = (last: Defaults['last_accounts'], due: Schema<'BoardPeriod'> | undefined): Pick<Fields, 'from' | 'until' | 'opening'> => ({
-  from: last ? addDays(last.period.until, 1) : (due?.from ?? ''),
+/** Proposes the period that is due. It starts the day after the previous accounts end, and opens with their closing balance. */
+export const initialAccounts = (
+  lastAccounts: Defaults['last_accounts'],
+  due: Schema<'BoardPeriod'> | undefined,
+): Pick<Fields, 'from' | 'until' | 'opening'> => ({
+  from: lastAccounts ? addDays(lastAccounts.period.until, 1) : (due?.from ?? ''),
   until: due?.until ?? '',
-  opening: last?.accounts.closing ?? null,
+  opening: lastAccounts?.accounts.closing ?? null,
 });
 
-/** The closing balance that the other three figures give. */
+/** Returns opening balance + income - spending, or `undefined` if one of them is missing. */
 export const computeClosing = ({ opening, income, spent }: Fields): number | undefined =>
   opening === null || income === null || spent === null ? undefined : opening + income - spent;
 
-type Faults = Record<string, Said>;
+type FieldErrors = Record<string, Said>;
 
-function findAccountsFaults(fields: Fields, last: Defaults['last_accounts'], today: string): Faults {
-  const [faults, closing]: [Faults, number | undefined] = [{}, computeClosing(fields)];
-  if (fields.until > today) faults['period/until'] = FAULTS.notOver;
-  // The service judges accounts of earlier periods, which the page does not know.
-  if (last && fields.until > last.period.until) {
-    if (fields.from !== addDays(last.period.until, 1)) faults['period/from'] = FAULTS.gap(dayNamed(last.period.until));
-    if (fields.opening !== last.accounts.closing) faults['accounts/opening'] = FAULTS.opening(money(last.accounts.closing));
+function validateAccounts(fields: Fields, lastAccounts: Defaults['last_accounts'], today: string): FieldErrors {
+  const [errors, closing]: [FieldErrors, number | undefined] = [{}, computeClosing(fields)];
+  if (fields.until > today) errors['period/until'] = VALIDATION_ERRORS.notOver;
+  // Accounts for earlier periods are checked only by the service, because the page has not loaded those periods.
+  if (lastAccounts && fields.until > lastAccounts.period.until) {
+    if (fields.from !== addDays(lastAccounts.period.until, 1)) errors['period/from'] = VALIDATION_ERRORS.gap(dayNamed(lastAccounts.period.until));
+    if (fields.opening !== lastAccounts.accounts.closing) errors['accounts/opening'] = VALIDATION_ERRORS.opening(money(lastAccounts.accounts.closing));
   }
-  if (closing !== undefined && closing < 0) faults['accounts/spent'] = FAULTS.overspent;
-  else if (closing !== undefined && closing !== fields.closing) faults['accounts/closing'] = FAULTS.closing(money(closing));
-  if (fields.annexes.length === 0) faults['annexes'] = FAULTS.noDetails;
-  return faults;
+  if (closing !== undefined && closing < 0) errors['accounts/spent'] = VALIDATION_ERRORS.overspent;
+  else if (closing !== undefined && closing !== fields.closing) errors['accounts/closing'] = VALIDATION_ERRORS.closing(money(closing));
+  if (fields.annexes.length === 0) errors['annexes'] = VALIDATION_ERRORS.noDetails;
+  return errors;
 }
 
-/** All that the service would refuse and the page can know, by the field's pointer. `last` are the accounts that new ones continue. */
-export const findFaults = (fields: Fields, work: Work | undefined, last: Defaults['last_accounts'], today: string): Faults => ({
-  ...(fields.kind === 'accounts' && findAccountsFaults(fields, last, today)),
-  ...(fields.until < fields.from && { 'period/until': FAULTS.order }),
-  ...(work && (fields.finalSum ?? 0) > work.voted_sum && { final_sum: T.aboveVote }),
+/** Runs those checks of the service that the page can do itself. Errors are keyed by field. `lastAccounts` is the previous period's accounts. */
+export const validateEntry = (fields: Fields, repair: Repair | undefined, lastAccounts: Defaults['last_accounts'], today: string): FieldErrors => ({
+  ...(fields.kind === 'accounts' && validateAccounts(fields, lastAccounts, today)),
+  ...(fields.until < fields.from && { 'period/until': VALIDATION_ERRORS.order }),
+  ...(repair && (fields.finalSum ?? 0) > repair.voted_sum && { final_sum: T.exceedsApprovedSum }),
 });
 
-/** What was typed under another kind is left out. */
-export function toEntry(fields: Fields, work: Work | undefined, corrects: string | undefined): Schema<'NewBoardEntry'> {
+/** Omits fields that do not belong to the selected kind of entry. */
+export function toRequestBody(fields: Fields, repair: Repair | undefined, corrects: string | undefined): Schema<'NewBoardEntry'> {
   const { kind, title, text, signer, from, until, annexes, opening, income, spent, closing, finalSum } = fields;
   return {
     kind,
@@ -94,7 +97,7 @@ export function toEntry(fields: Fields, work: Work | undefined, corrects: string
     annexes: [...annexes],
     ...((from !== '' || until !== '') && { period: { from, until } }),
     ...(kind === 'accounts' && { accounts: { opening: opening ?? 0, income: income ?? 0, spent: spent ?? 0, closing: closing ?? 0 } }),
-    ...(work && { final_sum: { poll: work.poll, item: work.item, amount: finalSum ?? 0 } }),
+    ...(repair && { final_sum: { poll: repair.poll, item: repair.item, amount: finalSum ?? 0 } }),
     ...(corrects !== undefined && { corrects }),
   };
 }

@@ -1,28 +1,28 @@
-/** An entry in the parts of a notice, as the service prints it (`src/assembly/board.rs`). */
+/** Lays out a board entry as a notice, in the same way as the service prints it (`src/assembly/board.rs`). */
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
-import { describePeriod, FIGURES } from '../../base/board.ts';
+import { describePeriod, ACCOUNT_FIGURES } from '../../base/board.ts';
 import { CONVENERS, type Convener } from '../../base/conveners.ts';
 import { money } from '../../base/money.ts';
 import type { NoticePart } from '../../base/notice.ts';
 
-export type Wording = Pick<Schema<'BoardContent'>, 'title' | 'text' | 'signature' | 'date' | 'settlement'> &
+export type EntryText = Pick<Schema<'BoardContent'>, 'title' | 'text' | 'signature' | 'date' | 'settlement'> &
   Pick<Schema<'NewBoardEntry'>, 'period' | 'accounts'>;
 
-/** What stands between the estate's name and the signer's (`src/assembly/convener.rs`). */
-const LINKS: Readonly<Partial<Record<Convener, Said>>> = {
+/** The words between the estate's name and the signer's name (`src/assembly/convener.rs`). */
+const SIGNER_INFIXES: Readonly<Partial<Record<Convener, Said>>> = {
   preparatory_group: said('业主大会', 'of the assembly'),
   renewal_group: said('业主委员会', 'of the committee'),
   residents_committee: said('所在社区', 'of its neighbourhood'),
   street_office: said('所在地', 'of its place'),
 };
 
-export const toSignature = (signer: Convener, estate: string): string => `${estate}${LINKS[signer]?.zh ?? ''}${CONVENERS[signer].zh}`;
+export const toSignature = (signer: Convener, estate: string): string => `${estate}${SIGNER_INFIXES[signer]?.zh ?? ''}${CONVENERS[signer].zh}`;
 
-export function toParts({ title, text, signature, date, period, accounts, settlement }: Wording): NoticePart[] {
+export function toNoticeParts({ title, text, signature, date, period, accounts, settlement }: EntryText): NoticePart[] {
   const lines = [
     ...(period ? [said(`期间：${describePeriod(period).zh}。`, 'the period')] : []),
-    ...(accounts ? FIGURES.map(([figure, name]) => said(`${name.zh}：${money(accounts[figure]).zh}`, 'a figure')) : []),
+    ...(accounts ? ACCOUNT_FIGURES.map(([figure, name]) => said(`${name.zh}：${money(accounts[figure]).zh}`, 'a figure')) : []),
     ...(settlement
       ? [
           said(

@@ -1,11 +1,11 @@
 import { said, type Said } from '../../audit/said.ts';
-import type { Kind } from '../../base/board.ts';
+import type { EntryKind } from '../../base/board.ts';
 
 export const T = {
   board: said('公告栏', 'Board'),
   write: said('发公告', 'Post a notice'),
   page: said('小区主页和楼道二维码', 'The estate’s page, and its code for the stairs'),
-  pageWhat: said(
+  pageHint: said(
     '每个楼道贴一张，长期有效。业主扫码就能看公告和账目、回答意见调查、联名、提问题。',
     'Hang one in each stair; it stays valid. Owners scan it to read notices and accounts, answer surveys, sign petitions and raise issues.',
   ),
@@ -18,8 +18,8 @@ export const T = {
     '还没有公告。通知、合同、公共收益的账目、维修的结算，都在这里发。',
     'Nothing yet. Notices, contracts, accounts and the final sums of repairs are posted here.',
   ),
-  ofPoll: said('表决的公告', 'A poll’s notice'),
-  filesDown: said('附件已撤下', 'Files taken down'),
+  pollNotice: said('表决的公告', 'A poll’s notice'),
+  filesTakenDown: said('附件已撤下', 'Files taken down'),
 
   kind: said('类别', 'Kind'),
   title: said('标题', 'Title'),
@@ -43,18 +43,18 @@ export const T = {
     '请填合同的起止日期。到期以前，“今天”会提醒您请业主表决是否续聘。没有期限的合同可以不填。',
     'Enter the contract’s term. Before it ends, “Today” reminds you to let the owners vote on renewing it. Leave it empty if it has none.',
   ),
-  work: said('哪项维修的结算', 'Final sum of which work'),
-  noWork: said('不是结算（如紧急使用）', 'None (such as emergency use)'),
-  noWorks: said(
+  repair: said('哪项维修的结算', 'Final sum of which work'),
+  noRepair: said('不是结算（如紧急使用）', 'None (such as emergency use)'),
+  noRepairsYet: said(
     '表决通过、结果生效的维修，完工后可以在这里公示结算和各户分摊。现在还没有。',
     'Once a repair is carried and the result is final, its final sum and each flat’s share are posted here. There is none yet.',
   ),
   finalSum: said('结算金额（元）', 'Final sum (yuan)'),
-  aboveVote: said('超过了表决通过的金额。超出的，要重新表决。', 'This is more than was carried; more needs a new vote.'),
+  exceedsApprovedSum: said('超过了表决通过的金额。超出的，要重新表决。', 'This is more than was carried; more needs a new vote.'),
   signer: said('落款', 'Signed by'),
   details: said('收支明细（必须附上）', 'The detailed accounts (required)'),
-  computed: ({ zh, en }: Said): Said => said(`按前三个数算是 ${zh}`, `The other three give ${en}`),
-  leftOut: ({ zh, en }: Said): Said =>
+  computedClosing: ({ zh, en }: Said): Said => said(`按前三个数算是 ${zh}`, `The other three give ${en}`),
+  uncoveredPeriod: ({ zh, en }: Said): Said =>
     said(
       `${zh}的账目也该公布，但不在这一份里。请把开始日期改早，或者另发一份。`,
       `The accounts from ${en} are due too, and are not in these. Begin earlier, or post them separately.`,
@@ -69,7 +69,7 @@ export const T = {
       `This corrects no. ${String(number)}, which stays on the board and is marked as corrected.`,
     ),
   preview: said('看一遍再发布', 'Read it before posting'),
-  forever: said(
+  permanentWarning: said(
     '发布后所有人都能看到，不能修改，只能再发一份更正。',
     'Once posted, everybody can read it. It cannot be edited, only corrected by another entry.',
   ),
@@ -82,28 +82,28 @@ export const T = {
   onPage: said('在小区主页上看', 'See it on the estate’s page'),
   correct: said('发更正', 'Post a correction'),
   toCorrection: said('这份公告已有更正，看更正后的', 'This entry is corrected: see the correction'),
-  otherOpening: ({ zh, en }: Said): Said =>
+  openingMismatch: ({ zh, en }: Said): Said =>
     said(
       `上一期现在的期末余额是 ${zh}，和这一期的期初余额不一致。请给这一期也发更正。`,
       `The period before now closes with ${en}, which differs from this opening balance. Correct this entry too.`,
     ),
-  mistake: said('误登了个人信息', 'It holds personal data'),
-  takeDownWhat: said(
+  hasPersonalData: said('误登了个人信息', 'It holds personal data'),
+  takeDownWarning: said(
     '撤下不能恢复。公告栏上会留下编号、类别和日期，并注明因含有个人信息撤下。只是写错了的，请发更正。',
     'This cannot be undone. The board keeps its number, kind and day, and says that it was taken down for personal data. If it is only wrong, post a correction.',
   ),
-  takeDownAfter: said(
+  takeDownHint: said(
     '贴出去的纸请自己收回；别人已经下载的收不回来。撤下后，可以用“发更正”重发。',
     'Take the paper off the wall yourself; what others have downloaded stays with them. Afterwards you can post it again as a correction.',
   ),
-  onlyFiles: said('只撤下附件', 'Take down only the files'),
-  whole: said('撤下整份公告', 'Take down the whole entry'),
+  takeDownFiles: said('只撤下附件', 'Take down only the files'),
+  takeDownEntry: said('撤下整份公告', 'Take down the whole entry'),
 };
 
-/** A title with both of these is likely the company's contract. */
+/** A title that contains both words is probably the property company's contract. */
 export const CONTRACT_WORDS = [said('物业', 'property company'), said('合同', 'contract')];
 
-export const FAULTS = {
+export const VALIDATION_ERRORS = {
   order: said('截止日期不能早于开始日期', 'The period ends before it begins'),
   notOver: said('这一期还没有结束，截止日期不能晚于今天', 'The period is not over; it ends today at the latest'),
   gap: ({ zh, en }: Said): Said => said(`上一期到${zh}为止，这一期要从第二天开始`, `The last period ended on ${en}; this one begins on the next day`),
@@ -115,8 +115,8 @@ export const FAULTS = {
   noDetails: said('请附上收支明细（PDF 或照片）', 'Attach the detailed accounts (PDF or photo)'),
 };
 
-/** What belongs under each kind. */
-export const EXAMPLES: Readonly<Record<Kind, Said>> = {
+/** Explains which entries belong to each kind. */
+export const KIND_HINTS: Readonly<Record<EntryKind, Said>> = {
   notice: said('停水停电、活动、施工等日常通知。', 'Everyday news, such as works or events.'),
   decision: said(
     '在别处作出的业主大会决定。在业票表决的，结果会自己出现在小区主页上。',

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** All that the property company has at the desk: the issues assigned to it, for each estate that it serves. */
+/** The property company's only screen: the issues assigned to it, for each estate that it serves. */
 import { say } from '../../base/lang.ts';
 import { session } from '../session.ts';
 import IssueQueue from './IssueQueue.vue';

@@ -1,12 +1,12 @@
 <script setup lang="ts">
-/** Enters an issue or an objection for somebody who came in person or wrote on paper. It takes the owners' own way. */
+/** Enters an issue or an objection for somebody who came in person or wrote on paper. Uses the public endpoint. */
 import { reactive, ref } from 'vue';
 import { said } from '../../audit/said.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
-import { nameNumber, type Detail } from '../../estate/issues/issue.ts';
-import ShareTicks from '../../estate/issues/ShareTicks.vue';
+import { formatIssueNumber, type PersonalDetail } from '../../estate/issues/issue.ts';
+import SharedDetailsField from '../../estate/issues/SharedDetailsField.vue';
 import { emptyStatement, readStatement } from '../../public/objections/statement.ts';
 import StatementFields from '../../public/objections/StatementFields.vue';
 import { api, read } from '../client.ts';
@@ -20,15 +20,15 @@ import { T } from './words.ts';
 const { community, list = '' } = defineProps<{ community: string; list?: string }>();
 const emit = defineEmits<{ close: []; done: [] }>();
 const statement = reactive(emptyStatement());
-const shares = ref<Detail[]>([]);
+const sharedDetails = ref<PersonalDetail[]>([]);
 const { sending, problem, wrong, key, send } = useForm();
 
 const submit = (): Promise<void> =>
   send(async () => {
-    const body = { ...readStatement(statement), shares: shares.value, ...(list && { list }) };
+    const body = { ...readStatement(statement), shares: sharedDetails.value, ...(list && { list }) };
     const { number } = await read(api.POST('/api/v1/public/communities/{community}/issues', { params: { path: { community } }, headers: key(body), body }));
     emit('done');
-    tell(said(`${nameNumber(number).zh}：${T.entered.zh}`, `${nameNumber(number).en}: ${T.entered.en}`));
+    tell(said(`${formatIssueNumber(number).zh}：${T.entered.zh}`, `${formatIssueNumber(number).en}: ${T.entered.en}`));
     await loadWork();
   });
 </script>
@@ -37,7 +37,7 @@ const submit = (): Promise<void> =>
   <DialogFrame :heading="say(list ? OBJECTION.enter : T.enter)" @close="$emit('close')">
     <form novalidate @submit.prevent="submit">
       <StatementFields :model-value="statement" :words="list ? ON_PAPER : { ...ON_PAPER, text: T.enterText }" :wrong="wrong" />
-      <ShareTicks v-if="!list" v-model="shares" />
+      <SharedDetailsField v-if="!list" v-model="sharedDetails" />
       <FormProblem :problem="problem" />
       <div class="actions">
         <button type="submit" class="button main" :disabled="sending">{{ say(T.enterSave) }}</button>

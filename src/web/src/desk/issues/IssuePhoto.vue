@@ -1,14 +1,14 @@
 <script setup lang="ts">
-/** A photo of an issue. Fetching it is a look that the service records. */
+/** A photo of an issue. Loading it writes an audit entry. */
 import { onBeforeUnmount } from 'vue';
 import { ask } from '../../base/asked.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { download } from '../client.ts';
 
 const { path } = defineProps<{ path: string; name: string }>();
-let address = '';
-const photo = ask(async () => (address = URL.createObjectURL(await download(path))));
-onBeforeUnmount(() => URL.revokeObjectURL(address));
+let objectUrl = '';
+const photo = ask(async () => (objectUrl = URL.createObjectURL(await download(path))));
+onBeforeUnmount(() => URL.revokeObjectURL(objectUrl));
 </script>
 
 <template>

@@ -1,9 +1,9 @@
 <script setup lang="ts">
-/** 议事厅: what owners raise, who sees to it, and the way to the answer. */
+/** Issues (议事厅): the staff read what owners have raised, assign it and reply. */
 import { ref, shallowRef } from 'vue';
 import type { Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
-import { countIssues } from '../../estate/issues/issue.ts';
+import { describeIssueCounts } from '../../estate/issues/issue.ts';
 import { T as OBJECTION } from '../objections/words.ts';
 import PageActions from '../parts/PageActions.vue';
 import { usePlace } from '../work.ts';
@@ -13,21 +13,21 @@ import { T } from './words.ts';
 
 defineProps<{ community: string }>();
 const { community: estate } = usePlace();
-const count = shallowRef<Schema<'IssueFigures'>>();
-const entering = ref(false);
-/** Counts the lists shown: a new one is read from the service. */
-const turn = ref(0);
+const counts = shallowRef<Schema<'IssueFigures'>>();
+const showsEnterDialog = ref(false);
+/** Used as a `key`: incrementing it reloads the issues. */
+const reloadCount = ref(0);
 </script>
 
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
   <!-- A rehearsal has no public page, and so no issues. -->
-  <PageActions v-if="!estate?.rehearsal_of"><button type="button" class="button" @click="entering = true">{{ say(T.enter) }}</button></PageActions>
+  <PageActions v-if="!estate?.rehearsal_of"><button type="button" class="button" @click="showsEnterDialog = true">{{ say(T.enter) }}</button></PageActions>
   <p class="soft">{{ say(T.intro) }}</p>
   <section class="card">
-    <header v-if="count"><h2>{{ say(countIssues(count)) }}</h2></header>
-    <IssueQueue :key="turn" :community="community" @counted="count = $event" />
+    <header v-if="counts"><h2>{{ say(describeIssueCounts(counts)) }}</h2></header>
+    <IssueQueue :key="reloadCount" :community="community" @counted="counts = $event" />
   </section>
   <p class="hint">{{ say(OBJECTION.looks) }}</p>
-  <EnterDialog v-if="entering" :community="community" @close="entering = false" @done="entering = false; turn += 1" />
+  <EnterDialog v-if="showsEnterDialog" :community="community" @close="showsEnterDialog = false" @done="showsEnterDialog = false; reloadCount += 1" />
 </template>

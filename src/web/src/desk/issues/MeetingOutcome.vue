@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What the meeting to which an issue was brought has resolved. It may have had other items, so the staff choose what answers the issue. */
+/** Shows the resolutions of the meeting that discussed an issue. The meeting may have had other items, so the staff choose which resolution to quote. */
 import { said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
@@ -10,21 +10,21 @@ import { T, VERDICTS } from '../meetings/words.ts';
 
 const { community, id } = defineProps<{ community: string; id: string }>();
 const emit = defineEmits<{ quote: [string] }>();
-const QUOTE = said('写进答复', 'Put it in the answer');
-/** Answers are in Chinese for everybody. */
+const QUOTE_LABEL = said('写进答复', 'Put it in the answer');
+/** The quotation is always in Chinese, like all replies. */
 const quote = (title: string, { text, verdict }: Meeting['resolutions'][number]): void =>
   emit('quote', said(`${title}表决（${VERDICTS[verdict].name.zh}）：${text}`, 'a resolution').zh);
-const asked = ask(() => readMeeting(community, id));
+const meetingQuery = ask(() => readMeeting(community, id));
 </script>
 
 <template>
-  <AskedPart v-slot="{ value: { title, resolutions } }" :asked="asked">
+  <AskedPart v-slot="{ value: { title, resolutions } }" :asked="meetingQuery">
     <div class="panel">
       <p lang="zh-CN"><b>{{ title }}</b></p>
       <p v-if="resolutions.length === 0">{{ say(T.noVotes) }}</p>
       <p v-for="(resolution, index) in resolutions" :key="index">
         <span lang="zh-CN">{{ resolution.text }}</span> <span class="tag" :class="VERDICTS[resolution.verdict].tone">{{ say(VERDICTS[resolution.verdict].name) }}</span>{{ ' ' }}
-        <button type="button" class="small-button" @click="quote(title, resolution)">{{ say(QUOTE) }}</button>
+        <button type="button" class="small-button" @click="quote(title, resolution)">{{ say(QUOTE_LABEL) }}</button>
       </p>
     </div>
   </AskedPart>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Warns if nobody of the responsible party has an account: the issue would wait for an answer that cannot come. */
+/** Warns if nobody from the responsible party has an account, because nobody could then answer the issue. */
 import { computed } from 'vue';
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
@@ -12,24 +12,24 @@ import { rolesIn, usePlace } from '../work.ts';
 import { T, warnOfNoAccount } from './words.ts';
 
 const { community, party } = defineProps<{ community: string; party: Party | '' }>();
-/** The role in which somebody reads for a party. */
-const READERS: Readonly<Partial<Record<Party | '', Grant>>> = {
+/** The role that a party's staff need in order to see the issue. */
+const PARTY_ROLES: Readonly<Partial<Record<Party | '', Grant>>> = {
   property_company: 'property_company',
   residents_committee: 'supervisor',
   party_branch: 'supervisor',
 };
 const place = usePlace();
 const staff = ask(async () => (await Promise.all([readStaff(community), readCompany(community)])).flat());
-const missing = computed(() => {
-  const reader = READERS[party];
-  return staff.value?.every(({ role }) => role !== reader) ? reader : undefined;
+const missingRole = computed(() => {
+  const partyRole = PARTY_ROLES[party];
+  return staff.value?.every(({ role }) => role !== partyRole) ? partyRole : undefined;
 });
 </script>
 
 <template>
-  <p v-if="party && missing" class="panel warn" role="status">
+  <p v-if="party && missingRole" class="panel warn" role="status">
     {{ say(warnOfNoAccount(PARTIES[party])) }}
-    <RouterLink v-if="grantable(rolesIn(place.community.value)).includes(missing)" :to="linkTo('people', community)">{{ say(T.invite) }}</RouterLink>
-    <template v-else>{{ say(missing === 'supervisor' ? T.operatorInvites : T.chairInvites) }}</template>
+    <RouterLink v-if="grantable(rolesIn(place.community.value)).includes(missingRole)" :to="linkTo('people', community)">{{ say(T.invite) }}</RouterLink>
+    <template v-else>{{ say(missingRole === 'supervisor' ? T.operatorInvites : T.chairInvites) }}</template>
   </p>
 </template>

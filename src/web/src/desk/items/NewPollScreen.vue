@@ -13,7 +13,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import { serviceNow } from '../../base/service.ts';
 import { api, read } from '../client.ts';
 import { useDraft } from '../draft.ts';
-import { takeLead } from '../issues/lead.ts';
+import { takeFollowUp } from '../issues/follow-up.ts';
 import { linkTo } from '../link.ts';
 import { readHandover } from '../next-vote/handover.ts';
 import HandoverCard from '../next-vote/HandoverCard.vue';
@@ -68,7 +68,7 @@ function begin(usual: Convener, text: Partial<PollText> = {}): void {
   });
 }
 
-const lead = takeLead('poll');
+const lead = takeFollowUp('poll');
 if (lead) {
   const questions = [...own.fields.questions, { ...newQuestion('other_major', own.fields.questions), title: lead.text ? '' : lead.title }];
   // What somebody has begun to write here stays, and the issue becomes one more question.

@@ -19,19 +19,19 @@ import { T } from './words.ts';
 type Comment = RowOf<'/api/v1/communities/{community}/lists/{list}/comments'>;
 
 const { path, list } = defineProps<{ path: ListPath; list: NamedList; mayAct: boolean }>();
-const asked = ask(() => read(api.GET('/api/v1/communities/{community}/lists/{list}/comments', { params: { path } })));
-const comments = computed(() => [...(asked.value?.items ?? [])].sort((one, other) => (one.paragraph ?? 0) - (other.paragraph ?? 0)));
-const unanswered = computed(() => comments.value.filter(({ answer }) => !answer).length);
-const quote = ({ paragraph }: Comment): string => list.paragraphs[(paragraph ?? 0) - 1] ?? '';
+const commentsQuery = ask(() => read(api.GET('/api/v1/communities/{community}/lists/{list}/comments', { params: { path } })));
+const comments = computed(() => [...(commentsQuery.value?.items ?? [])].sort((first, second) => (first.paragraph ?? 0) - (second.paragraph ?? 0)));
+const unansweredCount = computed(() => comments.value.filter(({ answer }) => !answer).length);
+const paragraphText = ({ paragraph }: Comment): string => list.paragraphs[(paragraph ?? 0) - 1] ?? '';
 
-const open = shallowRef<Comment>();
+const selectedComment = shallowRef<Comment>();
 const fields = reactive({ decision: '', reason: '', summary: '' });
 const { sending, problem, wrong, key, send } = useForm();
-function begin(comment: Comment): void {
-  const { answer: given } = comment;
-  const decision = given && (given.adopted ? 'adopted' : 'declined');
-  Object.assign(fields, { decision: decision ?? '', reason: given?.reason ?? '', summary: given?.text ?? comment.text });
-  [open.value, problem.value] = [comment, undefined];
+function openReplyDialog(comment: Comment): void {
+  const { answer: existingAnswer } = comment;
+  const decision = existingAnswer && (existingAnswer.adopted ? 'adopted' : 'declined');
+  Object.assign(fields, { decision: decision ?? '', reason: existingAnswer?.reason ?? '', summary: existingAnswer?.text ?? comment.text });
+  [selectedComment.value, problem.value] = [comment, undefined];
 }
 const answer = ({ number, text }: Comment): Promise<void> =>
   send(async () => {
@@ -42,8 +42,8 @@ const answer = ({ number, text }: Comment): Promise<void> =>
       headers: key([number, body]),
       body,
     });
-    await Promise.all([asked.again(), loadWork()]);
-    open.value = undefined;
+    await Promise.all([commentsQuery.again(), loadWork()]);
+    selectedComment.value = undefined;
   });
 const DECISIONS = Object.entries({ adopted: T.adopted, declined: T.declined });
 </script>
@@ -52,9 +52,9 @@ const DECISIONS = Object.entries({ adopted: T.adopted, declined: T.declined });
   <section class="card">
     <header>
       <h2>{{ say(T.comments) }}</h2>
-      <span v-if="unanswered > 0" class="tag warn">{{ say(T.unanswered(unanswered)) }}</span>
+      <span v-if="unansweredCount > 0" class="tag warn">{{ say(T.unanswered(unansweredCount)) }}</span>
     </header>
-    <AskedPart :asked="asked">
+    <AskedPart :asked="commentsQuery">
       <p v-if="comments.length === 0" class="empty">{{ say(T.noComments) }}</p>
       <ul class="list">
         <li v-for="comment in comments" :key="comment.number">
@@ -63,21 +63,21 @@ const DECISIONS = Object.entries({ adopted: T.adopted, declined: T.declined });
             <div class="text" lang="zh-CN">{{ comment.text }}</div>
             <div v-if="comment.answer" class="text"><span class="tag" :class="{ good: comment.answer.adopted }">{{ say(comment.answer.adopted ? T.adopted : T.declined) }}</span> <span lang="zh-CN">{{ comment.answer.reason }}</span></div>
           </div>
-          <button v-if="mayAct" type="button" class="small-button" @click="begin(comment)">{{ say(comment.answer ? T.edit : T.reply) }}</button>
+          <button v-if="mayAct" type="button" class="small-button" @click="openReplyDialog(comment)">{{ say(comment.answer ? T.edit : T.reply) }}</button>
         </li>
       </ul>
     </AskedPart>
   </section>
-  <DialogFrame v-if="open" :heading="say(T.reply)" :hint="say(T.paragraph(open.paragraph))" @close="open = undefined">
-    <form @submit.prevent="answer(open)">
-      <p v-if="quote(open)" class="panel" lang="zh-CN">{{ quote(open) }}</p>
+  <DialogFrame v-if="selectedComment" :heading="say(T.reply)" :hint="say(T.paragraph(selectedComment.paragraph))" @close="selectedComment = undefined">
+    <form @submit.prevent="answer(selectedComment)">
+      <p v-if="paragraphText(selectedComment)" class="panel" lang="zh-CN">{{ paragraphText(selectedComment) }}</p>
       <TextField v-model="fields.summary" :label="say(T.summary)" :hint="say(T.summaryHint)" :lines="3" :most="1000" :wrong="wrong['summary']" />
       <ChoiceField v-model="fields.decision" class="inline" :label="say(T.reply)" :choices="DECISIONS.map(([value, name]) => ({ value, name: say(name) }))" />
       <TextField v-model="fields.reason" :label="say(T.reason)" :hint="say(T.reasonHint)" :lines="3" :most="1000" :optional="fields.decision === 'adopted'" :wrong="wrong['reason']" />
       <FormProblem :problem="problem" />
       <div class="actions">
         <button type="submit" class="button main" :disabled="sending">{{ say(T.replySend) }}</button>
-        <button type="button" class="button" @click="open = undefined">{{ say(W.cancel) }}</button>
+        <button type="button" class="button" @click="selectedComment = undefined">{{ say(W.cancel) }}</button>
       </div>
     </form>
   </DialogFrame>

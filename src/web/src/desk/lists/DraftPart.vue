@@ -17,7 +17,7 @@ import { T } from './words.ts';
 
 const { path, list, onChanged } = defineProps<{ path: ListPath; list: NamedList; mayAct: boolean; onChanged: () => Promise<void> }>();
 const router = useRouter();
-const hasGaps = computed(() => findGaps(list.text).length > 0);
+const hasPlaceholders = computed(() => findGaps(list.text).length > 0);
 const isRemoving = ref(false);
 const { sending, problem, key, send } = useForm();
 
@@ -42,9 +42,9 @@ async function remove(): Promise<void> {
   <template v-if="mayAct">
     <FormProblem :problem="problem" />
     <p v-if="isShared(list.subject)">{{ say(T.sharesLater) }}</p>
-    <p class="panel warn">{{ say(hasGaps ? T.gapsLeft : T.frozen) }}</p>
+    <p class="panel warn">{{ say(hasPlaceholders ? T.placeholdersLeft : T.publishWarning) }}</p>
     <div class="actions">
-      <button type="button" class="button main" :disabled="sending || hasGaps" @click="publish">{{ say(T.publish) }}</button>
+      <button type="button" class="button main" :disabled="sending || hasPlaceholders" @click="publish">{{ say(T.publish) }}</button>
       <RouterLink class="button" :to="linkTo(`lists/${list.id}/edit`, path.community)">{{ say(T.edit) }}</RouterLink>
       <button type="button" class="button" @click="isRemoving = true">{{ say(T.remove) }}</button>
     </div>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Writes a new list, or changes one that is not published. Both lead to its preview. */
+/** The form for a new list, or for editing an unpublished one. Saving opens the preview. */
 import { computed, useId } from 'vue';
 import { useRouter } from 'vue-router';
 import { ask } from '../../base/asked.ts';
@@ -13,13 +13,13 @@ import { api, read } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { needsWholeEstate } from '../extent/extent.ts';
 import ExtentPicker from '../extent/ExtentPicker.vue';
-import { takeLead } from '../issues/lead.ts';
+import { takeFollowUp } from '../issues/follow-up.ts';
 import { majorityOf, SUBJECTS } from '../items/subjects.ts';
 import { linkTo } from '../link.ts';
 import ConvenerField from '../next-vote/ConvenerField.vue';
 import { findGaps } from '../next-vote/leftovers.ts';
 import { W } from '../words.ts';
-import { bodyOf, emptyList, EXAMPLE_QUESTIONS, ISSUE_QUESTION, nameDraft, newQuestion, TEMPLATES, textOf, USUAL_OPTIONS } from './form.ts';
+import { toRequestBody, emptyList, EXAMPLE_QUESTIONS, ISSUE_QUESTION, draftKey, newQuestion, TEMPLATES, toListFields, USUAL_OPTIONS } from './form.ts';
 import { readList } from './list.ts';
 import TemplateButtons from './TemplateButtons.vue';
 import { EXTENT_WORDS, PURPOSES, T } from './words.ts';
@@ -28,40 +28,43 @@ const { community, list = '' } = defineProps<{ community: string; list?: string 
 const MAX_QUESTIONS = 10;
 const router = useRouter();
 const id = useId();
-const { fields, clear } = useDraft(list ? `list/${list}` : nameDraft(community), emptyList());
-const lead = list ? undefined : takeLead('list');
-if (lead) Object.assign(fields, emptyList(), TEMPLATES.opinion.fill(), { title: lead.title });
+const { fields, clear } = useDraft(list ? `list/${list}` : draftKey(community), emptyList());
+const sourceIssue = list ? undefined : takeFollowUp('list');
+if (sourceIssue) Object.assign(fields, emptyList(), TEMPLATES.opinion.fill(), { title: sourceIssue.title });
 
-/** The version that is edited, and who signs unless somebody chooses another. */
-const start = ask(async () => {
+/** Loads the version being edited, and the default convener. */
+const defaultsQuery = ask(async () => {
   if (list) {
     const stored = await readList({ community, list });
-    if (!fields.purpose) Object.assign(fields, textOf(stored));
+    if (!fields.purpose) Object.assign(fields, toListFields(stored));
     return { version: stored.version, convener: stored.convener };
   }
   const terms = await read(api.GET('/api/v1/communities/{community}/terms', { params: { path: { community } } }));
   return { version: 0, convener: terms.items.some((term) => !term.has_ended) ? ('owners_committee' as const) : ('preparatory_group' as const) };
 });
-const convener = computed({ get: () => fields.convener || (start.value?.convener ?? 'preparatory_group'), set: (chosen) => (fields.convener = chosen) });
+const convener = computed({
+  get: () => fields.convener || (defaultsQuery.value?.convener ?? 'preparatory_group'),
+  set: (chosen) => (fields.convener = chosen),
+});
 const subjects = Object.entries(SUBJECTS).filter(([subject]) => !needsWholeEstate(subject));
 const isVote = computed(() => fields.purpose === 'signed_vote');
 const examples = computed(() =>
-  (lead ? [ISSUE_QUESTION] : EXAMPLE_QUESTIONS).filter(({ text }) => fields.questions.every((question) => question.text !== text)),
+  (sourceIssue ? [ISSUE_QUESTION] : EXAMPLE_QUESTIONS).filter(({ text }) => fields.questions.every((question) => question.text !== text)),
 );
-const gaps = computed(() => findGaps(fields.text));
+const placeholders = computed(() => findGaps(fields.text));
 
 const { sending, problem, wrong, key, send } = useForm();
-const findFault = (prefix: string): string | undefined => Object.entries(wrong).find(([field]) => field.startsWith(prefix))?.[1];
+const findFieldError = (prefix: string): string | undefined => Object.entries(wrong).find(([field]) => field.startsWith(prefix))?.[1];
 const save = (): Promise<void> =>
   send(async () => {
-    const body = bodyOf({ ...fields, convener: convener.value });
-    const header = { 'If-Match': `"${start.value?.version}"` };
+    const body = toRequestBody({ ...fields, convener: convener.value });
+    const header = { 'If-Match': `"${defaultsQuery.value?.version}"` };
     const saved = await read(
       list
         ? api.PUT('/api/v1/communities/{community}/lists/{list}', { params: { path: { community, list }, header }, body })
         : api.POST('/api/v1/communities/{community}/lists', { params: { path: { community } }, headers: key(body), body }),
     );
-    await lead?.link(saved.id);
+    await sourceIssue?.link(saved.id);
     await router.replace(linkTo(`lists/${saved.id}`, community));
     clear();
   });
@@ -73,7 +76,7 @@ async function leave(): Promise<void> {
 
 <template>
   <h1>{{ say(fields.purpose ? PURPOSES[fields.purpose] : T.heading) }}</h1>
-  <AskedPart :asked="start">
+  <AskedPart :asked="defaultsQuery">
     <TemplateButtons v-if="!fields.purpose" @pick="Object.assign(fields, $event)" />
     <form v-else @submit.prevent="save">
       <FormProblem :problem="problem" />
@@ -81,9 +84,9 @@ async function leave(): Promise<void> {
         <TextField v-model="fields.title" :label="say(T.title)" :most="100" :wrong="wrong['title']" />
         <TextField v-if="fields.purpose === 'comments'" v-model="fields.text" :label="say(T.draftText)" :hint="say(T.draftHint)" :lines="14" :most="30000" :wrong="wrong['text']" />
         <TextField v-else v-model="fields.text" :label="say(T.text)" :lines="isVote ? 6 : 3" :most="30000" :wrong="wrong['text']" :optional="!isVote" />
-        <div v-if="gaps.length > 0" class="panel">
-          <p>{{ say(T.gapsHint) }}</p>
-          <TextField v-for="gap in gaps" :key="gap" lang="zh-CN" :model-value="fields.values[gap] ?? ''" :label="gap" @update:model-value="fields.values[gap] = $event" />
+        <div v-if="placeholders.length > 0" class="panel">
+          <p>{{ say(T.placeholdersHint) }}</p>
+          <TextField v-for="placeholder in placeholders" :key="placeholder" lang="zh-CN" :model-value="fields.values[placeholder] ?? ''" :label="placeholder" @update:model-value="fields.values[placeholder] = $event" />
         </div>
         <TextField v-if="fields.purpose !== 'comments'" v-model="fields.contact" :label="say(T.contact)" :hint="say(T.contactHint)" :most="100" :optional="!isVote" />
         <div v-if="isVote" class="field">
@@ -101,7 +104,7 @@ async function leave(): Promise<void> {
             <span class="soft">{{ say(T.examples) }}</span>
             <button v-for="example in examples" :key="example.text" type="button" class="small-button" lang="zh-CN" @click="Object.assign(question, example)">{{ example.text }}</button>
           </p>
-          <TextField v-model="question.options" :label="say(T.options(index + 1))" :hint="say(T.optionsHint)" :lines="Math.max(3, question.options.split('\n').length)" :most="2000" :wrong="findFault(`questions/${index}/options`)" />
+          <TextField v-model="question.options" :label="say(T.options(index + 1))" :hint="say(T.optionsHint)" :lines="Math.max(3, question.options.split('\n').length)" :most="2000" :wrong="findFieldError(`questions/${index}/options`)" />
           <p v-if="!question.options" class="list-examples">
             <span class="soft">{{ say(T.usualOptions) }}</span>
             <button v-for="options in USUAL_OPTIONS" :key="options.join()" type="button" class="small-button" lang="zh-CN" @click="question.options = options.join('\n')">{{ options.join(' / ') }}</button>
@@ -121,7 +124,7 @@ async function leave(): Promise<void> {
         <ConvenerField v-model="convener" :label="say(T.convener)" />
         <AnnexField v-model="fields.annexes" :warning="say(T.annexWarning)" :wrong="(field) => wrong[field]" />
       </section>
-      <!-- Not kept in sight: it would cover who is asked, and let the list go out before that was seen. -->
+      <!-- These buttons are not sticky. They would cover the choice of who is asked, and the list could be sent before the user has seen it. -->
       <div class="actions">
         <button type="submit" class="button main" :disabled="sending">{{ say(T.toPreview) }}</button>
         <button type="button" class="button" @click="leave">{{ say(W.cancel) }}</button>

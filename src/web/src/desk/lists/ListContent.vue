@@ -1,9 +1,9 @@
 <script setup lang="ts">
-/** A list as owners get it, drawn by the parts of their own page. */
+/** Previews a list as owners see it, using the components of the estate's page. */
 import { computed, ref } from 'vue';
 import { say } from '../../base/lang.ts';
 import AnswerFields from '../../estate/lists/AnswerFields.vue';
-import { createEntry } from '../../estate/lists/answers.ts';
+import { createResponseInput } from '../../estate/lists/answers.ts';
 import type { NamedList as PublicList } from '../../estate/lists/list.ts';
 import ListHead from '../../estate/lists/ListHead.vue';
 import ListWording from '../../estate/lists/ListWording.vue';
@@ -12,12 +12,12 @@ import type { NamedList } from './list.ts';
 import { T } from './words.ts';
 
 const { list } = defineProps<{ community: string; list: NamedList }>();
-/** A draft is shown as it will be once it is published. No route of the desk has a petition. */
-const shown = computed(() => {
-  const waits = list.purpose === 'signed_vote';
-  return (list.state === 'draft' ? { ...list, state: waits ? 'published' : 'open', takes_lines: !waits } : list) as PublicList;
+/** Shows a draft in the state that it will have once published. The cast is safe, because the desk's endpoints for lists never return a petition. */
+const previewList = computed(() => {
+  const hasNoticePeriod = list.purpose === 'signed_vote';
+  return (list.state === 'draft' ? { ...list, state: hasNoticePeriod ? 'published' : 'open', takes_lines: !hasNoticePeriod } : list) as PublicList;
 });
-const entry = ref(createEntry(shown.value));
+const input = ref(createResponseInput(previewList.value));
 </script>
 
 <template>
@@ -25,8 +25,8 @@ const entry = ref(createEntry(shown.value));
     <figure>
       <figcaption>{{ say(T.firstScreen) }}</figcaption>
       <div>
-        <ListHead :list="shown"><h2 lang="zh-CN">{{ list.title }}</h2></ListHead>
-        <ListWording :list="shown">
+        <ListHead :list="previewList"><h2 lang="zh-CN">{{ list.title }}</h2></ListHead>
+        <ListWording :list="previewList">
           <template #draft><ol class="card" lang="zh-CN"><li v-for="(paragraph, index) in list.paragraphs" :key="index">{{ paragraph }}</li></ol></template>
           <template #annexes><AnnexLinks :community="community" :annexes="list.annexes" /></template>
         </ListWording>
@@ -34,7 +34,7 @@ const entry = ref(createEntry(shown.value));
     </figure>
     <figure>
       <figcaption>{{ say(T.secondScreen) }}</figcaption>
-      <div><AnswerFields v-model="entry" :list="shown" /></div>
+      <div><AnswerFields v-model="input" :list="previewList" /></div>
     </figure>
   </div>
 </template>

@@ -10,34 +10,34 @@ import { labelled } from '../words.ts';
 import { isInGroup, loadWork, usePlace } from '../work.ts';
 import CommentsPart from './CommentsPart.vue';
 import DraftPart from './DraftPart.vue';
-import LinesPart from './LinesPart.vue';
+import ResponsesPart from './ResponsesPart.vue';
 import { readList } from './list.ts';
 import ListContent from './ListContent.vue';
 import './lists.css';
 import ResultCard from './ResultCard.vue';
 import RunningPart from './RunningPart.vue';
-import SpreadCard from './SpreadCard.vue';
+import AnnounceCard from './AnnounceCard.vue';
 import VoteParts from './VoteParts.vue';
-import { nameExtent, namePeriod, nameState, PURPOSES, T } from './words.ts';
+import { extentLabel, periodLabel, stateLabel, PURPOSES, T } from './words.ts';
 
 const { community, id } = defineProps<{ community: string; id: string }>();
 const path = { community, list: id };
 const place = usePlace();
 const mayAct = computed(() => isInGroup(place.community.value));
-const asked = ask(() => readList(path));
-const showsLines = ref(false);
+const listQuery = ask(() => readList(path));
+const showsResponses = ref(false);
 async function reload(): Promise<void> {
-  await Promise.all([asked.again(), loadWork()]);
+  await Promise.all([listQuery.again(), loadWork()]);
 }
 </script>
 
 <template>
   <p class="back"><RouterLink :to="linkTo('lists', community)">← {{ say(T.back) }}</RouterLink></p>
-  <AskedPart v-slot="{ value: list }" :asked="asked">
+  <AskedPart v-slot="{ value: list }" :asked="listQuery">
     <h1 lang="zh-CN">{{ list.title }}</h1>
     <p>
-      <span class="tag" :class="list.state === 'open' && (list.takes_lines ? 'good' : 'warn')">{{ say(nameState(list)) }}</span>
-      {{ say(PURPOSES[list.purpose]) }} · {{ say(nameExtent(list.extent)) }} · {{ say(namePeriod(list)) }}
+      <span class="tag" :class="list.state === 'open' && (list.takes_lines ? 'good' : 'warn')">{{ say(stateLabel(list)) }}</span>
+      {{ say(PURPOSES[list.purpose]) }} · {{ say(extentLabel(list.extent)) }} · {{ say(periodLabel(list)) }}
     </p>
     <DraftPart v-if="list.state === 'draft'" :path="path" :list="list" :may-act="mayAct" :on-changed="reload" />
     <template v-else>
@@ -46,11 +46,11 @@ async function reload(): Promise<void> {
         <ResultCard :path="path" :list="list" :totals="list.totals" :may-act="mayAct" />
         <CommentsPart v-if="list.purpose === 'comments'" :path="path" :list="list" :may-act="mayAct" />
         <VoteParts :path="path" :list="list" />
-        <SpreadCard :path="path" :list="list" />
+        <AnnounceCard :path="path" :list="list" />
       </template>
       <RunningPart v-else :path="path" :list="list" :may-act="mayAct" :on-changed="reload"><VoteParts :path="path" :list="list" /></RunningPart>
       <FoldPart :title="say(T.content)"><ListContent :community="community" :list="list" /></FoldPart>
-      <FoldPart :title="say(T.lines)" :hint="say(T.linesHint)" @toggle="showsLines = ($event.target as HTMLDetailsElement).open"><LinesPart v-if="showsLines" :path="path" :list="list" /></FoldPart>
+      <FoldPart :title="say(T.responses)" :hint="say(T.responsesHint)" @toggle="showsResponses = ($event.target as HTMLDetailsElement).open"><ResponsesPart v-if="showsResponses" :path="path" :list="list" /></FoldPart>
     </template>
   </AskedPart>
 </template>

@@ -13,22 +13,22 @@ import { api, read } from '../client.ts';
 import { SCANS } from '../documents.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import { W } from '../words.ts';
-import { findHouseholds, nameUnits } from './households.ts';
+import { findHouseholds, formatUnits } from './households.ts';
 import type { Household, ListPath, NamedList } from './list.ts';
-import { findSigningDays, findSigningMoment } from './signed-at.ts';
+import { findSigningDays, findSigningTime } from './signed-at.ts';
 import { T } from './words.ts';
 
 const { path, list, households } = defineProps<{ path: ListPath; list: NamedList; households: readonly Household[] }>();
 const emit = defineEmits<{ close: []; entered: [] }>();
 const MAX_CHOICES = 8;
-/** Enough to read handwriting on a sheet of A4. */
-const SCAN_SIDE = 2400;
+/** The longer side of a scan. It is large enough to read handwriting on an A4 sheet. */
+const SCAN_SIDE_PIXELS = 2400;
 const SKIPPED = 'skipped';
 
 const id = useId();
 const days = findSigningDays(list, serviceNow());
 const day = ref(days.last);
-/** `line` names the entry, so that it is stored once however often it is sent. */
+/** `line` is the id of the response. A retry sends the same id, so the service stores the response only once. */
 const createFields = () => ({
   line: randomKey(),
   flat: '',
@@ -42,17 +42,17 @@ const createFields = () => ({
 });
 const fields = reactive(createFields());
 
-const found = computed(() => (fields.flat.trim() ? findHouseholds(households, fields.flat) : []));
-watch(found, (homes) => (fields.voter = homes.length === 1 ? (homes[0]?.voter ?? '') : ''));
-const home = computed(() => found.value.find(({ voter }) => voter === fields.voter));
-const mayCorrect = computed(() => ['paper', 'mandate'].includes(home.value?.way ?? ''));
+const matches = computed(() => (fields.flat.trim() ? findHouseholds(households, fields.flat) : []));
+watch(matches, (newMatches) => (fields.voter = newMatches.length === 1 ? (newMatches[0]?.voter ?? '') : ''));
+const household = computed(() => matches.value.find(({ voter }) => voter === fields.voter));
+const mayCorrect = computed(() => ['paper', 'mandate'].includes(household.value?.way ?? ''));
 watch(
   () => fields.voter,
   () => Object.assign(fields, { withdraws: false, corrects: false }),
 );
-const flatFault = computed(() => {
-  if (found.value.length > MAX_CHOICES) return say(T.manyFlats);
-  return fields.flat.trim() && found.value.length === 0 ? say(T.noFlat) : '';
+const flatError = computed(() => {
+  if (matches.value.length > MAX_CHOICES) return say(T.manyFlats);
+  return fields.flat.trim() && matches.value.length === 0 ? say(T.noFlat) : '';
 });
 const listChoices = (options: readonly string[]): { value: string; name: string }[] => [
   ...options.map((name, index) => ({ value: String(index), name })),
@@ -61,15 +61,15 @@ const listChoices = (options: readonly string[]): { value: string; name: string 
 
 const form = useTemplateRef<HTMLFormElement>('form');
 const picker = useTemplateRef<HTMLInputElement>('picker');
-const uploaded = new WeakMap<File, string>();
+const scanIds = new WeakMap<File, string>();
 async function uploadScan(file: File): Promise<string> {
-  const known = uploaded.get(file);
-  if (known) return known;
-  const [content, headers] = [await prepared(file, SCAN_SIDE), { 'Content-Type': 'application/octet-stream' }];
+  const scanId = scanIds.get(file);
+  if (scanId) return scanId;
+  const [content, headers] = [await prepared(file, SCAN_SIDE_PIXELS), { 'Content-Type': 'application/octet-stream' }];
   const scan = await read(
     api.POST('/api/v1/communities/{community}/lists/{list}/scans', { params: { path }, headers, body: '', bodySerializer: () => content }),
   );
-  uploaded.set(file, scan.id);
+  scanIds.set(file, scan.id);
   return scan.id;
 }
 
@@ -82,30 +82,30 @@ function readAnswers() {
   };
 }
 
-function clearForm(kept: Partial<typeof fields> = {}): void {
-  Object.assign(fields, createFields(), kept);
-  // A photo shows one form, and must not become the evidence of the next home. A PDF may hold the whole pile.
+function clearForm(keptValues: Partial<typeof fields> = {}): void {
+  Object.assign(fields, createFields(), keptValues);
+  // Clear a photo, because it shows one form and must not become the next household's evidence. Keep a PDF, which may contain all forms.
   if (picker.value && picker.value.files?.[0]?.type !== 'application/pdf') picker.value.value = '';
 }
 
-const done = shallowRef<readonly Said[]>([]);
+const statusMessages = shallowRef<readonly Said[]>([]);
 const isSuperseded = ref(false);
 const { sending, problem, wrong, send } = useForm();
-const enter = (): Promise<void> =>
+const submitForm = (): Promise<void> =>
   send(async () => {
-    const [file, signer, agent] = [picker.value?.files?.[0], home.value, fields.agent.trim()];
+    const [file, signer, agent] = [picker.value?.files?.[0], household.value, fields.agent.trim()];
     if (!file || !signer) return;
-    done.value = [];
-    const at = findSigningMoment(day.value, list, serviceNow());
+    statusMessages.value = [];
+    const at = findSigningTime(day.value, list, serviceNow());
     const evidence = { way: agent ? ('mandate' as const) : ('paper' as const), scan: await uploadScan(file), ...(agent && { agent }), ...(at && { at }) };
     const body = { id: fields.line, voter: signer.voter, corrects: fields.corrects, ...evidence, ...readAnswers() };
-    const { counts, told } = await read(api.POST('/api/v1/communities/{community}/lists/{list}/lines', { params: { path }, body }));
-    const chosen = fields.withdraws ? [] : list.questions.map(({ options }, index) => options[Number(fields.answers[index])] ?? '—');
-    const flat = nameUnits(signer.units);
-    isSuperseded.value = !counts;
-    done.value = [counts ? T.entered(flat, chosen.join(' / ')) : T.superseded(flat), ...(told ? [T.told] : [])];
-    // A form that does not count stays, so that one tick sends it again as a correction.
-    if (counts) clearForm();
+    const { counts: isCounted, told: isOwnerNotified } = await read(api.POST('/api/v1/communities/{community}/lists/{list}/lines', { params: { path }, body }));
+    const chosenOptions = fields.withdraws ? [] : list.questions.map(({ options }, index) => options[Number(fields.answers[index])] ?? '—');
+    const flat = formatUnits(signer.units);
+    isSuperseded.value = !isCounted;
+    statusMessages.value = [isCounted ? T.entered(flat, chosenOptions.join(' / ')) : T.superseded(flat), ...(isOwnerNotified ? [T.ownerNotified] : [])];
+    // If a later response overrides this form, keep its values: the user can tick one box and resend it as a correction.
+    if (isCounted) clearForm();
     else fields.line = randomKey();
     emit('entered');
     await nextTick();
@@ -117,8 +117,8 @@ watch(
   () => fields.flat,
   () => {
     if (!isSuperseded.value) return;
-    // The clerk goes on to another home, which must not get the answers and the photo that stayed.
-    [isSuperseded.value, done.value] = [false, []];
+    // The user has moved on to another household, so clear the answers and the photo kept from the previous form.
+    [isSuperseded.value, statusMessages.value] = [false, []];
     clearForm({ flat: fields.flat, voter: fields.voter });
   },
 );
@@ -133,25 +133,25 @@ function close(): void {
 
 <template>
   <DialogFrame :heading="say(T.enter)" :hint="say(T.enterHint)" @close="close">
-    <form ref="form" @submit.prevent="enter">
-      <div role="status"><p v-if="done.length > 0" class="panel" :class="isSuperseded ? 'bad' : 'good'">{{ done.map(say).join(' ') }}</p></div>
-      <TextField v-model="fields.flat" :label="say(T.flat)" :hint="say(T.enterFlat)" :wrong="flatFault" />
-      <ChoiceField v-if="found.length > 0 && !flatFault" v-model="fields.voter" :label="say(T.which)" :choices="found.map(({ voter, units, name }) => ({ value: voter, name: `${say(nameUnits(units))} ${name}` }))" />
-      <div v-if="home?.answered && list.purpose !== 'comments'" class="panel warn">
-        <p>{{ say(T.again) }}</p>
+    <form ref="form" @submit.prevent="submitForm">
+      <div role="status"><p v-if="statusMessages.length > 0" class="panel" :class="isSuperseded ? 'bad' : 'good'">{{ statusMessages.map(say).join(' ') }}</p></div>
+      <TextField v-model="fields.flat" :label="say(T.flat)" :hint="say(T.enterFlat)" :wrong="flatError" />
+      <ChoiceField v-if="matches.length > 0 && !flatError" v-model="fields.voter" :label="say(T.chooseHousehold)" :choices="matches.map(({ voter, units, name }) => ({ value: voter, name: `${say(formatUnits(units))} ${name}` }))" />
+      <div v-if="household?.answered && list.purpose !== 'comments'" class="panel warn">
+        <p>{{ say(T.alreadyAnswered) }}</p>
         <label v-if="mayCorrect" class="tick"><input v-model="fields.corrects" type="checkbox" /><span>{{ say(T.corrects) }}</span></label>
         <label class="tick"><input v-model="fields.withdraws" type="checkbox" /><span>{{ say(T.withdraws) }}</span></label>
       </div>
       <template v-if="!fields.withdraws">
         <ChoiceField v-for="(question, index) in list.questions" :key="index" v-model="fields.answers[index]!" class="inline" :label="question.text" :choices="listChoices(question.options)" :wrong="wrong[`answers/${index}`]" />
         <div v-if="list.purpose === 'comments'" class="field">
-          <label :for="`${id}-paragraph`">{{ say(T.about) }}</label>
+          <label :for="`${id}-paragraph`">{{ say(T.chooseParagraph) }}</label>
           <select :id="`${id}-paragraph`" v-model="fields.paragraph">
             <option :value="0">{{ say(T.paragraph(undefined)) }}</option>
             <option v-for="(text, index) in list.paragraphs" :key="index" :value="index + 1">{{ say(T.paragraph(index + 1)) }} {{ [...text].slice(0, 20).join('') }}</option>
           </select>
         </div>
-        <TextField v-model="fields.comment" :label="say(T.comment)" :hint="list.purpose === 'signed_vote' ? say(T.noObjection) : ''" :lines="2" :most="1000" :optional="list.purpose !== 'comments'" :wrong="wrong['comment/text']" />
+        <TextField v-model="fields.comment" :label="say(T.comment)" :hint="list.purpose === 'signed_vote' ? say(T.commentIsNoObjection) : ''" :lines="2" :most="1000" :optional="list.purpose !== 'comments'" :wrong="wrong['comment/text']" />
       </template>
       <div class="field">
         <label :for="`${id}-scan`">{{ say(T.scanField) }}</label>
@@ -165,7 +165,7 @@ function close(): void {
       <TextField v-model="fields.agent" :label="say(T.agentField)" :hint="fields.agent ? say(T.agentHint) : ''" :most="40" :wrong="wrong['agent']" optional />
       <FormProblem :problem="problem" />
       <div class="actions">
-        <button type="submit" class="button main" :disabled="sending || flatFault !== ''">{{ say(T.enterNext) }}</button>
+        <button type="submit" class="button main" :disabled="sending || flatError !== ''">{{ say(T.enterNext) }}</button>
         <button type="button" class="button" @click="close">{{ say(asksToDiscard ? T.discard : W.close) }}</button>
         <span v-if="asksToDiscard" class="complaint" role="alert">{{ say(T.notEntered) }}</span>
       </div>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Fetches one of a list's sheets and shows it for printing. */
+/** Downloads a list's notice, paper form or table, and shows it for printing. */
 import { nextTick, shallowRef, useTemplateRef } from 'vue';
 import { useForm } from '../../base/form.ts';
 import { api, read } from '../client.ts';
@@ -16,7 +16,7 @@ const show = (): Promise<void> =>
   });
 async function close(): Promise<void> {
   html.value = undefined;
-  // Nothing can take the focus while the sheet hides the page.
+  // Wait until the print view is gone: the button cannot get the focus while it is hidden.
   await nextTick();
   button.value?.focus();
 }

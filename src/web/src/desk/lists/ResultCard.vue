@@ -9,8 +9,8 @@ import { saveDraft } from '../draft.ts';
 import { saveBytes, saveSheet } from '../file.ts';
 import { linkTo } from '../link.ts';
 import { COLON } from '../words.ts';
-import { nameDraft, textOf } from './form.ts';
-import { addressOf, type ListPath, type NamedList, type Totals } from './list.ts';
+import { draftKey, toListFields } from './form.ts';
+import { listFileUrl, type ListPath, type NamedList, type Totals } from './list.ts';
 import PrintButton from './PrintButton.vue';
 import TotalsTable from './TotalsTable.vue';
 import VerdictLine from './VerdictLine.vue';
@@ -19,11 +19,11 @@ import { T } from './words.ts';
 const { path, list } = defineProps<{ path: ListPath; list: NamedList; totals: Totals; mayAct: boolean }>();
 const router = useRouter();
 const { sending, problem, send } = useForm();
-const save = (): Promise<void> => send(() => saveSheet(addressOf(path, 'table.xlsx'), `${list.title} ${say(T.table)}`));
-const saveSource = (): Promise<void> => send(async () => saveBytes(await download(addressOf(path, 'table.csv')), `${list.title}.csv`));
+const saveXlsx = (): Promise<void> => send(() => saveSheet(listFileUrl(path, 'table.xlsx'), `${list.title} ${say(T.table)}`));
+const saveCsv = (): Promise<void> => send(async () => saveBytes(await download(listFileUrl(path, 'table.csv')), `${list.title}.csv`));
 
-function draftAgain(): void {
-  saveDraft(nameDraft(path.community), textOf(list));
+function copyToNewDraft(): void {
+  saveDraft(draftKey(path.community), toListFields(list));
   void router.push(linkTo('lists/new', path.community));
 }
 </script>
@@ -37,17 +37,17 @@ function draftAgain(): void {
       <p v-if="totals.verdict === 'carried' && list.subject === 'rebuilding'" class="panel warn">{{ say(T.noPermit) }}</p>
       <div v-else-if="totals.verdict !== 'carried' && mayAct" class="panel">
         <p>{{ say(T.afterFailure) }}</p>
-        <button type="button" class="button" @click="draftAgain">{{ say(T.voteAgain) }}</button>
+        <button type="button" class="button" @click="copyToNewDraft">{{ say(T.voteAgain) }}</button>
       </div>
     </template>
     <p v-else><strong>{{ say(T.noDecision) }}</strong></p>
     <div class="actions">
       <PrintButton :path="path" sheet="table" :label="say(T.printTable)" :title="`${list.title} ${say(T.table)}`" />
-      <button type="button" class="button" :disabled="sending" @click="save">{{ say(T.saveTable) }}</button>
+      <button type="button" class="button" :disabled="sending" @click="saveXlsx">{{ say(T.saveTable) }}</button>
     </div>
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
     <p>{{ say(T.tableHint) }}</p>
     <TotalsTable :list="list" :totals="totals" />
-    <p class="soft small list-digest">{{ say(T.digest) }}{{ say(COLON) }}<code>{{ list.digest?.slice(0, 32).replace(/.{8}(?!$)/g, '$& ') }}</code> <button type="button" class="small-button" :disabled="sending" @click="saveSource">{{ say(T.saveSource) }}</button></p>
+    <p class="soft small list-digest">{{ say(T.digest) }}{{ say(COLON) }}<code>{{ list.digest?.slice(0, 32).replace(/.{8}(?!$)/g, '$& ') }}</code> <button type="button" class="small-button" :disabled="sending" @click="saveCsv">{{ say(T.saveCsv) }}</button></p>
   </section>
 </template>

@@ -19,51 +19,54 @@ import { readList } from './list.ts';
 import './lists.css';
 import { T } from './words.ts';
 
-/** `parts` is the weight as it is typed; the service counts in hundredths of it. */
-type Flat = Answer<'/api/v1/communities/{community}/lists/{list}/shares'>['flats'][number] & { parts: number | '' };
+/** `typedWeight` is the weight as the user enters it. The service's `weight` is 100 times as large. */
+type Flat = Answer<'/api/v1/communities/{community}/lists/{list}/shares'>['flats'][number] & { typedWeight: number | '' };
 
 const { community, id } = defineProps<{ community: string; id: string }>();
 const path = { community, list: id };
 const place = usePlace();
 const amount = ref<number | null>(null);
 const flats = ref<Flat[]>([]);
-const asked = ask(async () => {
+const sharesQuery = ask(async () => {
   const [list, plan] = await Promise.all([readList(path), read(api.GET('/api/v1/communities/{community}/lists/{list}/shares', { params: { path } }))]);
   amount.value = plan.published?.amount ?? findAmount(list.text);
-  flats.value = plan.flats.map((flat) => ({ ...flat, parts: flat.weight / 100 }));
+  flats.value = plan.flats.map((flat) => ({ ...flat, typedWeight: flat.weight / 100 }));
   return { list, isAgreed: plan.published?.agreed === true };
 });
 
-const weigh = ({ pays, parts }: Flat): number => (pays ? Math.max(0, Math.round(Number(parts) * 100)) : 0);
-const amounts = computed(() => shares(amount.value ?? 0, flats.value.map(weigh)) ?? []);
-const floors = computed(() => [...new Set(flats.value.flatMap(({ floor }) => floor ?? []))].sort((one, other) => one - other));
-/** Empty if the flats of a floor differ. */
-function findFloorParts(floor: number): Flat['parts'] {
-  const [first = '', ...others] = new Set(flats.value.filter((flat) => flat.floor === floor).map(({ parts }) => parts));
+const toWeight = ({ pays, typedWeight }: Flat): number => (pays ? Math.max(0, Math.round(Number(typedWeight) * 100)) : 0);
+const amounts = computed(() => shares(amount.value ?? 0, flats.value.map(toWeight)) ?? []);
+const floors = computed(() => [...new Set(flats.value.flatMap(({ floor }) => floor ?? []))].sort((lower, higher) => lower - higher));
+/** Returns the weight shared by all flats on a floor, or an empty string if their weights differ. */
+function findFloorWeight(floor: number): Flat['typedWeight'] {
+  const [first = '', ...others] = new Set(flats.value.filter((flat) => flat.floor === floor).map(({ typedWeight }) => typedWeight));
   return others.length === 0 ? first : '';
 }
-function setFloorParts(floor: number, { valueAsNumber: parts }: HTMLInputElement): void {
-  for (const flat of flats.value) if (flat.floor === floor) flat.parts = Number.isNaN(parts) ? '' : parts;
+function setFloorWeight(floor: number, { valueAsNumber: typedWeight }: HTMLInputElement): void {
+  for (const flat of flats.value) if (flat.floor === floor) flat.typedWeight = Number.isNaN(typedWeight) ? '' : typedWeight;
 }
 
 const { sending, problem, wrong, key, send } = useForm();
 const save = (): Promise<void> =>
   send(async () => {
-    const body = { amount: amount.value ?? 0, payers: flats.value.filter((flat) => weigh(flat) > 0).map((flat) => ({ unit: flat.unit, weight: weigh(flat) })) };
+    const body = {
+      amount: amount.value ?? 0,
+      payers: flats.value.filter((flat) => toWeight(flat) > 0).map((flat) => ({ unit: flat.unit, weight: toWeight(flat) })),
+    };
     await api.POST('/api/v1/communities/{community}/lists/{list}/shares', { params: { path }, headers: key(body), body });
-    await asked.again();
+    await sharesQuery.again();
     tell(T.sharesSaved);
     window.scrollTo(0, 0);
   });
 </script>
 
 <template>
-  <p class="back"><RouterLink :to="linkTo(`lists/${id}`, community)" lang="zh-CN">← {{ asked.value?.list.title ?? say(T.heading) }}</RouterLink></p>
+  <p class="back"><RouterLink :to="linkTo(`lists/${id}`, community)" lang="zh-CN">← {{ sharesQuery.value?.list.title ?? say(T.heading) }}</RouterLink></p>
   <h1>{{ say(T.shares) }}</h1>
-  <AskedPart v-slot="{ value: { list, isAgreed } }" :asked="asked">
+  <AskedPart v-slot="{ value: { list, isAgreed } }" :asked="sharesQuery">
     <p v-if="list.state === 'cancelled' || (list.totals && list.totals.verdict !== 'carried')" class="panel">{{ say(T.notCarried) }}</p>
     <form v-else @submit.prevent="save">
-      <p v-if="!isAgreed" class="panel warn">{{ say(list.totals ? T.confirm : T.estimate) }}</p>
+      <p v-if="!isAgreed" class="panel warn">{{ say(list.totals ? T.confirmPayers : T.estimate) }}</p>
       <FormProblem :problem="problem" />
       <section class="card">
         <AmountField v-model="amount" :label="say(T.amount)" :hint="say(T.amountHint)" :wrong="wrong['amount']" />
@@ -71,7 +74,7 @@ const save = (): Promise<void> =>
           <legend>{{ say(T.byFloor) }}</legend>
           <p class="hint">{{ say(T.byFloorHint) }}</p>
           <div class="list-floors">
-            <label v-for="floor in floors" :key="floor">{{ say(T.floor(floor)) }}<input type="number" min="0" max="10000" step="0.01" :value="findFloorParts(floor)" @change="setFloorParts(floor, $event.target as HTMLInputElement)" /></label>
+            <label v-for="floor in floors" :key="floor">{{ say(T.floor(floor)) }}<input type="number" min="0" max="10000" step="0.01" :value="findFloorWeight(floor)" @change="setFloorWeight(floor, $event.target as HTMLInputElement)" /></label>
           </div>
         </fieldset>
       </section>
@@ -83,7 +86,7 @@ const save = (): Promise<void> =>
           <tbody>
             <tr v-for="(flat, index) in flats" :key="index">
               <td><label class="tick"><input v-model="flat.pays" type="checkbox" /><span>{{ say(room(flat.unit)) }} <small v-if="flat.in_favour === false">{{ say(T.notInFavour) }}</small></span></label></td>
-              <td><input v-if="flat.pays" v-model.number="flat.parts" class="list-weight" type="number" min="0" max="10000" step="0.01" required :aria-label="`${say(room(flat.unit))} ${say(T.weight)}`" /></td>
+              <td><input v-if="flat.pays" v-model.number="flat.typedWeight" class="list-weight" type="number" min="0" max="10000" step="0.01" required :aria-label="`${say(room(flat.unit))} ${say(T.weight)}`" /></td>
               <td class="number">{{ say(money(amounts[index] ?? 0)) }}</td>
             </tr>
             <tr class="sum"><td colspan="2">{{ say(T.sum) }}</td><td class="number">{{ say(money(amounts.reduce((sum, share) => sum + share, 0))) }}</td></tr>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Turns a poll whose extent is too small for secrecy into a signed vote. A signed vote has one matter, so each gets its button. */
+/** Offers to turn a poll into a signed vote when it has too few voters to be secret. A signed vote has only one matter, so there is a button for each. */
 import { computed } from 'vue';
 import { useRouter } from 'vue-router';
 import { say } from '../../base/lang.ts';
@@ -9,7 +9,7 @@ import type { PollText, Question } from '../items/questions.ts';
 import { linkTo } from '../link.ts';
 import { COLON } from '../words.ts';
 import { usePlace } from '../work.ts';
-import { fromPoll, nameDraft } from './form.ts';
+import { fromPoll, draftKey } from './form.ts';
 import { T } from './words.ts';
 
 const { poll } = defineProps<{ poll: PollText }>();
@@ -19,18 +19,18 @@ const matters = computed(() =>
   poll.questions.length === 0 ? [undefined] : poll.questions.filter(({ kind, subject }) => kind === 'matter' && !needsWholeEstate(subject)),
 );
 
-function carryOver(matter: Question | undefined): void {
+function convertToSignedVote(matter: Question | undefined): void {
   const community = place.community.value?.community ?? '';
-  saveDraft(nameDraft(community), fromPoll(poll, matter));
+  saveDraft(draftKey(community), fromPoll(poll, matter));
   void router.push(linkTo('lists/new', community));
 }
 </script>
 
 <template>
   <template v-if="matters.length > 0">
-    <p>{{ say(T.toSignedHint) }}</p>
-    <button v-for="matter in matters" :key="matter?.key ?? 0" type="button" class="button" @click="carryOver(matter)">
-      {{ say(T.toSigned) }}<template v-if="matters.length > 1">{{ say(COLON) }}<span lang="zh-CN">{{ matter?.title }}</span></template>
+    <p>{{ say(T.toSignedVoteHint) }}</p>
+    <button v-for="matter in matters" :key="matter?.key ?? 0" type="button" class="button" @click="convertToSignedVote(matter)">
+      {{ say(T.toSignedVote) }}<template v-if="matters.length > 1">{{ say(COLON) }}<span lang="zh-CN">{{ matter?.title }}</span></template>
     </button>
   </template>
 </template>

@@ -1,16 +1,16 @@
 <script setup lang="ts">
-/** The kinds of list to begin with. */
+/** A button for each template of a new list. */
 import { say } from '../../base/lang.ts';
 import '../next-vote/next-vote.css';
-import { emptyList, TEMPLATES, type ListText } from './form.ts';
+import { emptyList, TEMPLATES, type ListFields } from './form.ts';
 import { T } from './words.ts';
 
-defineEmits<{ pick: [text: ListText] }>();
+defineEmits<{ pick: [text: ListFields] }>();
 </script>
 
 <template>
   <section class="card">
-    <h2>{{ say(T.begin) }}</h2>
+    <h2>{{ say(T.chooseTemplate) }}</h2>
     <p class="soft">{{ say(T.notSecret) }}</p>
     <div class="templates">
       <button v-for="(template, key) in TEMPLATES" :key="key" type="button" @click="$emit('pick', { ...emptyList(), ...template.fill() })">

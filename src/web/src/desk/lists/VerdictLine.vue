@@ -1,11 +1,11 @@
 <script setup lang="ts">
-/** The verdict of a signed vote and, apart from it, its objections: 表决通过；异议 1 件，未解决. */
+/** Shows a signed vote's verdict, followed by the state of its objections, such as "The vote has passed; 1 objection, unresolved". */
 import { computed, watch } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
-import { countObjections } from '../../estate/issues/issue.ts';
+import { describeObjectionCounts } from '../../estate/issues/issue.ts';
 import { api, read } from '../client.ts';
 import { work } from '../work.ts';
 import type { ListPath, Totals } from './list.ts';
@@ -19,17 +19,17 @@ const VERDICTS: Readonly<Record<Verdict, Said>> = {
   no_decision: said('未形成有效决定', 'No decision'),
   too_few_took_part: said('未达参与比例，未形成有效决定', 'Too few took part, so nothing is decided'),
 };
-const asked = ask(() =>
+const objectionsQuery = ask(() =>
   read(api.GET('/api/v1/communities/{community}/issues', { params: { path: { community: path.community }, query: { list: path.list } } })),
 );
-// What waits is read again whenever somebody has answered an objection.
-watch(work, () => asked.again());
+// The desk reloads `work` whenever an objection is answered, so reload the objections then too.
+watch(work, () => objectionsQuery.again());
 const sentence = computed(() => {
-  const [outcome, objections] = [VERDICTS[verdict], asked.value && countObjections(asked.value.count)];
+  const [outcome, objections] = [VERDICTS[verdict], objectionsQuery.value && describeObjectionCounts(objectionsQuery.value.count)];
   return objections ? said(`${outcome.zh}；${objections.zh}`, `${outcome.en}; ${objections.en}`) : outcome;
 });
 </script>
 
 <template>
-  <AskedPart :asked="asked"><p class="list-verdict">{{ say(sentence) }}</p></AskedPart>
+  <AskedPart :asked="objectionsQuery"><p class="list-verdict">{{ say(sentence) }}</p></AskedPart>
 </template>

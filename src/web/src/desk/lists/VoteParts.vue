@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What only a signed vote has: objections, and the way to the shares of its cost. */
+/** The sections that only a signed vote has: its objections, and a link to its cost shares. */
 import { say } from '../../base/lang.ts';
 import ListObjections from '../issues/ListObjections.vue';
 import { linkTo } from '../link.ts';

@@ -1,4 +1,4 @@
-/** A named list as its form has it, and the templates to begin with. */
+/** The form fields of a named list, and the templates for a new one. */
 import { said, type Said } from '../../audit/said.ts';
 import type { Annex } from '../../base/annex.ts';
 import type { Convener } from '../../base/conveners.ts';
@@ -11,27 +11,27 @@ import { findGaps, GAP_START } from '../next-vote/leftovers.ts';
 import lift from './lift.txt?raw';
 import type { NamedList } from './list.ts';
 
-export interface ListText {
+export interface ListFields {
   /** Empty until a template is chosen. */
   purpose: NamedList['purpose'] | '';
   title: string;
   text: string;
-  /** What was typed for the gaps of the text, by their names. */
+  /** The values entered for the text's placeholders, keyed by placeholder name. */
   values: Record<string, string>;
-  /** Whom owners can ask. The service has it as the last line of the text. */
+  /** The contact person for owners. The service stores this as the last line of the text. */
   contact: string;
   extent: readonly Part[];
   annexes: readonly Annex[];
-  /** Of a survey. Each option is a line. */
+  /** Only for a survey. `options` has one option per line. */
   questions: { text: string; options: string }[];
-  /** Of a signed vote. */
+  /** Only for a signed vote. */
   subject: NonNullable<NamedList['subject']>;
-  /** Empty until the estate's usual one is known. */
+  /** Empty until the estate's default convener has loaded. */
   convener: Convener | '';
   days: number;
 }
 
-export const emptyList = (): ListText => ({
+export const emptyList = (): ListFields => ({
   purpose: '',
   title: '',
   text: '',
@@ -45,14 +45,14 @@ export const emptyList = (): ListText => ({
   days: 7,
 });
 
-/** The name under which the tab keeps a list that is not saved yet. */
-export const nameDraft = (community: string): string => `list/new/${community}`;
+/** The storage key under which the tab keeps an unsaved list. */
+export const draftKey = (community: string): string => `list/new/${community}`;
 
-const toQuestion = (text: Said, options: Said): ListText['questions'][number] => ({ text: text.zh, options: options.zh.split('|').join('\n') });
+const toQuestion = (text: Said, options: Said): ListFields['questions'][number] => ({ text: text.zh, options: options.zh.split('|').join('\n') });
 
-export const newQuestion = (): ListText['questions'][number] => ({ text: '', options: '' });
+export const newQuestion = (): ListFields['questions'][number] => ({ text: '', options: '' });
 
-/** They are offered and never filled in, so that no question goes out that nobody chose. */
+/** These are only suggested, never prefilled, so that no question is published by accident. */
 export const EXAMPLE_QUESTIONS = [
   toQuestion(said('您对小区现在的管理和服务满意吗？', 'Are you content with how the estate is run?'), said('满意|一般|不满意', 'Yes|So-so|No')),
   toQuestion(
@@ -61,7 +61,7 @@ export const EXAMPLE_QUESTIONS = [
   ),
 ];
 
-/** The example for a survey on a matter that an owner raised. */
+/** The suggested question for a survey that was started from an owner's issue. */
 export const ISSUE_QUESTION = toQuestion(
   said('您认为这件事要不要办？', 'Should this be dealt with?'),
   said('要尽快办|可以缓一缓|不用办', 'Soon|Later|Not at all'),
@@ -72,7 +72,7 @@ export const USUAL_OPTIONS = [said('赞成|不赞成|无所谓', 'For|Against|No
 interface Template {
   readonly name: Said;
   readonly use: Said;
-  readonly fill: () => Partial<ListText>;
+  readonly fill: () => Partial<ListFields>;
 }
 
 export const TEMPLATES = {
@@ -102,14 +102,14 @@ export const TEMPLATES = {
   },
 } satisfies Record<string, Template>;
 
-/** A matter of a poll as a signed vote, with all that owners would have read about it. */
-export function fromPoll(poll: PollText, matter: Question | undefined): ListText {
+/** Converts one matter of a poll into a signed vote, including all texts and annexes that owners would have seen. */
+export function fromPoll(poll: PollText, matter: Question | undefined): ListFields {
   const amount = matter?.amount ? said(`金额：${money(matter.amount).zh}。`, `Amount: ${money(matter.amount).en}.`).zh : '';
   const annexes = [...poll.annexes, ...(matter?.annexes ?? [])];
   return {
     ...emptyList(),
     ...TEMPLATES.signed_vote.fill(),
-    ...(matter && { subject: matter.subject as ListText['subject'] }),
+    ...(matter && { subject: matter.subject as ListFields['subject'] }),
     title: matter?.title || poll.title,
     text: [poll.text, matter?.text, amount].filter(Boolean).join('\n'),
     extent: poll.extent,
@@ -118,46 +118,46 @@ export function fromPoll(poll: PollText, matter: Question | undefined): ListText
   };
 }
 
-const CONTACT = said('有疑问请联系：', 'Ask: ').zh;
+const CONTACT_PREFIX = said('有疑问请联系：', 'Ask: ').zh;
 const YUAN = said('元', 'yuan').zh;
 
-export function textOf({ purpose, title, text, extent, annexes, questions, subject, convener, days }: NamedList): ListText {
-  const typed = questions.map((question) => ({ text: question.text, options: question.options.join('\n') }));
+export function toListFields({ purpose, title, text, extent, annexes, questions, subject, convener, days }: NamedList): ListFields {
+  const input = questions.map((question) => ({ text: question.text, options: question.options.join('\n') }));
   const lines = text.split('\n');
-  const contact = purpose !== 'comments' && lines[lines.length - 1]?.startsWith(CONTACT) ? (lines.pop() ?? '').slice(CONTACT.length) : '';
-  return { ...emptyList(), purpose, title, text: lines.join('\n'), contact, extent, annexes, questions: typed, ...(subject && { subject }), convener, days };
+  const contact = purpose !== 'comments' && lines[lines.length - 1]?.startsWith(CONTACT_PREFIX) ? (lines.pop() ?? '').slice(CONTACT_PREFIX.length) : '';
+  return { ...emptyList(), purpose, title, text: lines.join('\n'), contact, extent, annexes, questions: input, ...(subject && { subject }), convener, days };
 }
 
-/** A gap that asks for yuan gets a figure with its unit. What is no plain figure stays as it was typed. */
-function writeValue(gap: string, typed: string): string {
-  const reading = gap.endsWith(YUAN) ? readAmount(typed) : undefined;
-  return reading && 'fen' in reading && reading.fen !== null ? money(reading.fen).zh : typed.trim();
+/** Formats the value as money if the placeholder asks for yuan. A value that is not a plain number is left as entered. */
+function formatPlaceholderValue(placeholder: string, input: string): string {
+  const parsed = placeholder.endsWith(YUAN) ? readAmount(input) : undefined;
+  return parsed && 'fen' in parsed && parsed.fen !== null ? money(parsed.fen).zh : input.trim();
 }
 
-/** The one sum of money that a text names, in fen. `null` if it names none, or several. */
+/** Returns the amount of money mentioned in a text, in fen (0.01 yuan). Returns `null` if there is none, or if there are different amounts. */
 export function findAmount(text: string): number | null {
   const sums = text.normalize('NFKC').match(/\d[\d,.]*\s*[\u4e07\u4ebf]?\s*\u5143/g) ?? [];
-  const [only, ...others] = new Set(sums.map(readAmount).map((reading) => ('fen' in reading ? reading.fen : null)));
+  const [only, ...others] = new Set(sums.map(readAmount).map((parsed) => ('fen' in parsed ? parsed.fen : null)));
   return others.length === 0 ? (only ?? null) : null;
 }
 
-/** A gap for which nothing was typed stays. */
-export function fillGaps(text: string, values: ListText['values']): string {
+/** A placeholder without a value is left in the text. */
+export function fillPlaceholders(text: string, values: ListFields['values']): string {
   const fill = (filled: string, name: string): string => {
-    const [gap, value] = [`${GAP_START}${name}\u3011`, writeValue(name, values[name] ?? '')];
-    return value ? filled.split(gap).join(value) : filled;
+    const [placeholder, value] = [`${GAP_START}${name}\u3011`, formatPlaceholderValue(name, values[name] ?? '')];
+    return value ? filled.split(placeholder).join(value) : filled;
   };
   return findGaps(text).reduce(fill, text);
 }
 
-/** A question has at least two options, so a single line is a list with commas. */
+/** Splits the options at line breaks. A question needs at least two options, so a single line is split at commas and similar separators. */
 const toOptions = (lines: string): string[] => lines.split(lines.trim().includes('\n') ? '\n' : /[,/;\u3001\uff0c\uff1b]/).flatMap((line) => line.trim() || []);
 
-export function bodyOf({ purpose, title, text, values, contact, extent, annexes, questions, subject, convener, days }: ListText) {
+export function toRequestBody({ purpose, title, text, values, contact, extent, annexes, questions, subject, convener, days }: ListFields) {
   return {
     purpose: purpose || 'opinion',
     title: title.trim(),
-    text: `${fillGaps(text, values).trim()}\n${contact.trim() && CONTACT + contact.trim()}`.trim(),
+    text: `${fillPlaceholders(text, values).trim()}\n${contact.trim() && CONTACT_PREFIX + contact.trim()}`.trim(),
     extent: [...extent],
     annexes: trimAnnexes(annexes),
     days,

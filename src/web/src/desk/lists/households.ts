@@ -1,12 +1,12 @@
-/** Names and finds the homes of a list by their flats. */
+/** Formats flat numbers, and finds a list's households by flat number. */
 import type { Said } from '../../audit/said.ts';
 import { room } from '../../base/figures.ts';
 import type { Address } from '../../base/shares.ts';
 import { listed } from '../words.ts';
 
-export const nameUnits = (units: readonly Address[]): Said => listed(units.map(room));
+export const formatUnits = (units: readonly Address[]): Said => listed(units.map(room));
 
-/** The numbers and letters of a flat in their order, however it is typed: `3栋1单元101` and `3-1-101` are both `3-1-101`. */
+/** Reduces a flat number to its digits and letters: `3栋1单元101` and `3-1-101` both become `3-1-101`. */
 const toKey = (text: string): string =>
   (
     text
@@ -15,15 +15,15 @@ const toKey = (text: string): string =>
       .match(/[0-9a-z]+/g) ?? []
   ).join('-');
 
-/** The households with a flat that ends as typed. A flat that is typed in full hides the others. */
-export function findHouseholds<T extends { readonly units: readonly Address[] }>(all: readonly T[], typed: string): T[] {
-  const key = toKey(typed);
-  const having = (fits: (flat: string) => boolean): T[] => all.filter(({ units }) => units.some((unit) => fits(room(unit).zh)));
-  const candidates = [
-    () => having((flat) => flat === typed.trim()),
-    () => having((flat) => key !== '' && toKey(flat) === key),
-    () => having((flat) => key !== '' && `-${toKey(flat)}`.endsWith(`-${key}`)),
-    () => having((flat) => flat.includes(typed.trim()) || (key !== '' && toKey(flat).startsWith(`${key}-`))),
+/** Finds households by flat number. Tries an exact match first, then the end of the number, then any part of it. */
+export function findHouseholds<T extends { readonly units: readonly Address[] }>(households: readonly T[], search: string): T[] {
+  const key = toKey(search);
+  const filterByFlat = (matches: (flat: string) => boolean): T[] => households.filter(({ units }) => units.some((unit) => matches(room(unit).zh)));
+  const strategies = [
+    () => filterByFlat((flat) => flat === search.trim()),
+    () => filterByFlat((flat) => key !== '' && toKey(flat) === key),
+    () => filterByFlat((flat) => key !== '' && `-${toKey(flat)}`.endsWith(`-${key}`)),
+    () => filterByFlat((flat) => flat.includes(search.trim()) || (key !== '' && toKey(flat).startsWith(`${key}-`))),
   ];
-  return candidates.map((find) => find()).find((found) => found.length > 0) ?? [];
+  return strategies.map((find) => find()).find((found) => found.length > 0) ?? [];
 }

@@ -1,4 +1,4 @@
-/** A named list 签名册 as the service tells it. */
+/** The API's types and requests for a named list (签名册). */
 import type { Answer, RowOf } from '../../base/asked.ts';
 import { api, read } from '../client.ts';
 
@@ -14,5 +14,5 @@ export interface ListPath {
 
 export const readList = (path: ListPath): Promise<NamedList> => read(api.GET('/api/v1/communities/{community}/lists/{list}', { params: { path } }));
 
-/** For files, which the typed client does not fetch. */
-export const addressOf = ({ community, list }: ListPath, rest: string): string => `/api/v1/communities/${community}/lists/${list}/${rest}`;
+/** Builds the URL of a file of the list. The typed client does not download files. */
+export const listFileUrl = ({ community, list }: ListPath, rest: string): string => `/api/v1/communities/${community}/lists/${list}/${rest}`;

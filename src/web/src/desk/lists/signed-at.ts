@@ -1,4 +1,4 @@
-/** Paper has the day of a signature, and the service wants a moment. */
+/** Converts the date on a paper form into the timestamp that the service needs. */
 import { fromLocal, toLocal } from '../local-time.ts';
 
 interface Period {
@@ -6,20 +6,20 @@ interface Period {
   readonly closes_at: string;
 }
 
-const dayOf = (millis: number): string => toLocal(new Date(millis).toISOString()).day;
-const lastMoment = ({ closes_at: until }: Period, now: number): number => Math.min(now, Date.parse(until) - 1000);
+const toLocalDay = (millis: number): string => toLocal(new Date(millis).toISOString()).day;
+const latestSigningTime = ({ closes_at: until }: Period, now: number): number => Math.min(now, Date.parse(until) - 1000);
 
-/** The days on which an owner can have signed. */
+/** Returns the first and the last possible date of a signature. */
 export const findSigningDays = (period: Period, now: number): { first: string; last: string } => ({
-  first: dayOf(Date.parse(period.opens_at)),
-  last: dayOf(lastMoment(period, now)),
+  first: toLocalDay(Date.parse(period.opens_at)),
+  last: toLocalDay(latestSigningTime(period, now)),
 });
 
 /**
- * The end of that day, within the list's period: of two answers on one day the paper counts. `undefined` for today while the list runs,
- * which leaves the moment to the service's clock.
+ * Returns the end of `day`, limited to the list's period, so a paper form overrides another response from the same day. Returns `undefined` for today
+ * while the list is open; the service then uses its own clock.
  */
-export function findSigningMoment(day: string, period: Period, now: number): string | undefined {
-  const moment = Math.min(Date.parse(fromLocal({ day, minutes: 1440 })) - 1000, lastMoment(period, now));
+export function findSigningTime(day: string, period: Period, now: number): string | undefined {
+  const moment = Math.min(Date.parse(fromLocal({ day, minutes: 1440 })) - 1000, latestSigningTime(period, now));
   return moment === now ? undefined : new Date(moment).toISOString();
 }

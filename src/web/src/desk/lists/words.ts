@@ -19,26 +19,26 @@ const STATES: Readonly<Record<NamedList['state'], Said>> = {
 };
 const OVERDUE = said('已截止，等您结束', 'time is up: close it');
 
-export const nameState = ({ state, takes_lines: takesLines }: NamedList): Said => (state === 'open' && !takesLines ? OVERDUE : STATES[state]);
+export const stateLabel = ({ state, takes_lines: takesLines }: NamedList): Said => (state === 'open' && !takesLines ? OVERDUE : STATES[state]);
 
-export const WAYS: Readonly<Record<NonNullable<Household['way']>, Said>> = {
+export const CHANNEL_LABELS: Readonly<Record<NonNullable<Household['way']>, Said>> = {
   phone: said('手机', 'by phone'),
   door: said('上门', 'at the door'),
   paper: said('纸质', 'on paper'),
   mandate: said('委托', 'by mandate'),
 };
 
-export const nameExtent = (extent: readonly Part[]): Said => (extent.length > 0 ? extentSaid(extent) : said('全小区', 'The whole estate'));
+export const extentLabel = (extent: readonly Part[]): Said => (extent.length > 0 ? extentSaid(extent) : said('全小区', 'The whole estate'));
 
-/** A list can be closed before its time is up. */
-export function namePeriod({ opens_at: from, closes_at: closes, ended_at: ended = closes, state }: NamedList): Said {
+/** The period ends at the actual closing time if the list was closed before its deadline. */
+export function periodLabel({ opens_at: from, closes_at: closes, ended_at: ended = closes, state }: NamedList): Said {
   const until = deadline(state === 'closed' && Date.parse(ended) < Date.parse(closes) ? ended : closes);
   return said(`${moment(from).zh} 至 ${until.zh}`, `${moment(from).en} to ${until.en}`);
 }
 
 export const T = {
   heading: said('意见与签名', 'Asking owners'),
-  begin: said('要问业主什么？', 'What do you want to ask?'),
+  chooseTemplate: said('要问业主什么？', 'What do you want to ask?'),
   notSecret: said(
     '这里办的都是记名的，不保密：组长、成员和街道社区监督人看得到每户填了什么，对外只公布合计和各楼层的分摊，从中可能推算出某一户的选择。',
     'All of these are by name and not secret: chair, members and supervisors see what each home answered. Only totals and each floor’s share of a cost are published, which can give a home’s choice away.',
@@ -60,7 +60,7 @@ export const T = {
   text: said('说明', 'Text'),
   draftText: said('草案全文', 'The whole draft'),
   draftHint: said('从 Word 或微信里复制，贴在这里。每一行算一段，系统自动编号。', 'Paste it from Word or WeChat. Each line becomes a numbered paragraph.'),
-  gapsHint: said('下面几项会填进说明里。', 'These go into the text.'),
+  placeholdersHint: said('下面几项会填进说明里。', 'These go into the text.'),
   contact: said('联系人和电话', 'Whom to ask, and their phone'),
   contactHint: said('业主有疑问找谁。会写在说明的末尾，对外公开。', 'It goes at the end of the text, and is public.'),
   subject: said('属于哪类事项', 'Kind of matter'),
@@ -81,8 +81,8 @@ export const T = {
     '发布以后，任何人都能打开附件，不能再更换或撤下。请先下载查看，确认没有身份证号、手机号等个人信息。',
     'Once the list is published, anybody can open the annexes, and they cannot be changed or withdrawn. Download them first, and see that they have no personal data.',
   ),
-  toSigned: said('改为记名表决', 'Make it a signed vote'),
-  toSignedHint: said(
+  toSignedVote: said('改为记名表决', 'Make it a signed vote'),
+  toSignedVoteHint: said(
     '人少的时候，不如直接记名表决：不用钥匙和通知单，写好的内容和范围会带过去。',
     'With so few, a signed vote is simpler: it needs no keys or slips, and takes over text and extent.',
   ),
@@ -91,29 +91,29 @@ export const T = {
   firstScreen: said('扫码以后先看到', 'First, after scanning the code'),
   secondScreen: said('验证身份以后填写（在这里试填不会保存）', 'Then, after showing who they are (what you try here is not saved)'),
   content: said('全文和附件', 'Text and annexes'),
-  frozen: said(
+  publishWarning: said(
     '发布以后，内容、范围和时间都不能再改。标题、说明、题目和附件是公开的；各户的回答只公布合计，但人少的时候，从面积合计可能推算出某一户的选择。',
     'Once it is published, text, extent and dates are fixed. Title, text, questions and annexes are public; of the answers only totals are, but where few take part, those by area can give a home’s choice away.',
   ),
-  gapsLeft: said('说明里还有没填的空，请先点“修改”。', 'The text still has gaps. Edit it first.'),
+  placeholdersLeft: said('说明里还有没填的空，请先点“修改”。', 'The text still has gaps. Edit it first.'),
   publish: said('发布', 'Publish'),
   published: said('已发布。请把链接发到业主群，把公告贴到楼门口。', 'Published. Send the link to the owners’ group, and hang the notice at the doors.'),
   edit: said('修改', 'Edit'),
   remove: said('删除', 'Delete'),
   removeNote: said('这份还没有发布。删除以后不能恢复。', 'It was not published. What is deleted cannot be brought back.'),
 
-  spread: said('通知业主', 'Tell the owners'),
-  spreadHint: said('系统不会自动通知业主。三长打开上门页面，就能看到这一份。', 'The service tells nobody by itself. Canvassers find the list on their page.'),
+  announce: said('通知业主', 'Tell the owners'),
+  announceHint: said('系统不会自动通知业主。三长打开上门页面，就能看到这一份。', 'The service tells nobody by itself. Canvassers find the list on their page.'),
   rehearsal: said('彩排没有公开页，这个链接业主打不开。', 'A rehearsal has no public page, so owners cannot open this link.'),
   message: said('发到业主群的话', 'The message for the owners’ group'),
   copy: said('复制，发到微信群', 'Copy for WeChat'),
-  code: said('业主填写页面的二维码', 'Code of the owners’ page'),
-  look: said('打开业主的页面', 'Open the owners’ page'),
+  qrCode: said('业主填写页面的二维码', 'Code of the owners’ page'),
+  openPage: said('打开业主的页面', 'Open the owners’ page'),
   printNotice: said('打印公告', 'Print the notice'),
   printForm: said('打印纸质签名表', 'Print the paper form'),
   printTable: said('打印汇总表', 'Print the table to hand in'),
   saveTable: said('汇总表存为 Excel', 'Save the table for Excel'),
-  saveSource: said('下载原始数据', 'Download the file it is made from'),
+  saveCsv: said('下载原始数据', 'Download the file it is made from'),
   table: said('汇总表', 'table to hand in'),
   tableHint: said(
     '汇总表上有姓名和每户的回答，只交给受理的部门，不要张贴，不要发到群里。',
@@ -130,7 +130,7 @@ export const T = {
   people: said('人数', 'People'),
   area: said('面积', 'Area'),
   answered: said('已填写', 'Answered'),
-  silent: said('没有填写', 'Silent'),
+  didNotAnswer: said('没有填写', 'Silent'),
   skipped: said('这一题没答', 'Skipped this one'),
   ofAll: (whole: Said): Said => said(`占全体 ${whole.zh}`, `of all ${whole.en}`),
   ofTakingPart: (whole: Said): Said => said(`占已填写的 ${whole.zh}`, `of the ${whole.en} that took part`),
@@ -158,8 +158,8 @@ export const T = {
   cancelled: said('取消的原因', 'Why it was cancelled'),
 
   households: said('各户情况', 'Homes'),
-  lines: said('每户填了什么', 'What each home answered'),
-  linesHint: said('不公开；查看会记入操作记录', 'Not public; each look is logged'),
+  responses: said('每户填了什么', 'What each home answered'),
+  responsesHint: said('不公开；查看会记入操作记录', 'Not public; each look is logged'),
   flat: said('房号', 'Flat'),
   name: said('姓名', 'Name'),
   everybody: said('全部', 'All'),
@@ -175,13 +175,13 @@ export const T = {
   enter: said('录入纸质签名表', 'Enter paper forms'),
   enterHint: said('照着纸上写的录入。一户填过几次的，以签字最晚的为准。', 'Enter what the paper says. Of a home’s several answers the one signed last counts.'),
   enterFlat: said('例：101 或 3-1-101', 'For example: 101 or 3-1-101'),
-  which: said('是哪一户', 'Which home'),
+  chooseHousehold: said('是哪一户', 'Which home'),
   noFlat: said('范围内没有这个房号。名册漏了的，请先到“业主名册”补上。', 'No such flat is asked. If the roll lacks it, add it there first.'),
   manyFlats: said('符合的太多，请连楼栋、单元一起写。', 'Too many fit. Add building and stair.'),
-  again: said('这一户已经填写过。', 'This home has answered before.'),
+  alreadyAnswered: said('这一户已经填写过。', 'This home has answered before.'),
   withdraws: said('这张纸写的是撤回', 'This paper withdraws an answer'),
   comment: said('业主写的意见', 'What the owner wrote'),
-  about: said('针对哪一段', 'On which paragraph'),
+  chooseParagraph: said('针对哪一段', 'On which paragraph'),
   signedOn: said('签字日期', 'Signed on'),
   agentField: said('代理人姓名（本人签的不用填）', 'Name of the agent (leave empty if the owner signed)'),
   agentHint: said('代签的，扫描件里要有委托书。', 'If an agent signed, the scan has to include the mandate.'),
@@ -198,11 +198,11 @@ export const T = {
       `This form does not count: ${flat.en} has an answer with a later date. If that is a mistyped paper, enter this one again as its correction.`,
     ),
   corrects: said('上次录错了，用这一张更正', 'The last form was mistyped; this corrects it'),
-  noObjection: said(
+  commentIsNoObjection: said(
     '这里的话不算异议，也不印在汇总表上。业主写了采光、噪音等影响的，请关闭以后再点“录入书面异议”。',
     'This is no objection, and is not printed in the table. If the owner names harm such as lost light or noise, enter a written objection as well.',
   ),
-  told: said('会发短信告知业主。', 'The owner will be told by SMS.'),
+  ownerNotified: said('会发短信告知业主。', 'The owner will be told by SMS.'),
 
   comments: said('收到的意见', 'Comments received'),
   unanswered: (comments: number): Said => said(`${comments} 条还没有答复`, `${comments} not answered`),
@@ -230,7 +230,7 @@ export const T = {
     '表决还没有结束，现在算的是预计分摊。通过以后，请按同意出资的住户再保存一次。',
     'The vote is not over, so this is an estimate. Once it has passed, save it again with those who agreed to pay.',
   ),
-  confirm: said(
+  confirmPayers: said(
     '已经勾上了表决时同意的住户。同意加装不等于同意出资，请逐户核对；汇总表上留有出资人签字的位置。',
     'Those who voted in favour are ticked. That is no promise to pay, so ask each; the table to hand in has room for their signatures.',
   ),
@@ -251,9 +251,9 @@ export const T = {
   saveShares: said('保存并公布', 'Save and publish'),
   sharesPublic: said('对外只公布各楼层每户的金额，不公布房号和姓名。', 'Only the amount for a flat on each floor is published, without flats or names.'),
   sharesSaved: said('分摊已保存。', 'The shares are saved.'),
-} satisfies Record<string, Said | ((...given: never[]) => Said)>;
+} satisfies Record<string, Said | ((...args: never[]) => Said)>;
 
-/** What the extent's picker says of a list, which is asked of owners and has no roll to publish. */
+/** Labels for the extent picker. They differ from a poll's, because a list has no roll to publish. */
 export const EXTENT_WORDS = {
   extent: said('问哪些业主', 'Who is asked'),
   part: said('只问部分楼栋或单元', 'Only some buildings or stairs'),
@@ -261,22 +261,22 @@ export const EXTENT_WORDS = {
   named: (extent: readonly Part[]): Said => said(`范围：${extentSaid(extent).zh}`, `Who is asked: ${extentSaid(extent).en}`),
 };
 
-export const LINE_STATES = {
+export const RESPONSE_STATES = {
   replaced: said('已被更正或取代', 'corrected or replaced'),
   withdrawal: said('撤回', 'withdrawal'),
   lapsed: said('已失效', 'lapsed'),
 };
 
-/** What goes into the owners' WeChat group, in Chinese like the list. */
+/** Writes the message for the owners' WeChat group. It is always in Chinese, like the list. */
 export function writeMessage(list: NamedList, estate: string, link: string): string {
   const kind = list.purpose === 'signed_vote' ? '' : T.noDecision.zh;
-  const asked = said(
-    `请${nameExtent(list.extent).zh}业主在 ${namePeriod(list).zh} 填写。记名，不保密。${kind}`,
+  const invitation = said(
+    `请${extentLabel(list.extent).zh}业主在 ${periodLabel(list).zh} 填写。记名，不保密。${kind}`,
     'Please answer in time. It is by name and not secret.',
   );
   return [
     said(`【${estate}${PURPOSES[list.purpose].zh}】${list.title}`, `${estate}: ${list.title}`).zh,
-    list.state === 'closed' ? T.closed.zh : asked.zh,
+    list.state === 'closed' ? T.closed.zh : invitation.zh,
     link,
   ].join('\n');
 }

@@ -13,87 +13,88 @@ import { isInGroup, loadWork, usePlace } from '../work.ts';
 import { hasPassed, type Meeting } from './meeting.ts';
 import { readMeeting } from './requests.ts';
 import MinutesCard from './MinutesCard.vue';
-import NeededNote from './NeededNote.vue';
+import QuorumNote from './QuorumNote.vue';
 import ScanButton from './ScanButton.vue';
 import StepDialog, { type Step } from './StepDialog.vue';
 import { remindOfResidents, STATES, T } from './words.ts';
 
 const { community, id } = defineProps<{ community: string; id: string }>();
 const place = usePlace();
-const writes = computed(() => isInGroup(place.community.value));
-const asked = ask(() => readMeeting(community, id));
-const refresh = (): Promise<unknown> => Promise.all([asked.again(), loadWork()]);
-const step = ref<Step>();
-const base = `/api/v1/communities/${community}`;
-const toMinutes = linkTo(`meetings/${id}/minutes`, community);
+const canEdit = computed(() => isInGroup(place.community.value));
+const meetingQuery = ask(() => readMeeting(community, id));
+const refresh = (): Promise<unknown> => Promise.all([meetingQuery.again(), loadWork()]);
+const stepToConfirm = ref<Step>();
+const estateApiPath = `/api/v1/communities/${community}`;
+const minutesLink = linkTo(`meetings/${id}/minutes`, community);
 
-function findNext({ state, day, today, scans, resolutions }: Meeting): 'agenda' | 'wait' | 'record' | 'sign' | 'notice' | undefined {
+function findNextStep({ state, day, today, scans, resolutions }: Meeting): 'agenda' | 'wait' | 'record' | 'sign' | 'notice' | undefined {
   if (state === 'draft') return day < today ? 'record' : 'agenda';
   if (state === 'called') return day <= today ? 'record' : 'wait';
   if (state !== 'held') return undefined;
   return scans.length === 0 && resolutions.some(({ verdict }) => hasPassed(verdict)) ? 'sign' : 'notice';
 }
-const next = computed(() => (writes.value && asked.value ? findNext(asked.value) : undefined));
+const nextStep = computed(() => (canEdit.value && meetingQuery.value ? findNextStep(meetingQuery.value) : undefined));
 
-const findDue = (wanted: Meeting['deadlines'][number]['duty']): string | undefined => asked.value?.deadlines.find(({ duty }) => duty === wanted)?.due;
-const when = computed(() => {
-  if (next.value === 'agenda' && asked.value?.demanded_on) return say(T.postSoon);
-  const due = findDue(next.value === 'agenda' ? 'post_agenda' : 'post_resolutions');
+const findDueDate = (wanted: Meeting['deadlines'][number]['duty']): string | undefined =>
+  meetingQuery.value?.deadlines.find(({ duty }) => duty === wanted)?.due;
+const deadlineText = computed(() => {
+  if (nextStep.value === 'agenda' && meetingQuery.value?.demanded_on) return say(T.postSoon);
+  const due = findDueDate(nextStep.value === 'agenda' ? 'post_agenda' : 'post_resolutions');
   return due && say(byDay(due));
 });
-/** It is done outside the program, so nothing else would bring it to mind. */
-const toTell = computed(() => {
-  const due = findDue('tell_residents');
-  const isOpen = next.value === 'agenda' || place.community.value?.duties?.some(({ duty, subject }) => duty === 'tell_residents' && subject === id);
+/** A reminder to inform the residents' committee. That is done outside this service, so nothing else would prompt it. */
+const residentsReminder = computed(() => {
+  const due = findDueDate('tell_residents');
+  const isOpen = nextStep.value === 'agenda' || place.community.value?.duties?.some(({ duty, subject }) => duty === 'tell_residents' && subject === id);
   return due && isOpen ? remindOfResidents(byDay(due)) : undefined;
 });
 </script>
 
 <template>
-  <AskedPart v-slot="{ value: meeting }" :asked="asked">
+  <AskedPart v-slot="{ value: meeting }" :asked="meetingQuery">
     <h1><span lang="zh-CN">{{ meeting.title }}</span> <span class="tag" :class="{ good: meeting.state === 'posted' }">{{ say(STATES[meeting.state]) }}</span></h1>
-    <div v-if="next" class="grid">
-      <NextFrame v-if="next === 'agenda' || next === 'notice'" :heading="say(next === 'agenda' ? T.postAgenda : T.postResolutions)" :when="when">
+    <div v-if="nextStep" class="grid">
+      <NextFrame v-if="nextStep === 'agenda' || nextStep === 'notice'" :heading="say(nextStep === 'agenda' ? T.postAgenda : T.postResolutions)" :when="deadlineText">
         <p>{{ say(T.readFirst) }}</p>
-        <p v-if="toTell"><b>{{ say(toTell) }}</b></p>
-        <template #buttons><button type="button" class="button main" @click="step = next">{{ say(next === 'agenda' ? T.postAgenda : T.postResolutions) }}</button></template>
+        <p v-if="residentsReminder"><b>{{ say(residentsReminder) }}</b></p>
+        <template #buttons><button type="button" class="button main" @click="stepToConfirm = nextStep">{{ say(nextStep === 'agenda' ? T.postAgenda : T.postResolutions) }}</button></template>
       </NextFrame>
-      <NextFrame v-else-if="next === 'wait'" :heading="say(T.waitForDay)" is-wait>
-        <p>{{ say(T.waitForDayWhat) }}</p>
-        <p v-if="toTell"><b>{{ say(toTell) }}</b></p>
-        <template #buttons><PrintButton :path="`${base}/board/${meeting.agenda_entry}/print`" :name="say(T.printAgenda)" main /></template>
+      <NextFrame v-else-if="nextStep === 'wait'" :heading="say(T.waitForDay)" is-wait>
+        <p>{{ say(T.waitForDayHint) }}</p>
+        <p v-if="residentsReminder"><b>{{ say(residentsReminder) }}</b></p>
+        <template #buttons><PrintButton :path="`${estateApiPath}/board/${meeting.agenda_entry}/print`" :name="say(T.printAgenda)" main /></template>
       </NextFrame>
-      <NextFrame v-else-if="next === 'record'" :heading="say(T.record)">
-        <p>{{ say(T.recordWhat) }}</p>
-        <p v-if="toTell"><b>{{ say(toTell) }}</b></p>
-        <template #buttons><RouterLink class="button main" :to="toMinutes">{{ say(T.record) }}</RouterLink></template>
+      <NextFrame v-else-if="nextStep === 'record'" :heading="say(T.record)">
+        <p>{{ say(T.recordHint) }}</p>
+        <p v-if="residentsReminder"><b>{{ say(residentsReminder) }}</b></p>
+        <template #buttons><RouterLink class="button main" :to="minutesLink">{{ say(T.record) }}</RouterLink></template>
       </NextFrame>
       <NextFrame v-else :heading="say(T.sign)">
-        <p>{{ say(T.signWhat) }}</p>
+        <p>{{ say(T.signHint) }}</p>
         <template #buttons>
-          <PrintButton :path="`${base}/meetings/${id}/minutes`" :name="say(T.printMinutes)" main />
+          <PrintButton :path="`${estateApiPath}/meetings/${id}/minutes`" :name="say(T.printMinutes)" main />
           <ScanButton :path="{ community, meeting: id }" :refresh="refresh" />
         </template>
       </NextFrame>
     </div>
     <p v-if="meeting.notice_entry">
-      <PrintButton :path="`${base}/board/${meeting.notice_entry}/print`" :name="say(T.printNotice)" main />
-      <RouterLink v-if="writes && meeting.state === 'cancelled'" class="button" :to="`${linkTo('meetings/new', community)}?like=${id}`">{{ say(T.again) }}</RouterLink>
+      <PrintButton :path="`${estateApiPath}/board/${meeting.notice_entry}/print`" :name="say(T.printNotice)" main />
+      <RouterLink v-if="canEdit && meeting.state === 'cancelled'" class="button" :to="`${linkTo('meetings/new', community)}?like=${id}`">{{ say(T.planAgain) }}</RouterLink>
     </p>
 
-    <MinutesCard v-if="meeting.state === 'held' || meeting.state === 'posted'" :community="community" :meeting="meeting" :writes="writes" :refresh="refresh" />
+    <MinutesCard v-if="meeting.state === 'held' || meeting.state === 'posted'" :community="community" :meeting="meeting" :can-edit="canEdit" :refresh="refresh" />
     <section class="card">
       <h2>{{ say(T.agenda) }}</h2>
       <p>{{ say(dayNamed(meeting.day)) }} {{ meeting.time }} · {{ meeting.place }}</p>
       <ol lang="zh-CN"><li v-for="(item, index) in meeting.agenda" :key="index">{{ item }}</li></ol>
-      <NeededNote v-if="meeting.state !== 'cancelled'" :meeting="meeting" />
+      <QuorumNote v-if="meeting.state !== 'cancelled'" :meeting="meeting" />
       <div class="actions">
-        <PrintButton v-if="meeting.agenda_entry && next !== 'wait' && meeting.state !== 'cancelled'" :path="`${base}/board/${meeting.agenda_entry}/print`" :name="say(T.printAgenda)" />
-        <template v-if="writes">
+        <PrintButton v-if="meeting.agenda_entry && nextStep !== 'wait' && meeting.state !== 'cancelled'" :path="`${estateApiPath}/board/${meeting.agenda_entry}/print`" :name="say(T.printAgenda)" />
+        <template v-if="canEdit">
           <RouterLink v-if="meeting.state === 'draft'" class="button" :to="linkTo(`meetings/${id}/plan`, community)">{{ say(T.changePlan) }}</RouterLink>
-          <RouterLink v-if="meeting.state === 'draft' && meeting.day === meeting.today" class="button" :to="toMinutes">{{ say(T.record) }}</RouterLink>
-          <button v-if="meeting.state === 'called'" type="button" class="button" @click="step = 'cancel'">{{ say(T.callOff) }}</button>
-          <button v-if="!meeting.called_on && !meeting.notice_entry && meeting.scans.length === 0" type="button" class="button" @click="step = 'discard'">{{ say(T.discard) }}</button>
+          <RouterLink v-if="meeting.state === 'draft' && meeting.day === meeting.today" class="button" :to="minutesLink">{{ say(T.record) }}</RouterLink>
+          <button v-if="meeting.state === 'called'" type="button" class="button" @click="stepToConfirm = 'cancel'">{{ say(T.callOff) }}</button>
+          <button v-if="!meeting.called_on && !meeting.notice_entry && meeting.scans.length === 0" type="button" class="button" @click="stepToConfirm = 'discard'">{{ say(T.discard) }}</button>
         </template>
       </div>
     </section>
@@ -106,6 +107,6 @@ const toTell = computed(() => {
         </li>
       </ul>
     </section>
-    <StepDialog v-if="step" :community="community" :meeting="meeting" :step="step" :refresh="refresh" @close="step = undefined" />
+    <StepDialog v-if="stepToConfirm" :community="community" :meeting="meeting" :step="stepToConfirm" :refresh="refresh" @close="stepToConfirm = undefined" />
   </AskedPart>
 </template>

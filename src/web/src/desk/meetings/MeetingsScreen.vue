@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 会议: the committee's meetings, and who has stayed away. */
+/** The committee's meetings (会议), and each member's absences. */
 import { computed } from 'vue';
 import { ask, type Page, type Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
@@ -16,22 +16,22 @@ import { STATES, T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const place = usePlace();
-const asked = ask(() => readAttendance(community));
-const attending = computed(() => asked.value?.members.filter(({ meetings }) => meetings > 0) ?? []);
-const page = (cursor: string | undefined): Promise<Page<Schema<'MeetingSummary'>>> =>
+const attendanceQuery = ask(() => readAttendance(community));
+const membersWithMeetings = computed(() => attendanceQuery.value?.members.filter(({ meetings }) => meetings > 0) ?? []);
+const loadPage = (cursor: string | undefined): Promise<Page<Schema<'MeetingSummary'>>> =>
   read(api.GET('/api/v1/communities/{community}/meetings', { params: { path: { community }, query: cursor ? { cursor } : {} } }));
 </script>
 
 <template>
   <h1 class="unseen">{{ say(T.meetings) }}</h1>
-  <AskedPart v-slot="{ value: { term_has_ended: hasEnded, law } }" :asked="asked">
+  <AskedPart v-slot="{ value: { term_has_ended: hasEnded, law } }" :asked="attendanceQuery">
     <p v-if="hasEnded !== false" class="panel">{{ say(hasEnded ? T.termEnded : T.noTerm) }} <RouterLink :to="linkTo('term', community)">{{ say(T.toTerm) }}</RouterLink></p>
     <PageActions v-else-if="isInGroup(place.community.value)">
-      <RouterLink class="button main" :to="linkTo('meetings/new', community)">{{ say(T.call) }}</RouterLink>
+      <RouterLink class="button main" :to="linkTo('meetings/new', community)">{{ say(T.planMeeting) }}</RouterLink>
     </PageActions>
     <section v-if="hasEnded !== undefined" class="card">
       <h2>{{ say(T.meetings) }}</h2>
-      <MoreRows :page="page">
+      <MoreRows :page="loadPage">
         <template #default="{ rows }">
           <ul class="list">
             <li v-for="{ id, day, time, agenda, state } in rows" :key="id">
@@ -46,19 +46,19 @@ const page = (cursor: string | undefined): Promise<Page<Schema<'MeetingSummary'>
         <template #none><p class="soft">{{ say(T.none) }}</p></template>
       </MoreRows>
     </section>
-    <section v-if="attending.length > 0" class="card">
+    <section v-if="membersWithMeetings.length > 0" class="card">
       <h2>{{ say(T.attendance) }}</h2>
       <table class="list">
         <thead><tr><th scope="col">{{ say(T.member) }}</th><th scope="col" class="number">{{ say(T.held) }}</th><th scope="col" class="number">{{ say(T.missed) }}</th></tr></thead>
         <tbody>
-          <tr v-for="member in attending" :key="member.id">
-            <th scope="row">{{ member.name }} <span v-if="member.reaches_limit" class="tag warn">{{ say(T.half) }}</span></th>
+          <tr v-for="member in membersWithMeetings" :key="member.id">
+            <th scope="row">{{ member.name }} <span v-if="member.reaches_limit" class="tag warn">{{ say(T.missedHalf) }}</span></th>
             <td class="number">{{ member.meetings }}</td>
             <td class="number">{{ member.missed }}</td>
           </tr>
         </tbody>
       </table>
-      <p v-if="attending.some((member) => member.reaches_limit)" class="panel warn">{{ say(law.basis === 'A' ? T.halfDefault : T.halfGround) }} {{ say(citeLaw(law)) }}</p>
+      <p v-if="membersWithMeetings.some((member) => member.reaches_limit)" class="panel warn">{{ say(law.basis === 'A' ? T.missedHalfByDefault : T.missedHalfByLaw) }} {{ say(citeLaw(law)) }}</p>
     </section>
   </AskedPart>
 </template>

@@ -11,26 +11,26 @@ import { COLON } from '../words.ts';
 import type { Meeting } from './meeting.ts';
 import { uploadScans } from './requests.ts';
 import ScanButton from './ScanButton.vue';
-import { countAgreed, T, VERDICTS } from './words.ts';
+import { describeVoteCount, T, VERDICTS } from './words.ts';
 
-const { community, meeting, refresh } = defineProps<{ community: string; meeting: Meeting; writes: boolean; refresh: () => Promise<unknown> }>();
+const { community, meeting, refresh } = defineProps<{ community: string; meeting: Meeting; canEdit: boolean; refresh: () => Promise<unknown> }>();
 const path = { community, meeting: meeting.id };
-const address = `/api/v1/communities/${community}/meetings/${meeting.id}`;
-const listNames = (isMeant: (member: Meeting['members'][number]) => boolean): string =>
+const meetingApiPath = `/api/v1/communities/${community}/meetings/${meeting.id}`;
+const listNames = (predicate: (member: Meeting['members'][number]) => boolean): string =>
   meeting.members
-    .filter(isMeant)
+    .filter(predicate)
     .map(({ name }) => name)
     .join(' · ') || say(T.nobody);
 
 const { sending, problem, send } = useForm();
-const look = ({ id, media }: Meeting['scans'][number]): Promise<void> =>
-  send(async () => saveBytes(await download(`${address}/scans/${id}`), `${meeting.title}.${media === 'application/pdf' ? 'pdf' : 'jpg'}`));
-const remove = (file: string): Promise<void> =>
+const downloadScan = ({ id, media }: Meeting['scans'][number]): Promise<void> =>
+  send(async () => saveBytes(await download(`${meetingApiPath}/scans/${id}`), `${meeting.title}.${media === 'application/pdf' ? 'pdf' : 'jpg'}`));
+const removeScan = (file: string): Promise<void> =>
   send(async () => {
-    // It may be the only copy.
-    const kept = await download(`${address}/scans/${file}`);
+    // Download the scan first so that the deletion can be undone: it may be the only copy.
+    const backup = await download(`${meetingApiPath}/scans/${file}`);
     await api.DELETE('/api/v1/communities/{community}/meetings/{meeting}/scans/{file}', { params: { path: { ...path, file } } });
-    tell(T.removed, () => uploadScans(path, [kept]).then(refresh));
+    tell(T.removed, () => uploadScans(path, [backup]).then(refresh));
     await refresh();
   });
 </script>
@@ -39,32 +39,32 @@ const remove = (file: string): Promise<void> =>
   <section class="card">
     <h2>{{ say(T.minutes) }}</h2>
     <p>
-      {{ say(T.came) }}{{ say(COLON) }}{{ listNames(({ present }) => present) }}<br />
-      {{ say(T.stayedAway) }}{{ say(COLON) }}{{ listNames(({ present }) => !present) }}
-      <template v-if="meeting.guests"><br />{{ say(T.guestsWere) }}{{ say(COLON) }}{{ meeting.guests }}</template>
+      {{ say(T.attended) }}{{ say(COLON) }}{{ listNames(({ present }) => present) }}<br />
+      {{ say(T.absent) }}{{ say(COLON) }}{{ listNames(({ present }) => !present) }}
+      <template v-if="meeting.guests"><br />{{ say(T.guestList) }}{{ say(COLON) }}{{ meeting.guests }}</template>
     </p>
     <p v-if="meeting.resolutions.length === 0" class="soft">{{ say(T.noVotes) }}</p>
     <ol v-else class="list">
       <li v-for="({ text, agreed, verdict }, index) in meeting.resolutions" :key="index">
         <div class="grow">
           <b class="text" lang="zh-CN">{{ text }}</b>
-          <p>{{ say(countAgreed(agreed.length, meeting.needed.agreed)) }}<br />{{ say(T.agreed) }}{{ say(COLON) }}{{ listNames(({ id }) => agreed.includes(id)) }}</p>
+          <p>{{ say(describeVoteCount(agreed.length, meeting.needed.agreed)) }}<br />{{ say(T.agreed) }}{{ say(COLON) }}{{ listNames(({ id }) => agreed.includes(id)) }}</p>
         </div>
         <span class="tag" :class="VERDICTS[verdict].tone">{{ say(VERDICTS[verdict].name) }}</span>
       </li>
     </ol>
     <p v-if="meeting.scans.length > 0">
       <span v-for="(scan, index) in meeting.scans" :key="scan.id">
-        <button type="button" class="small-button" :disabled="sending" @click="look(scan)">✓ {{ say(T.signed) }} {{ index + 1 }}</button>
-        <button v-if="writes && meeting.state === 'held'" type="button" class="small-button" :aria-label="`${say(T.remove)} ${index + 1}`" :disabled="sending" @click="remove(scan.id)">{{ say(T.remove) }}</button>
+        <button type="button" class="small-button" :disabled="sending" @click="downloadScan(scan)">✓ {{ say(T.signed) }} {{ index + 1 }}</button>
+        <button v-if="canEdit && meeting.state === 'held'" type="button" class="small-button" :aria-label="`${say(T.remove)} ${index + 1}`" :disabled="sending" @click="removeScan(scan.id)">{{ say(T.remove) }}</button>
       </span>
     </p>
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
     <div class="actions">
-      <PrintButton :path="`${address}/minutes`" :name="say(T.printMinutes)" />
-      <ScanButton v-if="writes" :path="path" :refresh="refresh" />
-      <RouterLink v-if="writes && meeting.state === 'held' && meeting.scans.length === 0" class="button" :to="linkTo(`meetings/${meeting.id}/minutes`, community)">{{ say(T.changeMinutes) }}</RouterLink>
+      <PrintButton :path="`${meetingApiPath}/minutes`" :name="say(T.printMinutes)" />
+      <ScanButton v-if="canEdit" :path="path" :refresh="refresh" />
+      <RouterLink v-if="canEdit && meeting.state === 'held' && meeting.scans.length === 0" class="button" :to="linkTo(`meetings/${meeting.id}/minutes`, community)">{{ say(T.changeMinutes) }}</RouterLink>
     </div>
-    <p v-if="writes && meeting.state === 'held' && meeting.scans.length > 0" class="hint">{{ say(T.signedIsFixed) }}</p>
+    <p v-if="canEdit && meeting.state === 'held' && meeting.scans.length > 0" class="hint">{{ say(T.signedMinutesNote) }}</p>
   </section>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Loads the meeting whose minutes are entered. */
+/** Loads a meeting, then shows the form for its minutes. */
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
@@ -8,10 +8,10 @@ import MinutesForm from './MinutesForm.vue';
 import { T } from './words.ts';
 
 const { community, id } = defineProps<{ community: string; id: string }>();
-const asked = ask(() => readMeeting(community, id));
+const meetingQuery = ask(() => readMeeting(community, id));
 </script>
 
 <template>
   <h1>{{ say(T.record) }}</h1>
-  <AskedPart v-slot="{ value }" :asked="asked"><MinutesForm :community="community" :meeting="value" /></AskedPart>
+  <AskedPart v-slot="{ value }" :asked="meetingQuery"><MinutesForm :community="community" :meeting="value" /></AskedPart>
 </template>

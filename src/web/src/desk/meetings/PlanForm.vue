@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** When and where the committee meets, and about what. */
+/** The form for a meeting's date, place and agenda. */
 import { computed, useId } from 'vue';
 import { useRouter } from 'vue-router';
 import { useForm } from '../../base/form.ts';
@@ -10,44 +10,44 @@ import { serviceNow } from '../../base/service.ts';
 import { dayNamed } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { useDraft } from '../draft.ts';
-import { takeLead } from '../issues/lead.ts';
+import { takeFollowUp } from '../issues/follow-up.ts';
 import { linkTo } from '../link.ts';
 import { toLocal } from '../local-time.ts';
 import { W } from '../words.ts';
 import { loadWork } from '../work.ts';
 import { addDays, splitAgenda, type Meeting } from './meeting.ts';
-import { toParams } from './requests.ts';
+import { toUpdateParams } from './requests.ts';
 import './meetings.css';
 import { demandHint, noticeHint, T, warnOfLateMeeting, warnOfShortNotice } from './words.ts';
 
-const { community, noticeDays, demandDays, draft, model } = defineProps<{
+const { community, noticeDays, demandDays, draft, prefill } = defineProps<{
   community: string;
   noticeDays: number;
   demandDays: number;
   /** The meeting to change. */
   draft: Meeting | undefined;
-  /** Whose time, place and agenda the form begins with. */
-  model: Meeting | undefined;
+  /** The meeting whose time, place and agenda are prefilled. */
+  prefill: Meeting | undefined;
 }>();
 const router = useRouter();
 const id = useId();
 const today = toLocal(new Date(serviceNow()).toISOString()).day;
-const { fields, clear } = useDraft(`meeting/${community}/${model?.id ?? ''}`, {
-  // A day more than the notice, to print and hang it.
+const { fields, clear } = useDraft(`meeting/${community}/${prefill?.id ?? ''}`, {
+  // The notice period plus one day, which leaves time to print and post the notice.
   day: draft?.day ?? addDays(today, noticeDays + 1),
-  time: model?.time ?? '19:00',
-  place: model?.place ?? '',
-  agenda: model?.agenda.join('\n') ?? '',
-  demandedOn: model?.demanded_on ?? '',
+  time: prefill?.time ?? '19:00',
+  place: prefill?.place ?? '',
+  agenda: prefill?.agenda.join('\n') ?? '',
+  demandedOn: prefill?.demanded_on ?? '',
 });
-const lead = draft ? undefined : takeLead('meeting');
-if (lead && !fields.agenda.includes(lead.title)) fields.agenda = `${lead.title}\n${fields.agenda}`;
+const sourceIssue = draft ? undefined : takeFollowUp('meeting');
+if (sourceIssue && !fields.agenda.includes(sourceIssue.title)) fields.agenda = `${sourceIssue.title}\n${fields.agenda}`;
 
 const dayWarning = computed(() => {
   if (!/^\d{4}-/.test(fields.day)) return undefined;
   if (fields.day < today) return T.pastDay;
   if (/^\d{4}-/.test(fields.demandedOn)) {
-    // Such a meeting often cannot keep the notice as well, and its own deadline comes first.
+    // A meeting demanded by members often cannot meet both its deadline and the notice period. The deadline takes priority.
     const due = addDays(fields.demandedOn, demandDays);
     return fields.day > due ? warnOfLateMeeting(dayNamed(due)) : undefined;
   }
@@ -55,17 +55,17 @@ const dayWarning = computed(() => {
 });
 
 const { sending, problem, wrong, key, send } = useForm();
-const wrongAgenda = computed(() => Object.entries(wrong).find(([name]) => name.startsWith('agenda'))?.[1]);
+const agendaError = computed(() => Object.entries(wrong).find(([name]) => name.startsWith('agenda'))?.[1]);
 const save = (): Promise<void> =>
   send(async () => {
     const { demandedOn, ...plan } = fields;
     const body = { ...plan, agenda: splitAgenda(plan.agenda), ...(demandedOn && { demanded_on: demandedOn }) };
     const saved = await read(
       draft
-        ? api.PUT('/api/v1/communities/{community}/meetings/{meeting}', { params: toParams(community, draft), body })
+        ? api.PUT('/api/v1/communities/{community}/meetings/{meeting}', { params: toUpdateParams(community, draft), body })
         : api.POST('/api/v1/communities/{community}/meetings', { params: { path: { community } }, headers: key(body), body }),
     );
-    await lead?.link(saved.id);
+    await sourceIssue?.link(saved.id);
     clear();
     await router.replace(linkTo(`meetings/${saved.id}`, community));
     await loadWork();
@@ -89,8 +89,8 @@ const save = (): Promise<void> =>
     </div>
     <p v-if="dayWarning" class="panel warn">{{ say(dayWarning) }}</p>
     <TextField v-model="fields.place" :label="say(T.place)" :most="100" :wrong="wrong['place']" />
-    <TextField v-model="fields.agenda" :label="say(T.agenda)" :hint="say(T.agendaHint)" :lines="6" :most="4200" :wrong="wrongAgenda" />
-    <p class="panel">{{ say(T.powers) }}</p>
+    <TextField v-model="fields.agenda" :label="say(T.agenda)" :hint="say(T.agendaHint)" :lines="6" :most="4200" :wrong="agendaError" />
+    <p class="panel">{{ say(T.powersNote) }}</p>
     <FormProblem :problem="problem" />
     <div class="actions">
       <button class="button main" :disabled="sending">{{ say(T.next) }}</button>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Loads what the form of a new meeting, or of a draft, begins from. `?like=ID` repeats a meeting that was called off. */
+/** Loads the data for the form of a new or draft meeting. `?like=ID` prefills it from a cancelled meeting. */
 import { useRoute } from 'vue-router';
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
@@ -10,16 +10,16 @@ import PlanForm from './PlanForm.vue';
 import { T } from './words.ts';
 
 const { community, id = '' } = defineProps<{ community: string; id?: string }>();
-const like = useRoute().query['like'];
-const model = id || (typeof like === 'string' ? like : '');
-const asked = ask(() => Promise.all([readAttendance(community), model ? readMeeting(community, model) : undefined]));
+const copyFromId = useRoute().query['like'];
+const prefillId = id || (typeof copyFromId === 'string' ? copyFromId : '');
+const formQuery = ask(() => Promise.all([readAttendance(community), prefillId ? readMeeting(community, prefillId) : undefined]));
 </script>
 
 <template>
-  <h1>{{ say(id ? T.changePlan : T.call) }}</h1>
-  <AskedPart v-slot="{ value: [attendance, meeting] }" :asked="asked">
-    <!-- An issue leads here whether or not there is a committee. -->
+  <h1>{{ say(id ? T.changePlan : T.planMeeting) }}</h1>
+  <AskedPart v-slot="{ value: [attendance, meeting] }" :asked="formQuery">
+    <!-- Issues link to this screen even if the estate has no committee. -->
     <p v-if="!id && attendance.term_has_ended !== false" class="panel">{{ say(attendance.term_has_ended ? T.termEnded : T.noTerm) }} <RouterLink :to="linkTo('term', community)">{{ say(T.toTerm) }}</RouterLink></p>
-    <PlanForm v-else :community="community" :notice-days="attendance.notice_days" :demand-days="attendance.demand_days" :draft="id ? meeting : undefined" :model="meeting" />
+    <PlanForm v-else :community="community" :notice-days="attendance.notice_days" :demand-days="attendance.demand_days" :draft="id ? meeting : undefined" :prefill="meeting" />
   </AskedPart>
 </template>

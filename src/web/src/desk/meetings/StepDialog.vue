@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Asks before a step that cannot be taken back, and shows what becomes public. */
+/** Asks for confirmation before a step that cannot be undone, and shows the text that will be published. */
 import { Stamp } from 'lucide';
 import { computed, ref } from 'vue';
 import { useRouter } from 'vue-router';
@@ -15,7 +15,7 @@ import { tell } from '../told.ts';
 import { W } from '../words.ts';
 import { loadWork } from '../work.ts';
 import type { Meeting } from './meeting.ts';
-import { toParams } from './requests.ts';
+import { toUpdateParams } from './requests.ts';
 import { T, warnOfShortNotice } from './words.ts';
 
 export type Step = 'agenda' | 'notice' | 'cancel' | 'discard';
@@ -24,18 +24,18 @@ const { community, meeting, step, refresh } = defineProps<{ community: string; m
 const emit = defineEmits<{ close: [] }>();
 const router = useRouter();
 const WORDS = {
-  agenda: { heading: T.postAgenda, what: T.postAgendaWhat, button: T.confirmPost },
-  notice: { heading: T.postResolutions, what: T.postResolutionsWhat, button: T.confirmPost },
-  cancel: { heading: T.callOff, what: T.callOffWhat, button: T.confirmCallOff },
-  discard: { heading: T.discard, what: T.discardWhat, button: T.remove },
+  agenda: { heading: T.postAgenda, description: T.postAgendaHint, button: T.confirmPost },
+  notice: { heading: T.postResolutions, description: T.postResolutionsHint, button: T.confirmPost },
+  cancel: { heading: T.callOff, description: T.callOffHint, button: T.confirmCallOff },
+  discard: { heading: T.discard, description: T.discardHint, button: T.remove },
 };
-const missed = computed(() => meeting.deadlines.find(({ duty, due }) => step === 'agenda' && duty === 'post_agenda' && due < meeting.today));
+const missedDeadline = computed(() => meeting.deadlines.find(({ duty, due }) => step === 'agenda' && duty === 'post_agenda' && due < meeting.today));
 const reason = ref('');
 
 const { sending, problem, wrong, key, send } = useForm();
 const confirm = (): Promise<void> =>
   send(async () => {
-    const params = toParams(community, meeting);
+    const params = toUpdateParams(community, meeting);
     const [path, headers] = [params.path, key([step, reason.value])];
     if (step === 'discard') {
       await api.DELETE('/api/v1/communities/{community}/meetings/{meeting}', { params: { path } });
@@ -55,8 +55,8 @@ const confirm = (): Promise<void> =>
 <template>
   <DialogFrame :heading="say(WORDS[step].heading)" :icon="step === 'discard' ? undefined : Stamp" @close="$emit('close')">
     <form @submit.prevent="confirm">
-      <p><strong>{{ say(WORDS[step].what) }}</strong></p>
-      <p v-if="missed" class="panel warn">{{ say(meeting.demanded_on ? T.shortOnDemand : warnOfShortNotice(dayNamed(missed.due))) }}</p>
+      <p><strong>{{ say(WORDS[step].description) }}</strong></p>
+      <p v-if="missedDeadline" class="panel warn">{{ say(meeting.demanded_on ? T.shortNoticeOnDemand : warnOfShortNotice(dayNamed(missedDeadline.due))) }}</p>
       <TextField v-if="step === 'cancel'" v-model="reason" :label="say(T.callOffReason)" :wrong="wrong['reason']" />
       <p v-else-if="step !== 'discard'" class="panel text" lang="zh-CN">{{ meeting.next_notice }}</p>
       <FormProblem :problem="problem" />

@@ -1,4 +1,4 @@
-/** A meeting of the committee, and what its forms work out before the service has answered. */
+/** Types for committee meetings, and the calculations that their forms do without asking the service. */
 import type { Schema } from '../../base/asked.ts';
 import { DAY } from '../local-time.ts';
 
@@ -7,15 +7,15 @@ export type Verdict = Schema<'MeetingResolution'>['verdict'];
 
 export const addDays = (day: string, days: number): string => new Date(Date.parse(day) + days * DAY).toISOString().slice(0, 10);
 
-/** One item on each line. Notices number the items themselves, so a typed number goes. */
+/** Splits the agenda into one item per line. Removes leading numbers, because the notice numbers the items itself. */
 export const splitAgenda = (text: string): string[] =>
   text
     .split('\n')
     .map((line) => line.replace(/^\s*\d{1,2}[.\u3001\uff0e](?!\d)/, '').trim())
     .filter(Boolean);
 
-/** As `src/assembly/meeting/mod.rs` decides it. */
-export function decide(needed: Meeting['needed'], present: number, agreed: number): Verdict {
+/** Must give the same verdict as `src/assembly/meeting/mod.rs`. */
+export function computeVerdict(needed: Meeting['needed'], present: number, agreed: number): Verdict {
   if (present < needed.present) return 'too_few_present';
   if (agreed < needed.agreed) return 'not_passed';
   return agreed < needed.agreed_of_seats ? 'passed_with_seats_empty' : 'passed';

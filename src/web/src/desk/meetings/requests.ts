@@ -1,4 +1,4 @@
-/** What the screens of a meeting ask of the service. */
+/** The API requests for committee meetings. */
 import type { Schema } from '../../base/asked.ts';
 import { api, read } from '../client.ts';
 import type { Meeting } from './meeting.ts';
@@ -9,13 +9,16 @@ export const readMeeting = (community: string, meeting: string): Promise<Meeting
 export const readAttendance = (community: string): Promise<Schema<'MeetingAttendance'>> =>
   read(api.GET('/api/v1/communities/{community}/meetings/attendance', { params: { path: { community } } }));
 
-/** The parameters of a request that changes what was read. */
-export const toParams = (community: string, { id, version }: Meeting): { path: { community: string; meeting: string }; header: { 'If-Match': string } } => ({
+/** Returns the path and the `If-Match` header for a request that changes the meeting. */
+export const toUpdateParams = (
+  community: string,
+  { id, version }: Meeting,
+): { path: { community: string; meeting: string }; header: { 'If-Match': string } } => ({
   path: { community, meeting: id },
   header: { 'If-Match': `"${version}"` },
 });
 
-/** One after another, so that pages keep their order. The service keeps the same file once. */
+/** Uploads the files one at a time, so that the pages stay in order. The service ignores duplicates. */
 export async function uploadScans(path: { community: string; meeting: string }, files: readonly Blob[]): Promise<void> {
   const headers = { 'Content-Type': 'application/octet-stream' };
   for (const file of files)

@@ -4,7 +4,7 @@ import type { Meeting, Verdict } from './meeting.ts';
 export const T = {
   meetings: said('业委会会议', 'Meetings of the committee'),
   meeting: said('业委会会议', 'Meeting of the committee'),
-  call: said('安排会议', 'Plan a meeting'),
+  planMeeting: said('安排会议', 'Plan a meeting'),
   none: said('还没有会议。', 'There is no meeting yet.'),
   noTerm: said('这个小区还没有登记业委会。先登记委员，才能开会。', 'This estate has no committee yet. Enter its members first.'),
   termEnded: said('本届业委会任期已满，不能再安排会议。', 'The committee’s term has ended, so it can plan no more meetings.'),
@@ -13,9 +13,15 @@ export const T = {
   member: said('委员', 'Member'),
   held: said('应到（次）', 'Meetings'),
   missed: said('缺席（次）', 'Missed'),
-  half: said('缺席达到一半', 'half missed'),
-  halfGround: said('一年里缺席一半的会议，是提请业主大会罢免的理由。', 'Missing half of a year’s meetings is a ground for asking the assembly for a recall.'),
-  halfDefault: said('一年里缺席一半的会议，请对照本小区的议事规则处理。', 'For a member who misses half of a year’s meetings, see the estate’s own rules.'),
+  missedHalf: said('缺席达到一半', 'half missed'),
+  missedHalfByLaw: said(
+    '一年里缺席一半的会议，是提请业主大会罢免的理由。',
+    'Missing half of a year’s meetings is a ground for asking the assembly for a recall.',
+  ),
+  missedHalfByDefault: said(
+    '一年里缺席一半的会议，请对照本小区的议事规则处理。',
+    'For a member who misses half of a year’s meetings, see the estate’s own rules.',
+  ),
 
   changePlan: said('修改草稿', 'Change the draft'),
   day: said('开会日期', 'Day'),
@@ -24,20 +30,20 @@ export const T = {
   agenda: said('议程', 'Agenda'),
   agendaHint: said('每行写一项。议程会公开，请不要写业主的姓名、房号和电话。', 'One item on each line. It is published: name no owner, flat or phone.'),
   demandedOn: said('委员哪天提议开这次会（可以不填）', 'When members demanded it (may be left out)'),
-  shortOnDemand: said(
+  shortNoticeOnDemand: said(
     '公告的天数不够了，但委员提议的会议不要推迟。会议记录会写明实际的公告日期。',
     'The notice is too short, but do not put off a meeting that members demand. The minutes name the day of posting.',
   ),
   postSoon: said('议程请尽早公告', 'Post the agenda as soon as you can'),
   pastDay: said('这一天已经过了：可以补填会议记录，不能再公告议程。', 'That day is past: the minutes can be entered, but no agenda can be posted.'),
   next: said('保存，下一步', 'Save and go on'),
-  powers: said(
+  powersNote: said(
     '业委会不能决定业主大会的事：选聘和解聘物业、使用和筹集维修资金、改建重建、改变共有部分的用途或者用它经营、修改议事规则和管理规约、罢免委员。这些事在会上只能决定“提请业主大会表决”（《民法典》第 278 条）。',
     'The committee cannot decide the assembly’s matters: hiring or dismissing the company, using or raising the fund, rebuilding, changing or letting common parts, the estate’s rules, recalling a member. It can only resolve to put them to the owners (Civil Code 278).',
   ),
 
   postAgenda: said('公告议程', 'Post the agenda'),
-  postAgendaWhat: said(
+  postAgendaHint: said(
     '公告以后，所有人都能在小区主页上看到。日期、地点和议程不能再改，只能取消会议。',
     'Everybody can then read it on the estate’s page. Day, place and agenda can no longer change; the meeting can only be called off.',
   ),
@@ -47,21 +53,21 @@ export const T = {
   printAgenda: said('打印会议通知', 'Print the agenda'),
   printNotice: said('打印公告', 'Print the notice'),
   discard: said('删除这次会议', 'Delete this meeting'),
-  discardWhat: said('这次会议还没有公告过。删除以后不能恢复。', 'Nothing of this meeting was posted. Deleting it cannot be undone.'),
+  discardHint: said('这次会议还没有公告过。删除以后不能恢复。', 'Nothing of this meeting was posted. Deleting it cannot be undone.'),
   discarded: said('会议已删除。', 'The meeting is deleted.'),
   callOff: said('取消会议', 'Call it off'),
   callOffReason: said('取消的原因', 'Why it is called off'),
-  callOffWhat: said('原因会随取消的公告公开。改期的，取消以后重新安排。', 'The reason is published. To move the meeting, plan it again afterwards.'),
+  callOffHint: said('原因会随取消的公告公开。改期的，取消以后重新安排。', 'The reason is published. To move the meeting, plan it again afterwards.'),
   confirmCallOff: said('公告取消', 'Post the cancellation'),
-  again: said('照这个议程重新安排', 'Plan it again with this agenda'),
+  planAgain: said('照这个议程重新安排', 'Plan it again with this agenda'),
   waitForDay: said('等待开会', 'Wait for the meeting'),
-  waitForDayWhat: said(
+  waitForDayHint: said(
     '把会议通知贴到公告栏，通知各位委员。开会那天回到这里填写会议记录。',
     'Hang the agenda on the boards and tell the members. Come back on the day to enter the minutes.',
   ),
 
   record: said('填写会议记录', 'Enter the minutes'),
-  recordWhat: said('勾选谁来了、每项决定谁同意，系统会算出是否通过。', 'Tick who came and who agreed to what; the verdicts follow.'),
+  recordHint: said('勾选谁来了、每项决定谁同意，系统会算出是否通过。', 'Tick who came and who agreed to what; the verdicts follow.'),
   changeMinutes: said('修改会议记录', 'Change the minutes'),
   present: said('到会的委员', 'Members who came'),
   noProxy: said('只勾选本人到会的。委员不能委托别人开会、表决或者签字。', 'Tick only those who came in person. Nobody can attend, vote or sign for a member.'),
@@ -73,7 +79,7 @@ export const T = {
   ),
   votes: said('表决', 'Votes'),
   votesHint: said('会上表决了哪一项，就点哪一项；只是讨论的不用点。', 'Add each item that was put to a vote, and none that was only discussed.'),
-  other: said('表决别的事', 'A vote on something else'),
+  otherVote: said('表决别的事', 'A vote on something else'),
   resolutionHint: said(
     '写清楚谁、在哪天以前、做什么，例如：请物业在 1 月 20 日前修好 8 栋屋顶。这段话会公开，请不要写业主的姓名、房号和电话。',
     'Say who does what by when, such as: the company mends the roof of building 8 by 20 January. It is published: name no owner, flat or phone.',
@@ -84,14 +90,14 @@ export const T = {
   removeVote: said('删去这一项', 'Remove this vote'),
   saveMinutes: said('保存会议记录', 'Save the minutes'),
   noVotes: said('这次会议没有表决。', 'Nothing was put to a vote.'),
-  came: said('出席', 'Present'),
-  stayedAway: said('缺席', 'Absent'),
-  guestsWere: said('列席', 'Guests'),
+  attended: said('出席', 'Present'),
+  absent: said('缺席', 'Absent'),
+  guestList: said('列席', 'Guests'),
   nobody: said('无', 'nobody'),
 
   minutes: said('会议记录', 'Minutes'),
   sign: said('打印会议记录，签字以后拍照上传', 'Print the minutes, have them signed, and upload a picture'),
-  signWhat: said(
+  signHint: said(
     '只由出席的委员本人签字。上传的文件只有业委会和街道、社区能看，不公开。',
     'Only those present sign. The scan is for the committee and the supervisor, and is not published.',
   ),
@@ -100,14 +106,14 @@ export const T = {
   signed: said('签字的记录', 'Signed minutes'),
   remove: said('删除', 'Delete'),
   removed: said('文件已删除。', 'The file is deleted.'),
-  signedIsFixed: said('要修改会议记录，请先删除上传的文件，改完重新签字。', 'To change the minutes, delete the scans first, and have them signed again.'),
+  signedMinutesNote: said('要修改会议记录，请先删除上传的文件，改完重新签字。', 'To change the minutes, delete the scans first, and have them signed again.'),
   postResolutions: said('公告会议结果', 'Post the outcome'),
-  postResolutionsWhat: said(
+  postResolutionsHint: said(
     '公告以后，所有人都能在小区主页上看到，会议记录不能再改。',
     'Everybody can then read it on the estate’s page, and the minutes can no longer change.',
   ),
-  ofQuorum: said('到会人数，', 'Attendance. '),
-  ofMajority: said('同意人数，', 'Majority. '),
+  quorumLabel: said('到会人数，', 'Attendance. '),
+  majorityLabel: said('同意人数，', 'Majority. '),
   deadlines: said('期限', 'Deadlines'),
 } satisfies Record<string, Said>;
 
@@ -126,14 +132,14 @@ export const VERDICTS: Readonly<Record<Verdict, { readonly name: Said; readonly 
   too_few_present: { name: said('到会人数不足，未通过', 'too few came: not passed'), tone: 'bad' },
 };
 
-export const nameResolution = (number: number): Said => said(`第 ${number} 项决定的内容`, `Resolution ${number}`);
-export const voteOn = (item: string): Said => said(`表决：${item}`, `Vote: ${item}`);
-export const countAgreed = (agreed: number, needed: number): Said => said(`${agreed} 人同意，须有 ${needed} 人`, `${agreed} agreed; ${needed} needed`);
-export const countPresent = (present: number, needed: number): Said =>
+export const resolutionLabel = (number: number): Said => said(`第 ${number} 项决定的内容`, `Resolution ${number}`);
+export const addVoteLabel = (item: string): Said => said(`表决：${item}`, `Vote: ${item}`);
+export const describeVoteCount = (agreed: number, needed: number): Said => said(`${agreed} 人同意，须有 ${needed} 人`, `${agreed} agreed; ${needed} needed`);
+export const describeAttendance = (present: number, needed: number): Said =>
   present >= needed
     ? said(`到会 ${present} 人，可以开会。`, `${present} came, which is enough.`)
     : said(`到会 ${present} 人，不足 ${needed} 人，不能作出决定。`, `${present} came. Fewer than ${needed} can resolve nothing.`);
-export const describeNeeded = ({ members, needed }: Meeting): Said =>
+export const describeQuorum = ({ members, needed }: Meeting): Said =>
   said(
     `全体委员 ${members.length} 人：至少 ${needed.present} 人到会；每项决定至少 ${needed.agreed} 人同意，不按到会的人数算。`,
     `Of all ${members.length} members, ${needed.present} have to come, and ${needed.agreed} have to agree to a resolution, however many came.`,

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 操作记录: who did what, and who looked at whose data. */
+/** The audit log (操作记录): who did what, and who viewed whose data. */
 import type { RowOf } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import { moment } from '../calendar.ts';
@@ -11,12 +11,13 @@ import { T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const path = { community };
-const page = (query: ListQuery) => read(api.GET('/api/v1/communities/{community}/audit', { params: { path, query: { limit: 100, names: true, ...query } } }));
+const loadPage = (query: ListQuery) =>
+  read(api.GET('/api/v1/communities/{community}/audit', { params: { path, query: { limit: 100, names: true, ...query } } }));
 
-/** Why somebody looked at an owner's data, as they said it. */
-function purpose({ details }: RowOf<'/api/v1/communities/{community}/audit'>): string {
-  const given = PURPOSES.find(({ value }) => value === (details as Readonly<Record<string, unknown>>)['purpose']);
-  return given ? say(given.name) : '';
+/** Returns the reason that the user gave for viewing an owner's data. */
+function describePurpose({ details }: RowOf<'/api/v1/communities/{community}/audit'>): string {
+  const purpose = PURPOSES.find(({ value }) => value === (details as Readonly<Record<string, unknown>>)['purpose']);
+  return purpose ? say(purpose.name) : '';
 }
 </script>
 
@@ -24,7 +25,7 @@ function purpose({ details }: RowOf<'/api/v1/communities/{community}/audit'>): s
   <h1 class="unseen">{{ say(T.log) }}</h1>
   <p class="soft">{{ say(T.logNote) }}</p>
   <ListFrame
-    :page="page"
+    :page="loadPage"
     :search="say(T.findLog)"
     :states="[
       { value: 'all', name: say(T.all) },
@@ -49,14 +50,14 @@ function purpose({ details }: RowOf<'/api/v1/communities/{community}/audit'>): s
             </tr>
           </thead>
           <tbody>
-            <tr v-for="own in rows" :key="own.seq">
-              <td>{{ say(moment(own.at)) }}</td>
-              <td lang="zh-CN">{{ own.name ?? say(T.service) }}</td>
+            <tr v-for="entry in rows" :key="entry.seq">
+              <td>{{ say(moment(entry.at)) }}</td>
+              <td lang="zh-CN">{{ entry.name ?? say(T.service) }}</td>
               <td>
-                {{ say(own.words) }}
-                <small v-if="purpose(own)">{{ say(T.why) }} {{ purpose(own) }}</small>
+                {{ say(entry.words) }}
+                <small v-if="describePurpose(entry)">{{ say(T.why) }} {{ describePurpose(entry) }}</small>
               </td>
-              <td lang="zh-CN">{{ own.room }} {{ own.nominee }}</td>
+              <td lang="zh-CN">{{ entry.room }} {{ entry.nominee }}</td>
             </tr>
           </tbody>
         </table>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 彩排: begins a rehearsal of the estate, or ends the one that this is. */
+/** Rehearsal (彩排): starts a rehearsal of the estate. If the current estate is itself a rehearsal, it offers to end it. */
 import { computed } from 'vue';
 import { useRouter } from 'vue-router';
 import { useForm } from '../../base/form.ts';
@@ -15,38 +15,38 @@ const { community } = defineProps<{ community: string }>();
 const router = useRouter();
 const path = { community };
 const place = usePlace();
-const here = computed(() => place.community.value?.rehearsal_until !== undefined);
-const running = computed(() => work.value?.communities.find((own) => own.rehearsal_of === community));
+const isRehearsal = computed(() => place.community.value?.rehearsal_until !== undefined);
+const runningRehearsal = computed(() => work.value?.communities.find((estate) => estate.rehearsal_of === community));
 
 const { sending, problem, key, send } = useForm();
-const begin = (): Promise<void> =>
+const startRehearsal = (): Promise<void> =>
   send(async () => {
     const { id } = await read(api.POST('/api/v1/communities/{community}/rehearsal', { params: { path, header: key('rehearsal') } }));
     await loadWork();
     await router.push(linkTo('polls/new', id));
-    tell(T.rehearseTold);
+    tell(T.rehearsalStarted);
   });
-const end = (): Promise<void> =>
+const endRehearsal = (): Promise<void> =>
   send(async () => {
     await read(api.DELETE('/api/v1/communities/{community}/rehearsal', { params: { path } }));
     await loadWork();
     await router.push('/');
-    tell(T.rehearseEnded);
+    tell(T.rehearsalEnded);
   });
 </script>
 
 <template>
   <h1 class="unseen">{{ say(T.rehearsal) }}</h1>
   <FormProblem :problem="problem" />
-  <section v-if="here" class="card">
-    <p>{{ say(T.rehearseHere) }} {{ say(T.rehearseFacts) }}</p>
-    <button type="button" class="button danger" :disabled="sending" @click="end">{{ say(T.rehearseEnd) }}</button>
+  <section v-if="isRehearsal" class="card">
+    <p>{{ say(T.inRehearsal) }} {{ say(T.rehearsalFacts) }}</p>
+    <button type="button" class="button danger" :disabled="sending" @click="endRehearsal">{{ say(T.endRehearsal) }}</button>
   </section>
   <section v-else class="card">
-    <h2>{{ say(T.rehearseHead) }}</h2>
-    <p>{{ say(T.rehearse) }}</p>
-    <p class="soft">{{ say(T.rehearseFacts) }}</p>
-    <p v-if="running" class="panel">{{ say(T.rehearseRuns) }} <RouterLink :to="linkTo('rehearsal', running.community)">{{ say(T.rehearseOpen) }}</RouterLink></p>
-    <button v-else type="button" class="button main" :disabled="sending" @click="begin">{{ say(T.rehearseGo) }}</button>
+    <h2>{{ say(T.rehearsalHeading) }}</h2>
+    <p>{{ say(T.rehearsalIntro) }}</p>
+    <p class="soft">{{ say(T.rehearsalFacts) }}</p>
+    <p v-if="runningRehearsal" class="panel">{{ say(T.rehearsalRunning) }} <RouterLink :to="linkTo('rehearsal', runningRehearsal.community)">{{ say(T.openRehearsal) }}</RouterLink></p>
+    <button v-else type="button" class="button main" :disabled="sending" @click="startRehearsal">{{ say(T.startRehearsal) }}</button>
   </section>
 </template>

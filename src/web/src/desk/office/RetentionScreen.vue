@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 资料保存: what is about to be erased, the hold on it during a dispute, and how long each kind of personal data is kept. */
+/** Data retention (资料保存): upcoming erasures, the legal hold that pauses them during a dispute, and the retention period of each kind of personal data. */
 import { computed, ref } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { ask, type Schema } from '../../base/asked.ts';
@@ -17,7 +17,7 @@ import { loadWork, rolesIn, usePlace } from '../work.ts';
 
 const { community } = defineProps<{ community: string }>();
 const path = { community };
-const asked = ask(() => read(api.GET('/api/v1/communities/{community}/retention', { params: { path } })));
+const retentionQuery = ask(() => read(api.GET('/api/v1/communities/{community}/retention', { params: { path } })));
 const place = usePlace();
 const mayHold = computed(() => rolesIn(place.community.value).some((role) => role === 'chair' || role === 'supervisor'));
 
@@ -25,7 +25,7 @@ const W = {
   heading: said('资料保存', 'Retention'),
   upcoming: said('即将删除的资料', 'About to be erased'),
   nothing: said('30 天以内没有要删除的资料。', 'Nothing will be erased in the next 30 days.'),
-  forGood: said(
+  permanentWarning: said(
     '删除以后不能恢复。要留底，请先下载备案材料，选举档案也在里面。表决结果、结果证书和最新的名册不会删除。',
     'Erasure cannot be undone. To keep a copy, download the filing, which has the record too. Results, certificates and the newest roll stay.',
   ),
@@ -51,7 +51,7 @@ const W = {
   until: said('到什么时候：', 'Until: '),
 };
 
-function describe({ kind, title = '', count }: Schema<'UpcomingErasure'>): Said {
+function describeErasure({ kind, title = '', count }: Schema<'UpcomingErasure'>): Said {
   if (kind === 'poll') return said(`“${title}”的选举档案和材料`, `The record and papers of “${title}”`);
   if (kind === 'list') return said(`${count} 份意见征集、记名表决里的姓名和签名`, `Names and signatures of named lists: ${count}`);
   if (kind === 'roll') return said(`${count} 份旧版名册`, `Older versions of the roll: ${count}`);
@@ -62,17 +62,17 @@ function describe({ kind, title = '', count }: Schema<'UpcomingErasure'>): Said 
 
 const reason = ref('');
 const { sending, problem, wrong, key, send } = useForm();
-const change = (request: () => Promise<unknown>): Promise<void> =>
+const sendAndReload = (request: () => Promise<unknown>): Promise<void> =>
   send(async () => {
     await request();
-    await Promise.all([asked.again(), loadWork()]);
+    await Promise.all([retentionQuery.again(), loadWork()]);
   });
-const hold = (): Promise<void> =>
-  change(() =>
+const placeHold = (): Promise<void> =>
+  sendAndReload(() =>
     read(api.POST('/api/v1/communities/{community}/retention/hold', { params: { path, header: key(reason.value) }, body: { reason: reason.value } })),
   );
-const lift = (): Promise<void> =>
-  change(async () => {
+const liftHold = (): Promise<void> =>
+  sendAndReload(async () => {
     await read(api.DELETE('/api/v1/communities/{community}/retention/hold', { params: { path } }));
     tell(W.lifted);
   });
@@ -80,27 +80,27 @@ const lift = (): Promise<void> =>
 
 <template>
   <h1 class="unseen">{{ say(W.heading) }}</h1>
-  <AskedPart v-slot="{ value }" :asked="asked">
+  <AskedPart v-slot="{ value }" :asked="retentionQuery">
     <FormProblem :problem="problem" />
     <section v-if="value.hold" class="card">
       <h2>{{ say(W.held) }}</h2>
       <p>{{ say(day(value.hold.since)) }} · {{ value.hold.reason }}</p>
       <p class="soft">{{ say(W.heldHint) }} {{ say(W.liftHint) }}</p>
-      <button v-if="mayHold" type="button" class="button" :disabled="sending" @click="lift">{{ say(W.lift) }}</button>
+      <button v-if="mayHold" type="button" class="button" :disabled="sending" @click="liftHold">{{ say(W.lift) }}</button>
     </section>
     <template v-else>
       <section class="card">
         <h2>{{ say(W.upcoming) }}</h2>
-        <p class="soft">{{ say(value.upcoming.length > 0 ? W.forGood : W.nothing) }}</p>
+        <p class="soft">{{ say(value.upcoming.length > 0 ? W.permanentWarning : W.nothing) }}</p>
         <ul v-if="value.upcoming.length > 0" class="list">
-          <li v-for="one in value.upcoming" :key="one.poll ?? one.kind">
-            <b class="grow">{{ say(describe(one)) }}</b>
-            <span class="tag warn">{{ say(day(one.due)) }}</span>
-            <RouterLink v-if="one.poll" class="small-button" :to="linkTo('filing', community, one.poll)">{{ say(W.filing) }}</RouterLink>
+          <li v-for="erasure in value.upcoming" :key="erasure.poll ?? erasure.kind">
+            <b class="grow">{{ say(describeErasure(erasure)) }}</b>
+            <span class="tag warn">{{ say(day(erasure.due)) }}</span>
+            <RouterLink v-if="erasure.poll" class="small-button" :to="linkTo('filing', community, erasure.poll)">{{ say(W.filing) }}</RouterLink>
           </li>
         </ul>
       </section>
-      <form class="card" novalidate @submit.prevent="hold">
+      <form class="card" novalidate @submit.prevent="placeHold">
         <h2>{{ say(W.dispute) }}</h2>
         <p class="soft">{{ say(W.disputeHint) }}</p>
         <template v-if="mayHold">

@@ -1,7 +1,7 @@
 import type { MessageFailure, MessageState, MessageTopic } from '../../api/enums.ts';
 import { said, type Said } from '../../audit/said.ts';
 
-/** What a message is about, by its template. */
+/** Labels for SMS messages, keyed by template. */
 export const MESSAGES: Readonly<Record<MessageTopic, Said>> = {
   code: said('验证码', 'Code'),
   trial: said('测试短信', 'Test message'),
@@ -79,22 +79,22 @@ export const T = {
   noEntry: said('没有这样的记录。', 'There is no such entry.'),
 
   rehearsal: said('彩排', 'Rehearsal'),
-  rehearseHead: said('先练一遍，不作数', 'A practice run that does not count'),
-  rehearse: said(
+  rehearsalHeading: said('先练一遍，不作数', 'A practice run that does not count'),
+  rehearsalIntro: said(
     '正式开始以前，先把整个过程走一遍：同样的房子，编出来的业主，还是这些同事。不用等公示期，一两个小时就能从名册走到结果。',
     'Go through the whole vote once before it begins in earnest: the same flats, made-up owners, the same colleagues. No legal period is waited for, so that it takes an hour or two from the roll to the result.',
   ),
-  rehearseFacts: said(
+  rehearsalFacts: said(
     '每一页、每张通知单和公告上都写着“彩排，不作数”。验证码都发到您的手机。一周以后自动删除，什么都不留。',
     'Every page, slip and notice says that it does not count. All codes go to your phone. After a week everything is deleted.',
   ),
-  rehearseGo: said('开始彩排', 'Begin a rehearsal'),
-  rehearseTold: said('彩排开始了。下一步：新建表决。', 'The rehearsal has begun. Next, begin a vote.'),
-  rehearseRuns: said('彩排正在进行。', 'A rehearsal is going on.'),
-  rehearseOpen: said('去彩排的小区', 'Go to the rehearsal'),
-  rehearseHere: said('这里是彩排。做错了也没关系。', 'This is a rehearsal. Mistakes do no harm.'),
-  rehearseEnd: said('结束彩排，全部删除', 'End the rehearsal and delete it'),
-  rehearseEnded: said('彩排结束了，里面的东西已经全部删除', 'The rehearsal is over and deleted'),
+  startRehearsal: said('开始彩排', 'Begin a rehearsal'),
+  rehearsalStarted: said('彩排开始了。下一步：新建表决。', 'The rehearsal has begun. Next, begin a vote.'),
+  rehearsalRunning: said('彩排正在进行。', 'A rehearsal is going on.'),
+  openRehearsal: said('去彩排的小区', 'Go to the rehearsal'),
+  inRehearsal: said('这里是彩排。做错了也没关系。', 'This is a rehearsal. Mistakes do no harm.'),
+  endRehearsal: said('结束彩排，全部删除', 'End the rehearsal and delete it'),
+  rehearsalEnded: said('彩排结束了，里面的东西已经全部删除', 'The rehearsal is over and deleted'),
 
   settings: said('小区资料', 'The estate'),
   newEstate: said('新建小区', 'New estate'),

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 联名: what was handed in and, for a supervisor, what still runs. */
+/** Petitions (联名) that were handed in. A supervisor also sees the other petitions. */
 import { useRouter } from 'vue-router';
 import { ask } from '../../base/asked.ts';
 import { day } from '../../base/figures.ts';
@@ -8,7 +8,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import PetitionProgress from '../../base/parts/PetitionProgress.vue';
 import { STATES, TITLES, type Petition } from '../../base/petition.ts';
 import { api, read } from '../client.ts';
-import { offerPetition } from '../issues/lead.ts';
+import { startPetitionFollowUp } from '../issues/follow-up.ts';
 import { linkTo } from '../link.ts';
 import { isInGroup, usePlace } from '../work.ts';
 import './petitions.css';
@@ -17,18 +17,18 @@ import { citePetition, T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const place = usePlace();
-const asked = ask(() => read(api.GET('/api/v1/communities/{community}/petitions', { params: { path: { community } } })));
+const petitionsQuery = ask(() => read(api.GET('/api/v1/communities/{community}/petitions', { params: { path: { community } } })));
 const router = useRouter();
 
 function callAssembly(petition: Petition): void {
-  offerPetition(T.extraordinary.zh, citePetition(petition));
+  startPetitionFollowUp(T.extraordinary.zh, citePetition(petition));
   void router.push(linkTo('polls/new', community));
 }
 </script>
 
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
-  <AskedPart v-slot="{ value: { items, may_read_names } }" :asked="asked">
+  <AskedPart v-slot="{ value: { items, may_read_names } }" :asked="petitionsQuery">
     <p class="soft">{{ say(may_read_names ? T.forSupervisor : T.forCommittee) }}</p>
     <section v-if="items.length === 0" class="card"><p class="empty">{{ say(may_read_names ? T.none : T.noneHandedIn) }}</p></section>
     <section v-for="petition in items" :key="petition.id" class="card petition">

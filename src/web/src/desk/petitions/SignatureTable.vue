@@ -1,49 +1,49 @@
 <script setup lang="ts">
-/** The names of a petition, fetched only when a supervisor asks for them. */
+/** The signers of a petition. They are loaded only when a supervisor asks for them. */
 import { shallowRef } from 'vue';
 import { area, moment, room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
-import { describeCheck, DIGEST, TABLE, UNCHECKED, WAYS, type Details } from '../../base/petition.ts';
+import { describeRollCheck, DIGEST_LABEL, TABLE_TITLE, UNCHECKED, CHANNEL_LABELS, type PetitionDetails } from '../../base/petition.ts';
 import { saveBytes } from '../../base/save.ts';
 import PrintButton from '../board/PrintButton.vue';
 import { api, read } from '../client.ts';
 import { T } from './words.ts';
 
 const { community, petition } = defineProps<{ community: string; petition: string }>();
-const details = shallowRef<Details>();
+const details = shallowRef<PetitionDetails>();
 const { sending, problem, send } = useForm();
 
 async function load(): Promise<void> {
   details.value = await read(api.GET('/api/v1/communities/{community}/petitions/{petition}', { params: { path: { community, petition } } }));
 }
-const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/csv' }), `${TABLE.zh}.csv`);
+const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/csv' }), `${TABLE_TITLE.zh}.csv`);
 </script>
 
 <template>
   <div v-if="!details" class="actions">
-    <button type="button" class="button" :disabled="sending" @click="send(load)">{{ say(T.read) }}</button>
-    <span class="soft">{{ say(T.readNote) }}</span>
+    <button type="button" class="button" :disabled="sending" @click="send(load)">{{ say(T.readNames) }}</button>
+    <span class="soft">{{ say(T.readNamesNote) }}</span>
     <span v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</span>
   </div>
   <template v-else>
-    <p v-if="details.check" class="panel" :class="details.check.reached ? 'good' : 'warn'">{{ say(describeCheck(details.check)) }}</p>
+    <p v-if="details.check" class="panel" :class="details.check.reached ? 'good' : 'warn'">{{ say(describeRollCheck(details.check)) }}</p>
     <div class="actions">
       <PrintButton :path="`/api/v1/communities/${community}/petitions/${petition}/table`" :name="say(T.print)" />
       <button v-if="details.csv" type="button" class="button" @click="saveCsv(details.csv)">{{ say(T.saveCsv) }}</button>
     </div>
-    <p v-if="details.signatures.some(({ way }) => way !== 'phone')">{{ say(T.entered) }}</p>
+    <p v-if="details.signatures.some(({ way }) => way !== 'phone')">{{ say(T.enteredByInitiator) }}</p>
     <div class="scroll">
       <table class="list">
         <thead>
-          <tr><th v-for="head in [T.unit, T.name, T.area, T.way, T.at, T.check]" :key="head.en">{{ say(head) }}</th></tr>
+          <tr><th v-for="heading in [T.unit, T.name, T.area, T.signingMethod, T.signedAt, T.check]" :key="heading.en">{{ say(heading) }}</th></tr>
         </thead>
         <tbody>
           <tr v-for="signature in details.signatures" :key="signature.id">
             <td>{{ signature.units.map((unit) => say(room(unit))).join(' · ') }}</td>
             <td lang="zh-CN">{{ signature.name }}</td>
             <td>{{ say(area(signature.area)) }}</td>
-            <td>{{ say(WAYS[signature.way]) }}</td>
+            <td>{{ say(CHANNEL_LABELS[signature.way]) }}</td>
             <td>{{ say(moment(signature.at)) }}</td>
             <td v-if="details.petition.has_roll || signature.on_roll">{{ say(T.onRoll) }}</td>
             <td v-else><span class="tag warn">{{ say(details.check ? T.notOnRoll : UNCHECKED) }}</span></td>
@@ -51,6 +51,6 @@ const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/c
         </tbody>
       </table>
     </div>
-    <p v-if="details.petition.digest" class="soft">{{ say(DIGEST) }} <code>{{ details.petition.digest }}</code></p>
+    <p v-if="details.petition.digest" class="soft">{{ say(DIGEST_LABEL) }} <code>{{ details.petition.digest }}</code></p>
   </template>
 </template>

@@ -28,25 +28,25 @@ export const T = {
   callAssembly: said('按这份联名新建表决', 'Begin a poll on this petition'),
   extraordinary: said('临时会议', 'Extraordinary assembly'),
   toRecall: said('到“业委会”发起罢免表决', 'Begin the recall under “Committee”'),
-  read: said('查看名单', 'Read the names'),
-  readNote: said('发起人会看到您查看过。', 'The initiator is shown that you did.'),
+  readNames: said('查看名单', 'Read the names'),
+  readNamesNote: said('发起人会看到您查看过。', 'The initiator is shown that you did.'),
   print: said('打印签名册', 'Print the table'),
   saveCsv: said('下载电子表格', 'Download the spreadsheet'),
   unit: said('房号', 'Flat'),
   name: said('姓名', 'Name'),
   area: said('面积', 'Area'),
-  way: said('方式', 'How'),
-  at: said('时间', 'When'),
+  signingMethod: said('方式', 'How'),
+  signedAt: said('时间', 'When'),
   check: said('核对', 'Check'),
   onRoll: said('与名册相符', 'On the roll'),
   notOnRoll: said('名册上没有', 'Not on the roll'),
-  entered: said(
+  enteredByInitiator: said(
     '上门签字和纸质表是发起人登记的，请核对打印件上的签名和纸质原件。',
     'The initiator entered what was signed at doors and on paper; compare the printed signatures and the original sheets.',
   ),
 } satisfies Record<string, Said>;
 
-/** For the text of a poll, in Chinese like it. */
+/** Writes the sentence that refers to a petition in a poll's text. It is always in Chinese, like that text. */
 export const citePetition = ({ handed_in_at: at = '', signers = 0, text }: Petition): string =>
   said(`业主 ${people(signers).zh}于${day(at).zh}递交联名，提议召开业主大会临时会议。联名的内容：${text}`, `Owners have petitioned for this assembly: ${text}`)
     .zh;

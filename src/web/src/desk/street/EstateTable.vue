@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The overview's table: a line for each estate. */
+/** The overview's table, with one row for each estate. */
 import { computed } from 'vue';
 import { count, shortPercent } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
@@ -16,9 +16,9 @@ import { describeStatus, STEP_COUNT, STEPS, type EstateRow } from './status.ts';
 import { T } from './words.ts';
 
 const { rows } = defineProps<{ rows: readonly EstateRow[]; withStreet: boolean }>();
-const lines = computed(() => rows.map((row) => ({ ...row, status: describeStatus(row, dayAt(serviceNow())) })));
-const SIDES = ['people', 'area'] as const;
-/** A title often begins with the estate's name, which would fill its narrow cell. */
+const rowsWithStatus = computed(() => rows.map((row) => ({ ...row, status: describeStatus(row, dayAt(serviceNow())) })));
+const MEASURES = ['people', 'area'] as const;
+/** Removes the estate's name from the start of a poll's title, because it would fill the narrow cell. */
 const shortTitle = (title: string, estate: string): string => (title.startsWith(estate) && title.slice(estate.length)) || title;
 </script>
 
@@ -33,21 +33,21 @@ const shortTitle = (title: string, estate: string): string => (title.startsWith(
         </tr>
       </thead>
       <tbody>
-        <tr v-for="{ community, name, street, owners, poll, other_polls: others, next, term_ends_on: termEnd, status } in lines" :key="community">
+        <tr v-for="{ community, name, street, owners, poll, other_polls: otherPolls, next, term_ends_on: termEnd, status } in rowsWithStatus" :key="community">
           <td class="estate" lang="zh-CN"><RouterLink to="/" :aria-current="undefined" @click="choosePlace(community, poll?.id)">{{ name }}</RouterLink><small v-if="withStreet">{{ street }}</small></td>
           <td class="number">{{ owners === undefined ? '' : count(owners) }}</td>
           <template v-if="poll">
             <td class="matter">
               <span lang="zh-CN" :title="poll.title">{{ shortTitle(poll.title, name) }}</span>
-              <small v-for="{ id, title } in others" :key="id" :title="title">{{ say(T.also) }}<RouterLink :to="linkTo('', community, id)" lang="zh-CN">{{ shortTitle(title, name) }}</RouterLink></small>
+              <small v-for="{ id, title } in otherPolls" :key="id" :title="title">{{ say(T.also) }}<RouterLink :to="linkTo('', community, id)" lang="zh-CN">{{ shortTitle(title, name) }}</RouterLink></small>
             </td>
             <td class="keep"><span class="pips" aria-hidden="true"><b v-for="step in STEP_COUNT" :key="step" :class="{ done: step <= STEPS[poll.state] }" /></span>{{ say(STATES[poll.state]) }}</td>
           </template>
           <td v-else colspan="2" class="soft">{{ say(T.noPoll) }}</td>
-          <td v-for="side in SIDES" :key="side">
+          <td v-for="measure in MEASURES" :key="measure">
             <div v-if="poll?.took_part && poll.entitled" class="row">
-              <ShareMeter :part="poll.took_part[side]" :whole="poll.entitled[side]" :needed="twoThirds(poll.entitled[side])" />
-              {{ shortPercent(poll.took_part[side], poll.entitled[side]) }}
+              <ShareMeter :part="poll.took_part[measure]" :whole="poll.entitled[measure]" :needed="twoThirds(poll.entitled[measure])" />
+              {{ shortPercent(poll.took_part[measure], poll.entitled[measure]) }}
             </div>
           </td>
           <td class="keep">

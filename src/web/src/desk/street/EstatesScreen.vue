@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 找小区: all estates of somebody who has more than the switch in the menu holds. */
+/** Find an estate (找小区): lists all of a user's estates when there are too many for the menu's switcher. */
 import { ref } from 'vue';
 import { say } from '../../base/lang.ts';
 import MoreRows from '../../base/parts/MoreRows.vue';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A street office's estates. A search finds those of the whole service, to put them in. */
+/** Lists a street office's estates. The search covers all estates of the service, so that they can be assigned to this office. */
 import { reactive, ref } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -14,7 +14,7 @@ import { T } from './words.ts';
 const { office, offices } = defineProps<{ office: string; offices: readonly Office[] }>();
 const words = ref('');
 const page = (cursor: string | undefined) => findEstates(words.value, cursor, words.value ? '' : office);
-/** The offices of the estates that were moved here, so that the list stays where the reader is. */
+/** The new office of each estate moved on this screen. It lets a row update without a reload, which would lose the scroll position. */
 const moved = reactive(new Map<string, string>());
 const officeOf = (estate: Schema<'Community'>): string | undefined => moved.get(estate.id) ?? estate.office;
 

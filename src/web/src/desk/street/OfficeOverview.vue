@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One office's overview: what to see to first, four figures, and the estates with filter and search. */
+/** One office's overview: the most urgent task, four totals, and the estates with filter and search. */
 import { Building2, CircleAlert, Clock, Download, Vote } from 'lucide';
 import { computed, ref, shallowRef } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
@@ -31,27 +31,27 @@ const [route, router] = [useRoute(), useRouter()];
 const param = (name: string): string => String(route.query[name] ?? '');
 const withParam = (name: string, value: string) => ({ query: { ...route.query, [name]: value || undefined } });
 
-const complete = ref(false);
-const summary = ask(() => read(api.GET('/api/v1/offices/{office}/summary', { params: { path, query: { complete: complete.value } } })));
+const wantsFullSummary = ref(false);
+const summary = ask(() => read(api.GET('/api/v1/offices/{office}/summary', { params: { path, query: { complete: wantsFullSummary.value } } })));
 const figures = computed(() => summary.value?.figures);
-function sumUp(): Promise<void> {
-  complete.value = true;
+function loadFullSummary(): Promise<void> {
+  wantsFullSummary.value = true;
   return summary.again();
 }
 
-/** The order by urgency reads every estate, so it is asked for only where the summary has done so too. */
-const chosen = computed(() => {
+/** Sorting by urgency makes the service read every estate, so it is requested only if the summary has already read them all. */
+const filters = computed(() => {
   const [q, state] = [param('q'), param('state')];
   return { ...(q && { q }), ...(state && { state }), ...(figures.value && { order: 'urgency' }) };
 });
 const nextStep = shallowRef<Status['step']>();
-async function page(cursor: string | undefined) {
-  const { q, state, order } = chosen.value;
-  const found = await read(
-    api.GET('/api/v1/offices/{office}/overview', { params: { path, query: { ...chosen.value, limit: 20, ...(cursor && { cursor }) } } }),
+async function loadPage(cursor: string | undefined) {
+  const { q, state, order } = filters.value;
+  const response = await read(
+    api.GET('/api/v1/offices/{office}/overview', { params: { path, query: { ...filters.value, limit: 20, ...(cursor && { cursor }) } } }),
   );
-  if (order && !q && !state && !cursor) nextStep.value = found.items[0] && describeStatus(found.items[0], dayAt(serviceNow())).step;
-  return found;
+  if (order && !q && !state && !cursor) nextStep.value = response.items[0] && describeStatus(response.items[0], dayAt(serviceNow())).step;
+  return response;
 }
 
 const tiles = computed(() => {
@@ -65,14 +65,14 @@ const tiles = computed(() => {
       icon: Building2,
       tone: 'good',
       value: summary.value.estates,
-      rest: said(`个，${count(owners)} 位业主`, `with ${count(owners)} owners`),
+      caption: said(`个，${count(owners)} 位业主`, `with ${count(owners)} owners`),
     },
-    { state: 'voting', name: T.polls, icon: Vote, tone: 'good', value: polls, rest: said(`场，${voting} 个小区正在投票`, `${voting} estates voting`) },
-    { state: 'waiting', name: T.waiting, icon: Clock, tone: waiting > 0 ? 'warn' : '', value: waiting, rest: estates },
-    { state: 'overdue', name: T.overdue, icon: CircleAlert, tone: overdue > 0 ? 'bad' : '', value: overdue, rest: estates },
+    { state: 'voting', name: T.polls, icon: Vote, tone: 'good', value: polls, caption: said(`场，${voting} 个小区正在投票`, `${voting} estates voting`) },
+    { state: 'waiting', name: T.waiting, icon: Clock, tone: waiting > 0 ? 'warn' : '', value: waiting, caption: estates },
+    { state: 'overdue', name: T.overdue, icon: CircleAlert, tone: overdue > 0 ? 'bad' : '', value: overdue, caption: estates },
   ];
 });
-/** The filters of the last two figures get a tab only while they are chosen. */
+/** The filters `waiting` and `overdue` get a tab only while they are selected. */
 const tabs = computed(() => [
   { state: '', name: T.all, value: summary.value?.estates },
   ...(['attention', 'voting', 'waiting', 'overdue'] as const)
@@ -81,11 +81,12 @@ const tabs = computed(() => [
 ]);
 
 const { sending, problem, send } = useForm();
-const save = (): Promise<void> => send(() => saveSheet(`/api/v1/offices/${office.id}/overview${query(chosen.value)}`, `${office.name} ${say(T.overview)}`));
+const saveSpreadsheet = (): Promise<void> =>
+  send(() => saveSheet(`/api/v1/offices/${office.id}/overview${query(filters.value)}`, `${office.name} ${say(T.overview)}`));
 </script>
 
 <template>
-  <PageActions><button type="button" class="button" :disabled="sending" @click="save"><AppIcon :icon="Download" />{{ say(W.saveSheet) }}</button></PageActions>
+  <PageActions><button type="button" class="button" :disabled="sending" @click="saveSpreadsheet"><AppIcon :icon="Download" />{{ say(W.saveSheet) }}</button></PageActions>
   <FormProblem :problem="problem" />
   <AskedPart :asked="summary">
     <NextFrame v-if="nextStep" class="office-step" :heading="say(nextStep.heading)">
@@ -93,12 +94,12 @@ const save = (): Promise<void> => send(() => saveSheet(`/api/v1/offices/${office
       <template #buttons><RouterLink class="button main" :to="nextStep.to">{{ say(T.go) }}</RouterLink></template>
     </NextFrame>
     <div v-if="figures" class="grid office-figures">
-      <RouterLink v-for="{ state, name, icon, tone, value, rest } in tiles" :key="state" class="card row" :to="withParam('state', state)" replace :aria-current="undefined">
+      <RouterLink v-for="{ state, name, icon, tone, value, caption } in tiles" :key="state" class="card row" :to="withParam('state', state)" replace :aria-current="undefined">
         <span class="tile" :class="tone"><AppIcon :icon="icon" /></span>
-        <span class="grow"><small>{{ say(name) }}</small><br /><strong>{{ count(value) }}</strong> <small>{{ say(rest) }}</small></span>
+        <span class="grow"><small>{{ say(name) }}</small><br /><strong>{{ count(value) }}</strong> <small>{{ say(caption) }}</small></span>
       </RouterLink>
     </div>
-    <p v-else class="panel">{{ say(T.many) }} <button type="button" class="small-button" :disabled="summary.waiting" @click="sumUp">{{ say(T.sumUp) }}</button></p>
+    <p v-else class="panel">{{ say(T.many) }} <button type="button" class="small-button" :disabled="summary.waiting" @click="loadFullSummary">{{ say(T.sumUp) }}</button></p>
     <section class="card office-estates">
       <header>
         <h2>{{ say(T.estates) }}</h2>
@@ -107,7 +108,7 @@ const save = (): Promise<void> => send(() => saveSheet(`/api/v1/offices/${office
         </nav>
         <FindForm :model-value="param('q')" @update:model-value="router.replace(withParam('q', $event))" />
       </header>
-      <MoreRows :key="JSON.stringify(chosen)" :page="page">
+      <MoreRows :key="JSON.stringify(filters)" :page="loadPage">
         <template #default="{ rows }"><EstateTable :rows="rows" :with-street="office.kind === 'district'" /></template>
         <template #none><p class="empty">{{ say(summary.value?.estates ? T.noMatch : T.noEstate) }}</p></template>
       </MoreRows>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A choice among offices, which may be many. */
+/** A field for choosing one office from a list that may be long. */
 import { useId } from 'vue';
 import { say } from '../../base/lang.ts';
 import type { Office } from './offices.ts';

@@ -45,7 +45,7 @@ const { sending, problem, wrong, key, send } = useForm();
 const change = (request: () => Promise<unknown>): Promise<void> =>
   send(async () => {
     await request();
-    // The line that named inviting as the next step is out of date.
+    // The message that suggested inviting somebody no longer applies.
     quiet();
     await asked.again();
   });

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 总览: the estates of the reader's office. A district's staff can narrow it to one street office. */
+/** The overview (总览) of the estates under the user's office. District staff can narrow it to one street office. */
 import { Plus } from 'lucide';
 import { computed } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
@@ -15,20 +15,20 @@ import { T } from './words.ts';
 import './street.css';
 
 const [route, router] = [useRoute(), useRouter()];
-const own = session.me?.offices ?? [];
-const isOwn = (id: string | undefined): boolean => own.some((office) => office.id === id);
-// An operator is told of all offices, but has the overview only of their own.
-const asked = ask(async () => (await readOffices()).filter(({ id, district }) => isOwn(id) || isOwn(district)));
-const offices = computed(() => asked.value ?? own);
-const office = computed(() => offices.value.find(({ id }) => id === route.query['office']) ?? own[0]);
-const choose = ({ target }: Event): Promise<unknown> => router.replace({ query: { office: (target as HTMLSelectElement).value } });
+const myOffices = session.me?.offices ?? [];
+const isMyOffice = (id: string | undefined): boolean => myOffices.some((office) => office.id === id);
+// The service lists all offices to an operator, who may only open the overview of their own.
+const officesQuery = ask(async () => (await readOffices()).filter(({ id, district }) => isMyOffice(id) || isMyOffice(district)));
+const offices = computed(() => officesQuery.value ?? myOffices);
+const office = computed(() => offices.value.find(({ id }) => id === route.query['office']) ?? myOffices[0]);
+const chooseOffice = ({ target }: Event): Promise<unknown> => router.replace({ query: { office: (target as HTMLSelectElement).value } });
 </script>
 
 <template>
   <h1 class="unseen">{{ say(T.overview) }}</h1>
   <PageActions>
     <span v-if="offices.length > 1" class="filters">
-      <select :value="office?.id" :aria-label="say(T.office)" lang="zh-CN" @change="choose">
+      <select :value="office?.id" :aria-label="say(T.office)" lang="zh-CN" @change="chooseOffice">
         <option v-for="{ id, name } in offices" :key="id" :value="id">{{ name }}</option>
       </select>
     </span>

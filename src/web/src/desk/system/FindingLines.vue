@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Findings, each with its state in a word, and with what to do. */
+/** Lists the findings of the system check, each with its severity and advice. */
 import {
   CalendarDays,
   Clock,

@@ -1,16 +1,16 @@
 <script setup lang="ts">
-/** Tells the operator on the first screen when a check of the system is bad. */
+/** Warns the operator on the first screen if a system check has failed. */
 import { computed } from 'vue';
 import { said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import { linkTo } from '../link.ts';
 import { listed } from '../words.ts';
-import { atLevel, loadReport } from './findings.ts';
+import { filterByLevel, loadReport } from './findings.ts';
 
 const report = ask(() => loadReport(false));
 const alert = computed(() => {
-  const subjects = new Map(atLevel(report.value?.findings ?? [], 'bad').map(({ subject }) => [subject.en, subject]));
+  const subjects = new Map(filterByLevel(report.value?.findings ?? [], 'bad').map(({ subject }) => [subject.en, subject]));
   if (subjects.size === 0) return undefined;
   const { zh, en } = listed([...subjects.values()]);
   return said(`系统有问题要处理：${zh}。`, `The system needs attention: ${en}.`);

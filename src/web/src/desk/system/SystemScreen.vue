@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 系统: what `yepiao doctor` finds, the worst first. */
+/** The System screen (系统): the findings of `yepiao doctor`, most severe first. */
 import { RefreshCw } from 'lucide';
 import { computed } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -11,19 +11,19 @@ import FoldPart from '../../base/parts/FoldPart.vue';
 import { moment } from '../calendar.ts';
 import PageActions from '../parts/PageActions.vue';
 import FindingLines from './FindingLines.vue';
-import { atLevel, loadReport, type Finding } from './findings.ts';
+import { filterByLevel, loadReport, type Finding } from './findings.ts';
 import TestMessageForm from './TestMessageForm.vue';
 
-/** These are shown even when all is well; the other topics are then folded away. */
+/** These topics are always shown. Other topics are collapsed if their checks pass. */
 const MAIN_TOPICS: readonly Finding['topic'][] = ['certificate', 'backup', 'messages', 'disk', 'clock', 'site'];
 
 const report = ask(() => loadReport(true));
 const groups = computed(() => {
   const all = report.value?.findings ?? [];
-  const good = atLevel(all, 'good');
+  const good = filterByLevel(all, 'good');
   return {
-    bad: atLevel(all, 'bad'),
-    notes: atLevel(all, 'note'),
+    bad: filterByLevel(all, 'bad'),
+    notes: filterByLevel(all, 'note'),
     main: MAIN_TOPICS.flatMap((topic) => good.filter((finding) => finding.topic === topic)),
     rest: good.filter(({ topic }) => !MAIN_TOPICS.includes(topic)),
   };

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Sends one message to a phone, and says which code has to arrive there, or why nothing was sent. */
+/** Sends a test SMS. Shows the code that should arrive, or why sending failed. */
 import { Send } from 'lucide';
 import { computed, ref, shallowRef } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -22,7 +22,7 @@ const submit = (): Promise<void> =>
     result.value = await read(api.POST('/api/v1/system/test-messages', { params: { header: key(body) }, body }));
     emit('sent');
   });
-const accepted = computed(() => {
+const successMessage = computed(() => {
   const code = result.value?.code;
   return code ? said(`已交给短信公司。手机应当收到验证码 ${code}。`, `The provider has taken it. The phone should get the code ${code}.`) : undefined;
 });
@@ -46,7 +46,7 @@ const T = {
     <FormProblem :problem="problem" />
     <TextField v-model="phone" :label="say(T.phone)" :most="20" type="tel" inputmode="tel" autocomplete="tel" :wrong="wrong['phone']" />
     <div role="status">
-      <p v-if="accepted" class="panel good"><b>{{ say(accepted) }}</b> {{ say(T.missing) }}</p>
+      <p v-if="successMessage" class="panel good"><b>{{ say(successMessage) }}</b> {{ say(T.missing) }}</p>
       <p v-if="result?.failure" class="panel bad"><b>{{ say(T.failed) }}</b>{{ say(result.failure) }}</p>
     </div>
     <button type="submit" class="button main" :disabled="sending"><AppIcon :icon="Send" />{{ say(T.send) }}</button>

@@ -1,4 +1,4 @@
-/** What the service finds when it checks itself. */
+/** Loads and formats the findings of the service's self-check. */
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { moment } from '../calendar.ts';
@@ -9,11 +9,11 @@ export type Finding = Schema<'SystemFinding'>;
 /** Without `fresh`, the answer can be some minutes old. */
 export const loadReport = (fresh: boolean): Promise<Schema<'SystemReport'>> => read(api.GET('/api/v1/system/checks', { params: { query: { fresh } } }));
 
-export const atLevel = (findings: readonly Finding[], level: Finding['level']): Finding[] => findings.filter((finding) => finding.level === level);
+export const filterByLevel = (findings: readonly Finding[], level: Finding['level']): Finding[] => findings.filter((finding) => finding.level === level);
 
 const UTC_TIME = /\d{4}-\d\d-\d\dT[\d:.]+Z/g;
 
-/** The service writes times in UTC, as a terminal shows them. */
+/** Converts the UTC times in a finding to Beijing time. The service uses UTC because it prints the same text in a terminal. */
 export const withLocalTimes = ({ zh, en }: Said): Said =>
   said(
     zh.replace(UTC_TIME, (time) => moment(time).zh),

@@ -22,22 +22,22 @@ function submit(key: Form['key']): Promise<unknown> {
   return api.POST('/api/v1/communities/{community}/terms', { params: { path: { community }, header: key(body) }, body });
 }
 
-/** The service points at a position in a list, and its message has the name. */
-const findBelow = (wrong: Form['wrong'], list: string): string | undefined => Object.entries(wrong).find(([pointer]) => pointer.startsWith(list))?.[1];
+/** Returns the first error for any item of a list. The service reports an index such as `members/2`, and its message names the person. */
+const findListError = (wrong: Form['wrong'], list: string): string | undefined => Object.entries(wrong).find(([pointer]) => pointer.startsWith(list))?.[1];
 </script>
 
 <template>
   <FormDialog v-slot="{ wrong }" :heading="say(T.enter)" :hint="say(T.enterHint)" :button="say(T.enterAndPost)" :submit="submit">
-    <p v-if="replaces" class="panel warn">{{ say(T.replaces) }}</p>
+    <p v-if="replaces" class="panel warn">{{ say(T.replaceWarning) }}</p>
     <div class="term-fields">
       <DayField v-model="fields.starts_on" :label="say(T.startsOn)" :wrong="wrong['starts_on']" />
       <DayField v-model="fields.ends_on" :label="say(T.endsOn)" :wrong="wrong['ends_on']" />
       <TextField v-model="fields.director" :label="say(T.director)" :most="40" optional />
       <TextField v-model="fields.deputy" :label="say(T.deputies)" optional />
     </div>
-    <TextField v-model="fields.member" :label="say(T.otherMembers)" :hint="say(T.namesHint)" :lines="3" :most="1000" :wrong="findBelow(wrong, 'members')" optional />
+    <TextField v-model="fields.member" :label="say(T.otherMembers)" :hint="say(T.namesHint)" :lines="3" :most="1000" :wrong="findListError(wrong, 'members')" optional />
     <div class="term-fields">
-      <TextField v-model="fields.alternates" :label="say(T.alternates)" :most="1000" :wrong="findBelow(wrong, 'alternates')" optional />
+      <TextField v-model="fields.alternates" :label="say(T.alternates)" :most="1000" :wrong="findListError(wrong, 'alternates')" optional />
       <TextField v-model="fields.vacant" :label="say(T.emptySeats)" inputmode="numeric" :most="2" :wrong="wrong['seats']" optional />
     </div>
   </FormDialog>

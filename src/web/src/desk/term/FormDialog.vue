@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A dialog with one form. It is done when `submit` has succeeded. */
+/** A dialog with one form. It emits `done` when `submit` succeeds. */
 import { useForm, type Form } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
@@ -8,10 +8,10 @@ import { W } from '../words.ts';
 
 const { submit, hint = '' } = defineProps<{ heading: string; hint?: string; button: string; submit: (key: Form['key']) => Promise<unknown> }>();
 const emit = defineEmits<{ close: []; done: [] }>();
-defineSlots<{ default(given: { wrong: Form['wrong'] }): unknown }>();
+defineSlots<{ default(props: { wrong: Form['wrong'] }): unknown }>();
 const { sending, problem, wrong, key, send } = useForm();
 
-const finish = (): Promise<void> =>
+const submitForm = (): Promise<void> =>
   send(async () => {
     await submit(key);
     emit('done');
@@ -20,7 +20,7 @@ const finish = (): Promise<void> =>
 
 <template>
   <DialogFrame :heading="heading" :hint="hint" @close="$emit('close')">
-    <form @submit.prevent="finish">
+    <form @submit.prevent="submitForm">
       <FormProblem :problem="problem" />
       <slot :wrong="wrong" />
       <div class="actions">

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Invites a member to the desk, or a caretaker if there is no member. Somebody who works here already only needs to be named. */
+/** Invites a committee member to the desk, or a caretaker if `member` is not given. A member who already has an account is only linked to it. */
 import { computed, ref, shallowRef } from 'vue';
 import { ask, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
@@ -11,19 +11,19 @@ import LinkCard from '../parts/LinkCard.vue';
 import { invitationWords } from '../people/invitation-words.ts';
 import { readStaff } from '../people/staff.ts';
 import { W } from '../words.ts';
-import { listSitting, type Member, type Term } from './term.ts';
+import { listSittingMembers, type Member, type Term } from './term.ts';
 import { describeInvitation, T } from './words.ts';
 
-const { community, place, term, member = undefined } = defineProps<{ community: string; place: string; term: Term; member?: Member | undefined }>();
+const { community, estateName, term, member = undefined } = defineProps<{ community: string; estateName: string; term: Term; member?: Member | undefined }>();
 const emit = defineEmits<{ close: []; done: [] }>();
 const { sending, problem, key, send } = useForm();
-const made = shallowRef<Schema<'TermInvitation'>>();
+const invitation = shallowRef<Schema<'TermInvitation'>>();
 const role = member && member.office !== 'director' ? 'member' : 'chair';
 
 const staff = ask(() => readStaff(community));
 const colleagues = computed(() => {
-  const taken = listSitting(term).map(({ account }) => account);
-  return (staff.value ?? []).filter((one) => (one.role === 'chair' || one.role === 'member') && !taken.includes(one.account));
+  const linkedAccounts = listSittingMembers(term).map(({ account }) => account);
+  return (staff.value ?? []).filter((person) => (person.role === 'chair' || person.role === 'member') && !linkedAccounts.includes(person.account));
 });
 const account = ref('');
 
@@ -31,10 +31,10 @@ const invite = (): Promise<void> =>
   send(async () => {
     const body = member ? { member: member.id } : {};
     const params = { path: { community, term: term.id }, header: key(body) };
-    made.value = await read(api.POST('/api/v1/communities/{community}/terms/{term}/invitations', { params, body }));
+    invitation.value = await read(api.POST('/api/v1/communities/{community}/terms/{term}/invitations', { params, body }));
   });
 
-const link = ({ id, name, unit, in_doubt }: Member): Promise<void> =>
+const linkAccount = ({ id, name, unit, in_doubt }: Member): Promise<void> =>
   send(async () => {
     const body = { name, account: account.value, ...(unit && !in_doubt && { unit }) };
     await api.PUT('/api/v1/communities/{community}/terms/{term}/members/{member}', { params: { path: { community, term: term.id, member: id } }, body });
@@ -44,18 +44,18 @@ const link = ({ id, name, unit, in_doubt }: Member): Promise<void> =>
 
 <template>
   <DialogFrame :heading="say(member ? describeInvitation(member.name) : T.caretaker)" :hint="say(member ? T.inviteHint : T.caretakerHint)" @close="$emit('close')">
-    <LinkCard v-if="made" :link="made.link" :words="invitationWords(place, role, made.link, member?.name ?? '')" :until="made.expires_at" @done="$emit('close')" />
-    <form v-else @submit.prevent="member && account ? link(member) : invite()">
+    <LinkCard v-if="invitation" :link="invitation.link" :words="invitationWords(estateName, role, invitation.link, member?.name ?? '')" :until="invitation.expires_at" @done="$emit('close')" />
+    <form v-else @submit.prevent="member && account ? linkAccount(member) : invite()">
       <FormProblem :problem="problem" />
       <label v-if="member && colleagues.length > 0" class="field">
-        <span class="hint">{{ say(T.isStaff) }}</span>
+        <span class="hint">{{ say(T.existingAccountHint) }}</span>
         <select v-model="account">
           <option value="" />
-          <option v-for="one in colleagues" :key="one.account + one.role" :value="one.account">{{ one.name }} ({{ one.login }})</option>
+          <option v-for="person in colleagues" :key="person.account + person.role" :value="person.account">{{ person.name }} ({{ person.login }})</option>
         </select>
       </label>
       <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ say(account ? T.link : T.makeLink) }}</button>
+        <button type="submit" class="button main" :disabled="sending">{{ say(account ? T.linkAccount : T.makeLink) }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
       </div>
     </form>

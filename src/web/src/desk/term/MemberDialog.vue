@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Corrects a member's name and flat. Without a member, it seats the winner of a by-election that was held elsewhere. */
+/** Corrects a member's name and flat. If `member` is not given, it adds the winner of a by-election that was held outside this service. */
 import { reactive, ref } from 'vue';
 import type { Form } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -28,7 +28,7 @@ function submit(key: Form['key']): Promise<unknown> {
 </script>
 
 <template>
-  <FormDialog v-slot="{ wrong }" :heading="say(member ? T.edit : T.add)" :hint="say(member ? T.editHint : T.enterHint)" :button="say(member ? T.save : T.enterAndPost)" :submit="submit">
+  <FormDialog v-slot="{ wrong }" :heading="say(member ? T.edit : T.addMember)" :hint="say(member ? T.editHint : T.enterHint)" :button="say(member ? T.save : T.enterAndPost)" :submit="submit">
     <TextField v-model="name" :label="say(T.name)" :most="40" :wrong="wrong['name']" />
     <p class="hint">{{ say(T.flatHint) }}</p>
     <div class="term-fields">

@@ -4,13 +4,13 @@ import { computed } from 'vue';
 import { describeAlternate, OFFICES } from '../../base/committee.ts';
 import { room } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
-import { listAlternates, listSitting, type Action, type Term } from './term.ts';
+import { listAlternates, listSittingMembers, type Action, type Term } from './term.ts';
 import { T } from './words.ts';
 
 const { term } = defineProps<{ term: Term; mayChange: boolean }>();
 defineEmits<{ act: [Action] }>();
 const rows = computed(() => [
-  ...listSitting(term).map((member) => ({ member, office: OFFICES[member.office] })),
+  ...listSittingMembers(term).map((member) => ({ member, office: OFFICES[member.office] })),
   ...listAlternates(term).map((member, index) => ({ member, office: describeAlternate(index + 1) })),
 ]);
 </script>
@@ -29,7 +29,7 @@ const rows = computed(() => [
           {{ say(member.invited ? T.inviteAgain : T.invite) }}
         </button>
         <button type="button" class="small-button" @click="$emit('act', { kind: 'edit', member })">{{ say(T.edit) }}</button>
-        <button type="button" class="small-button" @click="$emit('act', { kind: 'leave', member })">{{ say(T.leave) }}</button>
+        <button type="button" class="small-button" @click="$emit('act', { kind: 'leave', member })">{{ say(T.recordDeparture) }}</button>
       </div>
     </li>
   </ul>

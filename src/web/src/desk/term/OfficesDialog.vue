@@ -5,14 +5,19 @@ import { say } from '../../base/lang.ts';
 import { api } from '../client.ts';
 import DayField from './DayField.vue';
 import FormDialog from './FormDialog.vue';
-import { listSitting, type Term } from './term.ts';
+import { listSittingMembers, type Term } from './term.ts';
 import './term.css';
 import { T } from './words.ts';
 
 const { community, term } = defineProps<{ community: string; term: Term }>();
-const sitting = listSitting(term);
-const listHolders = (office: string): string[] => sitting.filter((member) => member.office === office).map(({ id }) => id);
-const fields = reactive({ starts_on: term.starts_on, ends_on: term.ends_on, director: listHolders('director')[0] ?? '', deputies: listHolders('deputy') });
+const sittingMembers = listSittingMembers(term);
+const listOfficeHolders = (office: string): string[] => sittingMembers.filter((member) => member.office === office).map(({ id }) => id);
+const fields = reactive({
+  starts_on: term.starts_on,
+  ends_on: term.ends_on,
+  director: listOfficeHolders('director')[0] ?? '',
+  deputies: listOfficeHolders('deputy'),
+});
 const id = useId();
 
 const submit = (): Promise<unknown> =>
@@ -27,12 +32,12 @@ const submit = (): Promise<unknown> =>
     <div class="field">
       <label :for="id">{{ say(T.director) }}</label>
       <select :id="id" v-model="fields.director" required>
-        <option v-for="member in sitting" :key="member.id" :value="member.id">{{ member.name }}</option>
+        <option v-for="member in sittingMembers" :key="member.id" :value="member.id">{{ member.name }}</option>
       </select>
     </div>
     <fieldset class="field">
       <legend>{{ say(T.deputies) }}</legend>
-      <label v-for="member in sitting.filter((one) => one.id !== fields.director)" :key="member.id" class="tick">
+      <label v-for="member in sittingMembers.filter((candidate) => candidate.id !== fields.director)" :key="member.id" class="tick">
         <input v-model="fields.deputies" type="checkbox" :value="member.id" />{{ member.name }}
       </label>
     </fieldset>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Whose recall (罢免) the assembly is asked, on which grounds, and what each member answers. */
+/** Drafts a recall vote (罢免): the members to recall, the grounds, and each member's defence. */
 import { computed, reactive } from 'vue';
 import type { Annex } from '../../base/annex.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -9,33 +9,33 @@ import TextField from '../../base/parts/TextField.vue';
 import AnnexField from '../annexes/AnnexField.vue';
 import { session } from '../session.ts';
 import FormDialog from './FormDialog.vue';
-import { listSitting, type Term } from './term.ts';
+import { listSittingMembers, type Term } from './term.ts';
 import { T } from './words.ts';
 
-const { term, begin } = defineProps<{ term: Term; begin: (body: Schema<'NewTermPoll'>, key: Form['key']) => Promise<void> }>();
-const entries = reactive(
-  listSitting(term)
+const { term, createPoll } = defineProps<{ term: Term; createPoll: (body: Schema<'NewTermPoll'>, key: Form['key']) => Promise<void> }>();
+const recalls = reactive(
+  listSittingMembers(term)
     .filter(({ account }) => account !== session.me?.id)
     .map(({ id, name }) => ({ member: id, name, isChosen: false, grounds: '', annexes: [] as readonly Annex[] })),
 );
-const chosen = computed(() => entries.filter(({ isChosen }) => isChosen));
+const chosenRecalls = computed(() => recalls.filter(({ isChosen }) => isChosen));
 
 const submit = (key: Form['key']): Promise<void> =>
-  begin({ purpose: 'recall', recalls: chosen.value.map(({ member, grounds, annexes }) => ({ member, grounds, annexes: [...annexes] })) }, key);
+  createPoll({ purpose: 'recall', recalls: chosenRecalls.value.map(({ member, grounds, annexes }) => ({ member, grounds, annexes: [...annexes] })) }, key);
 </script>
 
 <template>
   <FormDialog v-slot="{ wrong }" :heading="say(T.recall)" :hint="say(T.recallHint)" :button="say(T.makeDraft)" :submit="submit">
     <fieldset class="field">
       <legend>{{ say(T.recallWhom) }}</legend>
-      <label v-for="entry in entries" :key="entry.member" class="tick">
-        <input v-model="entry.isChosen" type="checkbox" :required="chosen.length === 0" />{{ entry.name }}
+      <label v-for="recall in recalls" :key="recall.member" class="tick">
+        <input v-model="recall.isChosen" type="checkbox" :required="chosenRecalls.length === 0" />{{ recall.name }}
       </label>
     </fieldset>
-    <section v-for="(entry, index) in chosen" :key="entry.member">
-      <h3 lang="zh-CN">{{ entry.name }}</h3>
-      <TextField v-model="entry.grounds" :label="say(T.grounds)" :hint="say(T.groundsHint)" :lines="3" :most="200000" :wrong="wrong[`items/${index}/text`]" optional />
-      <AnnexField v-model="entry.annexes" :label="say(T.defence)" :hint="say(T.defenceHint)" :wrong="(field) => wrong[`items/${index}/${field}`]" />
+    <section v-for="(recall, index) in chosenRecalls" :key="recall.member">
+      <h3 lang="zh-CN">{{ recall.name }}</h3>
+      <TextField v-model="recall.grounds" :label="say(T.grounds)" :hint="say(T.groundsHint)" :lines="3" :most="200000" :wrong="wrong[`items/${index}/text`]" optional />
+      <AnnexField v-model="recall.annexes" :label="say(T.defence)" :hint="say(T.defenceHint)" :wrong="(field) => wrong[`items/${index}/${field}`]" />
     </section>
   </FormDialog>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The dialog of an action on the current term. Its listeners, `close` and `done`, go to that dialog. */
+/** Shows the dialog for an action on the current term. The listeners for `close` and `done` are passed on to that dialog. */
 import type { Schema } from '../../base/asked.ts';
 import type { Form } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -13,21 +13,21 @@ import RecallDialog from './RecallDialog.vue';
 import { findMember, type Action, type Outlook, type Term } from './term.ts';
 import { EVENTS, listNames, T } from './words.ts';
 
-const { community, term, begin } = defineProps<{
+const { community, term, createPoll } = defineProps<{
   community: string;
-  /** The estate's name. */
-  place: string;
+  /** Used in the text of an invitation. */
+  estateName: string;
   term: Term;
   outlook: Outlook;
   action: Action;
-  begin: (body: Schema<'NewTermPoll'>, key: Form['key']) => Promise<void>;
+  createPoll: (body: Schema<'NewTermPoll'>, key: Form['key']) => Promise<void>;
 }>();
 
-const ELECTIONS = { by_election: { heading: T.byElection, what: T.byElectionWhat }, renewal: { heading: T.renewal, what: T.renewalWhat } };
-const elect =
+const ELECTIONS = { by_election: { heading: T.byElection, description: T.byElectionHint }, renewal: { heading: T.renewal, description: T.renewalHint } };
+const startElection =
   (purpose: keyof typeof ELECTIONS) =>
   (key: Form['key']): Promise<void> =>
-    begin({ purpose }, key);
+    createPoll({ purpose }, key);
 const handOver = (): Promise<unknown> => api.POST('/api/v1/communities/{community}/terms/{term}/hand-over', { params: { path: { community, term: term.id } } });
 const withdraw = (event: string) => (): Promise<unknown> =>
   api.DELETE('/api/v1/communities/{community}/terms/{term}/events/{event}', { params: { path: { community, term: term.id, event } } });
@@ -35,15 +35,15 @@ const withdraw = (event: string) => (): Promise<unknown> =>
 
 <template>
   <OfficesDialog v-if="action.kind === 'offices'" :community="community" :term="term" />
-  <InviteDialog v-else-if="action.kind === 'invite'" :community="community" :place="place" :term="term" :member="action.member" />
-  <InviteDialog v-else-if="action.kind === 'caretaker'" :community="community" :place="place" :term="term" />
+  <InviteDialog v-else-if="action.kind === 'invite'" :community="community" :estate-name="estateName" :term="term" :member="action.member" />
+  <InviteDialog v-else-if="action.kind === 'caretaker'" :community="community" :estate-name="estateName" :term="term" />
   <MemberDialog v-else-if="action.kind === 'edit'" :community="community" :term="term.id" :today="outlook.today" :member="action.member" />
   <MemberDialog v-else-if="action.kind === 'add'" :community="community" :term="term.id" :today="outlook.today" />
-  <EventDialog v-else-if="action.kind === 'leave'" :community="community" :term="term.id" :outlook="outlook" :member="action.member" :given="action.cause" />
-  <EventDialog v-else-if="action.kind === 'step_in'" :community="community" :term="term.id" :outlook="outlook" :member="action.member" given="stepped_in" />
-  <RecallDialog v-else-if="action.kind === 'recall'" :term="term" :begin="begin" />
-  <FormDialog v-else-if="action.kind === 'by_election' || action.kind === 'renewal'" :heading="say(ELECTIONS[action.kind].heading)" :button="say(T.makeDraft)" :submit="elect(action.kind)">
-    <p>{{ say(ELECTIONS[action.kind].what) }}</p>
+  <EventDialog v-else-if="action.kind === 'leave'" :community="community" :term="term.id" :outlook="outlook" :member="action.member" :preset-kind="action.cause" />
+  <EventDialog v-else-if="action.kind === 'step_in'" :community="community" :term="term.id" :outlook="outlook" :member="action.member" preset-kind="stepped_in" />
+  <RecallDialog v-else-if="action.kind === 'recall'" :term="term" :create-poll="createPoll" />
+  <FormDialog v-else-if="action.kind === 'by_election' || action.kind === 'renewal'" :heading="say(ELECTIONS[action.kind].heading)" :button="say(T.makeDraft)" :submit="startElection(action.kind)">
+    <p>{{ say(ELECTIONS[action.kind].description) }}</p>
     <p class="hint">{{ say(T.onlyDraft) }}</p>
   </FormDialog>
   <FormDialog v-else-if="action.kind === 'withdraw'" :heading="say(T.withdrawHeading)" :hint="say(T.withdrawEffect)" :button="say(T.withdrawAndPost)" :submit="withdraw(action.event.id)">

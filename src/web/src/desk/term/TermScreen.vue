@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 业委会: the current term with what comes next, its members and changes, and the earlier terms. */
+/** The owners' committee (业委会): the current term with its next steps, members and changes, and the earlier terms. */
 import { computed, shallowRef, watch } from 'vue';
 import { useRouter } from 'vue-router';
 import { ask, type Schema } from '../../base/asked.ts';
@@ -16,64 +16,64 @@ import { tell } from '../told.ts';
 import { loadWork, rolesIn, usePlace, work } from '../work.ts';
 import EnterDialog from './EnterDialog.vue';
 import MembersCard from './MembersCard.vue';
-import { listUnenteredSales } from './sales.ts';
+import { listSalesMissingFromRoll } from './sales.ts';
 import StepsCard from './StepsCard.vue';
 import './term.css';
-import { findMember, listSitting, type Action } from './term.ts';
+import { findMember, listSittingMembers, type Action } from './term.ts';
 import TermDialogs from './TermDialogs.vue';
 import { EVENTS, listNames, T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const [place, router] = [usePlace(), useRouter()];
-const terms = ask(async () => (await read(api.GET('/api/v1/communities/{community}/terms', { params: { path: { community } } }))).items);
-const current = computed(() => terms.value?.[0]);
+const termsQuery = ask(async () => (await read(api.GET('/api/v1/communities/{community}/terms', { params: { path: { community } } }))).items);
+const currentTerm = computed(() => termsQuery.value?.[0]);
 const action = shallowRef<Action>();
-const sales = ask(() => listUnenteredSales(community, current.value));
-watch(current, () => void sales.again());
-/** The notice that the last dialog has posted. */
-const posted = shallowRef<string>();
-const toPrint = (notice: string): string => `/api/v1/communities/${community}/board/${notice}/print`;
-const listNotices = (): (string | undefined)[] => [current.value?.notice, ...(current.value?.events ?? []).map(({ notice }) => notice)];
+const salesQuery = ask(() => listSalesMissingFromRoll(community, currentTerm.value));
+watch(currentTerm, () => void salesQuery.again());
+/** The id of the notice that the last dialog posted. */
+const postedNotice = shallowRef<string>();
+const printUrl = (notice: string): string => `/api/v1/communities/${community}/board/${notice}/print`;
+const listNotices = (): (string | undefined)[] => [currentTerm.value?.notice, ...(currentTerm.value?.events ?? []).map(({ notice }) => notice)];
 
-function may(kind: Action['kind']): boolean {
-  const has = (...roles: string[]): boolean => rolesIn(place.community.value).some((role) => roles.includes(role));
-  if (kind === 'caretaker') return has('supervisor');
+function isAllowed(kind: Action['kind']): boolean {
+  const hasRole = (...roles: string[]): boolean => rolesIn(place.community.value).some((role) => roles.includes(role));
+  if (kind === 'caretaker') return hasRole('supervisor');
   if (kind === 'recall' || kind === 'by_election' || kind === 'renewal') {
-    const isBegun = kind !== 'recall' && current.value?.outlook?.polls.some(({ purpose }) => purpose === kind);
-    return has('chair', 'member') && !isBegun && (kind === 'renewal' || !current.value?.has_ended);
+    const isAlreadyStarted = kind !== 'recall' && currentTerm.value?.outlook?.polls.some(({ purpose }) => purpose === kind);
+    return hasRole('chair', 'member') && !isAlreadyStarted && (kind === 'renewal' || !currentTerm.value?.has_ended);
   }
-  if (current.value?.has_ended && kind !== 'hand_over') {
-    // A chair from outside the committee may be the caretaker, which only the service knows.
-    const isOutsider = current.value.members.every(({ account }) => account !== session.me?.id);
-    if (kind === 'enter' && has('chair') && isOutsider) return true;
-    return (kind === 'offices' || kind === 'enter') && has('supervisor');
+  if (currentTerm.value?.has_ended && kind !== 'hand_over') {
+    // A chair who is not on the committee may be the caretaker. Only the service knows, so offer the action.
+    const isOutsider = currentTerm.value.members.every(({ account }) => account !== session.me?.id);
+    if (kind === 'enter' && hasRole('chair') && isOutsider) return true;
+    return (kind === 'offices' || kind === 'enter') && hasRole('supervisor');
   }
-  return has('chair', 'supervisor');
+  return hasRole('chair', 'supervisor');
 }
 
-async function begin(body: Schema<'NewTermPoll'>, toHeader: Form['key']): Promise<void> {
-  const params = { path: { community, term: current.value?.id ?? '' }, header: toHeader(body) };
+async function createPoll(body: Schema<'NewTermPoll'>, toHeader: Form['key']): Promise<void> {
+  const params = { path: { community, term: currentTerm.value?.id ?? '' }, header: toHeader(body) };
   const poll = await read(api.POST('/api/v1/communities/{community}/terms/{term}/polls', { params, body }));
   await loadWork();
   await router.push(linkTo('items', community, poll.id));
 }
 
-const act = (chosen: Action): void => void (action.value = chosen);
+const openDialog = (chosen: Action): void => void (action.value = chosen);
 
-/** Whoever has just left or handed over no longer has this estate. */
-async function finish(): Promise<void> {
+/** Goes to the start screen if the user no longer has a role in this estate, for example after leaving the committee or handing over. */
+async function closeAndReload(): Promise<void> {
   action.value = undefined;
   await loadWork();
-  if (work.value?.communities.some((one) => one.community === community)) await terms.again();
+  if (work.value?.communities.some((item) => item.community === community)) await termsQuery.again();
   else await router.push(linkTo(''));
 }
 
-async function showPosted(): Promise<void> {
-  const [before, kind] = [listNotices(), action.value?.kind];
-  await finish();
-  posted.value = listNotices().find((notice) => notice && !before.includes(notice));
+async function showPostedNotice(): Promise<void> {
+  const [earlierNotices, kind] = [listNotices(), action.value?.kind];
+  await closeAndReload();
+  postedNotice.value = listNotices().find((notice) => notice && !earlierNotices.includes(notice));
   if (kind === 'withdraw') tell(T.withdrawn);
-  if (posted.value || kind === 'withdraw') window.scrollTo(0, 0);
+  if (postedNotice.value || kind === 'withdraw') window.scrollTo(0, 0);
 }
 
 const OTHER_ACTIONS = [
@@ -85,63 +85,63 @@ const OTHER_ACTIONS = [
 
 <template>
   <h1 class="unseen">{{ say(COMMITTEE) }}</h1>
-  <AskedPart v-slot="{ value }" :asked="terms">
-    <div v-if="posted" class="panel good" role="status">
+  <AskedPart v-slot="{ value }" :asked="termsQuery">
+    <div v-if="postedNotice" class="panel good" role="status">
       <p>✓ {{ say(T.printNotices) }}</p>
-      <PrintButton :path="toPrint(posted)" :name="say(T.print)" main />
+      <PrintButton :path="printUrl(postedNotice)" :name="say(T.print)" main />
     </div>
-    <template v-if="current?.outlook">
-      <StepsCard :community="community" :term="current" :outlook="current.outlook" :sales="sales.value ?? []" :may="may" @act="act" />
+    <template v-if="currentTerm?.outlook">
+      <StepsCard :community="community" :term="currentTerm" :outlook="currentTerm.outlook" :sales="salesQuery.value ?? []" :is-allowed="isAllowed" @act="openDialog" />
       <section class="card">
-        <h2>{{ say(T.members) }} <span v-if="current.has_ended" class="tag warn">{{ say(TERM_ENDED) }}</span></h2>
-        <p class="soft">{{ say(describeTerm(current)) }} · {{ say(describeSeats(current.seats, listSitting(current).length)) }}</p>
-        <MembersCard :term="current" :may-change="may('leave')" @act="act" />
+        <h2>{{ say(T.members) }} <span v-if="currentTerm.has_ended" class="tag warn">{{ say(TERM_ENDED) }}</span></h2>
+        <p class="soft">{{ say(describeTerm(currentTerm)) }} · {{ say(describeSeats(currentTerm.seats, listSittingMembers(currentTerm).length)) }}</p>
+        <MembersCard :term="currentTerm" :may-change="isAllowed('leave')" @act="openDialog" />
         <div class="actions">
-          <button v-for="[kind, name] in OTHER_ACTIONS.filter(([one]) => may(one))" :key="kind" type="button" class="button" @click="act({ kind })">{{ say(name) }}</button>
-          <RouterLink v-if="current.notice" class="button" :to="linkTo(`board/${current.notice}`, community)">{{ say(T.listNotice) }}</RouterLink>
+          <button v-for="[kind, name] in OTHER_ACTIONS.filter(([item]) => isAllowed(item))" :key="kind" type="button" class="button" @click="openDialog({ kind })">{{ say(name) }}</button>
+          <RouterLink v-if="currentTerm.notice" class="button" :to="linkTo(`board/${currentTerm.notice}`, community)">{{ say(T.listNotice) }}</RouterLink>
         </div>
       </section>
-      <section v-if="current.events.length > 0" class="card">
+      <section v-if="currentTerm.events.length > 0" class="card">
         <h2>{{ say(T.changes) }}</h2>
         <p class="soft">{{ say(T.printNotices) }}</p>
         <ul class="list">
-          <li v-for="event in [...current.events].reverse()" :key="event.id">
+          <li v-for="event in [...currentTerm.events].reverse()" :key="event.id">
             <div class="grow">
-              <strong lang="zh-CN">{{ findMember(current, event.member)?.name }}</strong> {{ say(EVENTS[event.kind]) }}
+              <strong lang="zh-CN">{{ findMember(currentTerm, event.member)?.name }}</strong> {{ say(EVENTS[event.kind]) }}
               <p>{{ say(dayNamed(event.day)) }}</p>
             </div>
             <div class="term-buttons">
               <RouterLink v-if="event.notice" class="small-button" :to="linkTo(`board/${event.notice}`, community)">{{ say(T.notice) }}</RouterLink>
-              <button v-if="!event.poll && may('withdraw')" type="button" class="small-button" @click="act({ kind: 'withdraw', event })">{{ say(T.withdraw) }}</button>
+              <button v-if="!event.poll && isAllowed('withdraw')" type="button" class="small-button" @click="openDialog({ kind: 'withdraw', event })">{{ say(T.withdraw) }}</button>
             </div>
           </li>
         </ul>
       </section>
       <section v-if="value.length > 1" class="card">
-        <h2>{{ say(T.earlier) }}</h2>
-        <p v-for="term in value.slice(1)" :key="term.id">{{ say(describeTerm(term)) }} · {{ say(listNames(listSitting(term).map(({ name }) => name))) }}</p>
+        <h2>{{ say(T.earlierTerms) }}</h2>
+        <p v-for="term in value.slice(1)" :key="term.id">{{ say(describeTerm(term)) }} · {{ say(listNames(listSittingMembers(term).map(({ name }) => name))) }}</p>
       </section>
       <p class="term-buttons">
-        <button v-if="current.outlook.vacancies > 0 && may('add')" type="button" class="small-button" @click="act({ kind: 'add' })">{{ say(T.add) }}</button>
-        <button v-if="may('enter')" type="button" class="small-button" @click="act({ kind: 'enter' })">{{ say(T.enterNext) }}</button>
+        <button v-if="currentTerm.outlook.vacancies > 0 && isAllowed('add')" type="button" class="small-button" @click="openDialog({ kind: 'add' })">{{ say(T.addMember) }}</button>
+        <button v-if="isAllowed('enter')" type="button" class="small-button" @click="openDialog({ kind: 'enter' })">{{ say(T.enterNextCommittee) }}</button>
       </p>
     </template>
     <section v-else class="card">
       <h2>{{ say(T.none) }}</h2>
       <p>{{ say(T.noneHint) }}</p>
-      <button v-if="may('enter')" type="button" class="button main" @click="act({ kind: 'enter' })">{{ say(T.enter) }}</button>
+      <button v-if="isAllowed('enter')" type="button" class="button main" @click="openDialog({ kind: 'enter' })">{{ say(T.enter) }}</button>
     </section>
   </AskedPart>
-  <EnterDialog v-if="action?.kind === 'enter'" :community="community" :replaces="current !== undefined" @close="action = undefined" @done="showPosted" />
+  <EnterDialog v-if="action?.kind === 'enter'" :community="community" :replaces="currentTerm !== undefined" @close="action = undefined" @done="showPostedNotice" />
   <TermDialogs
-    v-else-if="action && current?.outlook"
+    v-else-if="action && currentTerm?.outlook"
     :community="community"
-    :place="place.community.value?.name ?? ''"
-    :term="current"
-    :outlook="current.outlook"
+    :estate-name="place.community.value?.name ?? ''"
+    :term="currentTerm"
+    :outlook="currentTerm.outlook"
     :action="action"
-    :begin="begin"
-    @close="finish"
-    @done="showPosted"
+    :create-poll="createPoll"
+    @close="closeAndReload"
+    @done="showPostedNotice"
   />
 </template>

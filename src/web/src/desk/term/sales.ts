@@ -1,4 +1,4 @@
-/** Sales that the staff recorded before the roll knew of them. Until it does, the seller keeps the flat's vote. */
+/** Finds sales of members' flats that are not in the roll yet. Until the roll is corrected, the seller keeps the flat's vote. */
 import { Refused } from '../../base/api.ts';
 import type { Schema } from '../../base/asked.ts';
 import { api, read } from '../client.ts';
@@ -12,11 +12,11 @@ export interface Sale {
   readonly names: string;
 }
 
-/** A buyer may have the seller's surname, so the reminder has to end by itself. */
+/** The reminder expires, because it would never go away if the buyer has the same surname as the seller. */
 const REMINDER_DAYS = 180;
 
-/** Only the surname is compared: to search the roll for a full name is a look that the service records. */
-async function findStaleFlat(community: string, name: string, flat: Sale['flat']): Promise<Sale[]> {
+/** Compares only the surname, because searching the roll for a full name writes an audit entry. */
+async function findFlatStillWithSeller(community: string, name: string, flat: Sale['flat']): Promise<Sale[]> {
   try {
     const { unit } = await read(api.GET('/api/v1/communities/{community}/roll/card', { params: { path: { community }, query: { unit: addressOf(flat) } } }));
     return unit.names.includes(name.charAt(0)) ? [{ flat, names: unit.names }] : [];
@@ -26,9 +26,9 @@ async function findStaleFlat(community: string, name: string, flat: Sale['flat']
   }
 }
 
-export async function listUnenteredSales(community: string, term: Term | undefined): Promise<Sale[]> {
+export async function listSalesMissingFromRoll(community: string, term: Term | undefined): Promise<Sale[]> {
   if (!term?.outlook) return [];
   const since = addDays(term.outlook.today, -REMINDER_DAYS);
   const sellers = term.events.filter(({ kind, day }) => kind === 'sold_flat' && day >= since).map(({ member }) => findMember(term, member));
-  return (await Promise.all(sellers.flatMap((seller) => (seller?.unit ? [findStaleFlat(community, seller.name, seller.unit)] : [])))).flat();
+  return (await Promise.all(sellers.flatMap((seller) => (seller?.unit ? [findFlatStillWithSeller(community, seller.name, seller.unit)] : [])))).flat();
 }

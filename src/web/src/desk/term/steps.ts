@@ -1,11 +1,21 @@
-/** What is to be done next about a term, in the order in which it should be done. */
+/** Lists the next steps for a committee's term, in the order in which they should be done. */
 import type { Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
 import { ELECTION_DUE } from '../today/duties.ts';
 import type { Sale } from './sales.ts';
-import { findMember, listSitting, type Action, type Outlook, type Term } from './term.ts';
-import { describeDoubt, describeFiling, describePapers, describeSale, describeStepIn, describeVacancies, listNames, STEPS, T } from './words.ts';
+import { findMember, listSittingMembers, type Action, type Outlook, type Term } from './term.ts';
+import {
+  describeMissingFromRoll,
+  describeFiling,
+  describeReturnOfPapers,
+  describeSale,
+  describeStepIn,
+  describeVacancies,
+  listNames,
+  STEPS,
+  T,
+} from './words.ts';
 
 export interface Step {
   readonly title: Said;
@@ -13,50 +23,50 @@ export interface Step {
   readonly duty?: Schema<'TermDuty'>;
   readonly citation?: Schema<'Citation'>;
   readonly buttons: readonly (readonly [Said, Action])[];
-  /** The poll in which it is done. */
+  /** The poll that this step links to. */
   readonly poll?: string;
-  /** The flat of the roll at which it is done. */
+  /** The flat in the roll that this step links to. */
   readonly flat?: Sale['flat'];
-  /** What has to be done by the duty's day, if not all. */
-  readonly byThen?: Said;
+  /** Says which part of the step must be done by the due date, if that is not the whole step. */
+  readonly deadlineNote?: Said;
 }
 
-/** The renewal is shown so many days before it is due, as in 今天. */
+/** The step for electing the next committee appears this many days before it is due, as on the Today screen. */
 const RENEWAL_LEAD_DAYS = 60;
 const DAY_MS = 86_400_000;
 
-type DutyReader = (duty: Schema<'TermDuty'>, term: Term, outlook: Outlook) => Omit<Step, 'duty'> | undefined;
+type StepBuilder = (duty: Schema<'TermDuty'>, term: Term, outlook: Outlook) => Omit<Step, 'duty'> | undefined;
 
-const readHandOver: DutyReader = (_, term, { leaving }) => {
-  const director = listSitting(term).find(({ office }) => office === 'director');
+const buildHandOverStep: StepBuilder = (_, term, { leaving }) => {
+  const director = listSittingMembers(term).find(({ office }) => office === 'director');
   if (leaving) return { ...STEPS.handOver, buttons: [[T.handOver, { kind: 'hand_over' }]] };
   return director && { ...STEPS.inviteDirector, buttons: [[T.inviteDirector, { kind: 'invite', member: director }]] };
 };
 
-const readFillSeat: DutyReader = (_, term, { vacancies, next_alternate }) => {
+const buildFillSeatStep: StepBuilder = (_, term, { vacancies, next_alternate }) => {
   const member = findMember(term, next_alternate);
   const byElection = [T.byElection, { kind: 'by_election' }] as const;
   const title = describeVacancies(vacancies);
-  if (!member) return { title, hint: STEPS.noAlternate, byThen: ELECTION_DUE, buttons: [byElection] };
-  return { title, hint: STEPS.alternateFirst, byThen: ELECTION_DUE, buttons: [[describeStepIn(member.name), { kind: 'step_in', member }], byElection] };
+  if (!member) return { title, hint: STEPS.noAlternate, deadlineNote: ELECTION_DUE, buttons: [byElection] };
+  return { title, hint: STEPS.alternateFirst, deadlineNote: ELECTION_DUE, buttons: [[describeStepIn(member.name), { kind: 'step_in', member }], byElection] };
 };
 
-const DUTIES: Readonly<Partial<Record<Schema<'TermDuty'>['duty'], DutyReader>>> = {
+const STEP_BUILDERS: Readonly<Partial<Record<Schema<'TermDuty'>['duty'], StepBuilder>>> = {
   first_meeting: () => ({ ...STEPS.offices, buttons: [[T.offices, { kind: 'offices' }]] }),
-  hand_over: readHandOver,
-  fill_seat: readFillSeat,
+  hand_over: buildHandOverStep,
+  fill_seat: buildFillSeatStep,
   elect_anew: (_, term, { next_alternate }) => {
     const member = findMember(term, next_alternate);
     const stepIn = member ? [[describeStepIn(member.name), { kind: 'step_in', member }] as const] : [];
-    return { ...STEPS.tooFew, byThen: ELECTION_DUE, buttons: [[T.renewal, { kind: 'renewal' }], ...stepIn] };
+    return { ...STEPS.tooFew, deadlineNote: ELECTION_DUE, buttons: [[T.renewal, { kind: 'renewal' }], ...stepIn] };
   },
   begin_renewal: ({ due }, _, { today }) =>
     Date.parse(due) - Date.parse(today) <= RENEWAL_LEAD_DAYS * DAY_MS ? { ...STEPS.renewal, buttons: [[T.renewal, { kind: 'renewal' }]] } : undefined,
-  return_papers: ({ member = '' }) => ({ title: describePapers(member), hint: STEPS.papers, buttons: [] }),
+  return_papers: ({ member = '' }) => ({ title: describeReturnOfPapers(member), hint: STEPS.papers, buttons: [] }),
   file_change: ({ member = '' }) => ({ title: describeFiling(member), hint: STEPS.filing, buttons: [] }),
 };
 
-function listTroubles(term: Term, outlook: Outlook): Step[] {
+function listUrgentSteps(term: Term, outlook: Outlook): Step[] {
   const steps: Step[] = [];
   if (term.has_ended) {
     const handOver = outlook.leaving?.length ? [[T.handOver, { kind: 'hand_over' }] as const] : [];
@@ -69,25 +79,25 @@ function listTroubles(term: Term, outlook: Outlook): Step[] {
       [T.stillOwner, { kind: 'edit', member }],
       [T.sold, { kind: 'leave', member, cause: 'sold_flat' }],
     ] as const;
-    steps.push({ title: describeDoubt(member.name), hint: STEPS.doubt, buttons });
+    steps.push({ title: describeMissingFromRoll(member.name), hint: STEPS.doubt, buttons });
   }
   if (outlook.tied_poll) steps.push({ ...STEPS.tie, poll: outlook.tied_poll, buttons: [] });
   return steps;
 }
 
-/** What is left to do about the desk's roles when no hand-over is due. It has no last day. */
+/** Steps that bring the desk's roles in line with the committee when no hand-over is due. They have no due date. */
 function listRoleSteps(term: Term, { leaving }: Outlook): Step[] {
   if (leaving?.length) return [{ title: STEPS.outsiders, hint: listNames(leaving), buttons: [[T.handOver, { kind: 'hand_over' }]] }];
-  const director = listSitting(term).find(({ office, account }) => office === 'director' && !account);
+  const director = listSittingMembers(term).find(({ office, account }) => office === 'director' && !account);
   return director && !leaving ? [{ ...STEPS.directorAbsent, buttons: [[T.inviteDirector, { kind: 'invite', member: director }]] }] : [];
 }
 
 export function listSteps(term: Term, outlook: Outlook, sales: readonly Sale[]): Step[] {
-  const steps = listTroubles(term, outlook);
-  // Before any election, which would take the roll as it is.
+  const steps = listUrgentSteps(term, outlook);
+  // Sales come before elections, because an election would use the uncorrected roll.
   for (const { flat, names } of sales) steps.push({ ...describeSale(room(flat), names), flat, buttons: [] });
   for (const duty of outlook.duties) {
-    const step = DUTIES[duty.duty]?.(duty, term, outlook);
+    const step = STEP_BUILDERS[duty.duty]?.(duty, term, outlook);
     if (step) steps.push({ ...step, duty, citation: duty.citation });
   }
   const isHandedOver = outlook.duties.every(({ duty }) => duty !== 'hand_over');

@@ -1,4 +1,4 @@
-/** A term as the service has it, and what the desk reads from it. */
+/** The API's types for a committee's term, and helpers to read them. */
 import type { Schema } from '../../base/asked.ts';
 
 export type Term = Schema<'Term'>;
@@ -15,15 +15,15 @@ export type Action =
 
 const OFFICE_ORDER: readonly Member['office'][] = ['director', 'deputy', 'member'];
 
-/** The director first. */
-export const listSitting = (term: Term): Member[] =>
+/** Returns the members who hold a seat: the director, then the deputies, then the others. */
+export const listSittingMembers = (term: Term): Member[] =>
   OFFICE_ORDER.flatMap((office) => term.members.filter((member) => member.standing === 'sitting' && member.office === office));
 
 export const listAlternates = (term: Term): Member[] => term.members.filter((member) => member.standing === 'alternate');
 
 export const findMember = (term: Term, id: string | undefined): Member | undefined => term.members.find((member) => member.id === id);
 
-/** Names as they are typed or pasted: on lines of their own, or with commas or spaces. Chinese lists pad a name of two characters with a space. */
+/** Splits typed or pasted names at line breaks, commas or spaces. A space inside a two-character Chinese name is padding, and is removed. */
 export function splitNames(text: string): string[] {
   const unpadded = text.replace(/(^|\P{Script=Han})(\p{Script=Han})[^\S\n]+(\p{Script=Han})(?!\p{Script=Han})/gu, '$1$2$3');
   return unpadded

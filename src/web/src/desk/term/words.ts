@@ -8,9 +8,9 @@ export const T = {
     'An election held here creates it when the result becomes final. If it was elected elsewhere, enter its members.',
   ),
   enter: said('登记业委会', 'Enter a committee'),
-  enterNext: said('登记别处选出的新一届', 'Enter a next committee elected elsewhere'),
+  enterNextCommittee: said('登记别处选出的新一届', 'Enter a next committee elected elsewhere'),
   enterHint: said('名单会马上发布到小区主页，请先核对姓名。', 'The names go on the estate’s page at once, so check them first.'),
-  replaces: said('登记以后，现在这一届就成为往届，不能再改。', 'The present committee then becomes an earlier one and cannot be changed.'),
+  replaceWarning: said('登记以后，现在这一届就成为往届，不能再改。', 'The present committee then becomes an earlier one and cannot be changed.'),
   enterAndPost: said('登记并公告', 'Enter and post'),
   startsOn: said('任期的第一天', 'First day of the term'),
   endsOn: said('任期的最后一天', 'Last day of the term'),
@@ -23,7 +23,7 @@ export const T = {
   namesHint: said('一行一个姓名，或用顿号隔开。', 'One name on each line, or with commas.'),
   emptySeats: said('另有几个席位空着', 'How many more seats are vacant'),
   next: said('下一步', 'What comes next'),
-  nothing: said('现在没有要办的事。', 'Nothing is to be done now.'),
+  nothingToDo: said('现在没有要办的事。', 'Nothing is to be done now.'),
   members: said('委员和候补', 'Members and alternates'),
   name: said('姓名', 'Name'),
   office: said('职务', 'Office'),
@@ -41,8 +41,11 @@ export const T = {
     'At the desk the director’s role is called “chair”, the others’ “member”. An earlier link for this person stops working.',
   ),
   makeLink: said('生成链接', 'Make the link'),
-  isStaff: said('本人已经是这里的组长或成员？选出账号，就不用再邀请：', 'If this person is a chair or member here already, choose their account instead:'),
-  link: said('就是这个账号', 'This is the account'),
+  existingAccountHint: said(
+    '本人已经是这里的组长或成员？选出账号，就不用再邀请：',
+    'If this person is a chair or member here already, choose their account instead:',
+  ),
+  linkAccount: said('就是这个账号', 'This is the account'),
   caretaker: said('邀请临时负责人', 'Invite a caretaker'),
   caretakerHint: said(
     '通常是换届小组或居委会的人，角色是“组长”，可以召集表决、查看名册。',
@@ -54,8 +57,8 @@ export const T = {
   stair: said('单元', 'Stair'),
   flatHint: said('房号可以不填，系统会按姓名在名册里找。', 'Without a flat, the name is looked up on the roll.'),
   save: said('保存', 'Save'),
-  add: said('登记别处补选的委员', 'Enter the winner of a by-election held elsewhere'),
-  leave: said('登记离任', 'Record a departure'),
+  addMember: said('登记别处补选的委员', 'Enter the winner of a by-election held elsewhere'),
+  recordDeparture: said('登记离任', 'Record a departure'),
   cause: said('原因', 'Cause'),
   day: said('从哪天起', 'From which day'),
   leaveEffect: said('变动会马上发布到小区主页。', 'The change goes on the estate’s page at once.'),
@@ -63,7 +66,7 @@ export const T = {
     '这位在这里的组长或成员角色随即取消。登记错了可以撤销。',
     'The person’s role as chair or member ends with it. A mistake can be taken back.',
   ),
-  saleNext: said(
+  saleHint: said(
     '这里只结束委员资格，不改业主名册。登记以后，请把名册上这一户改成新业主。',
     'This ends the seat and leaves the roll as it is. Put the buyer on the roll afterwards.',
   ),
@@ -112,11 +115,11 @@ export const T = {
   makeDraft: said('建好草稿', 'Create the draft'),
   byElection: said('发起补选', 'Begin a by-election'),
   renewal: said('发起换届', 'Begin the renewal'),
-  byElectionWhat: said(
+  byElectionHint: said(
     '补选要由全体业主投票，和选举业委会一样，要公示名册、报名、公告、投票，通常要两个多月。当选的人任期到本届结束。',
     'All owners vote in a by-election. Like the committee’s election it has a roll, nominations, a notice and voting, and usually takes over two months. The winner serves for the rest of the term.',
   ),
-  renewalWhat: said(
+  renewalHint: said(
     '换届是由全体业主重新选举全部委员，通常要两个多月。请先报告街道，成立换届小组。',
     'All owners elect all members anew, which usually takes over two months. First tell the street office, which forms the renewal group.',
   ),
@@ -137,7 +140,7 @@ export const T = {
     'Only for a mistake. A correction is posted, and seat and role are as before.',
   ),
   withdrawAndPost: said('撤销并公告更正', 'Take back and post a correction'),
-  earlier: said('往届', 'Earlier committees'),
+  earlierTerms: said('往届', 'Earlier committees'),
   overdue: said('已逾期', 'Overdue'),
   printNotices: said(
     '公告已经发布到小区主页，请再打印出来，贴到小区的公告栏。',
@@ -234,16 +237,16 @@ export const describeSale = (flat: Said, names: string): { title: Said; hint: Sa
   ),
 });
 /** The first sentence of a change's notice, as `src/assembly/term/notices.rs` writes it. */
-export function quoteChange(name: string, kind: TermEvent['kind'], day: Said): Said {
+export function previewChangeNotice(name: string, kind: TermEvent['kind'], day: Said): Said {
   const { zh, en } = CHANGES[kind];
   return said(
     `公告会写：“${name}自${day.zh}起${zh}。”后面列出现任委员。`,
     `The notice will say, in Chinese, that from ${day.en} ${name} ${en}. It then lists the members.`,
   );
 }
-export const describeDoubt = (name: string): Said => said(`名册上找不到${name}了`, `The roll no longer has ${name}`);
+export const describeMissingFromRoll = (name: string): Said => said(`名册上找不到${name}了`, `The roll no longer has ${name}`);
 export const describeVacancies = (count: number): Said => said(`空缺 ${count} 个席位`, `${count} ${count === 1 ? 'seat is' : 'seats are'} vacant`);
 export const describeStepIn = (name: string): Said => said(`请${name}递补`, `Let ${name} step in`);
-export const describePapers = (name: string): Said => said(`请${name}交回保管的资料`, `${name} returns the papers`);
+export const describeReturnOfPapers = (name: string): Said => said(`请${name}交回保管的资料`, `${name} returns the papers`);
 export const describeFiling = (name: string): Said => said(`向街道备案：${name}的变动`, `File the change of ${name} with the street office`);
 export const describeInvitation = (name: string): Said => said(`邀请${name}`, `Invite ${name}`);

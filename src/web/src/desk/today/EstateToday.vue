@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The day of an estate in which the reader has no poll: the first steps as a checklist. */
+/** The Today screen of an estate in which the user has no poll. It shows the first steps as a checklist. */
 import { computed } from 'vue';
 import type { Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
@@ -32,7 +32,7 @@ const tasks = computed(() =>
 </script>
 
 <template>
-  <!-- What is due by a day goes before a vote that nobody has begun. -->
+  <!-- Duties with a due date come before the suggestion to start a vote. -->
   <TaskCard v-if="estate.duties" :tasks="tasks" />
   <template v-if="next?.button">
     <NextFrame :heading="say(next.name)" :when="estate.group_until && say(groupUntil(dayNamed(estate.group_until)))">

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Four weeks from the last one on, with the days of the poll, fixed or proposed. */
+/** A calendar of four weeks, starting with last week. It marks the poll's fixed or proposed dates. */
 import { ChevronRight } from 'lucide';
 import { computed } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -12,24 +12,24 @@ import { T as ROAD } from '../road/words.ts';
 import { W } from '../words.ts';
 import { T, WEEKDAYS } from './words.ts';
 
-const { dates, today } = defineProps<{ dates: Dates; today: number /** The address of all dates. */; to: string }>();
-const DAYS = 28;
-const first = computed(() => today - weekdayOf(today) - 7);
+const { dates, today } = defineProps<{ dates: Dates; today: number /** The link to the screen with all dates. */; to: string }>();
+const DAYS_SHOWN = 28;
+const firstDay = computed(() => today - weekdayOf(today) - 7);
 const range = computed(() => {
-  const [from, until] = [short(nameDay(first.value)), short(nameDay(first.value + DAYS - 1))];
+  const [from, until] = [short(nameDay(firstDay.value)), short(nameDay(firstDay.value + DAYS_SHOWN - 1))];
   return said(`${from.zh}至${until.zh}`, `${from.en} to ${until.en}`);
 });
 const cells = computed(() =>
-  Array.from({ length: DAYS }, (_, index) => {
-    const day = first.value + index;
-    const span = dates.spans.find((one) => one.first <= day && day <= one.last);
-    const milestone = dates.milestones.find((one) => one.day === day);
-    const ends = { from: day === span?.first || weekdayOf(day) === 0, to: day === span?.last || weekdayOf(day) === 6 };
-    return { day, kind: span?.kind, milestone, ends, note: milestone?.brief ?? (day === today ? W.today : undefined) };
+  Array.from({ length: DAYS_SHOWN }, (_, index) => {
+    const day = firstDay.value + index;
+    const span = dates.spans.find((item) => item.first <= day && day <= item.last);
+    const milestone = dates.milestones.find((item) => item.day === day);
+    const spanEdges = { from: day === span?.first || weekdayOf(day) === 0, to: day === span?.last || weekdayOf(day) === 6 };
+    return { day, kind: span?.kind, milestone, ends: spanEdges, note: milestone?.brief ?? (day === today ? W.today : undefined) };
   }),
 );
-const coming = computed(() => dates.milestones.filter(({ day }) => day >= today));
-const beyond = computed(() => coming.value.find(({ day }) => day >= first.value + DAYS));
+const upcoming = computed(() => dates.milestones.filter(({ day }) => day >= today));
+const firstLaterMilestone = computed(() => upcoming.value.find(({ day }) => day >= firstDay.value + DAYS_SHOWN));
 const KINDS = [
   ['voting', T.votingDays],
   ['posted', T.postedDays],
@@ -45,7 +45,7 @@ const KINDS = [
     </header>
     <div class="month" aria-hidden="true">
       <span v-for="name in WEEKDAYS" :key="name.en" class="weekday">{{ say(name) }}</span>
-      <span v-for="{ day, kind, milestone, ends, note } in cells" :key="day" :class="[kind, ends, { today: day === today, due: milestone }]" :title="milestone && say(milestone.name)">
+      <span v-for="{ day, kind, milestone, ends: spanEdges, note } in cells" :key="day" :class="[kind, spanEdges, { today: day === today, due: milestone }]" :title="milestone && say(milestone.name)">
         {{ dayOfMonth(day) === 1 ? say(short(nameDay(day))) : dayOfMonth(day) }}<small v-if="note">{{ say(note) }}</small>
       </span>
     </div>
@@ -53,10 +53,10 @@ const KINDS = [
       <template v-for="[kind, name] in KINDS" :key="kind">
         <span v-if="cells.some((cell) => cell.kind === kind)" class="legend"><b :class="kind" />{{ say(name) }}</span>
       </template>
-      <span v-if="beyond" class="soft small">{{ say(nameDay(beyond.day)) }} {{ say(beyond.name) }}</span>
+      <span v-if="firstLaterMilestone" class="soft small">{{ say(nameDay(firstLaterMilestone.day)) }} {{ say(firstLaterMilestone.name) }}</span>
     </p>
     <ul class="unseen">
-      <li v-for="{ day, name } in coming" :key="name.en">{{ say(nameDay(day)) }} {{ say(name) }}</li>
+      <li v-for="{ day, name } in upcoming" :key="name.en">{{ say(nameDay(day)) }} {{ say(name) }}</li>
     </ul>
   </section>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What waits, each line with the button that leads to where it is done. */
+/** Lists open tasks, each with a button that opens the screen for it. */
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { labelled } from '../words.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Takes a duty off the list that was done outside the program, once somebody has confirmed that it was. */
+/** Marks a duty as done after the user confirms it. Used for duties that are done outside this service. */
 import { computed, defineAsyncComponent, ref } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
@@ -23,19 +23,19 @@ const T = {
   ),
 };
 const note = computed(() => (path.duty === 'answer_petition' ? T.petitionNote : T.note));
-const isAsking = ref(false);
+const showsConfirmation = ref(false);
 
-async function tick(): Promise<void> {
-  // Another duty takes this line's place.
+async function markAsDone(): Promise<void> {
+  // Copy the path for the undo action, because this row will show another duty by then.
   const params = { path: { ...path } };
   await api.PUT(ROUTE, { params });
-  isAsking.value = false;
+  showsConfirmation.value = false;
   tell(labelled(T.ticked, name), () => api.DELETE(ROUTE, { params }).then(loadWork));
   await loadWork();
 }
 </script>
 
 <template>
-  <button type="button" class="small-button" :aria-label="say(labelled(T.tick, name))" @click="isAsking = true">{{ say(T.tick) }}</button>
-  <ReasonDialog v-if="isAsking" :heading="name" :note="note" :reasons="[{ value: 'done', name: T.confirm }]" :name="T.confirm" :act="tick" @close="isAsking = false" />
+  <button type="button" class="small-button" :aria-label="say(labelled(T.tick, name))" @click="showsConfirmation = true">{{ say(T.tick) }}</button>
+  <ReasonDialog v-if="showsConfirmation" :heading="name" :note="note" :reasons="[{ value: 'done', name: T.confirm }]" :name="T.confirm" :act="markAsDone" @close="showsConfirmation = false" />
 </template>

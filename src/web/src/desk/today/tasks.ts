@@ -1,4 +1,4 @@
-/** What waits, as lines to show: the urgent first. */
+/** Turns open tasks into rows for the Today screen, most urgent first. */
 import {
   CircleAlert,
   ClipboardList,
@@ -27,12 +27,12 @@ export interface TaskLine {
   readonly icon: IconNode;
   readonly name: Said;
   readonly hints: readonly Said[];
-  /** How long it has waited, or until when it has time. */
+  /** How long the task has been waiting, or when it is due. */
   readonly due?: Said | undefined;
   readonly tone?: 'bad' | 'warn' | 'good' | undefined;
-  /** Missing for what is done. */
+  /** Omitted if the task is done. */
   readonly button?: { readonly name: Said; readonly to: string } | undefined;
-  /** The duty that somebody can mark as done. */
+  /** Set if the task is a duty that the user can mark as done. */
   readonly tick?: { readonly community: string; readonly duty: string; readonly subject: string } | undefined;
 }
 
@@ -63,7 +63,7 @@ const ICONS: Readonly<Record<string, IconNode>> = {
   paper_seal: Stamp,
   run_off: Vote,
 };
-/** After so many days a task that waits is marked. */
+/** A task is highlighted after it has waited this many days. */
 const LONG_WAIT = 2;
 
 function urgencyOf({ kind, oldest, due }: Schema<'Task'>, poll: Schema<'PollWork'> | undefined, now: number): Pick<TaskLine, 'due' | 'tone'> {
@@ -79,7 +79,7 @@ function urgencyOf({ kind, oldest, due }: Schema<'Task'>, poll: Schema<'PollWork
   return { due: said(`已等 ${days} 天`, `${days} ${days === 1 ? 'day' : 'days'} waiting`), tone: days >= LONG_WAIT ? 'warn' : undefined };
 }
 
-/** Nothing for a kind without words: the next step has its own card, and a newer service may name more. */
+/** Skips a task whose kind has no label: the next step has its own card, and a newer service may send unknown kinds. */
 export function lineOf(task: Schema<'Task'>, community: string, poll: Schema<'PollWork'> | undefined, now: number): TaskLine | undefined {
   if (task.kind === 'next_step') return undefined;
   const [name, place, words] = [TASKS[task.kind], PLACES[task.kind], TASK_HINTS[task.kind]];
@@ -95,7 +95,7 @@ export function lineOf(task: Schema<'Task'>, community: string, poll: Schema<'Po
   };
 }
 
-/** The tasks of a community itself, those of these polls, and its duties. */
+/** Lists the estate's own tasks, the tasks of the given polls, and the estate's duties. */
 export function listTasks(
   community: string,
   tasks: readonly Schema<'Task'>[],

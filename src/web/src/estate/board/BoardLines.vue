@@ -1,17 +1,17 @@
 <script setup lang="ts">
-/** Lines of the board, each leading to its entry or to its poll's notice. */
+/** Lists the board's items. Each links to its entry, or to a poll's notice. */
 import { ChevronRight } from 'lucide';
-import { CORRECTED, KINDS, noticeAddress, TAKEN_DOWN, type Line } from '../../base/board.ts';
+import { CORRECTED, KINDS, pollNoticeUrl, TAKEN_DOWN, type BoardItem } from '../../base/board.ts';
 import { day } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { linkTo } from '../../public/place.ts';
 
-defineProps<{ lines: readonly Line[] }>();
+defineProps<{ lines: readonly BoardItem[] }>();
 </script>
 
 <template>
-  <a v-for="line in lines" :key="line.digest" class="go" :href="line.id ? linkTo('board', line.id) : noticeAddress(line)">
+  <a v-for="line in lines" :key="line.digest" class="go" :href="line.id ? linkTo('board', line.id) : pollNoticeUrl(line)">
     <span class="grow">
       <span v-if="line.state === 'taken_down'" class="soft">{{ say(TAKEN_DOWN) }}</span>
       <span v-else lang="zh-CN">{{ line.title }}</span>

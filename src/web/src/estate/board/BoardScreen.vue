@@ -1,10 +1,10 @@
 <script setup lang="ts">
-/** All that was posted, newest first; one entry, if its id stands in the address. */
+/** Lists the board's entries, newest first. Shows a single entry if the URL contains its id. */
 import { ref } from 'vue';
 import { said } from '../../audit/said.ts';
 import { fetchJson } from '../../base/api.ts';
 import { query, type Page } from '../../base/asked.ts';
-import { KINDS, type Line } from '../../base/board.ts';
+import { KINDS, type BoardItem } from '../../base/board.ts';
 import { say } from '../../base/lang.ts';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import { path, type Estate } from '../estate.ts';
@@ -12,9 +12,9 @@ import { TAB_NAMES } from '../words.ts';
 import BoardLines from './BoardLines.vue';
 import EntryView from './EntryView.vue';
 
-defineProps<{ estate: Estate; more: string }>();
+defineProps<{ estate: Estate; subpath: string }>();
 const kind = ref('');
-const page = (cursor: string | undefined): Promise<Page<Line>> => fetchJson(path(`board${query({ kind: kind.value, cursor, limit: 20 })}`));
+const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> => fetchJson(path(`board${query({ kind: kind.value, cursor, limit: 20 })}`));
 
 const T = {
   kind: said('只看一类', 'Only one kind'),
@@ -25,7 +25,7 @@ const T = {
 </script>
 
 <template>
-  <EntryView v-if="more" :id="more" />
+  <EntryView v-if="subpath" :id="subpath" />
   <template v-else>
     <h1 tabindex="-1">{{ say(TAB_NAMES.board) }}</h1>
     <div class="field">
@@ -35,7 +35,7 @@ const T = {
         <option v-for="(name, value) in KINDS" :key="value" :value="value">{{ say(name) }}</option>
       </select>
     </div>
-    <MoreRows :key="kind" :page="page">
+    <MoreRows :key="kind" :page="loadPage">
       <template #default="{ rows }"><div class="card lines"><BoardLines :lines="rows" /></div></template>
       <template #none><p class="card">{{ say(kind ? T.noneOfKind : T.none) }}</p></template>
     </MoreRows>

@@ -10,20 +10,20 @@ import { readCommittee } from './committee.ts';
 import MemberFaces from './MemberFaces.vue';
 
 defineProps<{ estate: Estate }>();
-const term = ask(readCommittee);
+const termQuery = ask(readCommittee);
 const DETAILS = said('详情', 'Details');
 </script>
 
 <template>
-  <section v-if="term.value" class="card people">
+  <section v-if="termQuery.value" class="card people">
     <div class="card-head">
       <h2>
         {{ say(COMMITTEE) }}
-        <span v-if="term.value.has_ended" class="tag warn">{{ say(TERM_ENDED) }}</span>
-        <small v-else class="soft">{{ term.value.starts_on.slice(0, 4) }}–{{ term.value.ends_on.slice(0, 4) }}</small>
+        <span v-if="termQuery.value.has_ended" class="tag warn">{{ say(TERM_ENDED) }}</span>
+        <small v-else class="soft">{{ termQuery.value.starts_on.slice(0, 4) }}–{{ termQuery.value.ends_on.slice(0, 4) }}</small>
       </h2>
       <a class="quiet" :href="linkTo('committee')">{{ say(DETAILS) }}</a>
     </div>
-    <MemberFaces v-slot="{ member }" :members="term.value.members">{{ say(OFFICES[member.office]) }}</MemberFaces>
+    <MemberFaces v-slot="{ member }" :members="termQuery.value.members">{{ say(OFFICES[member.office]) }}</MemberFaces>
   </section>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 业委会: who sits on it and until when, who steps in, and what has changed. */
+/** The owners' committee (业委会): its term, members, alternates and changes of membership. */
 import { ChevronRight } from 'lucide';
 import { said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
@@ -13,8 +13,8 @@ import type { Estate } from '../estate.ts';
 import { readCommittee } from './committee.ts';
 import MemberFaces from './MemberFaces.vue';
 
-defineProps<{ estate: Estate; more: string }>();
-const asked = ask(readCommittee);
+defineProps<{ estate: Estate; subpath: string }>();
+const termQuery = ask(readCommittee);
 
 const T = {
   heading: said('业主委员会', 'The owners’ committee'),
@@ -28,15 +28,15 @@ const T = {
   alternates: said('候补委员', 'Alternates'),
   changes: said('本届的变动', 'Changes in this term'),
   left: said('离任', 'left'),
-  came: said('出任委员', 'took a seat'),
+  tookSeat: said('出任委员', 'took a seat'),
   election: said('查看选举结果', 'See the election’s result'),
-  elsewhere: said('本届不是在这里选出的，名单由工作人员登记。', 'This committee was elected elsewhere; the staff entered its members.'),
+  electedElsewhere: said('本届不是在这里选出的，名单由工作人员登记。', 'This committee was elected elsewhere; the staff entered its members.'),
 };
 </script>
 
 <template>
   <h1 tabindex="-1">{{ say(T.heading) }}</h1>
-  <AskedPart v-slot="{ value: term }" :asked="asked">
+  <AskedPart v-slot="{ value: term }" :asked="termQuery">
     <p v-if="!term">{{ say(T.none) }}</p>
     <template v-else>
       <p>{{ say(describeTerm(term)) }}<br />{{ say(describeSeats(term.seats, term.members.length)) }}</p>
@@ -55,14 +55,14 @@ const T = {
         <div class="card-head"><h2>{{ say(T.changes) }}</h2></div>
         <a v-for="change in term.changes" :key="change.notice" class="go" :href="linkTo('board', change.notice)">
           <span class="grow">
-            <span lang="zh-CN">{{ change.name }}</span> {{ say(change.left ? T.left : T.came) }}
+            <span lang="zh-CN">{{ change.name }}</span> {{ say(change.left ? T.left : T.tookSeat) }}
             <span class="soft below">{{ say(dayNamed(change.day)) }}</span>
           </span>
           <AppIcon :icon="ChevronRight" />
         </a>
       </section>
       <p v-if="term.poll"><a :href="`/p/${term.poll}#/result`">{{ say(T.election) }}</a></p>
-      <p v-else class="soft">{{ say(T.elsewhere) }}</p>
+      <p v-else class="soft">{{ say(T.electedElsewhere) }}</p>
     </template>
   </AskedPart>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The first screen: the committee, what runs now, and the newest of everything else. */
+/** The first screen: the committee, running polls and lists, and the latest notices, issues and accounts. */
 import { computed } from 'vue';
 import { said } from '../../audit/said.ts';
 import { fetchJson } from '../../base/api.ts';
@@ -17,10 +17,10 @@ import RunningPolls from '../votes/RunningPolls.vue';
 import { W } from '../words.ts';
 
 const { estate } = defineProps<{ estate: Estate }>();
-const latest = ask(() => fetchJson(path('board?limit=2')));
+const latestEntries = ask(() => fetchJson(path('board?limit=2')));
 
-// As a sentence, because “2 栋” behind an address is read as building 2.
-const size = computed(() => {
+// Written as a full sentence, because “2 栋” (two buildings) after an address would be read as "building 2".
+const sizeSentence = computed(() => {
   if (estate.owners === undefined) return undefined;
   const [buildings, owners] = [count(estate.buildings ?? 0), count(estate.owners)];
   return (estate.buildings ?? 0) > 1
@@ -39,14 +39,14 @@ const T = {
   <div class="cover">
     <h1 tabindex="-1" lang="zh-CN">{{ estate.name }}</h1>
     <p v-if="estate.address" lang="zh-CN">{{ estate.address }}</p>
-    <p v-if="size">{{ say(size) }}</p>
+    <p v-if="sizeSentence">{{ say(sizeSentence) }}</p>
   </div>
   <component :is="toComponent(card)" v-for="(card, index) in CARDS.committee" :key="index" :estate="estate" />
   <RunningPolls :estate="estate" />
   <component :is="toComponent(card)" v-for="(card, index) in CARDS.running" :key="index" :estate="estate" />
-  <section v-if="latest.value?.items.length !== 0" class="card lines">
+  <section v-if="latestEntries.value?.items.length !== 0" class="card lines">
     <div class="card-head"><h2>{{ say(T.latest) }}</h2><a class="quiet" :href="linkTo('board')">{{ say(W.all) }}</a></div>
-    <AskedPart v-slot="{ value }" :asked="latest">
+    <AskedPart v-slot="{ value }" :asked="latestEntries">
       <BoardLines :lines="value.items" />
     </AskedPart>
   </section>

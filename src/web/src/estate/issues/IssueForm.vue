@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Raises an issue, or objects to a list. The text goes first, so that a photo that fails on a weak signal loses nothing. */
+/** The form for a new issue, or for an objection to a list. It sends the text before the photos, so a failed upload does not lose the text. */
 import { Check } from 'lucide';
 import { nextTick, onBeforeUnmount, reactive, ref, shallowRef, useTemplateRef } from 'vue';
 import { fetchJson } from '../../base/api.ts';
@@ -15,10 +15,10 @@ import StatementFields from '../../public/objections/StatementFields.vue';
 import { W } from '../../public/objections/words.ts';
 import { prepared } from '../../public/parts/photo.ts';
 import PhotoPick from '../../public/parts/PhotoPick.vue';
-import { recallOwner } from '../lists/owner.ts';
-import type { Detail } from './issue.ts';
-import { keepOwn } from './own.ts';
-import ShareTicks from './ShareTicks.vue';
+import { loadOwner } from '../lists/owner.ts';
+import type { PersonalDetail } from './issue.ts';
+import { rememberMyIssue } from './my-issues.ts';
+import SharedDetailsField from './SharedDetailsField.vue';
 import { ISSUE_FORM, OBJECTION_FORM, T } from './words.ts';
 import './issues.css';
 
@@ -27,48 +27,48 @@ const MAX_PHOTOS = 3;
 const { community, list = '' } = defineProps<{ community: string; list?: string }>();
 const path = `communities/${community}/issues` as const;
 const words = list ? OBJECTION_FORM : ISSUE_FORM;
-// Who objects has often just voted, and said who they are for that.
-const { name, room } = recallOwner();
+// Prefill name and flat: an owner who objects has often just entered them in order to vote.
+const { name, room } = loadOwner();
 const statement = reactive({ ...emptyStatement(), name, room });
-const forget = keepDraft(`issue${list}`, statement);
-const shares = ref<Detail[]>([]);
+const clearDraft = keepDraft(`issue${list}`, statement);
+const sharedDetails = ref<PersonalDetail[]>([]);
 const { sending, problem, wrong, key, send } = useForm();
 
-/** Those that are still to be sent. */
-const photos = shallowRef<readonly { file: File; address: string }[]>([]);
-const addPhoto = (file: File): void => void (photos.value = [...photos.value, { file, address: URL.createObjectURL(file) }]);
-function dropPhoto(address: string): void {
-  URL.revokeObjectURL(address);
-  photos.value = photos.value.filter((photo) => photo.address !== address);
+/** The photos that are not uploaded yet. */
+const photos = shallowRef<readonly { file: File; url: string }[]>([]);
+const addPhoto = (file: File): void => void (photos.value = [...photos.value, { file, url: URL.createObjectURL(file) }]);
+function removePhoto(url: string): void {
+  URL.revokeObjectURL(url);
+  photos.value = photos.value.filter((photo) => photo.url !== url);
 }
-onBeforeUnmount(() => photos.value.forEach(({ address }) => dropPhoto(address)));
+onBeforeUnmount(() => photos.value.forEach(({ url }) => removePhoto(url)));
 
-const raised = shallowRef<Schema<'RaisedIssue'>>();
-async function raise(): Promise<Schema<'RaisedIssue'>> {
-  const body: Schema<'IssueBody'> = { ...readStatement(statement), shares: shares.value, ...(list && { list }) };
-  const made = await fetchJson(path, { body, headers: key(body) });
-  forget();
-  keepOwn(community, made.number);
-  raised.value = made;
+const createdIssue = shallowRef<Schema<'RaisedIssue'>>();
+async function createIssue(): Promise<Schema<'RaisedIssue'>> {
+  const body: Schema<'IssueBody'> = { ...readStatement(statement), shares: sharedDetails.value, ...(list && { list }) };
+  const created = await fetchJson(path, { body, headers: key(body) });
+  clearDraft();
+  rememberMyIssue(community, created.number);
+  createdIssue.value = created;
   window.scrollTo(0, 0);
-  return made;
+  return created;
 }
 
 const submit = (): Promise<void> =>
   send(async () => {
-    const { number, secret } = raised.value ?? (await raise());
-    for (const { file, address } of photos.value) {
+    const { number, secret } = createdIssue.value ?? (await createIssue());
+    for (const { file, url } of photos.value) {
       await fetchJson(`${path}/${number}/photos`, { file: await prepared(file), headers: { 'Yepiao-Secret': secret }, patience: 120_000 });
-      dropPhoto(address);
+      removePhoto(url);
     }
   });
 
-const isReminded = ref(false);
+const isReminderShown = ref(false);
 const reminder = useTemplateRef<HTMLElement>('reminder');
-/** The button is always in sight and the ticks are not, so whoever has ticked nothing is shown them once. */
+/** The submit button is always visible, but the checkboxes may not be. If none is ticked, the first press scrolls to a reminder instead. */
 async function remindOrSubmit(): Promise<void> {
-  if (list || shares.value.length > 0 || isReminded.value) return submit();
-  isReminded.value = true;
+  if (list || sharedDetails.value.length > 0 || isReminderShown.value) return submit();
+  isReminderShown.value = true;
   await nextTick();
   reminder.value?.scrollIntoView({ block: 'center' });
 }
@@ -76,18 +76,18 @@ async function remindOrSubmit(): Promise<void> {
 
 <template>
   <h1 tabindex="-1">{{ say(words.heading) }}</h1>
-  <div v-if="raised" class="card" role="status">
+  <div v-if="createdIssue" class="card" role="status">
     <div class="row lead"><span class="tile solid"><AppIcon :icon="Check" /></span><h2 class="grow">{{ say(W.taken) }}</h2></div>
-    <p>{{ say(W.takenNumber) }} <b>{{ raised.number }}</b></p>
-    <p>{{ say(T.receivedNext) }}</p>
+    <p>{{ say(W.takenNumber) }} <b>{{ createdIssue.number }}</b></p>
+    <p>{{ say(T.receivedHint) }}</p>
     <p v-if="!list"><b>{{ say(T.urgent) }}</b></p>
     <p v-if="sending">{{ say(T.sendingPhotos) }}</p>
     <template v-else>
       <template v-if="photos.length > 0">
-        <p class="panel warn">{{ say(T.photosLeft) }} {{ problem?.message }}</p>
-        <button type="button" class="button" @click="submit">{{ say(T.photosAgain) }}</button>
+        <p class="panel warn">{{ say(T.photoFailed) }} {{ problem?.message }}</p>
+        <button type="button" class="button" @click="submit">{{ say(T.retryPhotos) }}</button>
       </template>
-      <a class="button" :href="`#/issues/${raised.number}`">{{ say(T.follow) }}</a>
+      <a class="button" :href="`#/issues/${createdIssue.number}`">{{ say(T.follow) }}</a>
     </template>
   </div>
   <template v-else>
@@ -98,15 +98,15 @@ async function remindOrSubmit(): Promise<void> {
         <legend>{{ say(T.photos) }}</legend>
         <p class="hint">{{ say(T.photosHint) }}</p>
         <ul class="issue-photos">
-          <li v-for="({ address }, index) in photos" :key="address">
-            <img :src="address" :alt="`${say(T.photo)} ${index + 1}`" />
-            <button type="button" class="quiet" @click="dropPhoto(address)">{{ say(T.removePhoto) }}</button>
+          <li v-for="({ url }, index) in photos" :key="url">
+            <img :src="url" :alt="`${say(T.photo)} ${index + 1}`" />
+            <button type="button" class="quiet" @click="removePhoto(url)">{{ say(T.removePhoto) }}</button>
           </li>
         </ul>
         <PhotoPick v-if="photos.length < MAX_PHOTOS" camera="environment" @picked="addPhoto" />
       </fieldset>
-      <ShareTicks v-if="!list" v-model="shares" />
-      <p v-if="isReminded" ref="reminder" class="panel warn" role="alert">{{ say(T.sharesReminder) }}</p>
+      <SharedDetailsField v-if="!list" v-model="sharedDetails" />
+      <p v-if="isReminderShown" ref="reminder" class="panel warn" role="alert">{{ say(T.sharedDetailsReminder) }}</p>
       <PrivacyNote />
       <FormProblem :problem="problem" />
       <div class="foot"><button type="submit" class="button main" :disabled="sending">{{ say(sending ? W.sending : T.send) }}</button></div>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The estate's issues, those of this device first. */
+/** Lists the estate's issues. Issues that were raised on this device come first. */
 import { Plus } from 'lucide';
 import { computed, ref, shallowRef } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -10,54 +10,54 @@ import AppIcon from '../../base/parts/AppIcon.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import TextField from '../../base/parts/TextField.vue';
-import { countIssues, type Issue } from './issue.ts';
+import { describeIssueCounts, type Issue } from './issue.ts';
 import IssueCards from './IssueCards.vue';
-import { listOwn } from './own.ts';
+import { listMyIssues } from './my-issues.ts';
 import { T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const path = `communities/${community}/issues` as const;
-const count = shallowRef<Schema<'IssueFigures'>>();
-async function page(cursor: string | undefined): Promise<Schema<'PublicIssues'>> {
-  const read = await fetchJson(`${path}${query({ cursor })}`);
-  count.value = read.count;
-  return read;
+const counts = shallowRef<Schema<'IssueFigures'>>();
+async function loadPage(cursor: string | undefined): Promise<Schema<'PublicIssues'>> {
+  const response = await fetchJson(`${path}${query({ cursor })}`);
+  counts.value = response.count;
+  return response;
 }
 
-const asked = ask(() => Promise.all(listOwn(community).map((number) => orNone(fetchJson(`${path}/${number}`)))));
-const own = computed(() => (asked.value ?? []).flatMap((issue) => issue ?? []));
-const withoutOwn = (issues: readonly Issue[]): Issue[] => issues.filter(({ number }) => own.value.every((one) => one.number !== number));
+const myIssuesQuery = ask(() => Promise.all(listMyIssues(community).map((number) => orNone(fetchJson(`${path}/${number}`)))));
+const myIssues = computed(() => (myIssuesQuery.value ?? []).flatMap((issue) => issue ?? []));
+const withoutMyIssues = (issues: readonly Issue[]): Issue[] => issues.filter(({ number }) => myIssues.value.every((myIssue) => myIssue.number !== number));
 
-const typed = ref('');
-const find = (): void => void (location.hash = `#/issues/${typed.value.normalize('NFKC').replace(/\D/g, '') || 0}`);
+const numberInput = ref('');
+const openByNumber = (): void => void (location.hash = `#/issues/${numberInput.value.normalize('NFKC').replace(/\D/g, '') || 0}`);
 </script>
 
 <template>
   <div class="issues-head">
     <div>
       <h1 tabindex="-1">{{ say(T.heading) }}</h1>
-      <p v-if="count" class="soft small">{{ say(countIssues(count)) }}</p>
+      <p v-if="counts" class="soft small">{{ say(describeIssueCounts(counts)) }}</p>
     </div>
     <a class="button" href="#/issues/new"><AppIcon :icon="Plus" />{{ say(T.raise) }}</a>
   </div>
-  <template v-if="own.length > 0">
-    <h2>{{ say(T.own) }}</h2>
-    <IssueCards :issues="own" />
+  <template v-if="myIssues.length > 0">
+    <h2>{{ say(T.myIssues) }}</h2>
+    <IssueCards :issues="myIssues" />
   </template>
-  <MoreRows :page="page">
+  <MoreRows :page="loadPage">
     <template #default="{ rows }">
-      <template v-if="withoutOwn(rows).length > 0">
-        <h2 v-if="own.length > 0">{{ say(T.others) }}</h2>
-        <IssueCards :issues="withoutOwn(rows)" />
+      <template v-if="withoutMyIssues(rows).length > 0">
+        <h2 v-if="myIssues.length > 0">{{ say(T.otherIssues) }}</h2>
+        <IssueCards :issues="withoutMyIssues(rows)" />
       </template>
     </template>
-    <template #none><p v-if="own.length === 0" class="card">{{ say(T.none) }}</p></template>
+    <template #none><p v-if="myIssues.length === 0" class="card">{{ say(T.none) }}</p></template>
   </MoreRows>
-  <p v-if="count?.waiting" class="soft small">{{ say(said(`全小区有 ${count.waiting} 件等待受理，受理以后公开摘要。`, `${count.waiting} not taken up yet; a summary is published once they are.`)) }}</p>
+  <p v-if="counts?.waiting" class="soft small">{{ say(said(`全小区有 ${counts.waiting} 件等待受理，受理以后公开摘要。`, `${counts.waiting} not taken up yet; a summary is published once they are.`)) }}</p>
   <FoldPart :title="say(T.find)">
-    <form @submit.prevent="find">
-      <TextField v-model="typed" :label="say(T.number)" :most="9" inputmode="numeric" />
-      <button type="submit" class="button">{{ say(T.look) }}</button>
+    <form @submit.prevent="openByNumber">
+      <TextField v-model="numberInput" :label="say(T.number)" :most="9" inputmode="numeric" />
+      <button type="submit" class="button">{{ say(T.show) }}</button>
     </form>
   </FoldPart>
 </template>

@@ -1,15 +1,15 @@
 <script setup lang="ts">
-/** The tab 议事, and what lies below it: the form (`new`, or `list/ID` for an objection) and one issue (its number). */
+/** The issues tab (议事). `subpath` selects the view: empty for the list, `new` or `list/ID` (an objection) for the form, or an issue's number. */
 import IssueForm from './IssueForm.vue';
 import IssueList from './IssueList.vue';
-import OneIssue from './OneIssue.vue';
+import IssueView from './IssueView.vue';
 
-defineProps<{ estate: { id: string }; more: string }>();
+defineProps<{ estate: { id: string }; subpath: string }>();
 </script>
 
 <template>
-  <IssueList v-if="more === ''" :community="estate.id" />
-  <IssueForm v-else-if="more === 'new'" :community="estate.id" />
-  <IssueForm v-else-if="more.startsWith('list/')" :community="estate.id" :list="more.slice('list/'.length)" />
-  <OneIssue v-else :community="estate.id" :number="more" />
+  <IssueList v-if="subpath === ''" :community="estate.id" />
+  <IssueForm v-else-if="subpath === 'new'" :community="estate.id" />
+  <IssueForm v-else-if="subpath.startsWith('list/')" :community="estate.id" :list="subpath.slice('list/'.length)" />
+  <IssueView v-else :community="estate.id" :number="subpath" />
 </template>

@@ -7,13 +7,13 @@ import StateTag from './StateTag.vue';
 import { T } from './words.ts';
 
 const { estate } = defineProps<{ estate: { id: string } }>();
-const asked = ask(() => fetchJson(`communities/${estate.id}/issues?limit=2`));
+const issuesQuery = ask(() => fetchJson(`communities/${estate.id}/issues?limit=2`));
 </script>
 
 <template>
-  <section v-if="asked.value?.items.length" class="card lines">
+  <section v-if="issuesQuery.value?.items.length" class="card lines">
     <div class="card-head"><h2>{{ say(T.heading) }}</h2><a class="quiet" href="#/issues">{{ say(T.all) }}</a></div>
-    <a v-for="issue in asked.value.items" :key="issue.number" class="go" :href="`#/issues/${issue.number}`">
+    <a v-for="issue in issuesQuery.value.items" :key="issue.number" class="go" :href="`#/issues/${issue.number}`">
       <span class="grow" lang="zh-CN">{{ issue.summary }}</span><StateTag :issue="issue" />
     </a>
   </section>

@@ -1,17 +1,17 @@
 <script setup lang="ts">
-/** The notice of what the meeting to which an issue was brought has resolved. */
+/** Shows the published resolutions of the meeting that discussed an issue. */
 import { fetchJson } from '../../base/api.ts';
 import { ask } from '../../base/asked.ts';
 import { path } from '../estate.ts';
 
 const { entry } = defineProps<{ entry: string }>();
-const asked = ask(() => fetchJson(path(`board/${entry}`)));
+const noticeQuery = ask(() => fetchJson(path(`board/${entry}`)));
 </script>
 
 <template>
-  <!-- The link to a corrected notice leads on to the correction. -->
-  <section v-if="asked.value?.content && !asked.value.corrected_by" class="card" lang="zh-CN">
-    <h2>{{ asked.value.content.title }}</h2>
-    <p class="text">{{ asked.value.content.text }}</p>
+  <!-- A corrected notice is hidden here. The issue still links to it, and it links to its correction. -->
+  <section v-if="noticeQuery.value?.content && !noticeQuery.value.corrected_by" class="card" lang="zh-CN">
+    <h2>{{ noticeQuery.value.content.title }}</h2>
+    <p class="text">{{ noticeQuery.value.content.text }}</p>
   </section>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The way to raise an issue, on the estate's first screen: a leak is why most owners scan the code. */
+/** A link to the issue form. It is on the first screen because most owners scan the QR code to report a fault, such as a leak. */
 import { ChevronRight, Wrench } from 'lucide';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Where an issue stands, in a word. */
+/** A tag that shows the state of an issue. */
 import { Check, Clock } from 'lucide';
 import { computed } from 'vue';
 import { say } from '../../base/lang.ts';

@@ -1,4 +1,4 @@
-/** What is said about issues (议事厅) and objections to a list. */
+/** Texts for issues (议事厅) and for objections to a list. */
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 
@@ -11,19 +11,19 @@ export const PARTIES: Readonly<Record<Schema<'IssueReply'>['party'], Said>> = {
   party_branch: said('党支部', 'Party branch'),
 };
 
-export const DETAILS: Readonly<Record<Schema<'IssueDetails'>['shares'][number], Said>> = {
+export const PERSONAL_DETAILS: Readonly<Record<Schema<'IssueDetails'>['shares'][number], Said>> = {
   room: said('房号', 'flat'),
   contact: said('联系方式', 'phone'),
   name: said('姓名', 'name'),
 };
 
-export const LINKS: Readonly<Record<Link['kind'], Said>> = {
+export const LINK_LABELS: Readonly<Record<Link['kind'], Said>> = {
   meeting: said('已提交业委会会议', 'Brought to a committee meeting'),
   list: said('已发起意见调查或签名', 'Led to a survey or a named list'),
   poll: said('已提交业主大会表决', 'Brought to a vote of the owners'),
 };
 
-export const RUNNING: Readonly<Record<Link['kind'], Said>> = {
+export const RUNNING_LINK_LABELS: Readonly<Record<Link['kind'], Said>> = {
   meeting: said('等业委会开会', 'awaits the meeting'),
   list: said('正在问业主', 'owners are being asked'),
   poll: said('已提交表决', 'put to a vote'),
@@ -44,12 +44,12 @@ export const T = {
     '小区里有事要办，点“提问题”。办到哪一步、怎么答复，都在这里公开。',
     'If something needs doing in the estate, raise an issue. Progress and answer are published here.',
   ),
-  own: said('我提的', 'Raised by me'),
-  others: said('小区的问题', 'The estate’s issues'),
+  myIssues: said('我提的', 'Raised by me'),
+  otherIssues: said('小区的问题', 'The estate’s issues'),
   all: said('全部', 'All'),
   find: said('按编号查', 'Find by number'),
   number: said('编号', 'Number'),
-  look: said('查看', 'Show'),
+  show: said('查看', 'Show'),
   unknown: said('没有这个编号，请再核对一下。', 'There is no such number. Please check it.'),
   waiting: said('等待受理', 'not taken up yet'),
   waitingNote: said('已经收到。工作人员受理以后，这里会写明由谁办理。', 'It is received. Once the staff take it up, this page says who is responsible.'),
@@ -60,7 +60,7 @@ export const T = {
   unresolved: said('未解决', 'unresolved'),
   party: said('由谁办理', 'Responsible'),
   due: said('答复期限', 'Answer due'),
-  at: said('提出时间', 'Raised on'),
+  raisedOn: said('提出时间', 'Raised on'),
   progress: said('进展和答复', 'Progress and answer'),
   takenDown: said('这一条已由工作人员撤下。', 'The staff have taken this down.'),
   noObjections: said('还没有人提出异议', 'Nobody has objected so far'),
@@ -74,28 +74,28 @@ export const T = {
   photosHint: said('最多 3 张，不公开。', 'Three at most; not published.'),
   photo: said('照片', 'Photo'),
   removePhoto: said('去掉', 'Remove'),
-  shares: said('如果交给物业办，可以告诉物业哪些？', 'If it goes to the property company, what may it be told?'),
-  sharesHint: said(
+  sharedDetails: said('如果交给物业办，可以告诉物业哪些？', 'If it goes to the property company, what may it be told?'),
+  sharedDetailsHint: said(
     '不勾的不告诉物业。要上门修的，请勾上房号和联系方式。',
     'It is not told what you leave unticked. If somebody has to come, tick flat and phone.',
   ),
-  sharesReminder: said(
+  sharedDetailsReminder: said(
     '还没有提交。要物业上门的，请勾上“房号”和“联系方式”；不用上门的，直接再点“提交”。',
     'It is not sent yet. If the company has to come, tick flat and phone; otherwise just press “Send” again.',
   ),
   urgent: said('这里的答复可能要等几天。急事请同时给物业打电话。', 'An answer here may take days. If it is urgent, phone the property company too.'),
   sendingPhotos: said('正在传照片，请先不要关掉这一页…', 'The photos are being sent; please keep this page open…'),
-  receivedNext: said(
+  receivedHint: said(
     '请记下这个编号。以后在小区主页的“议事”里，能看到进展和答复。',
     'Please note it. Progress and answer will be under “Issues” on the estate’s page.',
   ),
   follow: said('看进展', 'See its progress'),
-  photosLeft: said('问题已经收到，但照片没有传上去。', 'The issue is received, but a photo was not.'),
-  photosAgain: said('再传一次照片', 'Send the photos again'),
+  photoFailed: said('问题已经收到，但照片没有传上去。', 'The issue is received, but a photo was not.'),
+  retryPhotos: said('再传一次照片', 'Send the photos again'),
   send: said('提交', 'Send'),
 } satisfies Record<string, Said>;
 
-const RAISER = {
+const REPORTER_FIELDS = {
   name: said('您的姓名', 'Your name'),
   room: said('您家的房号', 'Your flat'),
   roomHint: said('例如：3 栋 2 单元 501', 'e.g. building 3, stair 2, flat 501'),
@@ -103,9 +103,9 @@ const RAISER = {
   contactHint: said('手机号就可以', 'A phone number will do'),
 };
 
-/** The form for an issue. */
+/** The labels of the form for an issue. */
 export const ISSUE_FORM = {
-  ...RAISER,
+  ...REPORTER_FIELDS,
   heading: T.raise,
   readers: said(
     '您填的都不公开，先交给业委会（筹备组）和街道社区的工作人员看。公开的是他们写的摘要和答复。',
@@ -118,7 +118,7 @@ export const ISSUE_FORM = {
   ),
 };
 
-/** The form for an objection to a list. */
+/** The labels of the form for an objection to a list. */
 export const OBJECTION_FORM = {
   ...ISSUE_FORM,
   heading: said('提异议', 'Object'),

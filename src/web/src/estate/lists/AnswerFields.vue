@@ -1,18 +1,18 @@
 <script setup lang="ts">
-/** The questions of a list, or the fields of a comment. */
+/** The form fields for answering a list's questions, or for commenting on a draft. */
 import { useId } from 'vue';
 import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import TextField from '../../base/parts/TextField.vue';
-import { MAX_COMMENT_LENGTH, type Entry } from './answers.ts';
+import { MAX_COMMENT_LENGTH, type ResponseInput } from './answers.ts';
 import type { NamedList } from './list.ts';
-import { describeMajority, nameOption, nameParagraph, T } from './words.ts';
+import { describeMajority, optionLabel, paragraphLabel, T } from './words.ts';
 
 defineProps<{ list: NamedList }>();
-const entry = defineModel<Entry>({ required: true });
+const input = defineModel<ResponseInput>({ required: true });
 const id = useId();
 const listChoices = (options: readonly string[]): { value: string; name: string }[] =>
-  options.map((option, index) => ({ value: String(index), name: say(nameOption(option)) }));
+  options.map((option, index) => ({ value: String(index), name: say(optionLabel(option)) }));
 </script>
 
 <template>
@@ -21,22 +21,22 @@ const listChoices = (options: readonly string[]): { value: string; name: string 
     v-for="({ text, options }, question) in list.questions"
     :key="question"
     class="question"
-    :model-value="entry.choices[question] ?? ''"
+    :model-value="input.choices[question] ?? ''"
     :label="list.questions.length > 1 ? `${question + 1}. ${text}` : text"
     :choices="listChoices(options)"
-    @update:model-value="entry.choices[question] = $event"
+    @update:model-value="input.choices[question] = $event"
   />
   <p v-if="list.subject" class="hint">{{ say(describeMajority(list.subject)) }}</p>
   <template v-if="list.purpose === 'comments'">
     <div class="field">
       <label :for="id">{{ say(T.paragraph) }}</label>
-      <select :id="id" v-model="entry.paragraph">
+      <select :id="id" v-model="input.paragraph">
         <option value="">{{ say(T.wholeDraft) }}</option>
-        <option v-for="(text, index) in list.paragraphs" :key="index" :value="String(index + 1)">{{ say(nameParagraph(index + 1)) }} {{ [...text].slice(0, 12).join('') }}</option>
+        <option v-for="(text, index) in list.paragraphs" :key="index" :value="String(index + 1)">{{ say(paragraphLabel(index + 1)) }} {{ [...text].slice(0, 12).join('') }}</option>
       </select>
     </div>
-    <p v-if="entry.paragraph" class="card small" lang="zh-CN">{{ list.paragraphs?.[Number(entry.paragraph) - 1] }}</p>
-    <TextField v-model="entry.text" :label="say(T.comment)" :lines="4" :most="MAX_COMMENT_LENGTH" />
+    <p v-if="input.paragraph" class="card small" lang="zh-CN">{{ list.paragraphs?.[Number(input.paragraph) - 1] }}</p>
+    <TextField v-model="input.text" :label="say(T.comment)" :lines="4" :most="MAX_COMMENT_LENGTH" />
   </template>
-  <TextField v-else v-model="entry.text" :label="say(T.remark)" :hint="list.purpose === 'signed_vote' ? say(T.noObjection) : ''" :lines="2" :most="MAX_COMMENT_LENGTH" optional />
+  <TextField v-else v-model="input.text" :label="say(T.remark)" :hint="list.purpose === 'signed_vote' ? say(T.remarkIsNoObjection) : ''" :lines="2" :most="MAX_COMMENT_LENGTH" optional />
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A draft by its numbered paragraphs, each with the comments that were answered. */
+/** Shows a draft as numbered paragraphs, each followed by its answered comments. */
 import { fetchJson } from '../../base/api.ts';
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
@@ -7,15 +7,15 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { path } from '../estate.ts';
 import CommentPart from './CommentPart.vue';
 import type { Comment, NamedList } from './list.ts';
-import { countComments, T } from './words.ts';
+import { describeCommentCounts, T } from './words.ts';
 
 const { list } = defineProps<{ list: NamedList }>();
-const comments = ask(() => fetchJson(path(`lists/${list.id}/comments`), { fresh: true }));
-const findComments = (number?: number): Comment[] => comments.value?.items.filter(({ paragraph }) => paragraph === number) ?? [];
+const commentsQuery = ask(() => fetchJson(path(`lists/${list.id}/comments`), { fresh: true }));
+const findComments = (number?: number): Comment[] => commentsQuery.value?.items.filter(({ paragraph }) => paragraph === number) ?? [];
 </script>
 
 <template>
-  <AskedPart v-slot="{ value }" :asked="comments"><p>{{ say(countComments(value.received, value.items.length)) }}</p></AskedPart>
+  <AskedPart v-slot="{ value }" :asked="commentsQuery"><p>{{ say(describeCommentCounts(value.received, value.items.length)) }}</p></AskedPart>
   <ol class="cards">
     <li v-for="(text, index) in list.paragraphs" :key="index">
       <p><span class="ordinal">{{ index + 1 }}</span><span lang="zh-CN">{{ text }}</span></p>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** `#/lists/ID` is a list for everybody; `#/lists/ID/own` is where an owner takes part. */
+/** `#/lists/ID` shows a list to everybody. `#/lists/ID/own` lets an owner respond to it. */
 import { fetchJson } from '../../base/api.ts';
 import { ask } from '../../base/asked.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
@@ -8,18 +8,18 @@ import { toNamedList } from './list.ts';
 import ListHead from './ListHead.vue';
 import ListOverview from './ListOverview.vue';
 import './lists.css';
-import OwnScreen from './OwnScreen.vue';
+import ResponseScreen from './ResponseScreen.vue';
 
 defineOptions({ inheritAttrs: false });
-const { more } = defineProps<{ more: string }>();
-const [id = '', part] = more.split('/');
-const asked = ask(async () => toNamedList(await fetchJson(path(`lists/${encodeURIComponent(id)}`), { fresh: true })));
+const { subpath } = defineProps<{ subpath: string }>();
+const [id = '', view] = subpath.split('/');
+const listQuery = ask(async () => toNamedList(await fetchJson(path(`lists/${encodeURIComponent(id)}`), { fresh: true })));
 </script>
 
 <template>
-  <AskedPart v-slot="{ value: list }" :asked="asked">
-    <ListHead :list="list"><h1 tabindex="-1" lang="zh-CN" :class="{ 'list-title': part === 'own' }">{{ list.title }}</h1></ListHead>
-    <OwnScreen v-if="part === 'own'" :list="list" @outdated="asked.again()" />
+  <AskedPart v-slot="{ value: list }" :asked="listQuery">
+    <ListHead :list="list"><h1 tabindex="-1" lang="zh-CN" :class="{ 'list-title': view === 'own' }">{{ list.title }}</h1></ListHead>
+    <ResponseScreen v-if="view === 'own'" :list="list" @outdated="listQuery.again()" />
     <ListOverview v-else :list="list" />
   </AskedPart>
 </template>

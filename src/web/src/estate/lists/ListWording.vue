@@ -1,25 +1,25 @@
 <script setup lang="ts">
-/** What a list says before an owner takes part. The desk's preview is this too, so that the two cannot differ. */
+/** The text that an owner reads before responding to a list. The desk's preview uses this component too, so the two cannot differ. */
 import { computed } from 'vue';
 import { CONVENERS } from '../../base/conveners.ts';
 import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
-import { describeAsked } from './headline.ts';
+import { describeAudience } from './headline.ts';
 import type { NamedList } from './list.ts';
 import ReadersNote from './ReadersNote.vue';
 import './wording.css';
 import { describeMajority, listOptions, T } from './words.ts';
 
 const { list } = defineProps<{ list: NamedList }>();
-defineSlots<{ result?(): unknown /** The paragraphs of a draft that takes comments. */; draft(): unknown; annexes(): unknown }>();
+defineSlots<{ result?(): unknown /** For a list that collects comments: the paragraphs of the draft. */; draft(): unknown; annexes(): unknown }>();
 const isUndecided = computed(() => !list.totals && list.state !== 'cancelled');
 </script>
 
 <template>
   <p class="list-fact soft">{{ say(T.convener) }}{{ say(CONVENERS[list.convener]) }}</p>
-  <p class="list-fact soft">{{ say(describeAsked(list)) }}</p>
+  <p class="list-fact soft">{{ say(describeAudience(list)) }}</p>
   <p v-if="list.state === 'cancelled'" class="panel warn">{{ say(T.cancelled) }}<span lang="zh-CN">{{ list.cancel_reason }}</span></p>
-  <p v-if="list.state === 'published'" class="small">{{ say(T.waiting) }}</p>
+  <p v-if="list.state === 'published'" class="small">{{ say(T.noticePeriodNote) }}</p>
   <ReadersNote :list="list" />
   <slot name="result" />
   <slot v-if="list.purpose === 'comments'" name="draft" />
@@ -28,11 +28,11 @@ const isUndecided = computed(() => !list.totals && list.state !== 'cancelled');
   <p v-if="isUndecided && list.subject" class="card">{{ say(describeMajority(list.subject)) }} {{ say(T.totalsLater) }}</p>
   <template v-else-if="isUndecided && list.questions.length > 0">
     <section class="card">
-      <h2>{{ say(T.asked) }}</h2>
+      <h2>{{ say(T.questions) }}</h2>
       <ol class="list-questions" lang="zh-CN"><li v-for="({ text }, question) in list.questions" :key="question">{{ text }}</li></ol>
       <p class="small">{{ list.takes_lines ? say(T.chooseLater) : '' }} {{ say(T.totalsLater) }}</p>
     </section>
-    <!-- Options in plain sight are tapped, and nothing happens. -->
+    <!-- The options are collapsed. Otherwise owners would tap them, although they cannot be chosen here. -->
     <FoldPart :title="say(T.options)">
       <p v-for="({ options }, question) in list.questions" :key="question" class="small">{{ say(listOptions(question + 1, options)) }}</p>
     </FoldPart>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Stands on every screen of a list: it is not secret, and who reads it. In full on the first, as one line on the others. */
+/** Warns that responses are not secret, and says who reads them. A list's first screen shows the full text, the others a single line. */
 import { Eye } from 'lucide';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The lists that run now, for the estate's first screen. */
+/** Shows the running lists on the estate's first screen. */
 import ListsCard from './ListsCard.vue';
 
 defineOptions({ inheritAttrs: false });

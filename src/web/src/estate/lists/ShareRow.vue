@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One answer by people and by area, with its figures at the bars. */
+/** Shows one answer's share of the people and of the area, as two bars with figures. */
 import type { Said } from '../../audit/said.ts';
 import { area, people, shortPercent } from '../../base/figures.ts';
 import { langOf, say } from '../../base/lang.ts';
@@ -7,7 +7,7 @@ import ShareMeter from '../../base/parts/ShareMeter.vue';
 import type { Totals } from './list.ts';
 
 defineProps<{ name: Said; part: Totals['answered']; whole: Totals['answered']; pale?: boolean }>();
-const SIDES = [
+const MEASURES = [
   ['people', people],
   ['area', area],
 ] as const;
@@ -16,9 +16,9 @@ const SIDES = [
 <template>
   <div class="share-row">
     <h3 :lang="langOf(name)">{{ say(name) }}</h3>
-    <div v-for="[side, format] in SIDES" :key="side" class="small">
-      <p class="row spread"><span>{{ say(format(part[side])) }}</span> <b>{{ shortPercent(part[side], whole[side]) }}</b></p>
-      <ShareMeter :part="part[side]" :whole="whole[side]" :pale="pale" />
+    <div v-for="[measure, format] in MEASURES" :key="measure" class="small">
+      <p class="row spread"><span>{{ say(format(part[measure])) }}</span> <b>{{ shortPercent(part[measure], whole[measure]) }}</b></p>
+      <ShareMeter :part="part[measure]" :whole="whole[measure]" :pale="pale" />
     </div>
   </div>
 </template>

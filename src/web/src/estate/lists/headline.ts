@@ -1,4 +1,4 @@
-/** A list in one line: what kind it is, and where it stands. */
+/** Short labels for a list: its purpose, its state and who is asked. */
 import { said, type Said } from '../../audit/said.ts';
 import { extentSaid } from '../../base/extent.ts';
 import { deadline, moment, short } from '../../base/figures.ts';
@@ -22,7 +22,7 @@ export function describeState({ state, takes_lines, opens_at, closes_at }: Named
   return said(`${closes.zh} 截止`, `Until ${closes.en}`);
 }
 
-export function describeAsked({ extent }: NamedList): Said {
+export function describeAudience({ extent }: NamedList): Said {
   const { zh, en } = extent.length > 0 ? extentSaid(extent) : said('全小区', 'the whole estate');
   return said(`面向：${zh}的业主`, `Who is asked: the owners of ${en}`);
 }

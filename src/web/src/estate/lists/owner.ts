@@ -1,20 +1,20 @@
-/** The owner who has entered a code in this tab: the pass that it bought, and who they said they are. */
+/** Stores the pass, name and flat of the owner who has entered an SMS code in this tab. */
 import { room } from '../../base/figures.ts';
 import { forget, remember, remembered } from '../../base/memory.ts';
 import { estateId } from '../estate.ts';
-import type { Claim } from '../parts/owner.ts';
+import type { ClaimedIdentity } from '../parts/owner.ts';
 
-const KEYS = { pass: `yepiao.pass.${estateId}`, name: `yepiao.owner.${estateId}.name`, room: `yepiao.owner.${estateId}.room` };
+const STORAGE_KEYS = { pass: `yepiao.pass.${estateId}`, name: `yepiao.owner.${estateId}.name`, room: `yepiao.owner.${estateId}.room` };
 
-/** All three are empty while there is none. */
-export function recallOwner(): Record<keyof typeof KEYS, string> {
-  return { pass: remembered(KEYS.pass) ?? '', name: remembered(KEYS.name) ?? '', room: remembered(KEYS.room) ?? '' };
+/** Returns empty strings if no owner has entered a code. */
+export function loadOwner(): Record<keyof typeof STORAGE_KEYS, string> {
+  return { pass: remembered(STORAGE_KEYS.pass) ?? '', name: remembered(STORAGE_KEYS.name) ?? '', room: remembered(STORAGE_KEYS.room) ?? '' };
 }
 
-export function rememberOwner(pass: string, { name, unit }: Claim): void {
-  remember(KEYS.pass, pass);
-  remember(KEYS.name, name);
-  remember(KEYS.room, room(unit).zh);
+export function saveOwner(pass: string, { name, unit }: ClaimedIdentity): void {
+  remember(STORAGE_KEYS.pass, pass);
+  remember(STORAGE_KEYS.name, name);
+  remember(STORAGE_KEYS.room, room(unit).zh);
 }
 
-export const forgetOwner = (): void => Object.values(KEYS).forEach(forget);
+export const clearOwner = (): void => Object.values(STORAGE_KEYS).forEach(forget);

@@ -1,27 +1,27 @@
 import { majorityOf } from '../../audit/outcome/law.ts';
 import { said, type Said } from '../../audit/said.ts';
 import { CONVENERS } from '../../base/conveners.ts';
-import type { Line, NamedList, Purpose } from './list.ts';
+import type { RecordedResponse, NamedList, Purpose } from './list.ts';
 
 export const T = {
   notSecret: said('记名，不保密。', 'Not secret.'),
   readers: said('工作人员、街道社区可见。', 'The staff and the supervisor read it.'),
   noDecision: said('不是表决，不产生决定', 'This is no vote and decides nothing'),
-  basis: said(
+  sourceNote: said(
     '这里的数字依据本系统的记录和业主的签字，不能像无记名投票那样由他人独立核对。',
     'These figures rest on this service’s records and the owners’ signatures. Unlike a secret poll, nobody can check them independently.',
   ),
-  asked: said('要问的', 'The questions'),
+  questions: said('要问的', 'The questions'),
   chooseLater: said('点“我要回答”，验证身份以后再选答案。', 'Press “Answer”; you choose once you have shown who you are.'),
   options: said('先看看有哪些选项', 'Read the options first'),
   convener: said('发起：', 'From: '),
   totalsLater: said('结束以后，总数在这一页公布。', 'The totals are published here after the end.'),
-  otherWays: said(
+  alternativesToPhone: said(
     '不方便用手机的，可以请工作人员上门，或者填纸质表。',
     'Instead of using a phone, ask the staff to come to your door, or fill in a paper form.',
   ),
   cancelled: said('已经取消，不公布结果。理由：', 'Cancelled, with no result. The reason: '),
-  lookUp: said('查我家的记录', 'See my own entry'),
+  viewMyResponse: said('查我家的记录', 'See my own entry'),
   digest: said('汇总表校验码', 'Digest of the table'),
   digestHint: said('交给有关部门的汇总表，算出的校验码应当和这里一样。', 'The table that is handed in has this digest, if nothing in it was changed.'),
 
@@ -35,8 +35,8 @@ export const T = {
   wholeDraft: said('整个草案', 'The whole draft'),
   comment: said('您的意见', 'Your comment'),
   remark: said('还有什么想说的（可以不填）', 'Anything to add (optional)'),
-  noObjection: said('这里写的不算异议；异议要另外提。', 'This is not an objection, which is made separately.'),
-  objectApart: said(
+  remarkIsNoObjection: said('这里写的不算异议；异议要另外提。', 'This is not an objection, which is made separately.'),
+  objectionIsSeparate: said(
     '投反对票不算提异议。受到影响、要求处理的，请点“我有异议”。',
     'A vote against is no objection. If you are affected and want that dealt with, object as well.',
   ),
@@ -44,34 +44,34 @@ export const T = {
 
   change: said('修改', 'Change'),
   withdraw: said('撤回', 'Withdraw'),
-  withdrawAsk: said(
+  withdrawWarning: said(
     '撤回以后，您就算没有参加。结束以前还可以重新参加。',
     'You will count as not having taken part. Until it is closed you can take part again.',
   ),
-  withdrawNow: said('确定撤回', 'Withdraw it'),
+  confirmWithdraw: said('确定撤回', 'Withdraw it'),
   withdrawn: said('已撤回，现在算您没有参加。', 'Withdrawn: you count as not having taken part.'),
   cancel: said('取消', 'Cancel'),
   done: said('完成', 'Done'),
-  another: said('再提一条', 'Add another'),
+  addComment: said('再提一条', 'Add another'),
   none: said('没有您家的记录。', 'There is no entry for your flat.'),
   mayChange: said('结束以前可以修改或撤回，以最后一次为准。', 'Until it ends you can change or withdraw it; the last entry counts.'),
   surveyEndsEarly: said('调查可能提前结束。', 'A survey can be closed early.'),
   voteEndsEarly: said('每户都表决了，就可能提前结束。', 'It can be closed early once every home has voted.'),
-  answeredHere: said('答复会登在这里，也会不记名地公布。', 'The answer will appear here, and in public without your name.'),
-  notMine: said(
+  replyNote: said('答复会登在这里，也会不记名地公布。', 'The answer will appear here, and in public without your name.'),
+  enteredByStaff: said(
     '这一条是工作人员登记的。如果不是您的意思，请告诉居委会或街道。',
     'The staff entered this. If it is not what you said, tell the residents’ committee or the subdistrict office.',
   ),
   otherOwner: said('换一位业主', 'Another owner'),
 
   result: said('结果', 'Result'),
-  besides: said('另有', 'Apart from it: '),
-  silent: said('没有回答', 'Did not answer'),
-  ofAll: said('百分比按范围内的全体业主计算。', 'Per cents are of all owners who were asked.'),
-  ofTakingPart: said('同意、反对、弃权的百分比，按参与的业主计算。', 'Per cents of the answers are of those who took part.'),
-  cutOff: said('百分比只留一位小数，加起来可能不正好是 100%。', 'Per cents have one decimal, so they may not add up to exactly 100.'),
-  inferable: said('人少的时候，从面积的总数可能推算出某一户的选择。', 'Where few take part, the totals by area can give a home’s choice away.'),
-  waiting: said(
+  objectionsPrefix: said('另有', 'Apart from it: '),
+  didNotAnswer: said('没有回答', 'Did not answer'),
+  percentOfAll: said('百分比按范围内的全体业主计算。', 'Per cents are of all owners who were asked.'),
+  percentOfParticipants: said('同意、反对、弃权的百分比，按参与的业主计算。', 'Per cents of the answers are of those who took part.'),
+  roundingNote: said('百分比只留一位小数，加起来可能不正好是 100%。', 'Per cents have one decimal, so they may not add up to exactly 100.'),
+  smallGroupWarning: said('人少的时候，从面积的总数可能推算出某一户的选择。', 'Where few take part, the totals by area can give a home’s choice away.'),
+  noticePeriodNote: said(
     '表决要至少提前 15 天通知业主（《物业管理条例》第 14 条），发布当天不算，所以先公示，期满才开始。',
     'Owners get at least 15 days’ notice of a vote (Property Management Regulation, article 14), not counting the day of publication. It opens after that.',
   ),
@@ -81,7 +81,7 @@ export const T = {
   ),
   tookPart: said('参与', 'Took part'),
   absent: said('没有参与', 'Did not take part'),
-  apart: said(
+  objectionsNote: said(
     '表决结果和异议分开记。表决通过，不等于异议已经解决，也不代替有关部门的手续。',
     'Verdict and objections are kept apart. A vote that passes settles no objection and replaces no permit.',
   ),
@@ -93,8 +93,8 @@ export const T = {
   all: said('意见调查和记名表决', 'Surveys and signed votes'),
 } satisfies Record<string, Said>;
 
-/** The button that leads to the form, the one that sends it, what is said afterwards, and the button that leads back. */
-export const ACTS: Readonly<Record<Purpose, Readonly<Record<'begin' | 'send' | 'taken' | 'again', Said>>>> = {
+/** Labels by purpose: `begin` opens the form, `send` submits it, `taken` confirms the response, and `again` reopens the form. */
+export const ACTION_LABELS: Readonly<Record<Purpose, Readonly<Record<'begin' | 'send' | 'taken' | 'again', Said>>>> = {
   opinion: {
     begin: said('我要回答', 'Answer'),
     send: said('提交回答', 'Send my answer'),
@@ -115,24 +115,24 @@ export const ACTS: Readonly<Record<Purpose, Readonly<Record<'begin' | 'send' | '
   },
 };
 
-export const WAYS: Readonly<Record<Line['way'], Said>> = {
+export const CHANNEL_LABELS: Readonly<Record<RecordedResponse['way'], Said>> = {
   phone: said('手机验证', 'by phone'),
   door: said('上门签字', 'signed at the door'),
   paper: said('纸质表', 'on paper'),
   mandate: said('委托他人', 'by mandate'),
 };
 
-/** The answers of a signed vote, which the service names in Chinese. */
-const VOTES = [said('同意', 'For'), said('反对', 'Against'), said('弃权', 'Abstain')];
-export const nameOption = (option: string): Said => VOTES.find(({ zh }) => zh === option) ?? said(option, option);
+/** The options of a signed vote. The service sends them only in Chinese. */
+const VOTE_OPTIONS = [said('同意', 'For'), said('反对', 'Against'), said('弃权', 'Abstain')];
+export const optionLabel = (option: string): Said => VOTE_OPTIONS.find(({ zh }) => zh === option) ?? said(option, option);
 
 export function describeReaders({ purpose, convener }: NamedList): Said {
   const { zh, en } = CONVENERS[convener];
-  // The estate's own staff read a list whoever convenes it.
-  const isOwnBody = convener === 'owners_committee' || convener === 'preparatory_group';
-  const staff = isOwnBody ? said(zh, en) : said(`业委会或筹备组、${zh}`, `The estate’s committee and ${en.toLowerCase()}`);
+  // The estate's staff can read the responses, no matter who convened the list.
+  const isConvenedByEstate = convener === 'owners_committee' || convener === 'preparatory_group';
+  const staff = isConvenedByEstate ? said(zh, en) : said(`业委会或筹备组、${zh}`, `The estate’s committee and ${en.toLowerCase()}`);
   const published = {
-    opinion: said(`对外只公布总数。${T.inferable.zh}`, `Only totals are published. ${T.inferable.en}`),
+    opinion: said(`对外只公布总数。${T.smallGroupWarning.zh}`, `Only totals are published. ${T.smallGroupWarning.en}`),
     comments: said('意见和答复会公布，不带房号和姓名。', 'Comments and answers are published without flat or name.'),
     signed_vote: said(
       '各户的选择会交给有关部门。对外只公布总数和各楼层的分摊，从中可能推算出某一户的选择。',
@@ -145,18 +145,18 @@ export function describeReaders({ purpose, convener }: NamedList): Said {
   );
 }
 
-export const nameParagraph = (number: number | undefined): Said => (number ? said(`第 ${number} 段`, `Paragraph ${number}`) : T.wholeDraft);
+export const paragraphLabel = (number: number | undefined): Said => (number ? said(`第 ${number} 段`, `Paragraph ${number}`) : T.wholeDraft);
 
 export const listOptions = (number: number, options: readonly string[]): Said =>
   said(`第 ${number} 题的选项有“${options.join('”“')}”。`, `Question ${number} offers “${options.join('”, “')}”.`);
 
-export const askAboutGap = (number: number): Said =>
+export const warnOfSkippedQuestion = (number: number): Said =>
   said(`第 ${number} 题还没有选。不想答的话，请再点一次。`, `Question ${number} has no answer. To leave it out, press again.`);
 
-export const countComments = (received: number, answered: number): Said =>
+export const describeCommentCounts = (received: number, answered: number): Said =>
   said(`收到意见 ${received} 条，已答复 ${answered} 条`, `Comments received: ${received}; answered: ${answered}`);
 
-export const countLapsed = (lines: number): Said =>
+export const describeLapsedCount = (lines: number): Said =>
   said(`另有 ${lines} 份因为名册上的业主变了，没有计入。`, `Entries left out because the owner on the roll changed: ${lines}.`);
 
 const MAJORITIES = {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Stands in for a screen or a card whose code did not come. A browser asks for it again only with the whole page. */
+/** Shown when the code of a screen or card fails to load. It offers a reload, because browsers do not retry a failed import. */
 import { say } from '../../base/lang.ts';
 import { W } from '../words.ts';
 
@@ -12,7 +12,7 @@ function reload(): void {
 
 <template>
   <div class="panel bad" role="alert">
-    <p>{{ say(W.failed) }}</p>
+    <p>{{ say(W.loadFailed) }}</p>
     <button type="button" class="button" @click="reload">{{ say(W.reload) }}</button>
   </div>
 </template>

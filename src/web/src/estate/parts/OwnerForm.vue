@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /**
- * An owner shows who they are: flat and name, then the code that went to the phone on the roll. The service answers strangers alike, so no
- * sentence here may claim that a code was sent. The default slot holds a form's own fields, `no-code` the other ways to take part.
- * Whatever can wait goes into `after`, or a small phone hides the name under the button.
+ * Verifies an owner: first flat and name, then the code sent to the phone on the roll. The service gives strangers the same response as owners, so no
+ * text here may claim that a code was sent. Slots: the default one adds fields, and `no-code` lists other ways to take part. Put less urgent content in
+ * `after`; otherwise the button covers the name field on a small phone.
  */
 import { computed, nextTick, reactive, ref, useTemplateRef, watch } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -18,20 +18,20 @@ import TextField from '../../base/parts/TextField.vue';
 import CodeField from '../../public/parts/CodeField.vue';
 import { unitComplaints } from '../../public/parts/unit.ts';
 import UnitFields from '../../public/parts/UnitFields.vue';
-import { UPDATE_PHONE, type Claim, type Proof } from './owner.ts';
+import { UPDATE_PHONE, type ClaimedIdentity, type IdentityProof } from './owner.ts';
 
 const { draft, sendCode, resendCode, submit, check, phone } = defineProps<{
-  /** The name under which the tab keeps what was typed. */
+  /** The storage key under which the tab saves the input. */
   draft: string;
-  /** Of the last button. */
+  /** The label of the final submit button. */
   label: string;
-  sendCode: (claim: Claim, key: Form['key']) => Promise<{ challenge: string }>;
-  /** Sends a second code and leaves the first one valid. Without it, a new code replaces the first. */
-  resendCode?: (claim: Claim & { challenge: string }, key: Form['key']) => Promise<{ challenge: string }>;
-  submit: (proof: Proof, key: Form['key']) => Promise<void>;
-  /** Whether the slot's fields are ready, so that no code is sent in vain. */
+  sendCode: (claim: ClaimedIdentity, key: Form['key']) => Promise<{ challenge: string }>;
+  /** Sends a second code and keeps the first one valid. If this prop is omitted, a new code replaces the first. */
+  resendCode?: (claim: ClaimedIdentity & { challenge: string }, key: Form['key']) => Promise<{ challenge: string }>;
+  submit: (proof: IdentityProof, key: Form['key']) => Promise<void>;
+  /** Validates the slot's fields before a code is sent, so that no SMS is wasted. */
   check?: () => boolean;
-  /** The number that gets the code, where there is no roll and the slot asks for one. */
+  /** The phone number that receives the code. Only set if the estate has no roll, and the slot asks for the number. */
   phone?: string | undefined;
 }>();
 
@@ -48,60 +48,60 @@ const T = {
     'If flat and name are on the roll, the phone on the roll gets a code. You entered: ',
   ),
   noCode: said('收不到验证码？', 'No code?'),
-  checkEntry: said(
+  checkInput: said(
     '请点“上一步”，核对房号和姓名。为保护隐私，这里不显示谁在名册上。',
     'Go back and check flat and name. For privacy, this page does not tell who is on the roll.',
   ),
   previous: said('上一步', 'Back'),
 };
-/** A code that is younger is kept when somebody goes back and on again. */
-const CODE_KEPT_MS = 5 * 60_000;
+/** If the owner goes back and forward again within this time, no new code is sent. */
+const CODE_REUSE_MS = 5 * 60_000;
 
-const typed = reactive({ building: '', stair: '', room: '', name: '', asksForCode: false, challenge: '', sentAt: 0 });
-const forget = keepDraft(draft, typed);
+const fields = reactive({ building: '', stair: '', room: '', name: '', asksForCode: false, challenge: '', sentAt: 0 });
+const clearDraft = keepDraft(draft, fields);
 const code = ref('');
 const { sending, problem, wrong, key, send } = useForm();
 const claim = computed(
-  (): Claim => ({ unit: { building: typed.building.trim(), stair: typed.stair.trim(), room: typed.room.trim() }, name: typed.name.trim() }),
+  (): ClaimedIdentity => ({ unit: { building: fields.building.trim(), stair: fields.stair.trim(), room: fields.room.trim() }, name: fields.name.trim() }),
 );
-// A code is bound to flat, name and phone.
+// A code is only valid for one flat, name and phone, so discard it when any of them changes.
 watch(
   () => JSON.stringify([claim.value, phone]),
-  () => Object.assign(typed, { challenge: '', sentAt: 0 }),
+  () => Object.assign(fields, { challenge: '', sentAt: 0 }),
 );
 
 const form = useTemplateRef<HTMLFormElement>('form');
 async function showStep(asksForCode: boolean): Promise<void> {
-  typed.asksForCode = asksForCode;
+  fields.asksForCode = asksForCode;
   await nextTick();
   scrollTo(0, 0);
   form.value?.querySelector('input')?.focus();
 }
 
 async function requestCode(request: Promise<{ challenge: string }>): Promise<void> {
-  Object.assign(typed, { challenge: (await request).challenge, sentAt: Date.now() });
+  Object.assign(fields, { challenge: (await request).challenge, sentAt: Date.now() });
   code.value = '';
 }
 
 async function goToCode(): Promise<void> {
   if (check?.() === false) return;
-  if (Date.now() - typed.sentAt > CODE_KEPT_MS) await requestCode(sendCode(claim.value, key));
+  if (Date.now() - fields.sentAt > CODE_REUSE_MS) await requestCode(sendCode(claim.value, key));
   await showStep(true);
 }
 
-async function sendAnother(): Promise<void> {
+async function sendAnotherCode(): Promise<void> {
   try {
-    if (resendCode) return await requestCode(resendCode({ ...claim.value, challenge: typed.challenge }, key));
+    if (resendCode) return await requestCode(resendCode({ ...claim.value, challenge: fields.challenge }, key));
   } catch (reason) {
     if (!(reason instanceof Refused) || !['code_worthless', 'code_sent_twice'].includes(reason.code)) throw reason;
   }
   await requestCode(sendCode(claim.value, key));
 }
 
-async function prove(): Promise<void> {
+async function submitCode(): Promise<void> {
   try {
-    await submit({ ...claim.value, challenge: typed.challenge, code: code.value.trim() }, key);
-    forget();
+    await submit({ ...claim.value, challenge: fields.challenge, code: code.value.trim() }, key);
+    clearDraft();
   } catch (reason) {
     if (reason instanceof Refused && reason.fields.some(({ pointer }) => pointer !== '/code')) await showStep(false);
     throw reason;
@@ -110,13 +110,13 @@ async function prove(): Promise<void> {
 </script>
 
 <template>
-  <form v-if="typed.asksForCode" ref="form" class="task" @submit.prevent="send(prove)">
-    <CodeField v-model="code" :sent-at="typed.sentAt" :wrong="wrong['code'] ?? ''" @again="send(sendAnother)">
+  <form v-if="fields.asksForCode" ref="form" class="task" @submit.prevent="send(submitCode)">
+    <CodeField v-model="code" :sent-at="fields.sentAt" :wrong="wrong['code'] ?? ''" @again="send(sendAnotherCode)">
       {{ say(phone ? T.sentWithoutRoll : T.sent) }}<br /><b>{{ say(room(claim.unit)) }} <span lang="zh-CN">{{ claim.name }}</span> {{ phone }}</b>
     </CodeField>
     <FormProblem :problem="problem" />
     <FoldPart :title="say(T.noCode)">
-      <p v-if="!phone">{{ say(T.checkEntry) }}</p>
+      <p v-if="!phone">{{ say(T.checkInput) }}</p>
       <slot name="no-code"><p>{{ say(UPDATE_PHONE) }}</p></slot>
     </FoldPart>
     <div class="foot two">
@@ -127,8 +127,8 @@ async function prove(): Promise<void> {
   <form v-else ref="form" class="task" @submit.prevent="send(goToCode)">
     <slot :wrong="wrong" />
     <p class="small">{{ say(T.intro) }}</p>
-    <UnitFields v-model:building="typed.building" v-model:stair="typed.stair" v-model:room="typed.room" :wrong="unitComplaints(wrong, 'unit/')" />
-    <TextField v-model="typed.name" :label="say(T.name)" :hint="say(T.nameHint)" :most="60" autocomplete="name" :wrong="wrong['name']" />
+    <UnitFields v-model:building="fields.building" v-model:stair="fields.stair" v-model:room="fields.room" :wrong="unitComplaints(wrong, 'unit/')" />
+    <TextField v-model="fields.name" :label="say(T.name)" :hint="say(T.nameHint)" :most="60" autocomplete="name" :wrong="wrong['name']" />
     <p class="small">{{ say(phone === undefined ? T.recipient : T.recipientWithoutRoll) }}</p>
     <slot name="after" />
     <PrivacyNote />

@@ -1,4 +1,4 @@
-/** Who somebody says they are, and what shows it. */
+/** The identity that an owner claims, and the SMS code that proves it. */
 import { said } from '../../audit/said.ts';
 
 export const UPDATE_PHONE = said(
@@ -6,12 +6,12 @@ export const UPDATE_PHONE = said(
   'If your number is new or was never given, take your ID card and title deed to the owners’ committee, the preparatory group or the residents’ committee.',
 );
 
-export interface Claim {
+export interface ClaimedIdentity {
   readonly unit: { readonly building: string; readonly stair: string; readonly room: string };
   readonly name: string;
 }
 
-export interface Proof extends Claim {
+export interface IdentityProof extends ClaimedIdentity {
   readonly challenge: string;
   readonly code: string;
 }

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The initiator enters one signature after another. The screen shows no names, because the phone goes to the neighbour. */
+/** Lets the initiator enter one signature after another. It does not list earlier signers, because the phone is handed to neighbours. */
 import { computed, nextTick, reactive, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { keepDraft } from '../../base/draft.ts';
@@ -15,83 +15,83 @@ import SignaturePad from '../../doors/SignaturePad.vue';
 import { unitComplaints } from '../../public/parts/unit.ts';
 import UnitFields from '../../public/parts/UnitFields.vue';
 import { linkTo } from '../../public/place.ts';
-import { delivery, sendOrKeep } from './outbox.ts';
+import { lastDelivery, sendOrQueue } from './outbox.ts';
 import { initiatorPass } from './passes.ts';
 import ReadersNote from './ReadersNote.vue';
-import { parseArea } from './stated.ts';
-import { describeEntry, describeFailure, describeKept, T } from './words.ts';
+import { parseArea } from './parse-numbers.ts';
+import { describeEntered, describeFailure, describeQueued, T } from './words.ts';
 
 const { petition } = defineProps<{ petition: Petition }>();
 const emit = defineEmits<{ outdated: [] }>();
 watch(initiatorPass, () => emit('outdated'));
 
-const way = ref<'paper' | 'door' | ''>('');
-const typed = reactive({ building: '', stair: '', room: '', name: '', area: '', signature: '' });
-const forget = keepDraft(`petition.${petition.id}.entry`, typed);
+const channel = ref<'paper' | 'door' | ''>('');
+const fields = reactive({ building: '', stair: '', room: '', name: '', area: '', signature: '' });
+const clearDraft = keepDraft(`petition.${petition.id}.entry`, fields);
 const { sending, problem, wrong, send } = useForm();
-const lacks = reactive({ area: false, signature: false });
-const told = shallowRef<Said>();
-/** The last signature waits in the phone. What is said of it is untrue once it is sent. */
-const isKept = ref(false);
-watch(delivery, () => {
-  if (isKept.value) told.value = undefined;
+const isMissing = reactive({ area: false, signature: false });
+const statusMessage = shallowRef<Said>();
+/** Whether the last signature is queued on the phone. If so, its status message is cleared once the queue is sent. */
+const isQueued = ref(false);
+watch(lastDelivery, () => {
+  if (isQueued.value) statusMessage.value = undefined;
 });
 const form = useTemplateRef<HTMLElement>('form');
 const status = useTemplateRef<HTMLElement>('status');
-/** Flat and name of the last attempt, which a refusal repeats because the fields are out of sight by then. */
-const attempted = shallowRef(said('', ''));
-const isPending = computed(() => [typed.room, typed.name, typed.area, typed.signature].some((value) => value.trim() !== ''));
+/** The flat and name last submitted. An error message repeats them, because the fields have scrolled out of view by then. */
+const lastSigner = shallowRef(said('', ''));
+const hasUnsavedInput = computed(() => [fields.room, fields.name, fields.area, fields.signature].some((value) => value.trim() !== ''));
 const asksToDiscard = ref(false);
-watch(typed, () => (asksToDiscard.value = false));
+watch(fields, () => (asksToDiscard.value = false));
 
-async function enter(): Promise<void> {
-  told.value = undefined;
+async function submitSignature(): Promise<void> {
+  statusMessage.value = undefined;
   asksToDiscard.value = false;
-  const area = petition.has_roll ? undefined : parseArea(typed.area);
-  lacks.area = !petition.has_roll && area === undefined;
-  lacks.signature = way.value === 'door' && !typed.signature;
-  if (lacks.area || lacks.signature) {
-    // The button is always in sight, and what is missing is often not.
+  const area = petition.has_roll ? undefined : parseArea(fields.area);
+  isMissing.area = !petition.has_roll && area === undefined;
+  isMissing.signature = channel.value === 'door' && !fields.signature;
+  if (isMissing.area || isMissing.signature) {
+    // Scroll to the missing field: the button is always visible, but the field often is not.
     await nextTick();
     form.value?.querySelector('.field.wrong, .pad')?.scrollIntoView({ block: 'center' });
     return;
   }
-  const [unit, name] = [{ building: typed.building.trim(), stair: typed.stair.trim(), room: typed.room.trim() }, typed.name.trim()];
-  const body = { unit, name, area, signature: way.value === 'door' ? typed.signature : undefined };
-  attempted.value = said(`${room(unit).zh} ${name}`, `${name}, ${room(unit).en}`);
-  const entered = await sendOrKeep(petition.id, body);
-  isKept.value = !entered;
-  told.value = entered ? describeEntry(attempted.value, entered.is_new) : describeKept(attempted.value);
-  // The next door is most likely in the same stair, but a sheet has its lines in any order.
-  Object.assign(typed, { room: '', name: '', area: '', signature: '' }, way.value === 'paper' && { building: '', stair: '' });
+  const [unit, name] = [{ building: fields.building.trim(), stair: fields.stair.trim(), room: fields.room.trim() }, fields.name.trim()];
+  const body = { unit, name, area, signature: channel.value === 'door' ? fields.signature : undefined };
+  lastSigner.value = said(`${room(unit).zh} ${name}`, `${name}, ${room(unit).en}`);
+  const result = await sendOrQueue(petition.id, body);
+  isQueued.value = !result;
+  statusMessage.value = result ? describeEntered(lastSigner.value, result.is_new) : describeQueued(lastSigner.value);
+  // Keep building and stair when going from door to door. Clear them for a paper sheet, whose rows can be in any order.
+  Object.assign(fields, { room: '', name: '', area: '', signature: '' }, channel.value === 'paper' && { building: '', stair: '' });
   await nextTick();
   status.value?.focus();
 }
 
 function leave(event: Event): void {
-  if (!isPending.value || asksToDiscard.value) return forget();
+  if (!hasUnsavedInput.value || asksToDiscard.value) return clearDraft();
   event.preventDefault();
   asksToDiscard.value = true;
 }
 </script>
 
 <template>
-  <form ref="form" class="task petition-entry" @submit.prevent="send(enter)">
-    <p v-if="told" ref="status" class="panel" :class="isKept ? 'warn' : 'good'" role="status" tabindex="-1">{{ say(told) }}</p>
-    <ChoiceField v-model="way" :label="say(T.way)" :choices="[{ value: 'paper', name: say(T.onPaper) }, { value: 'door', name: say(T.onScreen) }]" />
-    <UnitFields v-model:building="typed.building" v-model:stair="typed.stair" v-model:room="typed.room" :wrong="unitComplaints(wrong, 'unit/')" />
-    <TextField v-model="typed.name" :label="say(T.name)" :most="60" :wrong="wrong['name']" />
-    <TextField v-if="!petition.has_roll" v-model="typed.area" :label="say(T.area)" :hint="say(T.areaHint)" :most="20" :wrong="lacks.area ? say(T.notArea) : wrong['area']" />
-    <template v-if="way === 'door'">
+  <form ref="form" class="task petition-entry" @submit.prevent="send(submitSignature)">
+    <p v-if="statusMessage" ref="status" class="panel" :class="isQueued ? 'warn' : 'good'" role="status" tabindex="-1">{{ say(statusMessage) }}</p>
+    <ChoiceField v-model="channel" :label="say(T.signingMethod)" :choices="[{ value: 'paper', name: say(T.onPaper) }, { value: 'door', name: say(T.onScreen) }]" />
+    <UnitFields v-model:building="fields.building" v-model:stair="fields.stair" v-model:room="fields.room" :wrong="unitComplaints(wrong, 'unit/')" />
+    <TextField v-model="fields.name" :label="say(T.name)" :most="60" :wrong="wrong['name']" />
+    <TextField v-if="!petition.has_roll" v-model="fields.area" :label="say(T.area)" :hint="say(T.areaHint)" :most="20" :wrong="isMissing.area ? say(T.invalidArea) : wrong['area']" />
+    <template v-if="channel === 'door'">
       <p v-if="petition.text" class="card text" lang="zh-CN">{{ petition.text }}</p>
       <ReadersNote />
-      <SignaturePad v-model="typed.signature" />
-      <p v-if="lacks.signature" class="panel bad" role="alert">{{ say(T.drawFirst) }}</p>
+      <SignaturePad v-model="fields.signature" />
+      <p v-if="isMissing.signature" class="panel bad" role="alert">{{ say(T.signatureMissing) }}</p>
     </template>
     <p v-else class="small">{{ say(T.keepPaper) }}</p>
     <p v-if="petition.tells_owner" class="small">{{ say(T.ownerIsTold) }}</p>
     <PrivacyNote />
-    <p v-if="problem && problem.fields.length === 0" class="panel bad" role="alert" tabindex="-1"><b>{{ say(describeFailure(attempted)) }}</b><br />{{ problem.message }}</p>
+    <p v-if="problem && problem.fields.length === 0" class="panel bad" role="alert" tabindex="-1"><b>{{ say(describeFailure(lastSigner)) }}</b><br />{{ problem.message }}</p>
     <FormProblem v-else :problem="problem" />
     <div class="foot two petition-foot">
       <p v-if="asksToDiscard" class="panel warn" role="alert">{{ say(T.notEntered) }}</p>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What only the initiator sees: the link to pass on, the names, and the steps that end a petition. */
+/** The initiator's tools: the link to share, the signers' names, and the buttons that hand in or abandon the petition. */
 import { computed, shallowRef } from 'vue';
 import type { Said } from '../../audit/said.ts';
 import { fetchJson } from '../../base/api.ts';
@@ -8,53 +8,53 @@ import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
-import { UNCHECKED, WAYS, type Details } from '../../base/petition.ts';
+import { UNCHECKED, CHANNEL_LABELS, type PetitionDetails } from '../../base/petition.ts';
 import QrCode from '../../base/QrCode.vue';
 import CopyButton from '../../desk/parts/CopyButton.vue';
 import { linkTo } from '../../public/place.ts';
-import { address, path } from '../estate.ts';
-import { toSharedLink } from './link.ts';
-import { listUnsent } from './outbox.ts';
+import { apiUrl, path } from '../estate.ts';
+import { petitionUrl } from './link.ts';
+import { listQueued } from './outbox.ts';
 import { withPass, initiatorPass } from './passes.ts';
-import { describeReading, T } from './words.ts';
+import { describeSupervisorAccess, T } from './words.ts';
 
-/** A step that is confirmed before it is taken. */
-interface Step {
+/** An action that the initiator must confirm first. */
+interface Action {
   readonly question: Said;
   readonly button: Said;
   readonly method: 'POST' | 'DELETE';
   readonly route: string;
-  /** Whose signature it is about. */
+  /** The signer's name, if the action removes a signature. */
   readonly subject?: string;
 }
-const HAND_IN: Step = { question: T.handInAsk, button: T.handInNow, method: 'POST', route: 'hand-in' };
-const ABANDON: Step = { question: T.abandonAsk, button: T.abandonNow, method: 'POST', route: 'abandon' };
+const HAND_IN: Action = { question: T.handInWarning, button: T.confirmHandIn, method: 'POST', route: 'hand-in' };
+const ABANDON: Action = { question: T.abandonWarning, button: T.confirmAbandon, method: 'POST', route: 'abandon' };
 
-const { details } = defineProps<{ details: Details }>();
+const { details } = defineProps<{ details: PetitionDetails }>();
 const emit = defineEmits<{ outdated: [] }>();
 const { id } = details.petition;
-const link = toSharedLink(id);
+const link = petitionUrl(id);
 const isOpen = computed(() => details.petition.state === 'open');
-const hasUnsent = computed(() => listUnsent(id).length > 0);
-const step = shallowRef<Step>();
+const hasUnsent = computed(() => listQueued(id).length > 0);
+const pendingAction = shallowRef<Action>();
 const { sending, problem, send } = useForm();
 
-const toStrike = ({ id: signature, name }: Details['signatures'][number]): Step => ({
-  question: T.strikeAsk,
-  button: T.strikeNow,
+const toRemoveAction = ({ id: signature, name }: PetitionDetails['signatures'][number]): Action => ({
+  question: T.removeWarning,
+  button: T.confirmRemove,
   method: 'DELETE',
   route: `signatures/${signature}`,
   subject: name,
 });
 
-async function take({ method, route }: Step): Promise<void> {
+async function runAction({ method, route }: Action): Promise<void> {
   await send(() => withPass(initiatorPass, (options) => fetchJson(path(`initiator/petitions/${id}/${route}`), { ...options, method })));
-  step.value = undefined;
+  pendingAction.value = undefined;
   if (method === 'POST' && !problem.value) scrollTo(0, 0);
   emit('outdated');
 }
 
-function leave(): void {
+function signOut(): void {
   initiatorPass.value = '';
   emit('outdated');
 }
@@ -63,10 +63,10 @@ function leave(): void {
 <template>
   <section v-if="isOpen" class="card petition-actions">
     <h2>{{ say(T.share) }}</h2>
-    <p class="small">{{ details.petition.reached ? '' : say(T.short) }} {{ say(T.shareHow) }}</p>
+    <p class="small">{{ details.petition.reached ? '' : say(T.tooFewSignatures) }} {{ say(T.shareHint) }}</p>
     <CopyButton class="button" :class="{ main: !details.petition.reached }" :text="link">{{ say(T.copy) }}</CopyButton>
     <QrCode :text="link" :label="say(T.qr)" />
-    <a class="button" :href="address(`petitions/${id}/sheet`)" target="_blank" rel="noopener">{{ say(T.print) }}</a>
+    <a class="button" :href="apiUrl(`petitions/${id}/sheet`)" target="_blank" rel="noopener">{{ say(T.print) }}</a>
     <a class="button" :href="`${linkTo('petitions', id)}/enter`">{{ say(T.enter) }}</a>
     <p class="small">{{ say(T.withoutSignal) }}</p>
   </section>
@@ -76,26 +76,26 @@ function leave(): void {
       <li v-for="signature in details.signatures" :key="signature.id" class="row spread">
         <span>
           <b>{{ signature.units.map((unit) => say(room(unit))).join(' · ') }} <span lang="zh-CN">{{ signature.name }}</span></b><br />
-          <span class="small soft">{{ say(area(signature.area)) }} · {{ say(WAYS[signature.way]) }}{{ details.petition.has_roll ? '' : ` · ${say(UNCHECKED)}` }}</span>
+          <span class="small soft">{{ say(area(signature.area)) }} · {{ say(CHANNEL_LABELS[signature.way]) }}{{ details.petition.has_roll ? '' : ` · ${say(UNCHECKED)}` }}</span>
         </span>
-        <button v-if="isOpen && signature.may_strike" type="button" class="quiet keep" @click="step = toStrike(signature)">{{ say(T.strike) }}</button>
+        <button v-if="isOpen && signature.may_strike" type="button" class="quiet keep" @click="pendingAction = toRemoveAction(signature)">{{ say(T.removeSignature) }}</button>
       </li>
     </ul>
-    <p v-for="reader in details.readers" :key="reader.at" class="small">{{ say(describeReading(reader)) }}</p>
-    <p v-if="details.readers.length === 0" class="small soft">{{ say(T.unread) }}</p>
+    <p v-for="access in details.readers" :key="access.at" class="small">{{ say(describeSupervisorAccess(access)) }}</p>
+    <p v-if="details.readers.length === 0" class="small soft">{{ say(T.namesNotRead) }}</p>
   </FoldPart>
-  <p class="small">{{ say(T.yours) }}</p>
+  <p class="small">{{ say(T.initiatorNote) }}</p>
   <p class="row spread">
-    <a class="quiet" :href="`${linkTo('petitions', id)}/own`">{{ say(T.lookUp) }}</a>
-    <button v-if="isOpen" type="button" class="quiet" @click="step = ABANDON">{{ say(T.abandon) }}</button>
+    <a class="quiet" :href="`${linkTo('petitions', id)}/own`">{{ say(T.viewMySignature) }}</a>
+    <button v-if="isOpen" type="button" class="quiet" @click="pendingAction = ABANDON">{{ say(T.abandon) }}</button>
   </p>
-  <p><button type="button" class="quiet" @click="leave">{{ say(T.leave) }}</button></p>
+  <p><button type="button" class="quiet" @click="signOut">{{ say(T.signOut) }}</button></p>
   <FormProblem :problem="problem" />
-  <div v-if="step" class="foot two petition-foot">
-    <p class="panel warn" role="alert"><b v-if="step.subject" lang="zh-CN">{{ step.subject }}</b> {{ say(step.question) }}</p>
-    <button type="button" class="button" @click="step = undefined">{{ say(T.cancel) }}</button>
-    <button type="button" class="button" :class="step === HAND_IN ? 'main' : 'danger'" :disabled="sending" @click="take(step)">{{ say(step.button) }}</button>
+  <div v-if="pendingAction" class="foot two petition-foot">
+    <p class="panel warn" role="alert"><b v-if="pendingAction.subject" lang="zh-CN">{{ pendingAction.subject }}</b> {{ say(pendingAction.question) }}</p>
+    <button type="button" class="button" @click="pendingAction = undefined">{{ say(T.cancel) }}</button>
+    <button type="button" class="button" :class="pendingAction === HAND_IN ? 'main' : 'danger'" :disabled="sending" @click="runAction(pendingAction)">{{ say(pendingAction.button) }}</button>
   </div>
   <div v-else-if="isOpen && details.petition.reached && hasUnsent" class="foot"><p class="panel warn small">{{ say(T.sendFirst) }}</p></div>
-  <div v-else-if="isOpen && details.petition.reached" class="foot"><button type="button" class="button main" @click="step = HAND_IN">{{ say(T.handIn) }}</button></div>
+  <div v-else-if="isOpen && details.petition.reached" class="foot"><button type="button" class="button main" @click="pendingAction = HAND_IN">{{ say(T.handIn) }}</button></div>
 </template>

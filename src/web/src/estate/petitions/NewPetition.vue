@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** An owner opens a petition: what for, then who they are. */
+/** The form that opens a petition. The owner first states its purpose, then proves their identity. */
 import { computed, reactive, ref } from 'vue';
 import { fetchJson, Refused } from '../../base/api.ts';
 import { ask } from '../../base/asked.ts';
@@ -9,50 +9,50 @@ import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import TextField from '../../base/parts/TextField.vue';
-import { describeNeed, TITLES, type Petition } from '../../base/petition.ts';
+import { describeThreshold, TITLES, type Petition } from '../../base/petition.ts';
 import { linkTo } from '../../public/place.ts';
 import { path } from '../estate.ts';
-import { keepOpeningPass } from './passes.ts';
+import { saveOpeningPass } from './passes.ts';
 import PetitionerForm from './PetitionerForm.vue';
 import ReadersNote from './ReadersNote.vue';
-import { parseArea, parseCount } from './stated.ts';
+import { parseArea, parseCount } from './parse-numbers.ts';
 import { T } from './words.ts';
 
-const QUESTIONS = { meeting: T.reason, recall: T.whom, first_meeting: T.anything };
+const TEXT_LABELS = { meeting: T.reason, recall: T.recallReason, first_meeting: T.optionalText };
 
-const asked = ask(() => fetchJson(path('petitions'), { fresh: true }));
-interface Written {
+const petitionsQuery = ask(() => fetchJson(path('petitions'), { fresh: true }));
+interface PetitionFields {
   kind: Petition['kind'] | '';
   text: string;
   people: string;
   area: string;
   isWritten: boolean;
 }
-const typed = reactive<Written>({ kind: '', text: '', people: '', area: '', isWritten: false });
-const forget = keepDraft('petition', typed);
+const fields = reactive<PetitionFields>({ kind: '', text: '', people: '', area: '', isWritten: false });
+const clearDraft = keepDraft('petition', fields);
 const wrong = ref<Record<string, string>>({});
-const terms = computed(() => asked.value?.kinds.find(({ kind }) => kind === typed.kind));
-const entitled = computed(() => (asked.value?.has_roll ? undefined : { people: parseCount(typed.people), area: parseArea(typed.area) }));
+const kindRules = computed(() => petitionsQuery.value?.kinds.find(({ kind }) => kind === fields.kind));
+const estateTotals = computed(() => (petitionsQuery.value?.has_roll ? undefined : { people: parseCount(fields.people), area: parseArea(fields.area) }));
 
-function goOn(): void {
+function goToIdentityStep(): void {
   wrong.value = {};
-  if (entitled.value && entitled.value.people === undefined) wrong.value['/entitled/people'] = say(T.notCount);
-  if (entitled.value && entitled.value.area === undefined) wrong.value['/entitled/area'] = say(T.notArea);
-  typed.isWritten = Object.keys(wrong.value).length === 0;
-  if (typed.isWritten) scrollTo(0, 0);
+  if (estateTotals.value && estateTotals.value.people === undefined) wrong.value['/entitled/people'] = say(T.invalidCount);
+  if (estateTotals.value && estateTotals.value.area === undefined) wrong.value['/entitled/area'] = say(T.invalidArea);
+  fields.isWritten = Object.keys(wrong.value).length === 0;
+  if (fields.isWritten) scrollTo(0, 0);
 }
 
-async function open(proof: object, key: Form['key']): Promise<void> {
-  const body = { ...proof, kind: typed.kind, text: typed.text, entitled: entitled.value };
+async function openPetition(proof: object, key: Form['key']): Promise<void> {
+  const body = { ...proof, kind: fields.kind, text: fields.text, entitled: estateTotals.value };
   try {
     const { id, pass } = await fetchJson(path('petitions'), { body, headers: key(body) });
-    keepOpeningPass(pass.secret);
-    forget();
+    saveOpeningPass(pass.secret);
+    clearDraft();
     location.replace(linkTo('petitions', id));
   } catch (reason) {
-    const own = reason instanceof Refused ? reason.fields.filter(({ pointer }) => /^\/(?:text|entitled)/.test(pointer)) : [];
-    wrong.value = Object.fromEntries(own.map(({ pointer, detail }) => [pointer, detail]));
-    typed.isWritten = own.length === 0;
+    const firstStepErrors = reason instanceof Refused ? reason.fields.filter(({ pointer }) => /^\/(?:text|entitled)/.test(pointer)) : [];
+    wrong.value = Object.fromEntries(firstStepErrors.map(({ pointer, detail }) => [pointer, detail]));
+    fields.isWritten = firstStepErrors.length === 0;
     throw reason;
   }
 }
@@ -60,35 +60,35 @@ async function open(proof: object, key: Form['key']): Promise<void> {
 
 <template>
   <h1 tabindex="-1">{{ say(T.start) }}</h1>
-  <AskedPart v-slot="{ value: { kinds, has_roll } }" :asked="asked">
-    <PetitionerForm v-if="typed.isWritten && terms" :has-roll="has_roll" code-path="petition-code" :label="say(T.open)" :advice="say(T.noCodeToOpen)" :submit="open">
+  <AskedPart v-slot="{ value: { kinds, has_roll } }" :asked="petitionsQuery">
+    <PetitionerForm v-if="fields.isWritten && kindRules" :has-roll="has_roll" code-path="petition-code" :label="say(T.open)" :advice="say(T.noCodeToOpen)" :submit="openPetition">
       <ReadersNote is-brief />
       <template #after>
         <div class="card">
-          <p><b>{{ say(TITLES[terms.kind]) }}</b></p>
-          <p v-if="typed.text" class="text" lang="zh-CN">{{ typed.text }}</p>
-          <p class="small">{{ say(T.firstSigner) }} <button type="button" class="quiet" @click="typed.isWritten = false">{{ say(T.changeText) }}</button></p>
+          <p><b>{{ say(TITLES[kindRules.kind]) }}</b></p>
+          <p v-if="fields.text" class="text" lang="zh-CN">{{ fields.text }}</p>
+          <p class="small">{{ say(T.firstSigner) }} <button type="button" class="quiet" @click="fields.isWritten = false">{{ say(T.changeText) }}</button></p>
         </div>
       </template>
     </PetitionerForm>
-    <form v-else class="task" @submit.prevent="goOn">
+    <form v-else class="task" @submit.prevent="goToIdentityStep">
       <ReadersNote />
-      <ChoiceField v-model="typed.kind" :label="say(T.purpose)" :choices="kinds.map(({ kind }) => ({ value: kind, name: say(TITLES[kind]) }))" />
-      <template v-if="terms">
-        <p class="card small">{{ say(describeNeed(terms.threshold)) }}<br /><span class="soft" lang="zh-CN">{{ terms.threshold.citation.source }}</span></p>
+      <ChoiceField v-model="fields.kind" :label="say(T.purpose)" :choices="kinds.map(({ kind }) => ({ value: kind, name: say(TITLES[kind]) }))" />
+      <template v-if="kindRules">
+        <p class="card small">{{ say(describeThreshold(kindRules.threshold)) }}<br /><span class="soft" lang="zh-CN">{{ kindRules.threshold.citation.source }}</span></p>
         <TextField
-          v-model="typed.text"
-          :label="say(QUESTIONS[terms.kind])"
+          v-model="fields.text"
+          :label="say(TEXT_LABELS[kindRules.kind])"
           :hint="say(T.linkReaders)"
           :lines="4"
           :most="1000"
-          :optional="terms.kind === 'first_meeting'"
+          :optional="kindRules.kind === 'first_meeting'"
           :wrong="wrong['/text']"
         />
         <template v-if="!has_roll">
           <p class="panel warn small">{{ say(T.noRoll) }}</p>
-          <TextField v-model="typed.people" inputmode="numeric" :label="say(T.allPeople)" :most="7" :wrong="wrong['/entitled/people']" />
-          <TextField v-model="typed.area" :label="say(T.allArea)" :most="20" :wrong="wrong['/entitled/area']" />
+          <TextField v-model="fields.people" inputmode="numeric" :label="say(T.totalOwners)" :most="7" :wrong="wrong['/entitled/people']" />
+          <TextField v-model="fields.area" :label="say(T.totalArea)" :most="20" :wrong="wrong['/entitled/area']" />
         </template>
       </template>
       <div class="foot"><button type="submit" class="button main">{{ say(T.next) }}</button></div>

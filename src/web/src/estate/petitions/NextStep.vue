@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What the initiator has to do now, above all else: spread a petition that is new, or deliver the table of one that is handed in. */
+/** Highlights the initiator's next task: share a new petition, or deliver the signature table of a petition that was handed in. */
 import { Check } from 'lucide';
 import { shallowRef } from 'vue';
 import { text } from '../../base/api.ts';
@@ -8,18 +8,18 @@ import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
-import { describeCheck, DIGEST, TABLE, type Details } from '../../base/petition.ts';
+import { describeRollCheck, DIGEST_LABEL, TABLE_TITLE, type PetitionDetails } from '../../base/petition.ts';
 import { saveBytes } from '../../base/save.ts';
 import CopyButton from '../../desk/parts/CopyButton.vue';
 import SheetView from '../../desk/parts/SheetView.vue';
 import { path } from '../estate.ts';
-import { toSharedLink } from './link.ts';
+import { petitionUrl } from './link.ts';
 import { withPass, initiatorPass } from './passes.ts';
 import { T } from './words.ts';
 
-const { details } = defineProps<{ details: Details }>();
+const { details } = defineProps<{ details: PetitionDetails }>();
 const { id } = details.petition;
-const link = toSharedLink(id);
+const link = petitionUrl(id);
 const table = shallowRef<string>();
 const { sending, problem, send } = useForm();
 
@@ -30,16 +30,16 @@ async function showTable(): Promise<void> {
 }
 
 async function saveTable(): Promise<void> {
-  saveBytes(new Blob([await fetchTable()], { type: 'text/html' }), `${TABLE.zh}.html`);
+  saveBytes(new Blob([await fetchTable()], { type: 'text/html' }), `${TABLE_TITLE.zh}.html`);
 }
 
-const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/csv' }), `${TABLE.zh}.csv`);
+const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/csv' }), `${TABLE_TITLE.zh}.csv`);
 </script>
 
 <template>
   <section v-if="details.petition.state === 'open' && details.signatures.length === 1" class="card petition-actions">
     <h2 class="is-good"><AppIcon :icon="Check" /> {{ say(T.opened) }}</h2>
-    <p>{{ say(T.openedNext) }}</p>
+    <p>{{ say(T.openedHint) }}</p>
     <CopyButton class="button main" :text="link">{{ say(T.copy) }}</CopyButton>
   </section>
   <template v-else-if="details.csv">
@@ -49,7 +49,7 @@ const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/c
       <p v-if="details.has_supervisor" class="small">{{ say(T.notSent) }}</p>
       <p v-else class="small"><b>{{ say(T.noSupervisor) }}</b></p>
       <button type="button" class="button main" :disabled="sending" @click="send(showTable)">{{ say(T.showTable) }}</button>
-      <p v-if="details.check" class="panel small">{{ say(describeCheck(details.check)) }}</p>
+      <p v-if="details.check" class="panel small">{{ say(describeRollCheck(details.check)) }}</p>
       <p class="small">{{ say(T.noFiles) }}</p>
       <CopyButton class="button" :text="link">{{ say(T.copy) }}</CopyButton>
       <FormProblem :problem="problem" />
@@ -57,8 +57,8 @@ const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/c
     <FoldPart :title="say(T.files)">
       <button type="button" class="button" :disabled="sending" @click="send(saveTable)">{{ say(T.saveTable) }}</button>
       <button type="button" class="button" @click="saveCsv(details.csv)">{{ say(T.saveCsv) }}</button>
-      <p class="small">{{ say(DIGEST) }} <code class="digest">{{ details.petition.digest }}</code></p>
+      <p class="small">{{ say(DIGEST_LABEL) }} <code class="digest">{{ details.petition.digest }}</code></p>
     </FoldPart>
-    <SheetView v-if="table" :html="table" :name="say(TABLE)" @close="table = undefined" />
+    <SheetView v-if="table" :html="table" :name="say(TABLE_TITLE)" @close="table = undefined" />
   </template>
 </template>

@@ -1,30 +1,30 @@
 <script setup lang="ts">
-/** Sends the signatures that wait in the phone, and says how many they are and which the service has refused. */
+/** Sends the signatures queued on the phone. Shows how many are left, and which ones the service has refused. */
 import { computed, onBeforeUnmount, ref, watch } from 'vue';
 import { say } from '../../base/lang.ts';
 import { linkTo } from '../../public/place.ts';
-import { delivery, listUnsent, sendWaiting } from './outbox.ts';
+import { lastDelivery, listQueued, sendQueued } from './outbox.ts';
 import { initiatorPass } from './passes.ts';
-import RefusedEntry from './RefusedEntry.vue';
-import { describeDelivery, describeRefused, describeWaiting, T } from './words.ts';
+import RefusedSignature from './RefusedSignature.vue';
+import { describeDelivery, describeRefused, describeQueueSize, T } from './words.ts';
 
 const RETRY_MS = 15_000;
 
 const { id } = defineProps<{
   id: string;
-  /** Not while the phone goes from hand to hand. */
+  /** False while the phone is being handed to neighbours. */
   showsNames: boolean;
 }>();
 const emit = defineEmits<{ outdated: [] }>();
-const refused = computed(() => listUnsent(id).filter(({ refusal }) => refusal));
-const waiting = computed(() => listUnsent(id).length - refused.value.length);
+const refusedSignatures = computed(() => listQueued(id).filter(({ refusal }) => refusal));
+const queuedCount = computed(() => listQueued(id).length - refusedSignatures.value.length);
 const hasDelivered = ref(false);
-watch(delivery, () => {
+watch(lastDelivery, () => {
   hasDelivered.value = true;
   emit('outdated');
 });
 
-const send = (): void => void sendWaiting(id);
+const send = (): void => void sendQueued(id);
 const timer = setInterval(send, RETRY_MS);
 addEventListener('online', send);
 onBeforeUnmount(() => {
@@ -35,11 +35,11 @@ send();
 </script>
 
 <template>
-  <p v-if="waiting > 0" class="panel warn" role="status"><b>{{ say(describeWaiting(waiting)) }}</b><br />{{ say(initiatorPass ? T.sentLater : T.sentAfterCode) }}</p>
-  <p v-else-if="hasDelivered" class="panel good" role="status">{{ say(describeDelivery(delivery)) }}</p>
+  <p v-if="queuedCount > 0" class="panel warn" role="status"><b>{{ say(describeQueueSize(queuedCount)) }}</b><br />{{ say(initiatorPass ? T.sentLater : T.sentAfterCode) }}</p>
+  <p v-else-if="hasDelivered" class="panel good" role="status">{{ say(describeDelivery(lastDelivery)) }}</p>
   <template v-if="showsNames && initiatorPass">
-    <RefusedEntry v-for="entry in refused" :key="entry.key" :entry="entry" />
+    <RefusedSignature v-for="signature in refusedSignatures" :key="signature.key" :signature="signature" />
   </template>
-  <p v-else-if="refused.length > 0" class="panel bad" role="status">{{ say(describeRefused(refused.length)) }}</p>
-  <p v-if="!initiatorPass && waiting + refused.length > 0"><a class="button" :href="linkTo('petitions', 'mine')">{{ say(T.getCode) }}</a></p>
+  <p v-else-if="refusedSignatures.length > 0" class="panel bad" role="status">{{ say(describeRefused(refusedSignatures.length)) }}</p>
+  <p v-if="!initiatorPass && queuedCount + refusedSignatures.length > 0"><a class="button" :href="linkTo('petitions', 'mine')">{{ say(T.getCode) }}</a></p>
 </template>

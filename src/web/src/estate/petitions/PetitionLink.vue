@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A petition as one line of a card. */
+/** A link to a petition, as one row of a card. */
 import { ChevronRight } from 'lucide';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
@@ -8,7 +8,7 @@ import { linkTo } from '../../public/place.ts';
 import { describeEnd } from './words.ts';
 
 defineProps<{ petition: Petition }>();
-/** Petitions of one kind have the same title. */
+/** Returns the start of the text. It is shown because all petitions of one kind have the same title. */
 const shorten = (text: string): string => text.replace(/^([^]{24})[^]+/u, '$1…');
 </script>
 

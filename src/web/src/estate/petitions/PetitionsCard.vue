@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The petitions that were handed in, and the way to open one. */
+/** Lists the petitions that were handed in, with a link to open a new one. */
 import { ChevronRight } from 'lucide';
 import { fetchJson } from '../../base/api.ts';
 import { ask } from '../../base/asked.ts';
@@ -7,24 +7,24 @@ import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { linkTo } from '../../public/place.ts';
 import { path } from '../estate.ts';
-import { listPetitionsWithUnsent, listUnsent } from './outbox.ts';
+import { listPetitionsWithQueue, listQueued } from './outbox.ts';
 import PetitionLink from './PetitionLink.vue';
-import { describeWaiting, T } from './words.ts';
+import { describeQueueSize, T } from './words.ts';
 
 defineOptions({ inheritAttrs: false });
-const asked = ask(() => fetchJson(path('petitions')));
+const petitionsQuery = ask(() => fetchJson(path('petitions')));
 </script>
 
 <template>
   <section class="card lines">
     <div class="card-head"><h2>{{ say(T.petitions) }}</h2></div>
-    <a v-for="id in listPetitionsWithUnsent()" :key="id" class="go" :href="linkTo('petitions', id)">
-      <b class="grow is-warn">{{ say(describeWaiting(listUnsent(id).length)) }}</b><AppIcon :icon="ChevronRight" />
+    <a v-for="id in listPetitionsWithQueue()" :key="id" class="go" :href="linkTo('petitions', id)">
+      <b class="grow is-warn">{{ say(describeQueueSize(listQueued(id).length)) }}</b><AppIcon :icon="ChevronRight" />
     </a>
-    <PetitionLink v-for="petition in asked.value?.items" :key="petition.id" :petition="petition" />
+    <PetitionLink v-for="petition in petitionsQuery.value?.items" :key="petition.id" :petition="petition" />
     <a class="go" :href="linkTo('petitions', 'new')">
-      <span class="grow"><b>{{ say(T.start) }}</b> <span class="soft below">{{ say(T.what) }}</span></span><AppIcon :icon="ChevronRight" />
+      <span class="grow"><b>{{ say(T.start) }}</b> <span class="soft below">{{ say(T.intro) }}</span></span><AppIcon :icon="ChevronRight" />
     </a>
-    <a class="go" :href="linkTo('petitions', 'mine')"><span class="grow">{{ say(T.mine) }}</span><AppIcon :icon="ChevronRight" /></a>
+    <a class="go" :href="linkTo('petitions', 'mine')"><span class="grow">{{ say(T.myPetitions) }}</span><AppIcon :icon="ChevronRight" /></a>
   </section>
 </template>

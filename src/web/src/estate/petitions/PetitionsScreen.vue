@@ -1,17 +1,17 @@
 <script setup lang="ts">
-/** `#/petitions/new`, `…/mine`, and `…/ID` with `/sign`, `/own` or `/enter`. */
+/** Selects the view by URL: `#/petitions/new`, `#/petitions/mine`, or `#/petitions/ID`, which may end in `/sign`, `/own` or `/enter`. */
 import NewPetition from './NewPetition.vue';
-import OnePetition from './OnePetition.vue';
-import OwnPetitions from './OwnPetitions.vue';
+import PetitionView from './PetitionView.vue';
+import MyPetitions from './MyPetitions.vue';
 import './petitions.css';
 
 defineOptions({ inheritAttrs: false });
-const { more } = defineProps<{ more: string }>();
-const [id = '', part = ''] = more.split('/');
+const { subpath } = defineProps<{ subpath: string }>();
+const [id = '', part = ''] = subpath.split('/');
 </script>
 
 <template>
   <NewPetition v-if="id === '' || id === 'new'" />
-  <OwnPetitions v-else-if="id === 'mine'" />
-  <OnePetition v-else :id="id" :part="part" />
+  <MyPetitions v-else-if="id === 'mine'" />
+  <PetitionView v-else :id="id" :part="part" />
 </template>

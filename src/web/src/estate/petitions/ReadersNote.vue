@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Stands on every screen where somebody gives their name: who reads it, and whom they have to trust. In full on the first, briefly on the others. */
+/** Tells signers who can read their name and whom they must trust. Every screen that asks for a name shows it: the first in full, the others briefly. */
 import { Eye } from 'lucide';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
@@ -10,5 +10,5 @@ defineProps<{ isBrief?: boolean }>();
 
 <template>
   <p v-if="isBrief" class="small"><b>{{ say(T.notSecret) }}</b> {{ say(T.readersInBrief) }} <b>{{ say(T.hiddenInBrief) }}</b></p>
-  <p v-else class="note warn"><AppIcon :icon="Eye" /><span><b>{{ say(T.hidden) }}</b><br /><b>{{ say(T.notSecret) }}</b> {{ say(T.readers) }} {{ say(T.operator) }}</span></p>
+  <p v-else class="note warn"><AppIcon :icon="Eye" /><span><b>{{ say(T.hiddenFromCommittee) }}</b><br /><b>{{ say(T.notSecret) }}</b> {{ say(T.readers) }} {{ say(T.operatorNote) }}</span></p>
 </template>

@@ -1,4 +1,4 @@
 import { linkTo } from '../../public/place.ts';
 
-/** The whole address of a petition, to be passed on. */
-export const toSharedLink = (id: string): string => `${location.origin}${location.pathname}${linkTo('petitions', id)}`;
+/** Returns a petition's full URL, for sharing. */
+export const petitionUrl = (id: string): string => `${location.origin}${location.pathname}${linkTo('petitions', id)}`;

@@ -1,12 +1,15 @@
-/** The passes that codes buy. The tab keeps them, so that one code serves a whole visit. Only the pass from opening a petition outlasts the tab. */
+/**
+ * Stores the passes that the service gives for a correct SMS code, so one code is enough for a whole visit. A pass is lost when the tab closes, except
+ * the one received for opening a petition.
+ */
 import { ref, watch, type Ref } from 'vue';
 import { Refused, type Ask } from '../../base/api.ts';
 import { forget, remember, remembered } from '../../base/memory.ts';
-import type { Details } from '../../base/petition.ts';
+import type { PetitionDetails } from '../../base/petition.ts';
 import { estateId } from '../estate.ts';
 
-/** Empty while there is none. */
-export function keepPass(name: string): Ref<string> {
+/** Returns a ref that is saved in the tab's storage. Its value is empty if there is no pass. */
+export function useStoredPass(name: string): Ref<string> {
   const key = `yepiao.pass.${estateId}.${name}`;
   const pass = ref(remembered(key) ?? '');
   watch(pass, (secret) => (secret ? remember(key, secret) : forget(key)), { flush: 'sync' });
@@ -23,33 +26,36 @@ function readOpeningPass(): string | undefined {
   }
 }
 
-function storeOpeningPass(secret: string): void {
+function writeOpeningPass(secret: string): void {
   try {
     if (secret) localStorage.setItem(OPENING_KEY, secret);
     else localStorage.removeItem(OPENING_KEY);
   } catch {
-    // Storage is forbidden, so only the tab has the pass.
+    // The browser blocks `localStorage`, so the pass lasts only as long as this tab.
   }
 }
 
-/** What the initiator last read of each petition, for a stair without signal. It has names, so it stays in memory and goes with the pass. */
-export const lastDetails = new Map<string, Details>();
+/**
+ * The last loaded details of each petition, for use without a signal. They contain names, so they are kept only in memory and cleared when the pass
+ * changes.
+ */
+export const detailsCache = new Map<string, PetitionDetails>();
 
-export const initiatorPass = keepPass('initiator');
+export const initiatorPass = useStoredPass('initiator');
 initiatorPass.value = readOpeningPass() ?? initiatorPass.value;
 watch(
   initiatorPass,
   (secret) => {
-    lastDetails.clear();
-    if (!secret) storeOpeningPass('');
+    detailsCache.clear();
+    if (!secret) writeOpeningPass('');
   },
   { flush: 'sync' },
 );
 
-/** The browser keeps this pass until the initiator leaves, because anybody can use up the codes with which they would come back. */
-export function keepOpeningPass(secret: string): void {
+/** Stores the pass until the initiator signs out. They cannot rely on a new SMS code, because anybody can use up their daily quota of codes. */
+export function saveOpeningPass(secret: string): void {
   initiatorPass.value = secret;
-  storeOpeningPass(secret);
+  writeOpeningPass(secret);
 }
 
 /** Runs a request with the options that send the pass. Clears the pass if it has expired. */

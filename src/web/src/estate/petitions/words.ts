@@ -4,20 +4,20 @@ import type { Petition } from '../../base/petition.ts';
 
 export const T = {
   petitions: said('业主联名', 'Petitions'),
-  what: said(
+  intro: said(
     '想开临时会议、罢免委员、成立业主大会？业主可以自己发起，不用业委会同意。',
     'Owners can ask for an assembly or a recall without the committee’s consent.',
   ),
   start: said('发起联名', 'Open a petition'),
-  mine: said('我发起的联名', 'Petitions that I opened'),
+  myPetitions: said('我发起的联名', 'Petitions that I opened'),
   unknown: said('没有这份联名。也许链接不完整，或者它结束以后已经删除。', 'There is no such petition. The link may be cut short, or it ended and was erased.'),
 
   notSecret: said('记名，不保密。', 'Not secret.'),
-  hidden: said('业委会看不到谁发起、谁签名，也不能叫停。', 'The committee sees neither who opened it nor who signed, and cannot stop it.'),
+  hiddenFromCommittee: said('业委会看不到谁发起、谁签名，也不能叫停。', 'The committee sees neither who opened it nor who signed, and cannot stop it.'),
   hiddenInBrief: said('业委会看不到。', 'The committee cannot read it.'),
   readers: said('只有发起人和街道、社区的监督人员能看到房号和姓名。', 'Only the initiator and the supervisor see flats and names.'),
   readersInBrief: said('发起人、街道社区、运营方可见。', 'The initiator, the supervisor and the operator can read it.'),
-  operator: said('本网站的运营方在技术上能看到，信得过再签。', 'Whoever runs this site could technically read them, so you have to trust the operator.'),
+  operatorNote: said('本网站的运营方在技术上能看到，信得过再签。', 'Whoever runs this site could technically read them, so you have to trust the operator.'),
   trustInitiator: said(
     '这一页不写发起人是谁，请只签您信得过的人发来的联名。',
     'This page does not name the initiator, so sign only what somebody whom you trust has sent you.',
@@ -30,14 +30,14 @@ export const T = {
 
   purpose: said('要办什么', 'What for'),
   reason: said('说几句：要决定什么，为什么', 'In a few words: what is to be decided, and why'),
-  whom: said('说几句：罢免谁，为什么', 'In a few words: whom, and why'),
-  anything: said('想说的话（可以不填）', 'Anything to say (optional)'),
+  recallReason: said('说几句：罢免谁，为什么', 'In a few words: whom, and why'),
+  optionalText: said('想说的话（可以不填）', 'Anything to say (optional)'),
   noRoll: said(
     '小区还没有业主名册。请填全小区的总数，可以问物业或居委会；签名会标“未核对”，有了名册再由街道核对。',
     'The estate has no roll yet. Enter its totals; signatures are marked “not checked” until the subdistrict office can compare them with a roll.',
   ),
-  allPeople: said('全小区业主人数', 'Number of all owners'),
-  allArea: said('全小区各户面积合计（㎡）', 'Area of all flats (m²)'),
+  totalOwners: said('全小区业主人数', 'Number of all owners'),
+  totalArea: said('全小区各户面积合计（㎡）', 'Area of all flats (m²)'),
   next: said('下一步', 'Next'),
   changeText: said('改一下内容', 'Change the text'),
   firstSigner: said(
@@ -49,9 +49,9 @@ export const T = {
   phone: said('您的手机号', 'Your mobile number'),
   area: said('房产证上的面积（㎡）', 'Area on the title deed (m²)'),
   areaHint: said('有几套房的，填面积的总和', 'For several flats, their sum'),
-  notArea: said('请填数字，例如 89.56', 'Enter a number, such as 89.56'),
-  notCount: said('请填整数，例如 780', 'Enter a whole number, such as 780'),
-  spacing: said('同一个人一分钟只能收一条，一天最多十条。', 'One person gets one code a minute, and ten a day.'),
+  invalidArea: said('请填数字，例如 89.56', 'Enter a number, such as 89.56'),
+  invalidCount: said('请填整数，例如 780', 'Enter a whole number, such as 780'),
+  codeLimits: said('同一个人一分钟只能收一条，一天最多十条。', 'One person gets one code a minute, and ten a day.'),
   noCodeToSign: said(
     '验证码只发到联名发起时名册上的手机，后来改的号码收不到。收不到的，请找发起人在纸上签名。',
     'Codes go only to the phone that the roll had when the petition began. If none comes, sign on the initiator’s paper.',
@@ -63,22 +63,22 @@ export const T = {
 
   sign: said('我要签名', 'Sign'),
   signNow: said('确定签名', 'Sign it'),
-  look: said('查看', 'Look'),
-  lookOrWithdraw: said('查看或撤回我的签名', 'See or withdraw my signature'),
+  view: said('查看', 'Look'),
+  viewOrWithdraw: said('查看或撤回我的签名', 'See or withdraw my signature'),
   seeSigned: said('您已签名：查看或撤回', 'You have signed: see or withdraw it'),
-  lookUp: said('查我家的记录', 'See my own entry'),
+  viewMySignature: said('查我家的记录', 'See my own entry'),
   amInitiator: said('我是发起人', 'I am the initiator'),
   signed: said('已记下您的签名', 'Your signature is recorded'),
   notSigned: said('没有您家的签名。', 'There is no signature for your flat.'),
   withdrawn: said('已撤回，现在算您没有签名。', 'Withdrawn: you count as not having signed.'),
   phoneNotSigned: said('这个手机号没有签过名。', 'This number has not signed.'),
   phoneWithdrawn: said('已撤回这个手机号的签名。', 'This number’s signature is withdrawn.'),
-  paperApart: said(
+  paperSignatureNote: said(
     '签在纸上或发起人手机上的，这里查不到，也撤不了；要撤回，请在递交以前找发起人去掉。',
     'A signature on paper or on the initiator’s phone is neither shown nor withdrawn here. Ask the initiator to take it out before handing in.',
   ),
   mayWithdraw: said('发起人递交以前，随时可以撤回。', 'You can withdraw until it is handed in.'),
-  entered: said(
+  enteredByInitiator: said(
     '这是发起人登记的。如果您家没有人签过，请告诉街道。',
     'The initiator entered this. If nobody in your home signed, tell the subdistrict office.',
   ),
@@ -87,40 +87,40 @@ export const T = {
   otherOwner: said('换一位业主', 'Another owner'),
   expired: said('时间有点久了，请再收一次验证码。', 'Some time has passed; please get another code.'),
 
-  comeBack: said('请填发起时收验证码的手机号。', 'Enter the number that got the code when you opened it.'),
+  phoneHint: said('请填发起时收验证码的手机号。', 'Enter the number that got the code when you opened it.'),
   sendCode: said('发验证码', 'Send the code'),
   maybeSent: said('如果这个手机发起过联名，它会收到验证码：', 'If this phone has opened a petition, it gets a code: '),
   previous: said('上一步', 'Back'),
   noneOpened: said('这个手机没有发起过联名。', 'This phone has opened no petition.'),
-  leave: said('退出发起人页面', 'Leave the initiator’s page'),
+  signOut: said('退出发起人页面', 'Leave the initiator’s page'),
 
-  yours: said(
+  initiatorNote: said(
     '您是发起人，以后在小区页面点“我发起的联名”就能回来。发起时用的手机或电脑会记住您，不是自己的才需要退出；退出以后或者在别处打开，要再收验证码。',
     'You are the initiator. To come back, choose “Petitions that I opened” on the estate’s page. The device on which you opened it remembers you, so leave only if it is not yours. After that, or elsewhere, you need a code.',
   ),
   opened: said('发起成功', 'Your petition is open'),
-  openedNext: said('下一步：把链接发给邻居，请他们签名。', 'Next, send the link to your neighbours and ask them to sign.'),
+  openedHint: said('下一步：把链接发给邻居，请他们签名。', 'Next, send the link to your neighbours and ask them to sign.'),
   share: said('请邻居签名', 'Ask your neighbours'),
-  shareHow: said('把链接发给邻居，或者请他们扫这个码。别人打开看不到名单。', 'Send the link, or let them scan this code. It shows them no names.'),
+  shareHint: said('把链接发给邻居，或者请他们扫这个码。别人打开看不到名单。', 'Send the link, or let them scan this code. It shows them no names.'),
   qr: said('联名的二维码', 'QR code of the petition'),
   copy: said('复制链接', 'Copy the link'),
   print: said('打印签名纸', 'Print the sheet to sign'),
   enter: said('登记上门或纸上的签名', 'Enter signatures from doors or paper'),
   names: said('签名的业主', 'Who has signed'),
-  strike: said('去掉', 'Take out'),
-  strikeAsk: said('去掉以后，这个签名不再计入。', 'This signature will no longer count.'),
-  strikeNow: said('确定去掉', 'Take it out'),
-  unread: said('街道、社区还没有人看过名单。', 'No supervisor has read the names yet.'),
-  short: said('签名还不够，够了才能递交。', 'There are too few signatures to hand it in.'),
+  removeSignature: said('去掉', 'Take out'),
+  removeWarning: said('去掉以后，这个签名不再计入。', 'This signature will no longer count.'),
+  confirmRemove: said('确定去掉', 'Take it out'),
+  namesNotRead: said('街道、社区还没有人看过名单。', 'No supervisor has read the names yet.'),
+  tooFewSignatures: said('签名还不够，够了才能递交。', 'There are too few signatures to hand it in.'),
   handIn: said('递交联名', 'Hand it in'),
-  handInAsk: said(
+  handInWarning: said(
     '递交以后，不能再签名或撤回，办理的期限开始计算。业委会和其他业主能看到内容和总数，仍然看不到名单。签名册要您自己送到街道。',
     'Then nobody can sign or withdraw, and the period for the answer begins. The committee and other owners see text and totals, but no names. You take the table to the subdistrict office yourself.',
   ),
-  handInNow: said('确定递交', 'Hand it in now'),
+  confirmHandIn: said('确定递交', 'Hand it in now'),
   abandon: said('放弃这份联名', 'Give it up'),
-  abandonAsk: said('放弃以后，已有的签名全部作废，不能恢复。', 'All signatures will be void. This cannot be undone.'),
-  abandonNow: said('确定放弃', 'Give it up now'),
+  abandonWarning: said('放弃以后，已有的签名全部作废，不能恢复。', 'All signatures will be void. This cannot be undone.'),
+  confirmAbandon: said('确定放弃', 'Give it up now'),
   cancel: said('取消', 'Cancel'),
   deliver: said('还差一步：把签名册送到街道', 'One more step: take the table to the subdistrict office'),
   nextStep: said(
@@ -141,13 +141,13 @@ export const T = {
     'WeChat neither prints nor saves files. Copy the link, open it on a computer and press “I am the initiator”.',
   ),
 
-  way: said('业主在哪里签', 'Where the owner signs'),
+  signingMethod: said('业主在哪里签', 'Where the owner signs'),
   onPaper: said('已经签在纸上', 'Signed on paper'),
   onScreen: said('现在在这部手机上签', 'Signs on this phone now'),
   name: said('业主姓名', 'Owner’s name'),
   keepPaper: said('签名纸的原件请留好，递交时一起交给街道。', 'Keep the signed sheet; it goes to the subdistrict office.'),
   ownerIsTold: said('名册上有手机的业主，会收到一条短信通知。', 'An owner with a phone on the roll is told by SMS.'),
-  drawFirst: said('请业主先在框里签名。', 'The owner has to sign in the box first.'),
+  signatureMissing: said('请业主先在框里签名。', 'The owner has to sign in the box first.'),
   record: said('登记', 'Enter'),
   notEntered: said('刚填的这个签名还没有登记。要算上它，请点“登记”。', 'The signature that you filled in is not entered yet. Press “Enter” to make it count.'),
   discard: said('不要了', 'Drop it'),
@@ -160,11 +160,11 @@ export const T = {
   refused: said('没有登记上：', 'Not entered: '),
   correctHere: said('填错了的，在这里改，不用请邻居重新签。', 'If you mistyped, correct it here. Your neighbour need not sign again.'),
   sendAgain: said('改好了，再传一次', 'Send it again'),
-  discardAsk: said(
+  discardWarning: said(
     '只删掉这条没有登记上的，删了不能恢复。已经登记的签名不受影响。',
     'This deletes the refused entry for good. Signatures that are entered stay.',
   ),
-  discardNow: said('确定删掉', 'Delete it'),
+  confirmDiscard: said('确定删掉', 'Delete it'),
   withoutSignal: said(
     '楼道里没有信号也能登记：先打开这一页，不要刷新或关掉。',
     'This works without signal too: open this page first, and do not reload or close it.',
@@ -182,12 +182,12 @@ export function describeEnd({ state, closes_at, handed_in_at }: Petition): Said 
   return state === 'open' ? said(`${zh}以前递交才有效`, `void unless handed in before ${en}`) : said('', '');
 }
 
-export const describeEntry = (who: Said, isNew: boolean): Said =>
-  isNew ? said(`已登记：${who.zh}`, `Entered: ${who.en}`) : said(`${who.zh} 已经签过，不重复计算`, `${who.en} has signed already, and counts once`);
+export const describeEntered = (signer: Said, isNew: boolean): Said =>
+  isNew ? said(`已登记：${signer.zh}`, `Entered: ${signer.en}`) : said(`${signer.zh} 已经签过，不重复计算`, `${signer.en} has signed already, and counts once`);
 
-export const describeKept = (who: Said): Said => said(`先存在手机里了：${who.zh}`, `Kept in this phone for now: ${who.en}`);
+export const describeQueued = (signer: Said): Said => said(`先存在手机里了：${signer.zh}`, `Kept in this phone for now: ${signer.en}`);
 
-export const describeWaiting = (count: number): Said => said(`${count} 个签名存在手机里，还没有上传`, `Signatures that wait in this phone: ${count}`);
+export const describeQueueSize = (count: number): Said => said(`${count} 个签名存在手机里，还没有上传`, `Signatures that wait in this phone: ${count}`);
 
 export const describeRefused = (count: number): Said =>
   said(`${count} 个签名没有登记上。发起人回到联名的首页，可以看到原因。`, `Signatures refused: ${count}. The petition’s first page tells the initiator why.`);
@@ -197,9 +197,9 @@ export const describeDelivery = ({ sent, repeated }: { sent: number; repeated: n
     ? said(`刚上传了 ${sent} 个签名。`, `Signatures just sent: ${sent}.`)
     : said(`刚上传了 ${sent} 个签名，其中 ${repeated} 个已经签过，不重复计算。`, `Signatures just sent: ${sent}, of which ${repeated} had signed already.`);
 
-export const describeFailure = (who: Said): Said => said(`没有登记上：${who.zh}`, `Not entered: ${who.en}`);
+export const describeFailure = (signer: Said): Said => said(`没有登记上：${signer.zh}`, `Not entered: ${signer.en}`);
 
-export function describeReading({ name, at }: { name: string; at: string }): Said {
+export function describeSupervisorAccess({ name, at }: { name: string; at: string }): Said {
   const { zh, en } = short(moment(at));
   return said(`监督人员${name}看过名单（最近一次 ${zh}）。`, `The supervisor ${name} has read the names, last on ${en}.`);
 }

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What a poll decided, and the ways to its proofs. */
+/** Shows a poll's result, with links to its certificate, its record and the verifier. */
 import { Check, ChevronRight, Minus } from 'lucide';
 import { said } from '../../audit/said.ts';
 import { fetchJson } from '../../base/api.ts';
@@ -23,7 +23,7 @@ const T = {
   notFinal: said('结果还在公示，没有生效', 'Published, not yet final'),
   final: said('结果已生效', 'Final'),
 };
-const PROOFS = [
+const EVIDENCE_LINKS = [
   { name: said('全部数字和结果证书', 'All figures, and the certificate'), href: `/p/${poll.id}#/result` },
   { name: said('下载选举档案', 'Download the record'), href: `/p/${poll.id}#/files` },
   { name: said('自己核对结果', 'Check the result yourself'), href: `/verify?poll=${poll.id}` },
@@ -40,6 +40,6 @@ const PROOFS = [
         <span class="tag" :class="tone"><AppIcon :icon="tone === 'good' ? Check : Minus" />{{ say(word) }}</span>
       </a>
     </AskedPart>
-    <a v-for="{ name, href } in PROOFS" :key="href" class="go small" :href="href"><span class="grow soft">{{ say(name) }}</span><AppIcon :icon="ChevronRight" /></a>
+    <a v-for="{ name, href } in EVIDENCE_LINKS" :key="href" class="go small" :href="href"><span class="grow soft">{{ say(name) }}</span><AppIcon :icon="ChevronRight" /></a>
   </section>
 </template>

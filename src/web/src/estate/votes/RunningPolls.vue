@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The polls that are under way, each leading to its own page. */
+/** Lists the running polls. Each links to its public page. */
 import { ChevronRight } from 'lucide';
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -7,12 +7,12 @@ import { deadline, short } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import type { Estate } from '../estate.ts';
-import { RUNNING } from './states.ts';
+import { RUNNING_STATE_LABELS } from './states.ts';
 
 const { estate } = defineProps<{ estate: Estate }>();
-const running = computed(() =>
+const runningPolls = computed(() =>
   estate.polls.flatMap((poll) => {
-    const tag = RUNNING[poll.state];
+    const tag = RUNNING_STATE_LABELS[poll.state];
     return tag ? [{ ...poll, tag }] : [];
   }),
 );
@@ -23,9 +23,9 @@ const T = {
 </script>
 
 <template>
-  <section v-if="running.length > 0" class="card lines">
+  <section v-if="runningPolls.length > 0" class="card lines">
     <div class="card-head"><h2>{{ say(T.title) }}</h2></div>
-    <a v-for="{ id, title, state, closes, tag } in running" :key="id" class="go" :href="`/p/${id}`">
+    <a v-for="{ id, title, state, closes, tag } in runningPolls" :key="id" class="go" :href="`/p/${id}`">
       <span class="grow">
         <span lang="zh-CN">{{ title }}</span>
         <span class="soft below">

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What the owners are asked now, and what they have decided. */
+/** The votes tab: running polls and lists, followed by past decisions. */
 import { ChevronRight } from 'lucide';
 import { computed, ref } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -13,11 +13,11 @@ import { TAB_NAMES } from '../words.ts';
 import DecisionCard from './DecisionCard.vue';
 import RunningPolls from './RunningPolls.vue';
 
-/** Each decision costs a request. */
-const DECISIONS_AT_ONCE = 5;
+/** Kept small, because each decision needs its own request. */
+const DECISIONS_PER_PAGE = 5;
 
-const { estate } = defineProps<{ estate: Estate; more: string }>();
-const shown = ref(DECISIONS_AT_ONCE);
+const { estate } = defineProps<{ estate: Estate; subpath: string }>();
+const shownCount = ref(DECISIONS_PER_PAGE);
 const decided = computed(() => estate.polls.filter(({ state }) => ['published', 'final', 'filed'].includes(state)));
 const cancelled = computed(() => estate.polls.filter(({ state }) => state === 'cancelled'));
 
@@ -33,8 +33,8 @@ const T = {
   <p v-if="estate.polls.length === 0" class="card">{{ say(T.none) }}</p>
   <RunningPolls :estate="estate" />
   <component :is="toComponent(card)" v-for="(card, index) in CARDS.votes" :key="index" :estate="estate" />
-  <DecisionCard v-for="poll in decided.slice(0, shown)" :key="poll.id" :poll="poll" />
-  <button v-if="decided.length > shown" type="button" class="button" @click="shown += DECISIONS_AT_ONCE">{{ say(T.more) }}</button>
+  <DecisionCard v-for="poll in decided.slice(0, shownCount)" :key="poll.id" :poll="poll" />
+  <button v-if="decided.length > shownCount" type="button" class="button" @click="shownCount += DECISIONS_PER_PAGE">{{ say(T.more) }}</button>
   <FoldPart v-if="cancelled.length > 0" :title="say(T.cancelled)">
     <a v-for="{ id, title } in cancelled" :key="id" class="go" :href="`/p/${id}`"><span class="grow" lang="zh-CN">{{ title }}</span><AppIcon :icon="ChevronRight" /></a>
   </FoldPart>

@@ -1,11 +1,11 @@
-/** How the estate's page names the state of a poll. */
+/** Labels for the states of a poll on the estate's page. */
 import { said, type Said } from '../../audit/said.ts';
 import type { Estate } from '../estate.ts';
 
 export type EstatePoll = Estate['polls'][number];
 
-/** The states in which owners can still do something, or wait for the result. */
-export const RUNNING: Readonly<Partial<Record<EstatePoll['state'], Said>>> = {
+/** The states in which owners can still act, or are waiting for the result. */
+export const RUNNING_STATE_LABELS: Readonly<Partial<Record<EstatePoll['state'], Said>>> = {
   roll_published: said('名册公示', 'Roll published'),
   nominating: said('候选人报名', 'Nominations'),
   candidates_published: said('候选人公示', 'Candidates published'),

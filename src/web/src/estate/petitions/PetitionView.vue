@@ -1,12 +1,12 @@
 <script setup lang="ts">
-/** A petition. Its initiator sees more at the same address, so that whatever they pass on is the link for neighbours. */
+/** Shows a petition. The initiator sees more at the same URL, so any link that they share also works for neighbours. */
 import { ref } from 'vue';
 import { fetchJson, Refused } from '../../base/api.ts';
 import { ask, orNone } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import PetitionProgress from '../../base/parts/PetitionProgress.vue';
-import { STATES, TITLES, type Details } from '../../base/petition.ts';
+import { STATES, TITLES, type PetitionDetails } from '../../base/petition.ts';
 import { W } from '../../base/words.ts';
 import { linkTo } from '../../public/place.ts';
 import { path } from '../estate.ts';
@@ -15,8 +15,8 @@ import InitiatorPart from './InitiatorPart.vue';
 import NextStep from './NextStep.vue';
 import { isTemporary } from './outbox.ts';
 import OutboxPart from './OutboxPart.vue';
-import OwnSignature from './OwnSignature.vue';
-import { withPass, initiatorPass, keepPass, lastDetails } from './passes.ts';
+import MySignature from './MySignature.vue';
+import { withPass, initiatorPass, useStoredPass, detailsCache } from './passes.ts';
 import ReadersNote from './ReadersNote.vue';
 import { describeEnd, T } from './words.ts';
 
@@ -25,37 +25,37 @@ const route = `petitions/${encodeURIComponent(id)}` as const;
 const link = linkTo('petitions', id);
 
 const isStale = ref(false);
-async function findDetails(): Promise<Details | undefined> {
+async function loadDetails(): Promise<PetitionDetails | undefined> {
   if (!initiatorPass.value) return undefined;
   try {
-    lastDetails.set(id, await withPass(initiatorPass, (options) => fetchJson(path(`initiator/${route}`), options)));
+    detailsCache.set(id, await withPass(initiatorPass, (options) => fetchJson(path(`initiator/${route}`), options)));
     isStale.value = false;
   } catch (reason) {
     if (reason instanceof Refused && [401, 404].includes(reason.status)) return undefined;
-    if (!(reason instanceof Refused && isTemporary(reason) && lastDetails.has(id))) throw reason;
+    if (!(reason instanceof Refused && isTemporary(reason) && detailsCache.has(id))) throw reason;
     isStale.value = true;
   }
-  return lastDetails.get(id);
+  return detailsCache.get(id);
 }
 
-/** Known only while the tab has the signer's pass. */
-const own = ask(async () => {
-  const pass = keepPass(id);
+/** The reader's own signature. It is only loaded if this tab has the signer's pass. */
+const mySignature = ask(async () => {
+  const pass = useStoredPass(id);
   return part === '' && pass.value ? withPass(pass, (options) => fetchJson(path(`${route}/signature`), options)) : undefined;
 });
 
-const asked = ask(async () => {
-  const details = await findDetails();
+const petitionQuery = ask(async () => {
+  const details = await loadDetails();
   return { details, petition: details?.petition ?? (await orNone(fetchJson(path(route), { fresh: true }))) };
 });
-// With a weak signal a request hangs, and the neighbour stands in the door.
-const known = lastDetails.get(id);
-if (part === 'enter' && known) asked.value = { details: known, petition: known.petition };
+// Show the form at once from the cache: on a weak signal the request hangs while a neighbour waits at the door.
+const cachedDetails = detailsCache.get(id);
+if (part === 'enter' && cachedDetails) petitionQuery.value = { details: cachedDetails, petition: cachedDetails.petition };
 </script>
 
 <template>
-  <OutboxPart :id="id" :shows-names="part === ''" @outdated="asked.again()" />
-  <AskedPart v-slot="{ value: { petition, details } }" :asked="asked">
+  <OutboxPart :id="id" :shows-names="part === ''" @outdated="petitionQuery.again()" />
+  <AskedPart v-slot="{ value: { petition, details } }" :asked="petitionQuery">
     <template v-if="!petition">
       <h1 tabindex="-1">{{ say(T.petitions) }}</h1>
       <p class="card">{{ say(T.unknown) }}</p>
@@ -63,21 +63,21 @@ if (part === 'enter' && known) asked.value = { details: known, petition: known.p
     <template v-else>
       <p v-if="part === '' || petition.state !== 'open'" class="petition-state"><span class="tag" :class="{ lamp: petition.state === 'open' }">{{ say(STATES[petition.state]) }}</span> {{ say(describeEnd(petition)) }}</p>
       <h1 tabindex="-1" class="petition-title">{{ say(TITLES[petition.kind]) }}</h1>
-      <OwnSignature v-if="part === 'sign' || part === 'own'" :petition="petition" :signs="part === 'sign' && petition.state === 'open'" @outdated="asked.again()" />
-      <EnterForm v-else-if="part === 'enter' && details && petition.state === 'open'" :petition="petition" @outdated="asked.again()" />
+      <MySignature v-if="part === 'sign' || part === 'own'" :petition="petition" :signs-at-once="part === 'sign' && petition.state === 'open'" @outdated="petitionQuery.again()" />
+      <EnterForm v-else-if="part === 'enter' && details && petition.state === 'open'" :petition="petition" @outdated="petitionQuery.again()" />
       <template v-else>
-        <p v-if="details && isStale" class="panel small" role="status">{{ say(T.stale) }} <button type="button" class="quiet" @click="asked.again()">{{ say(W.again) }}</button></p>
+        <p v-if="details && isStale" class="panel small" role="status">{{ say(T.stale) }} <button type="button" class="quiet" @click="petitionQuery.again()">{{ say(W.again) }}</button></p>
         <NextStep v-if="details" :details="details" />
         <p v-if="petition.text" class="card text" lang="zh-CN">{{ petition.text }}</p>
         <section class="card petition-progress"><PetitionProgress :petition="petition" /></section>
-        <InitiatorPart v-if="details" :details="details" @outdated="asked.again()" />
+        <InitiatorPart v-if="details" :details="details" @outdated="petitionQuery.again()" />
         <template v-else>
           <ReadersNote />
           <p class="small">{{ say(T.noVote) }} <template v-if="petition.state === 'open'">{{ say(T.mayWithdraw) }} {{ say(T.trustInitiator) }}</template></p>
-          <a class="button" :href="`${link}/own`">{{ say(petition.state === 'open' ? T.lookOrWithdraw : T.lookUp) }}</a>
+          <a class="button" :href="`${link}/own`">{{ say(petition.state === 'open' ? T.viewOrWithdraw : T.viewMySignature) }}</a>
           <p><a class="quiet" :href="linkTo('petitions', 'mine')">{{ say(T.amInitiator) }}</a></p>
           <div v-if="petition.state === 'open'" class="foot">
-            <a v-if="own.value?.signed" class="button" :href="`${link}/own`">{{ say(T.seeSigned) }}</a>
+            <a v-if="mySignature.value?.signed" class="button" :href="`${link}/own`">{{ say(T.seeSigned) }}</a>
             <a v-else class="button main" :href="`${link}/sign`">{{ say(T.sign) }}</a>
           </div>
         </template>

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseArea, parseCount } from '../src/estate/petitions/stated.ts';
+import { parseArea, parseCount } from '../src/estate/petitions/parse-numbers.ts';
 
 it('an area is read as people type it, and nothing else is', () => {
   const typed = ['89.56', ' 89.5 ', '89', '８９。５６', '89.567', '62,400㎡', '89.56 平方米'];

@@ -1,10 +1,10 @@
 <script setup lang="ts">
-/** How many have to come and to agree, by which article, and what empty seats mean for that. */
+/** Shows the quorum and the majority that a meeting needs, with their legal source. Warns if empty seats affect them. */
 import { computed } from 'vue';
 import { say } from '../../base/lang.ts';
 import { citeLaw } from '../today/duties.ts';
 import type { Meeting } from './meeting.ts';
-import { describeNeeded, T, TOO_FEW, warnOfEmptySeats } from './words.ts';
+import { describeQuorum, T, TOO_FEW, warnOfEmptySeats } from './words.ts';
 
 const { meeting } = defineProps<{ meeting: Meeting }>();
 const laws = computed(() => {
@@ -12,14 +12,14 @@ const laws = computed(() => {
   return quorum.source === majority.source
     ? [{ law: quorum, label: undefined }]
     : [
-        { law: quorum, label: T.ofQuorum },
-        { law: majority, label: T.ofMajority },
+        { law: quorum, label: T.quorumLabel },
+        { law: majority, label: T.majorityLabel },
       ];
 });
 </script>
 
 <template>
-  <p>{{ say(describeNeeded(meeting)) }}<small v-for="{ law, label } in laws" :key="law.source"><br />{{ label && say(label) }}{{ say(citeLaw(law)) }}</small></p>
+  <p>{{ say(describeQuorum(meeting)) }}<small v-for="{ law, label } in laws" :key="law.source"><br />{{ label && say(label) }}{{ say(citeLaw(law)) }}</small></p>
   <p v-if="meeting.has_too_few" class="panel bad">{{ say(TOO_FEW) }}</p>
   <p v-else-if="meeting.needed.agreed < meeting.needed.agreed_of_seats" class="panel warn">{{ say(warnOfEmptySeats(meeting)) }}</p>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One issue: who is responsible and by when, what was said, and what it led to. */
+/** Shows one issue: the responsible party, the due date, the replies, and any linked meeting, list or poll. */
 import { ChevronRight } from 'lucide';
 import { fetchJson } from '../../base/api.ts';
 import { ask, orNone, type Schema } from '../../base/asked.ts';
@@ -8,22 +8,21 @@ import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { linkTo } from '../../public/place.ts';
-import { nameNumber, nameSpeaker } from './issue.ts';
+import { formatIssueNumber, formatReplyAuthor } from './issue.ts';
 import MeetingNotice from './MeetingNotice.vue';
 import StateTag from './StateTag.vue';
-import { LINKS, PARTIES, STAGES, T } from './words.ts';
+import { LINK_LABELS, PARTIES, STAGES, T } from './words.ts';
 
 const { community, number } = defineProps<{ community: string; number: string }>();
-const asked = ask(() => orNone(fetchJson(`communities/${community}/issues/${encodeURIComponent(number)}`)));
+const issueQuery = ask(() => orNone(fetchJson(`communities/${community}/issues/${encodeURIComponent(number)}`)));
 
-/** A meeting's agenda and resolutions are notices on the board. */
-const addressOf = ({ kind, id, entry = '' }: Schema<'IssueLink'>): string =>
-  ({ meeting: linkTo('board', entry), list: `#/lists/${id}`, poll: `/p/${id}` })[kind];
+/** A meeting links to the board, because its agenda and resolutions are published there. */
+const linkUrl = ({ kind, id, entry = '' }: Schema<'IssueLink'>): string => ({ meeting: linkTo('board', entry), list: `#/lists/${id}`, poll: `/p/${id}` })[kind];
 </script>
 
 <template>
-  <h1 tabindex="-1">{{ say(asked.value ? nameNumber(asked.value.number) : T.heading) }}</h1>
-  <AskedPart v-slot="{ value: issue }" :asked="asked">
+  <h1 tabindex="-1">{{ say(issueQuery.value ? formatIssueNumber(issueQuery.value.number) : T.heading) }}</h1>
+  <AskedPart v-slot="{ value: issue }" :asked="issueQuery">
     <p v-if="!issue" class="panel warn">{{ say(T.unknown) }}</p>
     <template v-else>
       <section class="card">
@@ -32,7 +31,7 @@ const addressOf = ({ kind, id, entry = '' }: Schema<'IssueLink'>): string =>
         <p v-if="issue.state === 'new'">{{ say(T.waitingNote) }}</p>
         <dl class="facts">
           <template v-if="issue.party"><dt>{{ say(T.party) }}</dt><dd>{{ say(PARTIES[issue.party]) }}</dd></template>
-          <dt>{{ say(T.at) }}</dt><dd>{{ say(day(issue.at)) }}</dd>
+          <dt>{{ say(T.raisedOn) }}</dt><dd>{{ say(day(issue.at)) }}</dd>
           <dt>{{ say(T.due) }}</dt><dd>{{ say(dayNamed(issue.due)) }}</dd>
         </dl>
       </section>
@@ -40,7 +39,7 @@ const addressOf = ({ kind, id, entry = '' }: Schema<'IssueLink'>): string =>
         <h2>{{ say(T.progress) }}</h2>
         <ol class="history">
           <li v-for="(reply, index) in issue.replies" :key="index">
-            <b>{{ say(nameSpeaker(reply)) }}</b> <span class="soft small">{{ say(day(reply.at)) }}</span>
+            <b>{{ say(formatReplyAuthor(reply)) }}</b> <span class="soft small">{{ say(day(reply.at)) }}</span>
             <p v-if="reply.text" class="text" lang="zh-CN">{{ reply.text }}</p>
             <p v-else class="soft">{{ say(T.takenDown) }}</p>
           </li>
@@ -49,8 +48,8 @@ const addressOf = ({ kind, id, entry = '' }: Schema<'IssueLink'>): string =>
       <div v-if="issue.list || issue.links.length > 0" class="card lines">
         <a v-if="issue.list" class="go" :href="`#/lists/${issue.list}`"><span class="grow">{{ say(T.toList) }}</span><AppIcon :icon="ChevronRight" /></a>
         <template v-for="link in issue.links" :key="link.id">
-          <div v-if="link.stage === 'preparing' || link.stage === 'cancelled'" class="go"><span class="grow">{{ say(LINKS[link.kind]) }}</span><span class="soft">{{ say(STAGES[link.stage]) }}</span></div>
-          <a v-else class="go" :href="addressOf(link)"><span class="grow">{{ say(LINKS[link.kind]) }}</span><span class="soft">{{ say(STAGES[link.stage]) }}</span><AppIcon :icon="ChevronRight" /></a>
+          <div v-if="link.stage === 'preparing' || link.stage === 'cancelled'" class="go"><span class="grow">{{ say(LINK_LABELS[link.kind]) }}</span><span class="soft">{{ say(STAGES[link.stage]) }}</span></div>
+          <a v-else class="go" :href="linkUrl(link)"><span class="grow">{{ say(LINK_LABELS[link.kind]) }}</span><span class="soft">{{ say(STAGES[link.stage]) }}</span><AppIcon :icon="ChevronRight" /></a>
         </template>
       </div>
       <template v-for="{ id, stage, entry } in issue.links" :key="id"><MeetingNotice v-if="entry && stage === 'ended'" :entry="entry" /></template>

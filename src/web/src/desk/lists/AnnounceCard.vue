@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The ways to tell owners of a list: a message for WeChat, a QR code, and paper. */
+/** Helps the staff announce a list: a message for WeChat, a QR code, and printouts. */
 import { computed } from 'vue';
 import { say } from '../../base/lang.ts';
 import QrCode from '../../base/QrCode.vue';
@@ -17,20 +17,20 @@ const message = computed(() => writeMessage(list, community.value?.name ?? '', l
 
 <template>
   <section class="card">
-    <h2>{{ say(T.spread) }}</h2>
+    <h2>{{ say(T.announce) }}</h2>
     <p v-if="community?.rehearsal_of" class="panel warn">{{ say(T.rehearsal) }}</p>
     <div class="once">
       <div class="field">
-        <p v-if="list.state !== 'closed'" class="hint">{{ say(T.spreadHint) }}</p>
+        <p v-if="list.state !== 'closed'" class="hint">{{ say(T.announceHint) }}</p>
         <textarea :value="message" rows="6" readonly lang="zh-CN" :aria-label="say(T.message)" />
         <p>
           <CopyButton class="button" :class="{ main: list.state !== 'closed' }" :text="message">{{ say(T.copy) }}</CopyButton>
           <PrintButton :path="path" sheet="notice" :label="say(T.printNotice)" :title="list.title" />
           <PrintButton v-if="list.state !== 'closed'" :path="path" sheet="form" :label="say(T.printForm)" :title="list.title" />
-          <a class="button" :href="link" target="_blank" rel="noopener">{{ say(T.look) }}</a>
+          <a class="button" :href="link" target="_blank" rel="noopener">{{ say(T.openPage) }}</a>
         </p>
       </div>
-      <figure><QrCode :text="link" :label="say(T.code)" /></figure>
+      <figure><QrCode :text="link" :label="say(T.qrCode)" /></figure>
     </div>
   </section>
 </template>

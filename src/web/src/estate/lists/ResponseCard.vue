@@ -1,29 +1,29 @@
 <script setup lang="ts">
-/** What the service holds for an owner, and how it got there. */
+/** Shows an owner's recorded response, with when and how it was submitted. */
 import { Check } from 'lucide';
 import { computed } from 'vue';
 import { moment, short } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
-import type { Line, NamedList } from './list.ts';
-import { ACTS, nameOption, T, WAYS } from './words.ts';
+import type { RecordedResponse, NamedList } from './list.ts';
+import { ACTION_LABELS, optionLabel, T, CHANNEL_LABELS } from './words.ts';
 
-const { list, line } = defineProps<{ list: NamedList; line: Line }>();
+const { list, line } = defineProps<{ list: NamedList; line: RecordedResponse }>();
 const answers = computed(() =>
   list.questions.map(({ text, options }, question) => {
     const option = options[line.answers[question] ?? -1];
-    return { text, answer: option === undefined ? T.skipped : nameOption(option) };
+    return { text, answer: option === undefined ? T.skipped : optionLabel(option) };
   }),
 );
 </script>
 
 <template>
   <section class="card" role="status">
-    <h2 class="is-good"><AppIcon :icon="Check" /> {{ say(ACTS[list.purpose].taken) }}</h2>
+    <h2 class="is-good"><AppIcon :icon="Check" /> {{ say(ACTION_LABELS[list.purpose].taken) }}</h2>
     <p v-for="({ text, answer }, question) in answers" :key="question"><span class="small soft" lang="zh-CN">{{ text }}</span><br /><b>{{ say(answer) }}</b></p>
     <p v-if="line.comment" class="panel small text" lang="zh-CN">{{ line.comment.text }}</p>
-    <p class="small soft">{{ say(short(moment(line.at))) }} · {{ say(WAYS[line.way]) }}</p>
+    <p class="small soft">{{ say(short(moment(line.at))) }} · {{ say(CHANNEL_LABELS[line.way]) }}</p>
     <p v-if="list.takes_lines" class="small">{{ say(T.mayChange) }} {{ say(list.purpose === 'opinion' ? T.surveyEndsEarly : T.voteEndsEarly) }}</p>
-    <p v-if="line.way !== 'phone'" class="small">{{ say(T.notMine) }}</p>
+    <p v-if="line.way !== 'phone'" class="small">{{ say(T.enteredByStaff) }}</p>
   </section>
 </template>

@@ -1,0 +1,38 @@
+<script setup lang="ts">
+/** Shows an issue's follow-ups (meetings, surveys and polls), and the buttons that start one. */
+import { useRouter } from 'vue-router';
+import type { Schema } from '../../base/asked.ts';
+import { say } from '../../base/lang.ts';
+import { LINK_LABELS, STAGES } from '../../estate/issues/words.ts';
+import { linkTo } from '../link.ts';
+import { startIssueFollowUp, type FollowUpKind } from './follow-up.ts';
+import MeetingOutcome from './MeetingOutcome.vue';
+import { T } from './words.ts';
+
+const { community, issue } = defineProps<{
+  community: string;
+  issue: Schema<'HandledIssue'>;
+  /** Whether the user may create a meeting, a survey or a poll. */
+  canCreate: boolean;
+}>();
+defineEmits<{ quote: [string] }>();
+const router = useRouter();
+const ROUTES: Readonly<Record<FollowUpKind, string>> = { meeting: 'meetings', list: 'lists', poll: 'polls' };
+
+const linkUrl = ({ kind, id }: Schema<'IssueLink'>): string => (kind === 'poll' ? linkTo('', community, id) : linkTo(`${ROUTES[kind]}/${id}`, community));
+async function startFollowUp(kind: FollowUpKind): Promise<void> {
+  startIssueFollowUp(kind, community, issue.number, issue.summary ?? '');
+  await router.push(linkTo(`${ROUTES[kind]}/new`, community));
+}
+</script>
+
+<template>
+  <template v-for="link in issue.links" :key="link.id">
+    <p><RouterLink :to="linkUrl(link)">{{ say(LINK_LABELS[link.kind]) }}</RouterLink> · {{ say(STAGES[link.stage]) }}</p>
+    <MeetingOutcome v-if="link.kind === 'meeting' && link.stage === 'ended'" :id="link.id" :community="community" @quote="$emit('quote', $event)" />
+  </template>
+  <p v-if="canCreate && issue.state === 'open'">
+    <span class="soft">{{ say(T.followUps) }}</span>
+    <template v-for="(_, kind) in ROUTES" :key="kind">{{ ' ' }}<button type="button" class="small-button" @click="startFollowUp(kind)">{{ say(T[kind]) }}</button></template>
+  </p>
+</template>

@@ -1,0 +1,39 @@
+/** Passes an issue to the form that creates a meeting, a list or a poll from it. Also passes a petition to the form for a new poll. */
+import { api, read } from '../client.ts';
+
+export type FollowUpKind = 'meeting' | 'list' | 'poll';
+
+export interface FollowUp {
+  /** The issue's public summary, or the title of the poll that answers a petition. */
+  readonly title: string;
+  /** Only for a petition: the text of the poll. The user still has to write the poll's questions. */
+  readonly text?: string;
+  /** Links the issue to the new meeting, list or poll. It never throws, because the form would then offer to create a duplicate. */
+  readonly link: (id: string) => Promise<void>;
+}
+
+let pending: { readonly kind: FollowUpKind; readonly followUp: FollowUp } | undefined;
+
+/** Call this just before opening the form. */
+export function startIssueFollowUp(kind: FollowUpKind, community: string, issue: number, title: string): void {
+  const params = { path: { community, issue } };
+  const post = (id: string): Promise<unknown> => read(api.POST('/api/v1/communities/{community}/issues/{issue}/links', { params, body: { kind, id } }));
+  async function link(id: string): Promise<void> {
+    await post(id)
+      .catch(() => post(id))
+      .catch(console.error);
+  }
+  pending = { kind, followUp: { title, link } };
+}
+
+/** Call this just before opening the form. The service does not store a link between a petition and its poll. */
+export function startPetitionFollowUp(title: string, text: string): void {
+  pending = { kind: 'poll', followUp: { title, text, link: () => Promise.resolve() } };
+}
+
+/** Returns the issue or petition that opened this form, if any. It is returned only once, so that later forms are not linked to it. */
+export function takeFollowUp(kind: FollowUpKind): FollowUp | undefined {
+  const taken = pending;
+  pending = undefined;
+  return taken?.kind === kind ? taken.followUp : undefined;
+}

@@ -1,0 +1,56 @@
+<script setup lang="ts">
+/** Shows every response to a list, with its evidence. Loading them writes an audit entry, so they are shown only on request. */
+import { ask } from '../../base/asked.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import { moment } from '../calendar.ts';
+import { api, download, read } from '../client.ts';
+import { saveBytes } from '../file.ts';
+import { labelled } from '../words.ts';
+import { formatUnits } from './households.ts';
+import { listFileUrl, type ListPath, type NamedList } from './list.ts';
+import { RESPONSE_STATES, T, CHANNEL_LABELS } from './words.ts';
+
+const { path, list } = defineProps<{ path: ListPath; list: NamedList }>();
+const responsesQuery = ask(() => read(api.GET('/api/v1/communities/{community}/lists/{list}/lines', { params: { path } })));
+const formatAnswers = (answers: readonly (number | null)[]): string =>
+  answers.map((answer, index) => list.questions[index]?.options[answer ?? -1] ?? '—').join(' / ');
+
+const { sending, problem, send } = useForm();
+const saveScan = (scan: string, name: string): Promise<void> =>
+  send(async () => {
+    const file = await download(listFileUrl(path, `scans/${scan}`));
+    saveBytes(file, `${name}.${file.type === 'application/pdf' ? 'pdf' : 'jpg'}`);
+  });
+</script>
+
+<template>
+  <AskedPart v-slot="{ value: { items } }" :asked="responsesQuery">
+    <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
+    <div class="scroll" tabindex="0">
+      <table class="list">
+        <thead>
+          <tr><th>{{ say(T.flat) }}</th><th>{{ say(T.name) }}</th><th>{{ say(T.answer) }}</th><th>{{ say(T.evidence) }}</th></tr>
+        </thead>
+        <tbody>
+          <tr v-for="response in items" :key="response.id">
+            <td>{{ say(formatUnits(response.units)) }}</td>
+            <td lang="zh-CN">{{ response.name }}</td>
+            <td>
+              <span lang="zh-CN">{{ formatAnswers(response.answers) }}</span> <span v-if="response.status !== 'counts'" class="tag">{{ say(RESPONSE_STATES[response.status]) }}</span>
+              <div v-if="response.comment" class="text" lang="zh-CN">{{ response.comment.text }}</div>
+            </td>
+            <td>
+              {{ say(CHANNEL_LABELS[response.way]) }} · {{ say(moment(response.at)) }}
+              <small v-if="response.agent" class="apart">{{ say(labelled(T.agent, response.agent)) }}</small>
+              <small v-if="response.entered_by" class="apart">{{ say(labelled(T.enteredBy, response.entered_by)) }}</small>
+              <button v-if="response.scan" type="button" class="small-button" :disabled="sending" @click="saveScan(response.scan, formatUnits(response.units).zh)">{{ say(T.scan) }}</button>
+              <svg v-if="response.signature" class="list-signature" role="img" :aria-label="say(T.signature)" viewBox="0 0 600 300"><path :d="response.signature" /></svg>
+            </td>
+          </tr>
+        </tbody>
+      </table>
+    </div>
+  </AskedPart>
+</template>

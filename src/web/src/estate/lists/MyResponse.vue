@@ -1,0 +1,132 @@
+<script setup lang="ts">
+/** Lets an owner submit, view, change or withdraw their response to a list. */
+import { Check } from 'lucide';
+import { computed, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue';
+import type { Said } from '../../audit/said.ts';
+import { fetchJson, Refused } from '../../base/api.ts';
+import { ask } from '../../base/asked.ts';
+import { area, room } from '../../base/figures.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import { linkTo } from '../../public/place.ts';
+import { path } from '../estate.ts';
+import { T as ISSUES } from '../issues/words.ts';
+import AnswerFields from './AnswerFields.vue';
+import { validateResponseInput, createResponseInput, toResponseBody, type ResponseInput } from './answers.ts';
+import CommentPart from './CommentPart.vue';
+import ResponseCard from './ResponseCard.vue';
+import type { NamedList, MyResponse } from './list.ts';
+import { ACTION_LABELS, warnOfSkippedQuestion, paragraphLabel, T } from './words.ts';
+
+const { list, pass } = defineProps<{ list: NamedList; pass: string }>();
+const emit = defineEmits<{ leave: [reason: 'expired' | 'other_owner'] /** The list has ended since it was loaded. */; outdated: [] }>();
+const input = defineModel<ResponseInput>({ required: true });
+
+async function request(body?: object): Promise<MyResponse> {
+  try {
+    return await fetchJson(path(`lists/${list.id}/own`), { body, headers: { 'Yepiao-Secret': pass }, fresh: true });
+  } catch (reason) {
+    if (reason instanceof Refused && reason.status === 401) emit('leave', 'expired');
+    if (reason instanceof Refused && reason.code === 'list_ended') emit('outdated');
+    throw reason;
+  }
+}
+
+const myResponse = ask(() => request());
+const line = computed(() => (myResponse.value?.line?.withdrawn ? undefined : myResponse.value?.line));
+const chosenAction = ref<'change' | 'withdraw'>();
+const hasResponded = computed(() => Boolean(line.value ?? myResponse.value?.comments.length));
+const step = computed(() => (!list.takes_lines ? 'read' : hasResponded.value ? (chosenAction.value ?? 'read') : 'change'));
+const takesComments = computed(() => list.purpose === 'comments');
+const mayObject = computed(() => list.purpose === 'signed_vote' && list.state !== 'cancelled');
+
+const header = useTemplateRef<HTMLElement>('top');
+watch([step, line], async () => {
+  await nextTick();
+  scrollTo(0, 0);
+  header.value?.focus({ preventScroll: true });
+});
+
+const { sending, problem, key, send } = useForm();
+const validationError = shallowRef<Said>();
+watch(input, () => (validationError.value = undefined), { deep: true });
+
+const saveResponse = (content: object): Promise<void> =>
+  send(async () => {
+    // A retry sends the same id, so the service stores the response only once.
+    myResponse.value = await request({ ...content, id: key(content)['Idempotency-Key'] });
+    chosenAction.value = undefined;
+    Object.assign(input.value, createResponseInput(list));
+  });
+
+/**
+ * The submit button is always visible, so the owner may not have seen a question further down. `submit` therefore scrolls once to the first unanswered
+ * question, and remembers it here.
+ */
+let lastSkippedIndex = -1;
+async function submit(): Promise<void> {
+  validationError.value = validateResponseInput(list, input.value);
+  if (validationError.value) return;
+  const skippedIndex = input.value.choices.indexOf('');
+  if (skippedIndex < 0 || skippedIndex === lastSkippedIndex) return saveResponse(toResponseBody(input.value));
+  lastSkippedIndex = skippedIndex;
+  validationError.value = warnOfSkippedQuestion(skippedIndex + 1);
+  document.querySelectorAll('.question')[skippedIndex]?.scrollIntoView();
+}
+
+function startEditing(): void {
+  if (line.value) Object.assign(input.value, createResponseInput(list, line.value));
+  chosenAction.value = 'change';
+}
+</script>
+
+<template>
+  <div ref="top" class="row spread small" tabindex="-1">
+    <span v-if="myResponse.value"><b>{{ myResponse.value.units.map((unit) => say(room(unit))).join(' · ') }}</b> <span class="soft keep">{{ say(area(myResponse.value.area)) }}</span></span>
+    <button type="button" class="quiet" @click="emit('leave', 'other_owner')">{{ say(T.otherOwner) }}</button>
+  </div>
+  <AskedPart v-slot="{ value }" :asked="myResponse">
+    <p v-if="value.line?.withdrawn" class="panel" role="status">{{ say(T.withdrawn) }}</p>
+    <form v-if="step === 'change'" class="task" novalidate @submit.prevent="submit">
+      <AnswerFields v-model="input" :list="list" />
+      <FormProblem :problem="problem" />
+      <div class="foot" :class="{ two: hasResponded }">
+        <p v-if="validationError" class="panel bad" role="alert">{{ say(validationError) }}</p>
+        <button v-if="hasResponded" type="button" class="button" @click="chosenAction = undefined">{{ say(T.cancel) }}</button>
+        <button type="submit" class="button main" :disabled="sending">{{ say(ACTION_LABELS[list.purpose].send) }}</button>
+      </div>
+    </form>
+    <template v-else>
+      <ResponseCard v-if="line" :list="list" :line="line" />
+      <section v-else-if="hasResponded" class="card" role="status">
+        <h2 class="is-good"><AppIcon :icon="Check" /> {{ say(ACTION_LABELS.comments.taken) }}</h2>
+        <template v-for="comment in value.comments" :key="comment.number">
+          <h3>{{ say(paragraphLabel(comment.paragraph)) }}</h3>
+          <CommentPart :comment="comment" />
+        </template>
+        <p class="small">{{ say(T.replyNote) }}</p>
+      </section>
+      <p v-else-if="!value.line" class="card">{{ say(T.none) }}</p>
+      <FormProblem :problem="problem" />
+      <div v-if="step === 'withdraw'" class="foot two">
+        <p class="panel warn" role="alert">{{ say(T.withdrawWarning) }}</p>
+        <button type="button" class="button" @click="chosenAction = undefined">{{ say(T.cancel) }}</button>
+        <button type="button" class="button danger" :disabled="sending" @click="saveResponse({ withdraw: true })">{{ say(T.confirmWithdraw) }}</button>
+      </div>
+      <template v-else>
+        <div v-if="list.takes_lines" :class="{ pair: !takesComments }">
+          <button type="button" class="button" @click="startEditing">{{ say(takesComments ? T.addComment : T.change) }}</button>
+          <button v-if="!takesComments" type="button" class="button" @click="chosenAction = 'withdraw'">{{ say(T.withdraw) }}</button>
+        </div>
+        <p v-if="mayObject" class="small">{{ say(T.objectionIsSeparate) }}</p>
+        <div class="foot" :class="{ two: mayObject }">
+          <a v-if="mayObject" class="button" :href="`#/issues/list/${list.id}`">{{ say(ISSUES.object) }}</a>
+          <a class="button main" :href="linkTo('lists', list.id)">{{ say(T.done) }}</a>
+        </div>
+      </template>
+    </template>
+  </AskedPart>
+</template>
