@@ -48,7 +48,9 @@ const toRemoveAction = ({ id: signature, name }: PetitionDetails['signatures'][n
 });
 
 async function runAction({ method, route }: Action): Promise<void> {
-  await send(() => withPass(initiatorPass, (options) => fetchJson(path(`initiator/petitions/${id}/${route}`), { ...options, method })));
+  await send(async () => {
+    await withPass(initiatorPass, (options) => fetchJson(path(`initiator/petitions/${id}/${route}`), { ...options, method }));
+  });
   pendingAction.value = undefined;
   if (method === 'POST' && !problem.value) scrollTo(0, 0);
   emit('outdated');

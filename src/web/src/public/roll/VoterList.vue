@@ -20,7 +20,10 @@ import RollVoters from './RollVoters.vue';
 import { W } from './words.ts';
 
 /** The lists by their paths. */
-type Lists = { [Path in 'roll' | 'participants']: ResponseBody<`polls/${string}/${Path}`> };
+interface Lists {
+  roll: ResponseBody<'polls/ID/roll'>;
+  participants: ResponseBody<'polls/ID/participants'>;
+}
 type Voters = Lists[keyof Lists]['voters'];
 
 const { name, words, objection } = defineProps<{
