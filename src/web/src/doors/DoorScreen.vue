@@ -30,7 +30,7 @@ function handToOwner(slip: string): void {
 
 <template>
   <h1>{{ say(room(door)) }}</h1>
-  <p><span lang="zh-CN">{{ door.name }}</span> <span class="tag" :class="TONES[status]">{{ say(STATUSES[status]) }}</span> <span class="hint keep">{{ door.serial }}</span></p>
+  <p><span lang="zh-CN">{{ door.name }}</span> <span class="tag" :class="TONES[status]">{{ say(STATUSES[status]) }}</span>{{ ' ' }}<span class="hint keep">{{ door.serial }}</span></p>
   <HandOverForm v-if="form === 'hand_over' && door.slip" :slip="door.slip" :photo-rule="photoRule" @note="emit('note', $event)" />
   <AppointmentForm v-else-if="form === 'appointment'" @agreed="emit('note', { outcome: 'come_back', come_back_at: $event })" />
   <template v-else>

@@ -71,7 +71,7 @@ watchPostEffect(() => partButton.value?.setCustomValidity(isPart.value && extent
           <li v-for="[building, own] in buildings" :key="building">
             <label class="tick">
               <input type="checkbox" :checked="countChosen(own) === own.length" :indeterminate="countChosen(own) > 0 && countChosen(own) < own.length" @change="toggle(own)" />
-              <span><strong>{{ say(buildingSaid(building)) }}</strong> <small><template v-if="own.length === 1 && own[0]?.stair">{{ say(T.onlyStair(stairSaid(own[0].stair))) }} · </template>{{ say(T.weight(weigh(own))) }}</small></span>
+              <span><strong>{{ say(buildingSaid(building)) }}</strong>{{ ' ' }}<small><template v-if="own.length === 1 && own[0]?.stair">{{ say(T.onlyStair(stairSaid(own[0].stair))) }} · </template>{{ say(T.weight(weigh(own))) }}</small></span>
             </label>
             <label v-for="stair in own.filter((one) => own.length > 1 && one.stair)" :key="stair.stair" class="tick">
               <input type="checkbox" :checked="isChosen(extent, stair)" @change="toggle([stair])" />

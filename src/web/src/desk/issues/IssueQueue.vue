@@ -58,7 +58,7 @@ const describeIssue = ({ number, name, party, due, state }: Issue): string =>
       <ul class="list issue-queue">
         <li v-for="issue in rows" :key="issue.number">
           <div class="grow">
-            <strong v-if="issue.summary" lang="zh-CN">{{ issue.summary }}</strong> <span v-if="issue.list && !list" class="tag">{{ say(T.objection) }}</span> <StateTag :issue="issue" />
+            <strong v-if="issue.summary" lang="zh-CN">{{ issue.summary }}</strong> <span v-if="issue.list && !list" class="tag">{{ say(T.objection) }}</span>{{ ' ' }}<StateTag :issue="issue" />
             <p>{{ describeIssue(issue) }}</p>
           </div>
           <button type="button" class="small-button" @click="selectedIssue = issue">{{ say({ new: T.takeUp, open: T.open, closed: T.read }[issue.state]) }}</button>

@@ -61,7 +61,7 @@ const DECISIONS = Object.entries({ adopted: T.adopted, declined: T.declined });
           <div class="grow">
             <p>{{ say(T.paragraph(comment.paragraph)) }} · {{ say(moment(comment.at)) }}</p>
             <div class="text" lang="zh-CN">{{ comment.text }}</div>
-            <div v-if="comment.answer" class="text"><span class="tag" :class="{ good: comment.answer.adopted }">{{ say(comment.answer.adopted ? T.adopted : T.declined) }}</span> <span lang="zh-CN">{{ comment.answer.reason }}</span></div>
+            <div v-if="comment.answer" class="text"><span class="tag" :class="{ good: comment.answer.adopted }">{{ say(comment.answer.adopted ? T.adopted : T.declined) }}</span>{{ ' ' }}<span lang="zh-CN">{{ comment.answer.reason }}</span></div>
           </div>
           <button v-if="mayAct" type="button" class="small-button" @click="openReplyDialog(comment)">{{ say(comment.answer ? T.edit : T.reply) }}</button>
         </li>

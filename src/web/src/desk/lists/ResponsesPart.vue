@@ -38,7 +38,7 @@ const saveScan = (scan: string, name: string): Promise<void> =>
             <td>{{ say(formatUnits(response.units)) }}</td>
             <td lang="zh-CN">{{ response.name }}</td>
             <td>
-              <span lang="zh-CN">{{ formatAnswers(response.answers) }}</span> <span v-if="response.status !== 'counts'" class="tag">{{ say(RESPONSE_STATES[response.status]) }}</span>
+              <span lang="zh-CN">{{ formatAnswers(response.answers) }}</span>{{ ' ' }}<span v-if="response.status !== 'counts'" class="tag">{{ say(RESPONSE_STATES[response.status]) }}</span>
               <div v-if="response.comment" class="text" lang="zh-CN">{{ response.comment.text }}</div>
             </td>
             <td>

@@ -94,7 +94,7 @@ const give = (): Promise<void> =>
     <p v-else-if="asks && nominee.reviews.length > 0" class="panel">{{ say(T.hidden) }}</p>
     <ul v-else-if="nominee.reviews.length > 0">
       <li v-for="own in nominee.reviews" :key="own.by">
-        <span lang="zh-CN">{{ names?.get(own.by) ?? '…' }}</span>{{ say(COLON) }}<strong>{{ say(own.accepts ? T.passes : T.fails) }}</strong> <small>{{ say(moment(own.at)) }}</small>
+        <span lang="zh-CN">{{ names?.get(own.by) ?? '…' }}</span>{{ say(COLON) }}<strong>{{ say(own.accepts ? T.passes : T.fails) }}</strong>{{ ' ' }}<small>{{ say(moment(own.at)) }}</small>
         <template v-if="own.reasons.length > 0"><br />{{ own.reasons.map((reason) => say(REASONS[reason] ?? T.reasons)).join('、') }}</template>
         <template v-if="own.note"><br /><span class="text" lang="zh-CN">{{ own.note }}</span></template>
       </li>
