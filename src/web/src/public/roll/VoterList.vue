@@ -41,9 +41,12 @@ defineSlots<{
   over(): unknown;
 }>();
 
-// TypeScript cannot work out the response for a generic name, so it gets the union of both lists and is narrowed again.
-const read = (fields: Readonly<Record<string, string | number | undefined>>): Promise<Lists[Name]> =>
-  fetchJson(path(`${name as keyof Lists}${query(fields)}`), { fresh: true }) as Promise<Lists[Name]>;
+async function read(fields: Readonly<Record<string, string | number | undefined>>): Promise<Lists[Name]> {
+  // TypeScript cannot work out the response for a generic name, so request the union of both lists and narrow it again.
+  const route: keyof Lists = name;
+  const list = await fetchJson(path(`${route}${query(fields)}`), { fresh: true });
+  return list as Lists[Name];
+}
 const totals = ask(() => read({ limit: 1 }));
 const room = ref('');
 const found = shallowRef<Voters['items']>();
