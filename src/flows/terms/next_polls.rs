@@ -1,4 +1,4 @@
-//! Begins the polls that change a committee: a recall (罢免), a by-election (补选) and the election of the next one (换届).
+//! Drafts the polls that change a committee: a recall (罢免), a by-election (补选) and the election of the next committee (换届).
 
 use crate::assembly::convener::Convener;
 use crate::assembly::course::Phase;
@@ -6,7 +6,7 @@ use crate::assembly::term::Office;
 use crate::election::outcome::Subject;
 use crate::election::package::{AgendaMatter, Annex, Scope};
 use crate::election::rules::RuleSet;
-use crate::flows::committee::{StoredTerm, load_law_and_today};
+use crate::flows::committee::{PollPurpose, StoredTerm, list_running_polls, load_law_and_today};
 use crate::flows::polls::{self, NewItem, Poll, PollContent};
 use crate::flows::{
     CommunityAccess, Context, Faults, FieldFault, Refusal, Result, ResultExt as _, communities, estate_rules, fields, next_vote,
@@ -16,58 +16,71 @@ use crate::store::{Millis, poll};
 /// The recall of one member.
 pub(crate) struct Recall {
     pub(crate) member: String,
-    /// Left as a gap to fill in if it is empty.
+    /// The grounds for the recall. If empty, the draft gets a placeholder.
     pub(crate) grounds: String,
     /// The member's defence, and other documents.
     pub(crate) annexes: Vec<Annex>,
 }
 
-pub(crate) enum NextPoll {
+pub(crate) enum CommitteePollRequest {
     Recall(Vec<Recall>),
     ByElection,
     Renewal,
 }
 
-/// Creates the draft, with the arrangements of the estate's last poll if it has had one.
-pub(crate) fn begin_poll(ctx: &mut Context<'_>, access: &CommunityAccess, stored: &StoredTerm, next: NextPoll) -> Result<Poll> {
+/// Creates the poll's draft, copying the settings of the estate's latest poll if there is one.
+pub(crate) fn create_poll_draft(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    stored_term: &StoredTerm,
+    next: CommitteePollRequest,
+) -> Result<Poll> {
     let community = communities::get(ctx, access)?;
     let (law, today) = load_law_and_today(ctx, &community.id)?;
-    if stored.term.has_ended(today) && !matches!(next, NextPoll::Renewal) {
+    if stored_term.term.has_ended(today) && !matches!(next, CommitteePollRequest::Renewal) {
         return Err(Refusal::TermEnded.into());
     }
-    let (running, last) = (list_running_polls(ctx, stored)?, find_last_poll(ctx, &community.id)?);
-    let is_begun = running.iter().any(|poll| match &next {
-        NextPoll::Recall(recalls) => recalls.iter().any(|recall| poll.recalled.contains(&recall.member)),
-        NextPoll::ByElection => poll.purpose == PollPurpose::ByElection,
-        NextPoll::Renewal => poll.purpose == PollPurpose::Renewal,
+    let (running_polls, last) = (list_running_polls(ctx, stored_term)?, find_last_poll(ctx, &community.id)?);
+    let is_already_running = running_polls.iter().any(|poll| match &next {
+        CommitteePollRequest::Recall(recalls) => recalls.iter().any(|recall| poll.recalled.contains(&recall.member)),
+        CommitteePollRequest::ByElection => poll.purpose == PollPurpose::ByElection,
+        CommitteePollRequest::Renewal => poll.purpose == PollPurpose::Renewal,
     });
-    if is_begun {
+    if is_already_running {
         return Err(Refusal::TermPollRuns.into());
     }
-    // A committee that cannot decide, or whose director is concerned, is no fit convener.
-    let by_committee = |is_unfit: bool| {
-        if is_unfit || stored.term.has_too_few(law) { Convener::ResidentsCommittee } else { Convener::OwnersCommittee }
+    // The residents' committee convenes the poll if the owners' committee has too few members, or if its director is to be
+    // recalled.
+    let choose_convener = |has_conflict_of_interest: bool| {
+        if has_conflict_of_interest || stored_term.term.has_too_few(law) {
+            Convener::ResidentsCommittee
+        } else {
+            Convener::OwnersCommittee
+        }
     };
     let (subject, convener, items) = match next {
-        NextPoll::Recall(recalls) => {
-            let is_director =
-                |recall: &Recall| stored.term.find_member(&recall.member).is_some_and(|member| member.office == Office::Director);
-            let convener = by_committee(recalls.iter().any(is_director));
-            ("罢免业主委员会委员", convener, build_recalls(stored, recalls)?)
+        CommitteePollRequest::Recall(recalls) => {
+            let is_director = |recall: &Recall| {
+                stored_term.term.find_member(&recall.member).is_some_and(|member| member.office == Office::Director)
+            };
+            let convener = choose_convener(recalls.iter().any(is_director));
+            ("罢免业主委员会委员", convener, build_recalls(stored_term, recalls)?)
         }
-        NextPoll::ByElection => {
-            let seats = Some(stored.term.count_vacancies()).filter(|count| *count > 0).ok_or(Refusal::NoVacancy)?;
-            let text =
-                format!("当选委员的任期到本届任期届满（{}）为止。", crate::assembly::notice::draft::spoken(stored.term.ends_on));
+        CommitteePollRequest::ByElection => {
+            let seats = Some(stored_term.term.count_vacancies()).filter(|count| *count > 0).ok_or(Refusal::NoVacancy)?;
+            let text = format!(
+                "当选委员的任期到本届任期届满（{}）为止。",
+                crate::assembly::notice::draft::spoken(stored_term.term.ends_on)
+            );
             let (title, seats) = ("补选业主委员会委员".to_owned(), u16::try_from(seats)?);
             let item = NewItem::Committee { title, text, scope: Scope::Vacancies, seats, alternates: 0 };
-            ("补选业主委员会委员", by_committee(false), vec![item])
+            ("补选业主委员会委员", choose_convener(false), vec![item])
         }
-        NextPoll::Renewal => {
+        CommitteePollRequest::Renewal => {
             let last_rules = last.as_ref().map(|last| last.row.rules.as_str());
             let rules = estate_rules::load_starting_rules(ctx, &community, last_rules)?.text;
             let rules = RuleSet::parse(rules.as_bytes()).map_err(Faults).or_fault("an estate's rules that cannot be read")?;
-            ("业主委员会换届选举", Convener::RenewalGroup, vec![build_renewal(stored, &rules)])
+            ("业主委员会换届选举", Convener::RenewalGroup, vec![build_renewal(stored_term, &rules)])
         }
     };
     let title = format!("{}{}年{subject}", community.name, today.year());
@@ -85,12 +98,12 @@ fn find_last_poll(ctx: &mut Context<'_>, community: &str) -> Result<Option<Poll>
     rows.into_iter().rfind(|row| row.state != Phase::Cancelled).map(|row| Poll::read(ctx, row)).transpose()
 }
 
-fn build_recalls(stored: &StoredTerm, recalls: Vec<Recall>) -> Result<Vec<NewItem>> {
+fn build_recalls(stored_term: &StoredTerm, recalls: Vec<Recall>) -> Result<Vec<NewItem>> {
     if recalls.is_empty() {
         return Err(Refusal::Field { field: "recalls", reason: FieldFault::Empty }.into());
     }
     let to_item = |Recall { member, grounds, annexes }| {
-        let member = stored.term.sitting().find(|sitting| sitting.id == member).ok_or(Refusal::NotSitting)?;
+        let member = stored_term.term.sitting().find(|sitting| sitting.id == member).ok_or(Refusal::NotSitting)?;
         let text = if fields::is_blank(&grounds) { "【请填写：罢免的理由】".to_owned() } else { grounds };
         let matter = AgendaMatter { subject: Subject::Committee, title: member.recall_title(), text, amount: None, annexes };
         Ok(NewItem::Matter(matter))
@@ -98,9 +111,10 @@ fn build_recalls(stored: &StoredTerm, recalls: Vec<Recall>) -> Result<Vec<NewIte
     recalls.into_iter().map(to_item).collect()
 }
 
-/// As many seats as now, as far as the rules allow: a committee that was typed in need not fit them.
-fn build_renewal(stored: &StoredTerm, rules: &RuleSet) -> NewItem {
-    let (bounds, seats) = (rules.rules().seats.value, stored.term.seats | 1);
+/// Builds the election of the next committee. It keeps the current number of seats, made odd and limited to the rules' range,
+/// because a manually entered committee may not follow the rules.
+fn build_renewal(stored_term: &StoredTerm, rules: &RuleSet) -> NewItem {
+    let (bounds, seats) = (rules.rules().seats.value, stored_term.term.seats | 1);
     let seats = if seats == bounds.small_seats { seats } else { seats.max(bounds.min).min(bounds.max) };
     let most_alternates = rules.rules().alternates.value.most(seats.into());
     let alternates = u16::try_from(most_alternates).unwrap_or(0).min(seats.div_euclid(2));
