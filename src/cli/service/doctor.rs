@@ -42,8 +42,8 @@ fn format_line(finding: &Finding, lang: Language) -> String {
         Level::Note => lang.pick("注意", "NOTE"),
         Level::Bad => lang.pick("不好", "BAD "),
     };
-    let [subject, state, advice] =
-        [&finding.subject, &finding.state, &finding.advice].map(|text| printable(lang.select(text.each_ref()), 600));
+    let [subject, state, advice] = [&finding.subject, &finding.state, &finding.advice]
+        .map(|text| printable(lang.select(text.each_ref().map(String::as_str)), 600));
     format!("{mark}  {subject}: {state}{advice}\n")
 }
 

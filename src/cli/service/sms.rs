@@ -72,7 +72,7 @@ pub(super) fn provider_settings(matches: &ArgMatches) -> ProviderSettings {
 }
 
 fn describe(fault: &SmsFault, lang: Language) -> String {
-    printable(lang.select(fault.0.each_ref()), 600)
+    printable(lang.select(fault.0.each_ref().map(String::as_str)), 600)
 }
 
 fn refuse_settings(fault: &SmsFault, lang: Language) -> Unusable {
