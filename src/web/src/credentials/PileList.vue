@@ -16,7 +16,9 @@ const sizeOf = ({ slips }: Pile): Said => said(`${slips.length} 张`, `slips: ${
   <ul class="rows">
     <li v-for="(pile, at) in piles" :key="at">
       <span><strong lang="zh-CN">{{ pile.name }}</strong> · {{ say(sizeOf(pile)) }}</span>
-      <button type="button" class="button" :aria-label="`${say(T.print)} ${pile.name}`" @click="$emit('print', pile)"><AppIcon :icon="Printer" />{{ say(T.print) }}</button>
+      <button type="button" class="button" :aria-label="`${say(T.print)} ${pile.name}`" @click="$emit('print', pile)"
+        ><AppIcon :icon="Printer" />{{ say(T.print) }}</button
+      >
     </li>
   </ul>
 </template>

@@ -47,7 +47,9 @@ const STEPS = [
   <template v-for="slip in slips" :key="slip.voter">
     <article v-if="isWhole" class="whole" :class="{ long }" lang="zh-CN">
       <header>
-        <div><p>{{ heading }}</p><h2>投票通知单</h2></div>
+        <div
+          ><p>{{ heading }}</p><h2>投票通知单</h2></div
+        >
         <p><b>只给本户使用</b><br />请不要拍照转发</p>
       </header>
       <div class="address">
@@ -71,7 +73,9 @@ const STEPS = [
           <p>{{ text }}</p>
         </div>
       </div>
-      <div class="on-paper"><h3>不会用手机？纸质选票一样有效</h3><p>{{ help }}</p><p>这张通知单丢了，可以补领。</p></div>
+      <div class="on-paper"
+        ><h3>不会用手机？纸质选票一样有效</h3><p>{{ help }}</p><p>这张通知单丢了，可以补领。</p></div
+      >
       <p class="privacy">个人信息保护：您的信息怎样使用、保存多久，见 {{ hostOf(destination) }}/privacy</p>
       <p class="tear">✂ 签收后沿虚线撕下，由送达人带回</p>
       <div class="stub">
@@ -90,7 +94,9 @@ const STEPS = [
       <div class="text">
         <h2>{{ heading }}</h2>
         <p class="to">投票通知单&emsp;{{ slip.room }}&emsp;{{ slip.name }}</p>
-        <p>用手机扫码投票，<template v-if="from"><b>{{ from }}</b> 开始，</template>到 <b>{{ until }}</b> 为止。</p>
+        <p
+          >用手机扫码投票，<template v-if="from"><b>{{ from }}</b> 开始，</template>到 <b>{{ until }}</b> 为止。</p
+        >
         <p>这张投票通知单只给本户，请不要转给别人。</p>
         <p>不会用手机？可以要纸质选票。<br />{{ help }}</p>
       </div>

@@ -125,12 +125,26 @@ const recordLine = ({ community, list }: ListRound, household: Household, line: 
       </template>
       <template v-else-if="round && !isHome">
         <p v-if="rounds.length > 1" class="panel" lang="zh-CN">{{ round.title }}</p>
-        <DoorScreen v-if="door" :key="door.number" :door="door" :photo-rule="round.photoRule" @note="record(round, door, $event)" @withdraw="withdraw(round, door, $event)" />
+        <DoorScreen
+          v-if="door"
+          :key="door.number"
+          :door="door"
+          :photo-rule="round.photoRule"
+          @note="record(round, door, $event)"
+          @withdraw="withdraw(round, door, $event)"
+        />
         <ScanScreen v-else-if="place.scans" :doors="round.doors" />
         <StairScreen v-else-if="stair" :doors="stair" :describe="describeDoor" />
       </template>
       <template v-else-if="listRound && !isHome">
-        <component :is="listDoorScreen" v-if="household && listDoorScreen" :key="household.voter" :list="listRound.list" :household="household" @signed="recordLine(listRound, household, $event)" />
+        <component
+          :is="listDoorScreen"
+          v-if="household && listDoorScreen"
+          :key="household.voter"
+          :list="listRound.list"
+          :household="household"
+          @signed="recordLine(listRound, household, $event)"
+        />
         <template v-else-if="listStair">
           <p class="hint" lang="zh-CN">{{ listRound.list.title }}</p>
           <StairScreen :doors="listStair" :describe="describeHousehold" />
@@ -143,7 +157,9 @@ const recordLine = ({ community, list }: ListRound, household: Household, line: 
           <span><AppIcon class="is-good" :icon="Check" /> {{ say(room(last.door)) }} {{ say(OUTCOMES[last.outcome]) }}</span>
           <button type="button" class="button" @click="withdraw(last.round, last.door, last.id)">{{ say(T.undo) }}</button>
         </p>
-        <button v-if="onlyRound" type="button" class="button main" @click="goTo({ poll: onlyRound.poll, scans: true })"><AppIcon :icon="ScanLine" />{{ say(T.scan) }}</button>
+        <button v-if="onlyRound" type="button" class="button main" @click="goTo({ poll: onlyRound.poll, scans: true })"
+          ><AppIcon :icon="ScanLine" />{{ say(T.scan) }}</button
+        >
       </div>
     </main>
   </PhoneFrame>

@@ -30,7 +30,10 @@ function handToOwner(slip: string): void {
 
 <template>
   <h1>{{ say(room(door)) }}</h1>
-  <p><span lang="zh-CN">{{ door.name }}</span> <span class="tag" :class="TONES[status]">{{ say(STATUSES[status]) }}</span>{{ ' ' }}<span class="hint keep">{{ door.serial }}</span></p>
+  <p
+    ><span lang="zh-CN">{{ door.name }}</span> <span class="tag" :class="TONES[status]">{{ say(STATUSES[status]) }}</span>{{ ' '
+    }}<span class="hint keep">{{ door.serial }}</span></p
+  >
   <HandOverForm v-if="form === 'hand_over' && door.slip" :slip="door.slip" :photo-rule="photoRule" @note="emit('note', $event)" />
   <AppointmentForm v-else-if="form === 'appointment'" @agreed="emit('note', { outcome: 'come_back', come_back_at: $event })" />
   <template v-else>
@@ -41,7 +44,15 @@ function handToOwner(slip: string): void {
       <button type="button" class="button main" @click="handToOwner(door.slip)"><AppIcon :icon="Check" />{{ say(T.quick) }}</button>
       <button type="button" class="button" @click="form = 'hand_over'">{{ say(T.other) }}</button>
     </template>
-    <button v-if="findWish(door) || (status === 'come_back' && door.state !== 'waiting')" type="button" class="button" @click="emit('note', { outcome: 'wish_met' })">{{ say(OUTCOMES.wish_met) }}</button>
+    <button
+      v-if="findWish(door) || (status === 'come_back' && door.state !== 'waiting')"
+      type="button"
+      class="button"
+      @click="emit('note', { outcome: 'wish_met' })"
+      >{{
+        say(OUTCOMES.wish_met)
+      }}</button
+    >
     <div class="pair">
       <button type="button" class="button" @click="emit('note', { outcome: 'nobody_home' })">{{ say(OUTCOMES.nobody_home) }}</button>
       <button type="button" class="button" @click="form = 'appointment'">{{ say(OUTCOMES.come_back) }}</button>

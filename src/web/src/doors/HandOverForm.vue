@@ -60,7 +60,9 @@ function submit(): void {
     </template>
     <template v-if="needsPhoto || photo || !hasRecipient">
       <p class="hint">{{ say(T.photoHint) }}</p>
-      <label class="button"><input class="unseen" type="file" accept="image/*" capture="environment" @change="takePhoto" /><AppIcon :icon="Camera" />{{ say(T.photo) }}</label>
+      <label class="button"
+        ><input class="unseen" type="file" accept="image/*" capture="environment" @change="takePhoto" /><AppIcon :icon="Camera" />{{ say(T.photo) }}</label
+      >
       <img v-if="photo" class="view" :src="`data:image/jpeg;base64,${photo}`" alt="" />
     </template>
     <div class="foot">

@@ -38,7 +38,10 @@ const { problem, send } = useForm();
     <div class="card list">
       <button v-for="stair in groupByStair(doors)" :key="stair[0].number" type="button" class="go" @click="goTo({ poll, stair: stair[0].number })">
         <AppIcon :icon="Building2" />
-        <span class="grow"><b>{{ say(nameStair(stair[0])) }}</b>{{ ' ' }}<span class="small" :class="countWaiting(stair) > 0 ? 'soft' : 'is-good'">{{ say(toDeliver(countWaiting(stair))) }}</span></span>
+        <span class="grow"
+          ><b>{{ say(nameStair(stair[0])) }}</b>{{ ' '
+          }}<span class="small" :class="countWaiting(stair) > 0 ? 'soft' : 'is-good'">{{ say(toDeliver(countWaiting(stair))) }}</span></span
+        >
         <AppIcon :icon="ChevronRight" />
       </button>
     </div>
@@ -47,7 +50,12 @@ const { problem, send } = useForm();
       <div class="card list">
         <button v-for="door in listCare(doors)" :key="door.number" type="button" class="go" @click="goTo({ poll, door: door.number })">
           <AppIcon :icon="DoorClosed" />
-          <span class="grow"><b>{{ say(room(door)) }}</b>{{ ' ' }}<span class="tag" :class="TONES[judgeDoor(door)]">{{ say(judgeDoor(door) === 'come_back' ? short(moment(appointment(door))) : STATUSES[judgeDoor(door)]) }}</span></span>
+          <span class="grow"
+            ><b>{{ say(room(door)) }}</b>{{ ' '
+            }}<span class="tag" :class="TONES[judgeDoor(door)]">{{
+              say(judgeDoor(door) === 'come_back' ? short(moment(appointment(door))) : STATUSES[judgeDoor(door)])
+            }}</span></span
+          >
           <AppIcon :icon="ChevronRight" />
         </button>
       </div>
@@ -59,7 +67,10 @@ const { problem, send } = useForm();
     <div class="card list">
       <button v-for="stair in groupByStair(households)" :key="stair[0].voter" type="button" class="go" @click="goTo({ list: list.id, stair: stair[0].voter })">
         <AppIcon :icon="Building2" />
-        <span class="grow"><b>{{ say(nameStair(stair[0])) }}</b>{{ ' ' }}<span class="small" :class="countSilent(stair) > 0 ? 'soft' : 'is-good'">{{ say(toAsk(countSilent(stair))) }}</span></span>
+        <span class="grow"
+          ><b>{{ say(nameStair(stair[0])) }}</b>{{ ' '
+          }}<span class="small" :class="countSilent(stair) > 0 ? 'soft' : 'is-good'">{{ say(toAsk(countSilent(stair))) }}</span></span
+        >
         <AppIcon :icon="ChevronRight" />
       </button>
     </div>

@@ -15,13 +15,18 @@ const { problem, send } = useForm();
 </script>
 
 <template>
-  <p v-if="waitingTaps.length + refusedTaps.length > 0" class="queue warn"><AppIcon :icon="CloudUpload" />{{ say(unsent(waitingTaps.length + refusedTaps.length)) }}</p>
+  <p v-if="waitingTaps.length + refusedTaps.length > 0" class="queue warn"
+    ><AppIcon :icon="CloudUpload" />{{ say(unsent(waitingTaps.length + refusedTaps.length)) }}</p
+  >
   <p v-else class="queue is-good"><AppIcon :icon="CloudCheck" />{{ say(T.sent) }}</p>
   <FoldPart v-if="session.state === 'out' || session.interrupted" :title="say(T.signIn)">
     <SignInForm :known="phone.snapshot?.login ?? ''" />
   </FoldPart>
   <div v-for="tap in refusedTaps.slice(0, 1)" :key="tap.key" class="panel bad" role="alert">
-    <p><b>{{ say(T.refused) }}</b><br /><span lang="zh-CN">{{ tap.flat }}</span> {{ say('visit' in tap ? OUTCOMES[tap.visit.outcome] : 'line' in tap ? T.line : T.undo) }}<br />{{ tap.refusal }}</p>
+    <p
+      ><b>{{ say(T.refused) }}</b><br /><span lang="zh-CN">{{ tap.flat }}</span>
+      {{ say('visit' in tap ? OUTCOMES[tap.visit.outcome] : 'line' in tap ? T.line : T.undo) }}<br />{{ tap.refusal }}</p
+    >
     <div class="pair">
       <button type="button" class="button" @click="send(() => settleTap(tap, 'retry'))">{{ say(T.retry) }}</button>
       <button type="button" class="button danger" @click="send(() => settleTap(tap, 'discard'))">{{ say(T.discard) }}</button>

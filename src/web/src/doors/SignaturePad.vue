@@ -29,7 +29,16 @@ function lift(): void {
 
 <template>
   <p class="hint" aria-hidden="true">{{ say(T.signHere) }}</p>
-  <svg class="pad" :viewBox="`0 0 ${WIDTH} ${HEIGHT}`" role="img" :aria-label="say(T.signHere)" @pointerdown="draw" @pointermove="draw" @pointerup="lift" @pointerleave="lift">
+  <svg
+    class="pad"
+    :viewBox="`0 0 ${WIDTH} ${HEIGHT}`"
+    role="img"
+    :aria-label="say(T.signHere)"
+    @pointerdown="draw"
+    @pointermove="draw"
+    @pointerup="lift"
+    @pointerleave="lift"
+  >
     <path :d="path" />
   </svg>
   <button type="button" class="quiet" @click="path = ''">{{ say(T.signAgain) }}</button>

@@ -10,6 +10,7 @@ defineProps<{ visit: Schema<'Visit'> }>();
 
 <template>
   <span>
-    <b>{{ say(OUTCOMES[visit.outcome]) }} {{ visit.come_back_at && say(short(moment(visit.come_back_at))) }}</b> · <span lang="zh-CN">{{ visit.visitor }}</span> · {{ say(short(moment(visit.at))) }}
+    <b>{{ say(OUTCOMES[visit.outcome]) }} {{ visit.come_back_at && say(short(moment(visit.come_back_at))) }}</b> ·
+    <span lang="zh-CN">{{ visit.visitor }}</span> · {{ say(short(moment(visit.at))) }}
   </span>
 </template>

@@ -79,7 +79,9 @@ watch(
 
     <footer v-if="estateQuery.value && lang === 'en'" class="remarks"><p>{{ say(W.untranslatedNote) }}</p></footer>
     <nav v-if="estateQuery.value && isTab" class="tab-bar" :aria-label="say(W.tabs)">
-      <a v-for="{ tab, icon } in TABS" :key="tab" :href="linkTo(tab)" :aria-current="tab === place.part ? 'page' : undefined"><AppIcon :icon="icon" />{{ say(TAB_NAMES[tab]) }}</a>
+      <a v-for="{ tab, icon } in TABS" :key="tab" :href="linkTo(tab)" :aria-current="tab === place.part ? 'page' : undefined"
+        ><AppIcon :icon="icon" />{{ say(TAB_NAMES[tab]) }}</a
+      >
     </nav>
   </PhoneFrame>
 </template>

@@ -57,7 +57,9 @@ function enter(event: Event, inDemo: () => Promise<void>): void {
         </div>
         <div class="houses" aria-hidden="true">
           <img :src="houses" alt="" />
-          <b class="row"><span class="count solid"><AppIcon :icon="Check" /></span>{{ say(T.voted) }}</b>
+          <b class="row"
+            ><span class="count solid"><AppIcon :icon="Check" /></span>{{ say(T.voted) }}</b
+          >
         </div>
       </div>
     </div>
@@ -79,9 +81,15 @@ function enter(event: Event, inDemo: () => Promise<void>): void {
       <section id="vote" aria-labelledby="vote-title">
         <h2 id="vote-title">{{ say(T.vote) }}</h2>
         <div class="columns">
-          <div class="note"><AppIcon :icon="ScanLine" /><p><b>{{ say(T.hasSlip) }}</b>{{ say(T.slip) }}</p></div>
-          <div v-if="!service.sms?.codes_only" class="note"><AppIcon :icon="MessageSquareText" /><p><b>{{ say(T.hasSms) }}</b><a class="quiet" href="/r">{{ say(T.sent) }}</a></p></div>
-          <div class="note"><AppIcon :icon="Mail" /><p><b>{{ say(T.noSlip) }}</b>{{ say(T.lost) }}</p></div>
+          <div class="note"
+            ><AppIcon :icon="ScanLine" /><p><b>{{ say(T.hasSlip) }}</b>{{ say(T.slip) }}</p></div
+          >
+          <div v-if="!service.sms?.codes_only" class="note"
+            ><AppIcon :icon="MessageSquareText" /><p><b>{{ say(T.hasSms) }}</b><a class="quiet" href="/r">{{ say(T.sent) }}</a></p></div
+          >
+          <div class="note"
+            ><AppIcon :icon="Mail" /><p><b>{{ say(T.noSlip) }}</b>{{ say(T.lost) }}</p></div
+          >
         </div>
       </section>
 

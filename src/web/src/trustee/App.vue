@@ -31,7 +31,9 @@ const stage = computed(() => STEPS[isAt('open') && isCounting.value ? 'check' : 
 
 <template>
   <GuideFrame :title="T.title" :stages="STAGES" :at="stage" :heading="isSingleFile && state.share ? T.lastFile : STEPS[step][1]">
-    <template #about><p v-if="board?.title" class="soft" lang="zh-CN">{{ board.title }} · <strong>{{ me?.name }}</strong></p></template>
+    <template #about
+      ><p v-if="board?.title" class="soft" lang="zh-CN">{{ board.title }} · <strong>{{ me?.name }}</strong></p></template
+    >
     <p v-if="state.unreached" class="note bad" role="alert"><AppIcon :icon="CircleX" />{{ say(state.unreached) }}</p>
     <button v-if="task.trouble && isAt('rounds', 'check')" type="button" class="button" @click="tryAgain">{{ say(W.again) }}</button>
 
@@ -53,7 +55,15 @@ const stage = computed(() => STEPS[isAt('open') && isCounting.value ? 'check' : 
       <FoldPart :title="say(T.more)" :icon="Archive">
         <button type="button" class="button" @click="saveKey"><AppIcon :icon="Download" />{{ say(T.saveNow) }}</button>
         <PaperCopy v-if="state.chosen && !isCounting" :file="state.chosen.bytes" />
-        <button v-if="isSingleFile && me?.member && state.progress?.item" type="button" class="button" @click="saveFile(state.progress.item, 'joint-key.json')">{{ say(T.saveItem) }}</button>
+        <button
+          v-if="isSingleFile && me?.member && state.progress?.item"
+          type="button"
+          class="button"
+          @click="saveFile(state.progress.item, 'joint-key.json')"
+          >{{
+            say(T.saveItem)
+          }}</button
+        >
       </FoldPart>
       <button type="button" class="quiet" @click="closeKey">{{ say(T.close) }}</button>
     </template>

@@ -49,7 +49,12 @@ const tapped = ref('');
 <template>
   <ul v-if="annexes.length > 0" class="annexes">
     <li v-for="annex in annexes" :key="annex.sha256">
-      <component :is="isClosed ? 'div' : 'a'" class="annex" v-bind="isClosed ? {} : { href: addressOf(annex), target: '_blank', rel: 'noopener' }" @click="tapped = annex.sha256">
+      <component
+        :is="isClosed ? 'div' : 'a'"
+        class="annex"
+        v-bind="isClosed ? {} : { href: addressOf(annex), target: '_blank', rel: 'noopener' }"
+        @click="tapped = annex.sha256"
+      >
         <span class="tile"><AppIcon :icon="FileText" /></span>
         <span class="grow">
           <strong lang="zh-CN">{{ annex.title }}</strong><br />

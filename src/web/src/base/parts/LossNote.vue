@@ -32,6 +32,13 @@ function askToCheck(since: string | undefined): Said {
 
 <template>
   <p v-for="loss in poll.losses" :key="loss.index" class="panel warn"><b>{{ say(words(loss)) }}</b></p>
-  <p v-for="(one, at) in poll.restorations?.filter(({ since }) => !poll.losses?.some((loss) => loss.since === since))" :key="`restored-${at}`" class="panel warn">{{ say(askToCheck(one.since)) }}</p>
+  <p
+    v-for="(one, at) in poll.restorations?.filter(({ since }) => !poll.losses?.some((loss) => loss.since === since))"
+    :key="`restored-${at}`"
+    class="panel warn"
+    >{{
+      say(askToCheck(one.since))
+    }}</p
+  >
   <p v-if="poll.lost_receipts && !poll.restorations" class="panel warn">{{ say(askToCheck(undefined)) }}</p>
 </template>

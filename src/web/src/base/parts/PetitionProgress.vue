@@ -67,7 +67,9 @@ const thresholdText = computed(() => {
   <p v-if="!petition.has_roll" class="panel warn small">{{ say(T.uncheckedNote) }}</p>
   <p v-if="petition.due">
     <b>{{ say(describeDue(petition, petition.due.day)) }}</b><br />
-    <span v-if="petition.due.citation.basis === 'A'" class="soft small">{{ say(DEFAULT_PERIOD_NOTES[petition.kind === 'first_meeting' ? 'form_group' : 'answer_petition']) }}</span>
+    <span v-if="petition.due.citation.basis === 'A'" class="soft small">{{
+      say(DEFAULT_PERIOD_NOTES[petition.kind === 'first_meeting' ? 'form_group' : 'answer_petition'])
+    }}</span>
     <span v-else class="soft small" lang="zh-CN">{{ petition.due.citation.source }}</span>
   </p>
 </template>

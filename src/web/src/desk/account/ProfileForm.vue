@@ -45,7 +45,17 @@ const T = {
     </header>
     <FormProblem :problem="problem" />
     <TextField v-model="name" :label="say(T.name)" :hint="say(T.nameHint)" :most="40" :wrong="wrong['name']" autocomplete="name" />
-    <TextField v-model="phone" :label="say(T.phone)" :hint="say(T.phoneHint)" :most="20" type="tel" inputmode="tel" autocomplete="tel" optional :wrong="wrong['phone']" />
+    <TextField
+      v-model="phone"
+      :label="say(T.phone)"
+      :hint="say(T.phoneHint)"
+      :most="20"
+      type="tel"
+      inputmode="tel"
+      autocomplete="tel"
+      optional
+      :wrong="wrong['phone']"
+    />
     <button type="submit" class="button main" :disabled="sending">{{ say(W.save) }}</button>
   </form>
 </template>

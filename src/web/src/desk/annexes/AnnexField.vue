@@ -91,7 +91,13 @@ const faultOf = (index: number): string | undefined => ['/title', '/sha256', '/b
     <p :id="id" class="annex-label">{{ label || say(T.annexes) }}</p>
     <p v-if="hint" class="soft small">{{ hint }}</p>
     <div v-for="(annex, index) in annexes" :key="annex.sha256" class="annex-row">
-      <TextField :model-value="annex.title" :label="`${say(T.title)} ${index + 1}`" :most="MAX_TITLE" :wrong="faultOf(index)" @update:model-value="rename(annex, $event)" />
+      <TextField
+        :model-value="annex.title"
+        :label="`${say(T.title)} ${index + 1}`"
+        :most="MAX_TITLE"
+        :wrong="faultOf(index)"
+        @update:model-value="rename(annex, $event)"
+      />
       <p>
         <button type="button" class="small-button" @click="look(annex)">{{ say(T.look) }} · {{ size(annex.bytes) }}</button>
         <button type="button" class="small-button" :aria-label="`${say(T.remove)} ${annex.title}`" @click="remove(annex)">{{ say(T.remove) }}</button>
@@ -100,7 +106,10 @@ const faultOf = (index: number): string | undefined => ['/title', '/sha256', '/b
     <p v-if="annexes?.length" class="panel warn small">{{ warning || say(T.published) }}</p>
     <p>
       <!-- No `accept`: a Word file that the dialog hides cannot get its advice. -->
-      <label class="small-button file">+ {{ say(T.add) }}<input ref="picker" type="file" multiple @click="sending && $event.preventDefault()" @change="attach($event.target as HTMLInputElement)" /></label>
+      <label class="small-button file"
+        >+ {{ say(T.add)
+        }}<input ref="picker" type="file" multiple @click="sending && $event.preventDefault()" @change="attach($event.target as HTMLInputElement)" /></label
+      >
       <small class="soft" role="status">{{ ' ' }}{{ say(sending ? T.sending : T.kinds) }}</small>
     </p>
     <p v-if="wrong('annexes')" class="complaint">✗ {{ wrong('annexes') }}</p>

@@ -14,7 +14,14 @@ const { sending, problem, send } = useForm();
 
 <template>
   <div v-if="annexes.length > 0" class="annex-links">
-    <button v-for="annex in annexes" :key="annex.sha256" type="button" class="small-button" :disabled="sending" @click="send(() => saveAnnex(community, annex))">
+    <button
+      v-for="annex in annexes"
+      :key="annex.sha256"
+      type="button"
+      class="small-button"
+      :disabled="sending"
+      @click="send(() => saveAnnex(community, annex))"
+    >
       <AppIcon :icon="Paperclip" /> <span lang="zh-CN">{{ annex.title }}</span> · {{ size(annex.bytes) }}
     </button>
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>

@@ -113,7 +113,9 @@ const post = (): Promise<void> =>
       <p :id="`${id}-hint`" class="hint">{{ say(KIND_HINTS[fields.kind]) }}</p>
     </div>
     <TextField v-model="fields.title" :label="say(T.title)" :wrong="wrong['title']" />
-    <p v-if="mayBeContract" class="panel warn">{{ say(T.maybeContract) }} <button type="button" class="small-button" @click="fields.kind = 'service_contract'">{{ say(T.makeContract) }}</button></p>
+    <p v-if="mayBeContract" class="panel warn"
+      >{{ say(T.maybeContract) }} <button type="button" class="small-button" @click="fields.kind = 'service_contract'">{{ say(T.makeContract) }}</button></p
+    >
 
     <p v-if="!isAccounts" class="hint">{{ say(fields.kind === 'service_contract' ? T.contractPeriod : T.periodOptional) }}</p>
     <div class="side-by-side">
@@ -123,7 +125,15 @@ const post = (): Promise<void> =>
         <p v-if="wrong[`period/${end}`]" class="complaint">✗ {{ wrong[`period/${end}`] }}</p>
       </div>
       <template v-if="isAccounts">
-        <AmountField v-for="[figure, name] in ACCOUNT_FIGURES" :key="figure" v-model="fields[figure]" :label="say(name)" :hint="figure === 'closing' ? closingHint : ''" :wrong="wrong[`accounts/${figure}`]" balance />
+        <AmountField
+          v-for="[ figure, name ] in ACCOUNT_FIGURES"
+          :key="figure"
+          v-model="fields[figure]"
+          :label="say(name)"
+          :hint="figure === 'closing' ? closingHint : ''"
+          :wrong="wrong[`accounts/${figure}`]"
+          balance
+        />
       </template>
     </div>
 
@@ -135,14 +145,36 @@ const post = (): Promise<void> =>
         <label :for="`${id}-work`">{{ say(T.repair) }}</label>
         <select :id="`${id}-work`" v-model="fields.work">
           <option value="">{{ say(T.noRepair) }}</option>
-          <option v-for="candidate in defaults.works" :key="toRepairKey(candidate)" :value="toRepairKey(candidate)">{{ candidate.poll_title }} · {{ candidate.name }} · {{ say(money(candidate.voted_sum)) }}</option>
+          <option v-for="candidate in defaults.works" :key="toRepairKey(candidate)" :value="toRepairKey(candidate)"
+            >{{ candidate.poll_title }} · {{ candidate.name }} · {{ say(money(candidate.voted_sum)) }}</option
+          >
         </select>
       </div>
-      <AmountField v-if="repair" v-model="fields.finalSum" :label="say(T.finalSum)" :wrong="(fields.finalSum ?? 0) > repair.voted_sum ? say(T.exceedsApprovedSum) : wrong['final_sum']" balance />
+      <AmountField
+        v-if="repair"
+        v-model="fields.finalSum"
+        :label="say(T.finalSum)"
+        :wrong="(fields.finalSum ?? 0) > repair.voted_sum ? say(T.exceedsApprovedSum) : wrong['final_sum']"
+        balance
+      />
     </template>
 
-    <TextField v-model="fields.text" :label="say(T.text)" :hint="say(T.textHint)" :lines="isAccounts ? 3 : 8" :most="20000" :optional="isAccounts || !!repair || fields.annexes.length > 0" :wrong="wrong['text']" />
-    <AnnexField :model-value="fields.annexes" :label="isAccounts ? say(T.details) : ''" :warning="say(T.filesPublic)" :wrong="(field) => wrong[field]" @update:model-value="fields.annexes = $event ?? []" />
+    <TextField
+      v-model="fields.text"
+      :label="say(T.text)"
+      :hint="say(T.textHint)"
+      :lines="isAccounts ? 3 : 8"
+      :most="20000"
+      :optional="isAccounts || !!repair || fields.annexes.length > 0"
+      :wrong="wrong['text']"
+    />
+    <AnnexField
+      :model-value="fields.annexes"
+      :label="isAccounts ? say(T.details) : ''"
+      :warning="say(T.filesPublic)"
+      :wrong="(field) => wrong[field]"
+      @update:model-value="fields.annexes = $event ?? []"
+    />
     <div class="field">
       <label :for="`${id}-signer`">{{ say(T.signer) }}</label>
       <select :id="`${id}-signer`" v-model="fields.signer">

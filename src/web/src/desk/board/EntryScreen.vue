@@ -36,13 +36,17 @@ const takeDown = (onlyFiles: boolean): Promise<void> =>
 <template>
   <AskedPart v-slot="{ value: entry }" :asked="entryQuery">
     <h1>{{ entry.content?.title ?? say(TAKEN_DOWN) }}</h1>
-    <p v-if="entry.corrected_by" class="panel warn"><RouterLink :to="linkTo(`board/${entry.corrected_by}`, community)">{{ say(T.toCorrection) }}</RouterLink></p>
+    <p v-if="entry.corrected_by" class="panel warn"
+      ><RouterLink :to="linkTo(`board/${entry.corrected_by}`, community)">{{ say(T.toCorrection) }}</RouterLink></p
+    >
     <p v-else-if="entry.content?.previous_closing !== undefined" class="panel warn">{{ say(T.openingMismatch(money(entry.content.previous_closing))) }}</p>
     <p v-if="entry.state === 'files_taken_down'" class="panel">{{ say(T.filesTakenDown) }}</p>
     <section class="card">
       <div class="actions">
         <PrintButton v-if="entry.content" :path="`/api/v1/communities/${community}/board/${id}/print`" :name="say(T.print)" main />
-        <a v-if="!place.community.value?.rehearsal_of" class="button" :href="`/e/${community}#/board/${id}`" target="_blank" rel="noopener">{{ say(T.onPage) }}</a>
+        <a v-if="!place.community.value?.rehearsal_of" class="button" :href="`/e/${community}#/board/${id}`" target="_blank" rel="noopener">{{
+          say(T.onPage)
+        }}</a>
         <RouterLink v-if="canEdit && !entry.corrected_by" class="button" :to="linkTo(`board/${id}/correct`, community)">{{ say(T.correct) }}</RouterLink>
         <button v-if="canEdit && entry.content" type="button" class="button" @click="showsTakeDownDialog = true">{{ say(T.hasPersonalData) }}</button>
       </div>
@@ -58,7 +62,9 @@ const takeDown = (onlyFiles: boolean): Promise<void> =>
       <p>{{ say(T.takeDownHint) }}</p>
       <div class="actions">
         <button type="button" class="button" @click="showsTakeDownDialog = false">{{ say(T.cancel) }}</button>
-        <button v-if="entry.content?.annexes.length" type="button" class="button danger" :disabled="sending" @click="takeDown(true)">{{ say(T.takeDownFiles) }}</button>
+        <button v-if="entry.content?.annexes.length" type="button" class="button danger" :disabled="sending" @click="takeDown(true)">{{
+          say(T.takeDownFiles)
+        }}</button>
         <button type="button" class="button danger" :disabled="sending" @click="takeDown(false)">{{ say(T.takeDownEntry) }}</button>
       </div>
     </DialogFrame>

@@ -88,11 +88,26 @@ onMounted(() => heading.value?.focus());
       <section class="card papers">
         <h2>{{ say(T.files) }}</h2>
         <p v-if="looked.files.length === 0">{{ say(T.noFiles) }}</p>
-        <ClaimPaper v-for="(file, index) in looked.files" :key="file.id" :community="community" :claim="claim.id" :file="file" :name="`${say(T.photo)} ${index + 1}`" />
+        <ClaimPaper
+          v-for="(file, index) in looked.files"
+          :key="file.id"
+          :community="community"
+          :claim="claim.id"
+          :file="file"
+          :name="`${say(T.photo)} ${index + 1}`"
+        />
       </section>
       <section class="card">
         <p v-if="changed && looked.claim.state === 'open'" class="panel warn" role="alert">{{ say(T.changed) }}</p>
-        <DecisionForm v-if="decides && looked.claim.state === 'open'" :community="community" :looked="looked" :version="version" :known="known" @decided="$emit('decided')" @stale="stale" />
+        <DecisionForm
+          v-if="decides && looked.claim.state === 'open'"
+          :community="community"
+          :looked="looked"
+          :version="version"
+          :known="known"
+          @decided="$emit('decided')"
+          @stale="stale"
+        />
         <template v-else>
           <p>
             <strong>{{ say(STATES[looked.claim.state]) }}</strong>

@@ -75,7 +75,9 @@ const position = computed(() => said(`第 ${at.value + 1} 份，共 ${open.value
     <AskedPart v-else-if="wanted" :asked="other"><p class="empty">{{ say(T.none) }}</p></AskedPart>
     <template v-else>
       <h1 class="unseen">{{ say(T.heading) }}</h1>
-      <PageActions><button v-if="decides && open.length > 0" type="button" class="button main" @click="begin">{{ say(T.start) }} ({{ open.length }})</button></PageActions>
+      <PageActions
+        ><button v-if="decides && open.length > 0" type="button" class="button main" @click="begin">{{ say(T.start) }} ({{ open.length }})</button></PageActions
+      >
       <p class="soft">{{ say(T.logged) }}</p>
       <ListFrame
         :page="(query) => claimsPage(community, query)"

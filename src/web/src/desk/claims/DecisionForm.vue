@@ -103,15 +103,40 @@ const decide = (): Promise<void> =>
 <template>
   <form ref="form" @submit.prevent="decide">
     <h2>{{ say(D.heading) }}</h2>
-    <div v-for="group in [{ name: D.confirm, all: CONFIRMATIONS }, { name: D.reject, all: REJECTIONS }]" :key="group.name.zh" class="decisions" role="group" :aria-label="say(group.name)">
+    <div
+      v-for="group in [
+        { name: D.confirm, all: CONFIRMATIONS },
+        { name: D.reject, all: REJECTIONS },
+      ]"
+      :key="group.name.zh"
+      class="decisions"
+      role="group"
+      :aria-label="say(group.name)"
+    >
       <p>{{ say(group.name) }}</p>
-      <button v-for="own in group.all.filter(possible)" :key="own.value" type="button" class="small-button" :aria-pressed="fields.value === own.value" @click="choose(own)">
+      <button
+        v-for="own in group.all.filter(possible)"
+        :key="own.value"
+        type="button"
+        class="small-button"
+        :aria-pressed="fields.value === own.value"
+        @click="choose(own)"
+      >
         {{ say(own.name) }}<KeyHint :name="own.key" />
       </button>
-      <small v-if="group.all === CONFIRMATIONS && looked.on_roll">{{ ' ' }}<RouterLink :to="linkToFlat(community, flatOf(looked.claim))">{{ say(D.areaElsewhere) }}</RouterLink></small>
+      <small v-if="group.all === CONFIRMATIONS && looked.on_roll"
+        >{{ ' ' }}<RouterLink :to="linkToFlat(community, flatOf(looked.claim))">{{ say(D.areaElsewhere) }}</RouterLink></small
+      >
     </div>
     <template v-if="chosen">
-      <OwnerFields v-if="!rejects && fields.value !== 'contact'" v-model:id-number="idNumber" :fields="fields" :becomes="fields.value" :holders="looked.on_roll?.map(({ name }) => name) ?? []" :wrong="wrong" />
+      <OwnerFields
+        v-if="!rejects && fields.value !== 'contact'"
+        v-model:id-number="idNumber"
+        :fields="fields"
+        :becomes="fields.value"
+        :holders="looked.on_roll?.map(({ name }) => name) ?? []"
+        :wrong="wrong"
+      />
       <TextField v-model="fields.answer" :label="say(D.answer)" :lines="2" :most="500" :wrong="wrong['answer']" />
       <p class="panel warn">{{ consequences.map(say).join(' ') }}</p>
       <div class="kept">

@@ -160,7 +160,17 @@ const whoElse = computed(() => {
         <template v-else>
           <TextField v-model="name" :label="say(T.name)" :hint="say(T.nameHint)" :most="40" :wrong="wrong['name']" autocomplete="name" />
           <TextField v-model="login" :label="say(T.login)" :hint="say(T.loginHint)" :most="40" :wrong="wrong['login']" autocomplete="username" />
-          <TextField v-model="phone" :label="say(T.phone)" :hint="say(T.phoneHint)" :most="20" type="tel" inputmode="tel" autocomplete="tel" optional :wrong="wrong['phone']" />
+          <TextField
+            v-model="phone"
+            :label="say(T.phone)"
+            :hint="say(T.phoneHint)"
+            :most="20"
+            type="tel"
+            inputmode="tel"
+            autocomplete="tel"
+            optional
+            :wrong="wrong['phone']"
+          />
         </template>
         <PasswordField v-model="password" :label="say(T.password)" :hint="say(T.passwordHint)" :wrong="wrong['password']" autocomplete="new-password" />
         <button type="submit" class="button main" :disabled="sending">{{ say(resets ? T.change : T.create) }}</button>

@@ -68,10 +68,22 @@ watchPostEffect(() => partButton.value?.setCustomValidity(isPart.value && extent
       <template v-else>
         <p class="hint">{{ say(T.hint) }}</p>
         <ul class="extent-buildings">
-          <li v-for="[building, own] in buildings" :key="building">
+          <li v-for="[ building, own ] in buildings" :key="building">
             <label class="tick">
-              <input type="checkbox" :checked="countChosen(own) === own.length" :indeterminate="countChosen(own) > 0 && countChosen(own) < own.length" @change="toggle(own)" />
-              <span><strong>{{ say(buildingSaid(building)) }}</strong>{{ ' ' }}<small><template v-if="own.length === 1 && own[0]?.stair">{{ say(T.onlyStair(stairSaid(own[0].stair))) }} · </template>{{ say(T.weight(weigh(own))) }}</small></span>
+              <input
+                type="checkbox"
+                :checked="countChosen(own) === own.length"
+                :indeterminate="countChosen(own) > 0 && countChosen(own) < own.length"
+                @change="toggle(own)"
+              />
+              <span
+                ><strong>{{ say(buildingSaid(building)) }}</strong>{{ ' '
+                }}<small
+                  ><template v-if="own.length === 1 && own[0]?.stair">{{ say(T.onlyStair(stairSaid(own[0].stair))) }} · </template>{{
+                    say(T.weight(weigh(own)))
+                  }}</small
+                ></span
+              >
             </label>
             <label v-for="stair in own.filter((one) => own.length > 1 && one.stair)" :key="stair.stair" class="tick">
               <input type="checkbox" :checked="isChosen(extent, stair)" @change="toggle([stair])" />
@@ -98,6 +110,6 @@ watchPostEffect(() => partButton.value?.setCustomValidity(isPart.value && extent
         <button v-else type="button" class="button" @click="extent = named">{{ say(T.narrow(named)) }}</button>
       </template>
     </div>
-    <p v-for="[field, complaint] in complaints" :key="field" class="complaint">✗ {{ complaint }}</p>
+    <p v-for="[ field, complaint ] in complaints" :key="field" class="complaint">✗ {{ complaint }}</p>
   </fieldset>
 </template>

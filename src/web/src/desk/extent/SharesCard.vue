@@ -36,7 +36,9 @@ const finalSums = reactive<Record<number, number | null>>({});
               <tr>
                 <th scope="col">{{ say(T.flat) }}</th>
                 <th scope="col">{{ say(T.area) }}</th>
-                <th v-for="(cost, column) in head.costs" :key="column" scope="col"><span lang="zh-CN">{{ cost.name }}</span><br />{{ say(money(cost.amount)) }}</th>
+                <th v-for="(cost, column) in head.costs" :key="column" scope="col"
+                  ><span lang="zh-CN">{{ cost.name }}</span><br />{{ say(money(cost.amount)) }}</th
+                >
               </tr>
             </thead>
             <tbody>
@@ -53,7 +55,12 @@ const finalSums = reactive<Record<number, number | null>>({});
     <template v-for="(item, index) in poll.items" :key="index">
       <details v-if="isFinal && hasShares(item)">
         <summary>{{ say(T.settle) }} <small lang="zh-CN">{{ item.title }}</small></summary>
-        <AmountField :model-value="finalSums[index] ?? null" :label="say(T.finalSum)" :hint="say(T.finalHint)" @update:model-value="finalSums[index] = $event" />
+        <AmountField
+          :model-value="finalSums[index] ?? null"
+          :label="say(T.finalSum)"
+          :hint="say(T.finalHint)"
+          @update:model-value="finalSums[index] = $event"
+        />
         <ShareButtons v-if="finalSums[index]" v-bind="path" :sum="{ item: index, final_sum: finalSums[index] }" />
       </details>
     </template>

@@ -29,5 +29,7 @@ const asked = ask(async () => (await listPolls(community)).filter(({ state }) =>
       </ul>
     </section>
   </AskedPart>
-  <PageActions><RouterLink v-if="isInGroup(place.community.value)" class="button" :to="linkTo('polls/new', community)">{{ say(T.newPoll) }}</RouterLink></PageActions>
+  <PageActions
+    ><RouterLink v-if="isInGroup(place.community.value)" class="button" :to="linkTo('polls/new', community)">{{ say(T.newPoll) }}</RouterLink></PageActions
+  >
 </template>

@@ -53,10 +53,16 @@ const save = (): Promise<void> => send(async () => saveBytes(await download(`/ap
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
   <AskedPart v-slot="{ value: { own, filing, missing, counted, until } }" :asked="asked">
-    <p><span lang="zh-CN">{{ own.title }}</span>{{ own.extent ? say(EXTENT.only(own.extent)) : '' }} <strong v-if="until && own.state !== 'filed'">{{ say(T.until) }}{{ say(deadline(until)) }}</strong></p>
+    <p
+      ><span lang="zh-CN">{{ own.title }}</span>{{ own.extent ? say(EXTENT.only(own.extent)) : '' }}
+      <strong v-if="until && own.state !== 'filed'">{{ say(T.until) }}{{ say(deadline(until)) }}</strong></p
+    >
     <p v-if="!counted" class="panel">{{ say(T.when) }}</p>
     <div v-else-if="filing.gaps.length + filing.warnings.length > 0" class="panel warn">
-      <p v-for="gap in [...filing.gaps, ...filing.warnings]" :key="gap.en">{{ say(gap) }} <RouterLink v-if="remedyOf(gap.key) !== undefined" :to="linkTo(remedyOf(gap.key) ?? '', community, poll)">{{ say(T.remedy) }}</RouterLink></p>
+      <p v-for="gap in [...filing.gaps, ...filing.warnings]" :key="gap.en"
+        >{{ say(gap) }}
+        <RouterLink v-if="remedyOf(gap.key) !== undefined" :to="linkTo(remedyOf(gap.key) ?? '', community, poll)">{{ say(T.remedy) }}</RouterLink></p
+      >
     </div>
     <section class="card">
       <h2>{{ say(T.print) }}</h2>
@@ -65,7 +71,13 @@ const save = (): Promise<void> => send(async () => saveBytes(await download(`/ap
         <button v-if="acts" type="button" class="button" :class="{ main: !filing.minutes.host }" @click="writing = true">{{ say(T.minutes) }}</button>
         <template v-if="counted">
           <SheetButton v-for="sheet in listSheets(own)" :key="sheet" v-bind="path" :sheet="sheet" :name="say(SHEETS[sheet])" />
-          <SheetButton v-for="{ sheet, name } in filing.checklist.flatMap(({ key }) => CHECKLIST_SHEETS[key] ?? [])" :key="sheet" v-bind="path" :sheet="sheet" :name="say(name)" />
+          <SheetButton
+            v-for="{ sheet, name } in filing.checklist.flatMap(({ key }) => CHECKLIST_SHEETS[key] ?? [])"
+            :key="sheet"
+            v-bind="path"
+            :sheet="sheet"
+            :name="say(name)"
+          />
         </template>
       </p>
       <ShareButtons v-if="counted && own.items.some(hasShares)" v-bind="path" />
@@ -82,7 +94,11 @@ const save = (): Promise<void> => send(async () => saveBytes(await download(`/ap
     </section>
     <section class="card">
       <h2>{{ say(T.bundle) }}</h2>
-      <p v-if="counted" role="status"><strong :class="{ 'is-good': missing + filing.warnings.length === 0 }">{{ say(missing > 0 ? T.lacks(missing) : filing.warnings.length > 0 ? T.completeButWarned : T.complete) }}</strong> {{ say(T.personal) }}</p>
+      <p v-if="counted" role="status"
+        ><strong :class="{ 'is-good': missing + filing.warnings.length === 0 }">{{
+          say(missing > 0 ? T.lacks(missing) : filing.warnings.length > 0 ? T.completeButWarned : T.complete)
+        }}</strong> {{ say(T.personal) }}</p
+      >
       <p class="actions">
         <button type="button" class="button main" :disabled="sending || !counted" @click="save">{{ say(T.download) }}</button>
         <SheetButton v-bind="path" sheet="checklist" :name="say(T.checklist)" />

@@ -68,7 +68,13 @@ async function remove(): Promise<void> {
           <input :id="id" v-model="date" type="date" required />
           <p v-if="wrong['at']" class="complaint">✗ {{ wrong['at'] }}</p>
         </div>
-        <TextField v-model="fields.text" :label="say(EVENTS[fields.event].text)" :most="fields.event === 'asked' ? 60 : 1000" :optional="['handed_in', 'accepted'].includes(fields.event)" :wrong="wrong['text']" />
+        <TextField
+          v-model="fields.text"
+          :label="say(EVENTS[fields.event].text)"
+          :most="fields.event === 'asked' ? 60 : 1000"
+          :optional="['handed_in', 'accepted'].includes(fields.event)"
+          :wrong="wrong['text']"
+        />
         <FormProblem :problem="problem" />
         <button type="submit" class="button main" :disabled="sending">{{ say(T.record) }}</button>
       </template>
@@ -76,5 +82,13 @@ async function remove(): Promise<void> {
     <h3>{{ say(T.answer) }}</h3>
     <FolderPart v-bind="path" folder="answer" :name="say(T.answer)" />
   </section>
-  <ReasonDialog v-if="removing" :heading="T.remove" :note="T.removeNote" :reasons="[{ value: 'mistake', name: T.remove }]" :name="T.remove" :act="remove" @close="removing = ''" />
+  <ReasonDialog
+    v-if="removing"
+    :heading="T.remove"
+    :note="T.removeNote"
+    :reasons="[{ value: 'mistake', name: T.remove }]"
+    :name="T.remove"
+    :act="remove"
+    @close="removing = ''"
+  />
 </template>

@@ -79,12 +79,18 @@ const T = {
     <div v-if="isSideOpen" class="veil" @click="isSideOpen = false"></div>
     <div class="grow">
       <section class="topbar" :aria-label="say(T.bar)">
-        <button type="button" class="tool menu-button" :aria-expanded="isSideOpen" aria-controls="menu" @click="openSide"><AppIcon :icon="Menu" />{{ say(W.menu) }}</button>
+        <button type="button" class="tool menu-button" :aria-expanded="isSideOpen" aria-controls="menu" @click="openSide"
+          ><AppIcon :icon="Menu" />{{ say(W.menu) }}</button
+        >
         <PollSwitch v-if="community && poll" :community="community" :poll="poll" />
         <b v-else-if="offices" lang="zh-CN">{{ offices.map(({ name }) => name).join('、') }}</b>
         <div class="tools">
-          <a v-if="poll && poll.state !== 'draft'" class="tool" :href="`/p/${poll.id}`" target="_blank" rel="noopener"><AppIcon :icon="ExternalLink" />{{ say(T.publicPage) }}</a>
-          <a class="tool help-link" :href="helpLink(screen, roles[0] === 'operator')" target="_blank" rel="noopener"><AppIcon :icon="CircleQuestionMark" /><span class="label">{{ say(W.help) }}</span></a>
+          <a v-if="poll && poll.state !== 'draft'" class="tool" :href="`/p/${poll.id}`" target="_blank" rel="noopener"
+            ><AppIcon :icon="ExternalLink" />{{ say(T.publicPage) }}</a
+          >
+          <a class="tool help-link" :href="helpLink(screen, roles[0] === 'operator')" target="_blank" rel="noopener"
+            ><AppIcon :icon="CircleQuestionMark" /><span class="label">{{ say(W.help) }}</span></a
+          >
           <ReadingSwitches />
           <PersonMenu :roles="offices ? ['supervisor', ...roles] : roles" @leave="$emit('leave')" />
         </div>
@@ -93,7 +99,9 @@ const T = {
         <div class="page-head" :class="{ bare: !entry }">
           <p v-if="entry" class="page-title">{{ say(entry.name) }}</p>
           <nav v-if="entry && entry.tabs.length > 1" class="tabs" :aria-label="say(entry.name)">
-            <RouterLink v-for="tab in entry.tabs" :key="tab.to" :to="tab.to" :aria-current="tab.lit ? 'page' : undefined">{{ say(tab.name) }}<TaskBadge :count="tab.tasks" /></RouterLink>
+            <RouterLink v-for="tab in entry.tabs" :key="tab.to" :to="tab.to" :aria-current="tab.lit ? 'page' : undefined"
+              >{{ say(tab.name) }}<TaskBadge :count="tab.tasks" /></RouterLink
+            >
           </nav>
           <div id="page-actions" class="page-actions"></div>
         </div>

@@ -55,7 +55,13 @@ const NEW = said('新建小区', 'New estate');
       <AppIcon :icon="ChevronsUpDown" />
     </template>
     <RouterLink v-if="work?.next" :to="linkTo('estates')"><AppIcon :icon="Search" />{{ say(FIND) }}</RouterLink>
-    <button v-for="estate in estates" :key="estate.community" type="button" :aria-current="estate.community === community.community" @click="choose(estate.community)">
+    <button
+      v-for="estate in estates"
+      :key="estate.community"
+      type="button"
+      :aria-current="estate.community === community.community"
+      @click="choose(estate.community)"
+    >
       <AppIcon :icon="Check" class="mark" />
       <span class="grow" lang="zh-CN">{{ estate.name }}</span>
       <span v-if="estate.rehearsal_of" class="tag warn">{{ say(REHEARSAL) }}</span>
@@ -63,5 +69,7 @@ const NEW = said('新建小区', 'New estate');
     </button>
     <RouterLink v-if="session.me?.operator" :to="linkTo('new')"><AppIcon :icon="Plus" />{{ say(NEW) }}</RouterLink>
   </DropMenu>
-  <div v-else class="estate-switch"><p><b lang="zh-CN">{{ community.name }}</b><small v-if="size">{{ say(size) }}</small></p></div>
+  <div v-else class="estate-switch"
+    ><p><b lang="zh-CN">{{ community.name }}</b><small v-if="size">{{ say(size) }}</small></p></div
+  >
 </template>

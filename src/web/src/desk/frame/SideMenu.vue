@@ -21,7 +21,9 @@ const REHEARSAL = said('彩排，不作数。自动删除时间：', 'A rehearsa
   <nav id="menu" class="side" :aria-label="say(W.menu)">
     <BrandMark :subtitle="say(W.desk)" />
     <EstateSwitch v-if="community" :community="community" />
-    <div v-else-if="offices" class="estate-switch"><p><b v-for="{ id, name } in offices" :key="id" lang="zh-CN">{{ name }}</b></p></div>
+    <div v-else-if="offices" class="estate-switch"
+      ><p><b v-for="{ id, name } in offices" :key="id" lang="zh-CN">{{ name }}</b></p></div
+    >
     <p v-if="community?.rehearsal_until" class="panel warn small">{{ say(REHEARSAL) }}{{ say(moment(community.rehearsal_until)) }}</p>
     <div class="menu">
       <template v-for="(entry, index) in entries" :key="entry.name.en">

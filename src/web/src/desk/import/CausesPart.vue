@@ -158,15 +158,38 @@ const ALL = computed(() => said(`全部 ${count(cause.value?.rows ?? 0)} 行`, `
             </tr>
             <tr v-if="row === own">
               <td colspan="4">
-                <RowForm v-if="question.blanks.length > 0" ref="form" :blanks="question.blanks" :sending="sending" :focus="types" :wrong="alike ? '' : problem && say(problem)" @send="type($event, own)" @move="move" />
+                <RowForm
+                  v-if="question.blanks.length > 0"
+                  ref="form"
+                  :blanks="question.blanks"
+                  :sending="sending"
+                  :focus="types"
+                  :wrong="alike ? '' : problem && say(problem)"
+                  @send="type($event, own)"
+                  @move="move"
+                />
                 <p v-else-if="problem" class="complaint" role="alert">✗ {{ say(problem) }}</p>
                 <dl v-if="seen" class="cells">
-                  <div v-for="cell in seen" :key="cell.letter"><dt lang="zh-CN">{{ cell.heading || cell.letter }}</dt><dd lang="zh-CN">{{ cell.text }}</dd></div>
+                  <div v-for="cell in seen" :key="cell.letter"
+                    ><dt lang="zh-CN">{{ cell.heading || cell.letter }}</dt><dd lang="zh-CN">{{ cell.text }}</dd></div
+                  >
                 </dl>
                 <div class="answers">
-                  <button v-for="(choice, index) in question.choices" :key="choice.name.en" type="button" class="small-button" :disabled="sending" @click="answer(choice, own)">{{ say(choice.name) }}<KeyHint :name="index + 1" /></button>
-                  <button type="button" class="small-button" :disabled="sending" @click="leaving = { row: own }">{{ say(T.leaveOut) }}<KeyHint name="X" /></button>
-                  <button type="button" class="small-button" :title="say(T.lookNote)" @click="look">{{ say(T.look) }}{{ say(bracketed(T.lookNote)) }}<KeyHint name="L" /></button>
+                  <button
+                    v-for="(choice, index) in question.choices"
+                    :key="choice.name.en"
+                    type="button"
+                    class="small-button"
+                    :disabled="sending"
+                    @click="answer(choice, own)"
+                    >{{ say(choice.name) }}<KeyHint :name="index + 1" /></button
+                  >
+                  <button type="button" class="small-button" :disabled="sending" @click="leaving = { row: own }"
+                    >{{ say(T.leaveOut) }}<KeyHint name="X" /></button
+                  >
+                  <button type="button" class="small-button" :title="say(T.lookNote)" @click="look"
+                    >{{ say(T.look) }}{{ say(bracketed(T.lookNote)) }}<KeyHint name="L" /></button
+                  >
                   <button type="button" class="small-button" @click="move(1)">{{ say(T.next) }}<KeyHint name="J" /></button>
                   <button type="button" class="small-button" @click="move(-1)">{{ say(T.previous) }}<KeyHint name="K" /></button>
                 </div>

@@ -102,7 +102,9 @@ const NUMBER = (version: Schema<'RollVersion'>) =>
       <h3>{{ say(T.where) }}</h3>
       <ul class="lines">
         <li v-if="taken && overlaps > 0"><RouterLink class="button main" :to="linkTo('roll/overlaps', community)">{{ say(T.toOverlaps) }}</RouterLink></li>
-        <li v-if="own.state === 'taken' && prepared"><RouterLink class="button" :class="{ main: overlaps === 0 }" :to="linkTo('', community, prepared)">{{ say(T.toRoad) }}</RouterLink></li>
+        <li v-if="own.state === 'taken' && prepared"
+          ><RouterLink class="button" :class="{ main: overlaps === 0 }" :to="linkTo('', community, prepared)">{{ say(T.toRoad) }}</RouterLink></li
+        >
         <li v-if="own.state === 'taken'"><RouterLink :to="linkTo('roll', community)">{{ say(T.seeRoll) }}</RouterLink></li>
         <li><RouterLink to="/">{{ say(T.toToday) }}</RouterLink></li>
         <li><RouterLink :to="linkTo('roll/import', community)">{{ say(T.again) }}</RouterLink></li>

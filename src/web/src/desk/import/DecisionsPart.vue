@@ -57,7 +57,16 @@ const toggle = (event: Event): void => void (open.value = (event.target as HTMLD
           <strong>{{ say(who(own)) }}</strong> {{ what(own) }}
           <small>{{ own.reason }} {{ say(moment(own.decided_at)) }}</small>
           <button v-if="decides" type="button" class="small-button apart" :disabled="sending" @click="undo(own.id)">{{ say(T.undo) }}</button>
-          <button v-if="own.rows > 1" type="button" class="small-button apart" :aria-expanded="unfolded === own.id" @click="unfolded = unfolded === own.id ? '' : own.id">{{ say(T.rowsOf) }}</button>
+          <button
+            v-if="own.rows > 1"
+            type="button"
+            class="small-button apart"
+            :aria-expanded="unfolded === own.id"
+            @click="unfolded = unfolded === own.id ? '' : own.id"
+            >{{
+              say(T.rowsOf)
+            }}</button
+          >
           <MoreRows v-if="unfolded === own.id" v-slot="{ rows: each }" :page="page(own.id)">
             <ul>
               <li v-for="one in each" :key="one.id">

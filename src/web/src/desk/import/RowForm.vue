@@ -43,16 +43,32 @@ const SURE = said('证件上就是这样', 'The document says so');
 </script>
 
 <template>
-  <form ref="form" class="blanks" @submit.prevent="submit" @keydown.down.prevent="emit('move', 1)" @keydown.up.prevent="emit('move', -1)" @keydown.esc="($event.target as HTMLElement).blur()">
+  <form
+    ref="form"
+    class="blanks"
+    @submit.prevent="submit"
+    @keydown.down.prevent="emit('move', 1)"
+    @keydown.up.prevent="emit('move', -1)"
+    @keydown.esc="($event.target as HTMLElement).blur()"
+  >
     <label v-for="blank in blanks" :key="blank.column" class="field" :class="{ wrong: complaint(blank) }">
       <span>{{ say(blank.name) }}</span>
-      <input v-model="texts[blank.column]" type="text" maxlength="200" autocomplete="off" :required="!blank.optional" :aria-invalid="complaint(blank) || wrong ? true : undefined" />
+      <input
+        v-model="texts[blank.column]"
+        type="text"
+        maxlength="200"
+        autocomplete="off"
+        :required="!blank.optional"
+        :aria-invalid="complaint(blank) || wrong ? true : undefined"
+      />
     </label>
     <button type="submit" class="button" :class="{ main: !all }" :disabled="sending">{{ say(all ? T.keepAll : T.keep) }}</button>
     <p v-if="blanks.some(complaint)" class="complaint" role="alert">
       ✗ {{ say(T.wrongNumber) }}
       <button type="button" class="small-button" @click="sure">{{ say(SURE) }}</button>
     </p>
-    <p v-else-if="wrong" class="complaint" role="alert">✗ {{ wrong }} <template v-for="blank in blanks" :key="blank.column">{{ blank.form && say(blank.form) }}</template></p>
+    <p v-else-if="wrong" class="complaint" role="alert"
+      >✗ {{ wrong }} <template v-for="blank in blanks" :key="blank.column">{{ blank.form && say(blank.form) }}</template></p
+    >
   </form>
 </template>

@@ -87,8 +87,10 @@ const SHRINKS = (own: Schema<'ImportChanges'>) =>
       <template v-else>
         <h3>{{ say(T.changes) }}</h3>
         <div class="causes">
-          <template v-for="[kind, name] in KINDS" :key="kind">
-            <button v-if="own[kind] > 0" type="button" class="small-button" :aria-expanded="unfolded === kind" @click="unfolded = unfolded === kind ? '' : kind">{{ say(name) }} <strong>{{ count(own[kind]) }}</strong></button>
+          <template v-for="[ kind, name ] in KINDS" :key="kind">
+            <button v-if="own[kind] > 0" type="button" class="small-button" :aria-expanded="unfolded === kind" @click="unfolded = unfolded === kind ? '' : kind"
+              >{{ say(name) }} <strong>{{ count(own[kind]) }}</strong></button
+            >
           </template>
         </div>
         <MoreRows v-if="unfolded" :key="unfolded" v-slot="{ rows }" :page="page(unfolded)">
@@ -108,7 +110,14 @@ const SHRINKS = (own: Schema<'ImportChanges'>) =>
       </template>
       <p v-if="problem" class="panel bad" role="alert" tabindex="-1">✗ {{ problem.message }} {{ wrong['most_removed'] }}</p>
       <button type="button" class="button main" :disabled="sending" @click="begin">{{ say(T.take) }}</button>
-      <TakeDialog v-if="asks" :lost="others === 'drop' ? own.removed : 0" :published="published && own.items.length > 0" :sending="sending" @close="asks = false" @take="take" />
+      <TakeDialog
+        v-if="asks"
+        :lost="others === 'drop' ? own.removed : 0"
+        :published="published && own.items.length > 0"
+        :sending="sending"
+        @close="asks = false"
+        @take="take"
+      />
     </AskedPart>
   </section>
 </template>

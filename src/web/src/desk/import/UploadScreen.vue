@@ -56,7 +56,9 @@ async function gone(): Promise<void> {
 <template>
   <h1 class="unseen">{{ say(T.upload) }}</h1>
   <section v-if="decides" class="card">
-    <header><h2>{{ say(T.uploadFile) }}</h2><p>{{ say(T.uploadNote) }}</p></header>
+    <header
+      ><h2>{{ say(T.uploadFile) }}</h2><p>{{ say(T.uploadNote) }}</p></header
+    >
     <FilePicker :label="say(T.choose)" :waits="sending" @pick="upload">
       <p class="hint">{{ say(T.formats) }}</p>
       <p v-if="sending" role="status">{{ say(T.reading) }} <span lang="zh-CN">{{ name }}</span></p>

@@ -150,7 +150,12 @@ const takeDown = (reply: number): Promise<void> =>
     <AskedPart v-slot="{ value }" :asked="details">
       <template v-if="value">
         <StatementPart :statement="value" :at="issue.at" />
-        <IssuePhoto v-for="(id, index) in value.photos" :key="id" :path="`/api/v1/communities/${community}/issues/${issue.number}/photos/${id}`" :name="`${say(PUBLIC.photo)} ${index + 1}`" />
+        <IssuePhoto
+          v-for="(id, index) in value.photos"
+          :key="id"
+          :path="`/api/v1/communities/${community}/issues/${issue.number}/photos/${id}`"
+          :name="`${say(PUBLIC.photo)} ${index + 1}`"
+        />
         <p class="hint">{{ describeSharedDetails(value) }}</p>
       </template>
     </AskedPart>
@@ -163,13 +168,25 @@ const takeDown = (reply: number): Promise<void> =>
             <div v-if="reply.text" class="text" lang="zh-CN">{{ reply.text }}</div>
             <p v-else>{{ say(PUBLIC.takenDown) }}</p>
           </div>
-          <button v-if="reply.text && !isCompany" type="button" class="small-button" :disabled="sending" @click="replyToTakeDown === index + 1 ? takeDown(replyToTakeDown) : (replyToTakeDown = index + 1)">
+          <button
+            v-if="reply.text && !isCompany"
+            type="button"
+            class="small-button"
+            :disabled="sending"
+            @click="replyToTakeDown === index + 1 ? takeDown(replyToTakeDown) : (replyToTakeDown = index + 1)"
+          >
             {{ say(replyToTakeDown === index + 1 ? T.confirmTakeDown : T.takeDown) }}
           </button>
         </li>
       </ol>
     </template>
-    <IssueFollowUps v-if="!isCompany && currentIssue.state !== 'new'" :community="community" :issue="currentIssue" :can-create="isChairOrMember" @quote="quoteResolution" />
+    <IssueFollowUps
+      v-if="!isCompany && currentIssue.state !== 'new'"
+      :community="community"
+      :issue="currentIssue"
+      :can-create="isChairOrMember"
+      @quote="quoteResolution"
+    />
     <form v-if="canHandle" class="issue-form" novalidate @submit.prevent="publish">
       <template v-if="!isCompany">
         <TextField v-model="fields.summary" :label="say(OBJECTION.summary)" :hint="say(T.summaryHint)" :most="200" :wrong="wrong['summary']" />

@@ -33,6 +33,8 @@ async function startFollowUp(kind: FollowUpKind): Promise<void> {
   </template>
   <p v-if="canCreate && issue.state === 'open'">
     <span class="soft">{{ say(T.followUps) }}</span>
-    <template v-for="(_, kind) in ROUTES" :key="kind">{{ ' ' }}<button type="button" class="small-button" @click="startFollowUp(kind)">{{ say(T[kind]) }}</button></template>
+    <template v-for="(_, kind) in ROUTES" :key="kind"
+      >{{ ' ' }}<button type="button" class="small-button" @click="startFollowUp(kind)">{{ say(T[kind]) }}</button></template
+    >
   </p>
 </template>

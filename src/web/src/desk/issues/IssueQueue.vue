@@ -58,14 +58,26 @@ const describeIssue = ({ number, name, party, due, state }: Issue): string =>
       <ul class="list issue-queue">
         <li v-for="issue in rows" :key="issue.number">
           <div class="grow">
-            <strong v-if="issue.summary" lang="zh-CN">{{ issue.summary }}</strong> <span v-if="issue.list && !list" class="tag">{{ say(T.objection) }}</span>{{ ' ' }}<StateTag :issue="issue" />
+            <strong v-if="issue.summary" lang="zh-CN">{{ issue.summary }}</strong> <span v-if="issue.list && !list" class="tag">{{ say(T.objection) }}</span>{{
+              ' '
+            }}<StateTag :issue="issue" />
             <p>{{ describeIssue(issue) }}</p>
           </div>
-          <button type="button" class="small-button" @click="selectedIssue = issue">{{ say({ new: T.takeUp, open: T.open, closed: T.read }[issue.state]) }}</button>
+          <button type="button" class="small-button" @click="selectedIssue = issue">{{
+            say({ new: T.takeUp, open: T.open, closed: T.read }[issue.state])
+          }}</button>
         </li>
       </ul>
     </template>
     <template #none><p v-if="!list" class="empty">{{ say(showsClosed ? T.noneClosed : T.none) }}</p></template>
   </MoreRows>
-  <IssueDialog v-if="selectedIssue" :key="selectedIssue.number" :community="community" :issue="selectedIssue" :is-company="isCompany" @close="close" @done="showDone" />
+  <IssueDialog
+    v-if="selectedIssue"
+    :key="selectedIssue.number"
+    :community="community"
+    :issue="selectedIssue"
+    :is-company="isCompany"
+    @close="close"
+    @done="showDone"
+  />
 </template>

@@ -29,5 +29,13 @@ const reloadCount = ref(0);
     <IssueQueue :key="reloadCount" :community="community" @counted="counts = $event" />
   </section>
   <p class="hint">{{ say(OBJECTION.looks) }}</p>
-  <EnterDialog v-if="showsEnterDialog" :community="community" @close="showsEnterDialog = false" @done="showsEnterDialog = false; reloadCount += 1" />
+  <EnterDialog
+    v-if="showsEnterDialog"
+    :community="community"
+    @close="showsEnterDialog = false"
+    @done="
+      showsEnterDialog = false;
+      reloadCount += 1;
+    "
+  />
 </template>

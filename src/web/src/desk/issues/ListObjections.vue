@@ -22,9 +22,20 @@ const reloadCount = ref(0);
 
 <template>
   <section v-if="canHandle" class="card">
-    <header v-if="counts"><h2>{{ say(describeObjectionCounts(counts)) }}</h2><p>{{ say(PUBLIC.objectionNote) }}</p></header>
+    <header v-if="counts"
+      ><h2>{{ say(describeObjectionCounts(counts)) }}</h2><p>{{ say(PUBLIC.objectionNote) }}</p></header
+    >
     <IssueQueue :key="reloadCount" :community="community" :list="list" @counted="counts = $event" />
     <button v-if="!estate?.rehearsal_of" type="button" class="small-button" @click="showsEnterDialog = true">{{ say(OBJECTION.enter) }}</button>
-    <EnterDialog v-if="showsEnterDialog" :community="community" :list="list" @close="showsEnterDialog = false" @done="showsEnterDialog = false; reloadCount += 1" />
+    <EnterDialog
+      v-if="showsEnterDialog"
+      :community="community"
+      :list="list"
+      @close="showsEnterDialog = false"
+      @done="
+        showsEnterDialog = false;
+        reloadCount += 1;
+      "
+    />
   </section>
 </template>

@@ -23,7 +23,8 @@ const meetingQuery = ask(() => readMeeting(community, id));
       <p lang="zh-CN"><b>{{ title }}</b></p>
       <p v-if="resolutions.length === 0">{{ say(T.noVotes) }}</p>
       <p v-for="(resolution, index) in resolutions" :key="index">
-        <span lang="zh-CN">{{ resolution.text }}</span>{{ ' ' }}<span class="tag" :class="VERDICTS[resolution.verdict].tone">{{ say(VERDICTS[resolution.verdict].name) }}</span>{{ ' ' }}
+        <span lang="zh-CN">{{ resolution.text }}</span>{{ ' '
+        }}<span class="tag" :class="VERDICTS[resolution.verdict].tone">{{ say(VERDICTS[resolution.verdict].name) }}</span>{{ ' ' }}
         <button type="button" class="small-button" @click="quote(title, resolution)">{{ say(QUOTE_LABEL) }}</button>
       </p>
     </div>

@@ -47,5 +47,13 @@ watchPostEffect(() => (field.value?.$el as HTMLElement | undefined)?.querySelect
 </script>
 
 <template>
-  <TextField ref="field" v-model="text" :label="label" :hint="`${understood}\u2003${hint}`.trim()" :wrong="complaint || wrong" :most="40" :optional="!balance" />
+  <TextField
+    ref="field"
+    v-model="text"
+    :label="label"
+    :hint="`${understood}\u2003${hint}`.trim()"
+    :wrong="complaint || wrong"
+    :most="40"
+    :optional="!balance"
+  />
 </template>

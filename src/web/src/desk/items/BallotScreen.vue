@@ -76,7 +76,10 @@ const factsOf = (candidate: Schema<'Candidate'>): string =>
       <p v-if="!own.meeting && own.items.some(({ type }) => type === 'choice')" class="panel">{{ say(O.order) }}</p>
       <section v-for="(question, index) in questions" :key="index" class="card ballot-page" :aria-labelledby="`question-${index}`">
         <p class="soft">{{ say(W.question) }} {{ index + 1 }} {{ say(W.of) }} {{ questions.length }} {{ say(W.items) }}</p>
-        <h2 :id="`question-${index}`"><span lang="zh-CN">{{ question.title }}</span><template v-if="question.most > 0">{{ lang === 'zh' ? `（${AT_MOST.zh} ${question.most} 人）` : ` (at most ${question.most})` }}</template></h2>
+        <h2 :id="`question-${index}`"
+          ><span lang="zh-CN">{{ question.title }}</span
+          ><template v-if="question.most > 0">{{ lang === 'zh' ? `（${AT_MOST.zh} ${question.most} 人）` : ` (at most ${question.most})` }}</template></h2
+        >
         <details v-if="question.text">
           <summary>{{ say(ITEM.wholeText) }}</summary>
           <p class="full-text" lang="zh-CN" tabindex="0">{{ question.text }}</p>
@@ -97,9 +100,13 @@ const factsOf = (candidate: Schema<'Candidate'>): string =>
             </details>
           </div>
         </div>
-        <p v-if="question.most > 0" class="ballot-answer"><span class="ballot-mark several" aria-hidden="true"></span><span>{{ say(ITEM.blank) }}<br /><small>{{ say(ITEM.blankHint) }}</small></span></p>
+        <p v-if="question.most > 0" class="ballot-answer"
+          ><span class="ballot-mark several" aria-hidden="true"></span><span>{{ say(ITEM.blank) }}<br /><small>{{ say(ITEM.blankHint) }}</small></span></p
+        >
         <template v-else>
-          <p v-for="answer in answersOf(question)" :key="answer.zh" class="ballot-answer"><span class="ballot-mark" aria-hidden="true"></span><strong>{{ say(answer) }}</strong></p>
+          <p v-for="answer in answersOf(question)" :key="answer.zh" class="ballot-answer"
+            ><span class="ballot-mark" aria-hidden="true"></span><strong>{{ say(answer) }}</strong></p
+          >
         </template>
       </section>
       <section class="card ballot-page">

@@ -52,11 +52,19 @@ const change = (): Promise<void> =>
   <form @submit.prevent="change">
     <StaleNote v-if="theirs" @take="take">
       <ol lang="zh-CN">
-        <li v-for="question in theirs.questions" :key="question.key">{{ question.title }} {{ question.comparison.offers.map(({ name }) => name).join(' ') }}</li>
+        <li v-for="question in theirs.questions" :key="question.key"
+          >{{ question.title }} {{ question.comparison.offers.map(({ name }) => name).join(' ') }}</li
+        >
       </ol>
     </StaleNote>
     <FormProblem v-if="problem?.code !== 'stale'" :problem="problem" />
-    <PollForm v-model="draft.fields" :wrong="wrong" :seats="seatsAllowed(rules)" :alternates="alternatesAllowed(rules)" :is-run-off="own.value.follows !== undefined" />
+    <PollForm
+      v-model="draft.fields"
+      :wrong="wrong"
+      :seats="seatsAllowed(rules)"
+      :alternates="alternatesAllowed(rules)"
+      :is-run-off="own.value.follows !== undefined"
+    />
     <div class="actions kept">
       <button type="submit" class="button main" :disabled="sending">{{ say(W.save) }}</button>
       <button type="button" class="button" @click="leave">{{ say(W.cancel) }}</button>

@@ -76,7 +76,9 @@ async function done(): Promise<void> {
       <section class="card">
         <h2>{{ say(T.asked) }}</h2>
         <p v-if="own.value.extent"><strong>{{ say(EXTENT.named(own.value.extent)) }}</strong></p>
-        <p v-else-if="own.value.state === 'draft' && own.value.items.some((item) => item.type !== 'committee' && isShared(item.subject))" class="panel warn">{{ say(EXTENT.allPay) }}</p>
+        <p v-else-if="own.value.state === 'draft' && own.value.items.some((item) => item.type !== 'committee' && isShared(item.subject))" class="panel warn">{{
+          say(EXTENT.allPay)
+        }}</p>
         <p v-if="own.value.items.length === 0" class="empty">{{ say(T.none) }}</p>
         <ol class="list asked">
           <li v-for="(item, index) in own.value.items" :key="item.title">
@@ -102,7 +104,9 @@ async function done(): Promise<void> {
         </ol>
         <AnnexLinks :community="community" :annexes="own.value.annexes" />
         <p v-if="helpChanges && listAnnexes(own.value).length > 0" class="panel">{{ say(printedCopiesSaid(own.value.contact?.place)) }}</p>
-        <RouterLink v-if="prepares && changeable" class="button" :to="linkTo('items/edit', community, poll)">{{ say(own.value.follows ? O.editName : T.edit) }}</RouterLink>
+        <RouterLink v-if="prepares && changeable" class="button" :to="linkTo('items/edit', community, poll)">{{
+          say(own.value.follows ? O.editName : T.edit)
+        }}</RouterLink>
         <RouterLink class="button" :to="linkTo('items/ballot', community, poll)">{{ say(T.ballot) }}</RouterLink>
       </section>
 
@@ -116,22 +120,30 @@ async function done(): Promise<void> {
           <template v-if="own.value.contact.boxes?.length"><br />{{ say(T.boxesSaid) }}{{ own.value.contact.boxes.join('、') }}</template>
         </p>
         <p v-else class="panel warn">{{ say(T.contactNone) }}</p>
-        <button v-if="helpChanges" type="button" class="button" :class="{ main: !own.value.contact }" @click="open = true">{{ say(own.value.contact ? T.change : T.contactSet) }}</button>
+        <button v-if="helpChanges" type="button" class="button" :class="{ main: !own.value.contact }" @click="open = true">{{
+          say(own.value.contact ? T.change : T.contactSet)
+        }}</button>
       </section>
 
       <section class="card">
         <h2>{{ say(T.rules) }}</h2>
         <ul class="lines">
-          <li v-for="(sentence, index) in summaryOf(rules, own.value.extent, own.value.items.find((item) => item.type === 'committee')?.seats)" :key="index">{{ say(sentence) }}</li>
+          <li v-for="(sentence, index) in summaryOf(rules, own.value.extent, own.value.items.find((item) => item.type === 'committee')?.seats)" :key="index">{{
+            say(sentence)
+          }}</li>
         </ul>
-        <RouterLink class="button" :to="linkTo('rules', community, poll)">{{ say(roles.includes('chair') && own.value.state === 'draft' ? T.rulesAll : T.rulesSee) }}</RouterLink>
+        <RouterLink class="button" :to="linkTo('rules', community, poll)">{{
+          say(roles.includes('chair') && own.value.state === 'draft' ? T.rulesAll : T.rulesSee)
+        }}</RouterLink>
       </section>
     </div>
 
     <SharesCard v-if="own.value.items.some(hasShares)" :poll="own.value" />
 
     <PageActions v-if="prepares && changeable">
-      <RouterLink v-if="hasGap(own.value) || lacksOffers(own.value)" class="button main" :to="linkTo('items/edit', community, poll)">{{ say(T.finish) }}</RouterLink>
+      <RouterLink v-if="hasGap(own.value) || lacksOffers(own.value)" class="button main" :to="linkTo('items/edit', community, poll)">{{
+        say(T.finish)
+      }}</RouterLink>
       <RouterLink v-else class="button" :class="{ main: own.value.contact }" :to="linkTo('', community, poll)">{{ say(T.next) }}</RouterLink>
     </PageActions>
     <ContactDialog v-if="open" :community="community" :poll="poll" :own="own" @close="open = false" @done="done" />

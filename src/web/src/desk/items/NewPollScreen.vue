@@ -111,7 +111,14 @@ const create = (text: PollText): Promise<void> =>
 <template>
   <h1>{{ say(T.newHeading) }}</h1>
   <AskedPart v-slot="{ value: { hasFiled, handover } }" :asked="history">
-    <TemplateForm v-if="template" v-model="own.fields.values" v-model:amount="own.fields.amount" :template="template" @done="addFilled(template)" @back="own.fields.template = ''" />
+    <TemplateForm
+      v-if="template"
+      v-model="own.fields.values"
+      v-model:amount="own.fields.amount"
+      :template="template"
+      @done="addFilled(template)"
+      @back="own.fields.template = ''"
+    />
     <form v-else-if="own.fields.begun" @submit.prevent="create(own.fields)">
       <FormProblem :problem="problem" />
       <PollForm v-model="own.fields" :wrong="wrong" />

@@ -81,10 +81,27 @@ function addOffer(): void {
 <template>
   <div ref="form" class="offers-form">
     <p class="soft">{{ say(O.order) }} {{ say(O.lastAnswers) }}</p>
-    <TextField v-model="pasted" :label="say(O.paste)" :hint="say(O.pasteHint)" :lines="2" :most="200000" :wrong="pasted ? say(O.no_table) : pasteFault && say(pasteFault)" optional @paste="paste($event, true)" />
+    <TextField
+      v-model="pasted"
+      :label="say(O.paste)"
+      :hint="say(O.pasteHint)"
+      :lines="2"
+      :most="200000"
+      :wrong="pasted ? say(O.no_table) : pasteFault && say(pasteFault)"
+      optional
+      @paste="paste($event, true)"
+    />
     <p v-if="change" class="panel" role="status">
       {{ say(change.words) }}
-      <button v-if="change.table && !findTableFault(transpose(change.table))" type="button" class="small-button" @click="fill(transpose(change.table), change.before)">{{ say(O.transpose) }}</button>
+      <button
+        v-if="change.table && !findTableFault(transpose(change.table))"
+        type="button"
+        class="small-button"
+        @click="fill(transpose(change.table), change.before)"
+        >{{
+          say(O.transpose)
+        }}</button
+      >
       <button ref="undoButton" type="button" class="small-button" @click="undo">{{ say(T.undo) }}</button>
     </p>
 
@@ -93,7 +110,9 @@ function addOffer(): void {
       <div class="offer-columns">
         <div v-for="(_, index) in comparison.columns" :key="index">
           <TextField v-model="comparison.columns[index]!" :label="say(columnNumber(index + 1))" :most="MAX_NAME" :wrong="wrong(`columns/${index}`)" />
-          <button type="button" class="small-button" :aria-label="`${say(T.remove)} ${say(columnNumber(index + 1))}`" @click="removeColumn(index)">{{ say(T.remove) }}</button>
+          <button type="button" class="small-button" :aria-label="`${say(T.remove)} ${say(columnNumber(index + 1))}`" @click="removeColumn(index)">{{
+            say(T.remove)
+          }}</button>
         </div>
       </div>
       <p v-if="wrong('columns')" class="complaint">✗ {{ wrong('columns') }}</p>
@@ -102,11 +121,29 @@ function addOffer(): void {
       <div class="offer-forms">
         <fieldset v-for="(offer, index) in comparison.offers" :key="offer.key" class="offer-form">
           <legend>{{ say(offerNumber(index + 1)) }}</legend>
-          <TextField v-model="offer.name" :label="say(O.name)" :most="MAX_NAME" :wrong="wrong(`offers/${index}/name`) ?? wrong(`offers/${index}`)" :optional="index >= filled" @paste="paste($event, false)" />
-          <TextField v-for="(column, at) in comparison.columns" :key="at" v-model="offer.cells[at]!" :label="column || say(columnNumber(at + 1))" :lines="2" :most="MAX_CELL" :wrong="wrong(`offers/${index}/cells/${at}`)" optional />
+          <TextField
+            v-model="offer.name"
+            :label="say(O.name)"
+            :most="MAX_NAME"
+            :wrong="wrong(`offers/${index}/name`) ?? wrong(`offers/${index}`)"
+            :optional="index >= filled"
+            @paste="paste($event, false)"
+          />
+          <TextField
+            v-for="(column, at) in comparison.columns"
+            :key="at"
+            v-model="offer.cells[at]!"
+            :label="column || say(columnNumber(at + 1))"
+            :lines="2"
+            :most="MAX_CELL"
+            :wrong="wrong(`offers/${index}/cells/${at}`)"
+            optional
+          />
           <AmountField v-model="offer.amount" :label="say(O.amount)" :hint="say(amountHint(subject))" :wrong="wrong(`offers/${index}/amount`)" />
           <AnnexField v-model="offer.annexes" :label="say(O.annexes)" :wrong="(field) => wrong(`offers/${index}/${field}`)" />
-          <button v-if="comparison.offers.length > MIN_OFFERS || index < filled" type="button" class="small-button" @click="removeOffer(index)">{{ say(T.remove) }} {{ say(offerNumber(index + 1)) }}</button>
+          <button v-if="comparison.offers.length > MIN_OFFERS || index < filled" type="button" class="small-button" @click="removeOffer(index)"
+            >{{ say(T.remove) }} {{ say(offerNumber(index + 1)) }}</button
+          >
         </fieldset>
       </div>
     </div>

@@ -78,15 +78,25 @@ function add(subject: string, create = newQuestion): void {
   <p v-if="wrong['items']" class="complaint">✗ {{ wrong['items'] }}</p>
   <div v-if="!isRunOff" ref="list">
     <template v-for="(question, index) in fields.questions" :key="question.key">
-      <p v-if="removed?.at === index" class="panel" role="status">{{ say(T.removed) }}{{ removed.question.title }} <button type="button" class="small-button" @click="putBack">{{ say(T.undo) }}</button></p>
-      <QuestionCard v-model="fields.questions[index]!" :number="index + 1" :seats="seats" :alternates="alternates" :wrong="(field) => wrong[`items/${index}/${field}`]">
+      <p v-if="removed?.at === index" class="panel" role="status"
+        >{{ say(T.removed) }}{{ removed.question.title }} <button type="button" class="small-button" @click="putBack">{{ say(T.undo) }}</button></p
+      >
+      <QuestionCard
+        v-model="fields.questions[index]!"
+        :number="index + 1"
+        :seats="seats"
+        :alternates="alternates"
+        :wrong="(field) => wrong[`items/${index}/${field}`]"
+      >
         <p v-if="wrong[`items/${index}`]" class="complaint">✗ {{ wrong[`items/${index}`] }}</p>
         <button v-if="index > 0" type="button" class="small-button" @click="move(index, index - 1)">↑ {{ say(T.up) }}</button>
         <button v-if="index + 1 < fields.questions.length" type="button" class="small-button" @click="move(index, index + 1)">↓ {{ say(T.down) }}</button>
         <button type="button" class="small-button" @click="remove(index)">{{ say(T.removeQuestion) }}</button>
       </QuestionCard>
     </template>
-    <p v-if="removed && removed.at >= fields.questions.length" class="panel" role="status">{{ say(T.removed) }}{{ removed.question.title }} <button type="button" class="small-button" @click="putBack">{{ say(T.undo) }}</button></p>
+    <p v-if="removed && removed.at >= fields.questions.length" class="panel" role="status"
+      >{{ say(T.removed) }}{{ removed.question.title }} <button type="button" class="small-button" @click="putBack">{{ say(T.undo) }}</button></p
+    >
   </div>
 
   <button v-if="!isRunOff" type="button" class="button" :aria-expanded="adding" @click="adding = !adding">+ {{ say(T.add) }}</button>

@@ -96,14 +96,34 @@ const alternateChoices = computed(() => withOwn(upTo(alternates(question.value.s
       </div>
     </div>
     <OffersForm v-else-if="isChoice" v-model="question.comparison" :subject="question.subject" :wrong="wrong" />
-    <AmountField v-else-if="!recalls && (!subject?.document || question.amount !== null)" v-model="question.amount" :label="say(O.amount)" :hint="say(amountHint(question.subject))" :wrong="wrong('amount')" />
-    <TextField v-model="question.text" :class="{ document: subject?.document }" :label="say(recalls ? RECALL_GROUNDS : subject?.document ? T.fullDocument : T.full)" :hint="say(T.fullHint)" :lines="lines" :most="200000" :wrong="wrong('text')" optional />
+    <AmountField
+      v-else-if="!recalls && (!subject?.document || question.amount !== null)"
+      v-model="question.amount"
+      :label="say(O.amount)"
+      :hint="say(amountHint(question.subject))"
+      :wrong="wrong('amount')"
+    />
+    <TextField
+      v-model="question.text"
+      :class="{ document: subject?.document }"
+      :label="say(recalls ? RECALL_GROUNDS : subject?.document ? T.fullDocument : T.full)"
+      :hint="say(T.fullHint)"
+      :lines="lines"
+      :most="200000"
+      :wrong="wrong('text')"
+      optional
+    />
     <p v-if="gaps.length > 0" class="panel warn">{{ say(gapsSaid(gaps)) }}</p>
     <p v-if="model">
       <button v-if="!question.text.trim()" type="button" class="small-button" @click="question.text = model">{{ say(T.useModel) }}</button>
       <small class="soft">{{ ' ' }}{{ say(T.modelNote) }}</small>
     </p>
-    <AnnexField v-if="!elects" v-model="question.annexes" :hint="say(recalls ? RECALL_ANNEXES : isChoice ? O.commonAnnexes : T.itemAnnexesHint)" :wrong="wrong" />
+    <AnnexField
+      v-if="!elects"
+      v-model="question.annexes"
+      :hint="say(recalls ? RECALL_ANNEXES : isChoice ? O.commonAnnexes : T.itemAnnexesHint)"
+      :wrong="wrong"
+    />
     <slot />
   </fieldset>
 </template>

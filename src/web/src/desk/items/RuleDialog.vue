@@ -103,7 +103,15 @@ const bases = computed(() => [
       <div v-else class="numbers">
         <div v-for="name in numbers" :key="name" class="field">
           <label :for="`${id}-${name}`">{{ say(limits(name).name) }}</label>
-          <input :id="`${id}-${name}`" v-model.number="parts[name]" type="number" required :min="limits(name).least" :max="limits(name).most" :step="limits(name).step ?? 1" />
+          <input
+            :id="`${id}-${name}`"
+            v-model.number="parts[name]"
+            type="number"
+            required
+            :min="limits(name).least"
+            :max="limits(name).most"
+            :step="limits(name).step ?? 1"
+          />
         </div>
         <div v-if="'unit' in parts" class="field">
           <label :for="`${id}-unit`">{{ say(T.unit) }}</label>

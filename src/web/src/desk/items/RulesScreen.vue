@@ -114,7 +114,9 @@ const ASSUMED = computed(() => {
       <component :is="index === 0 ? 'h2' : 'summary'">{{ say(index === 0 ? T.often : T.rest) }}</component>
       <ul class="rules">
         <li v-for="rule in part" :key="rule.key">
-          <button v-if="mayChange(rule)" type="button" class="small-button" @click="open = rule">{{ say(T.change) }}<span class="unseen">{{ ' ' }}{{ say(KEYS[rule.key] ?? said(rule.key, rule.key)) }}</span></button>
+          <button v-if="mayChange(rule)" type="button" class="small-button" @click="open = rule"
+            >{{ say(T.change) }}<span class="unseen">{{ ' ' }}{{ say(KEYS[rule.key] ?? said(rule.key, rule.key)) }}</span></button
+          >
           {{ say(KEYS[rule.key] ?? said(rule.key, rule.key)) }}{{ say(COLON) }}<strong>{{ say(wordsOf(rule.key, rule.value)) }}</strong>
           <br /><span class="tag basis">{{ say(basisOf(rule)) }}</span>
           <small :lang="sourceSaid(rule).en === sourceSaid(rule).zh ? 'zh-CN' : undefined">{{ say(sourceSaid(rule)) }}</small>

@@ -61,7 +61,10 @@ const DECISIONS = Object.entries({ adopted: T.adopted, declined: T.declined });
           <div class="grow">
             <p>{{ say(T.paragraph(comment.paragraph)) }} · {{ say(moment(comment.at)) }}</p>
             <div class="text" lang="zh-CN">{{ comment.text }}</div>
-            <div v-if="comment.answer" class="text"><span class="tag" :class="{ good: comment.answer.adopted }">{{ say(comment.answer.adopted ? T.adopted : T.declined) }}</span>{{ ' ' }}<span lang="zh-CN">{{ comment.answer.reason }}</span></div>
+            <div v-if="comment.answer" class="text"
+              ><span class="tag" :class="{ good: comment.answer.adopted }">{{ say(comment.answer.adopted ? T.adopted : T.declined) }}</span>{{ ' '
+              }}<span lang="zh-CN">{{ comment.answer.reason }}</span></div
+            >
           </div>
           <button v-if="mayAct" type="button" class="small-button" @click="openReplyDialog(comment)">{{ say(comment.answer ? T.edit : T.reply) }}</button>
         </li>
@@ -73,7 +76,15 @@ const DECISIONS = Object.entries({ adopted: T.adopted, declined: T.declined });
       <p v-if="paragraphText(selectedComment)" class="panel" lang="zh-CN">{{ paragraphText(selectedComment) }}</p>
       <TextField v-model="fields.summary" :label="say(T.summary)" :hint="say(T.summaryHint)" :lines="3" :most="1000" :wrong="wrong['summary']" />
       <ChoiceField v-model="fields.decision" class="inline" :label="say(T.reply)" :choices="DECISIONS.map(([value, name]) => ({ value, name: say(name) }))" />
-      <TextField v-model="fields.reason" :label="say(T.reason)" :hint="say(T.reasonHint)" :lines="3" :most="1000" :optional="fields.decision === 'adopted'" :wrong="wrong['reason']" />
+      <TextField
+        v-model="fields.reason"
+        :label="say(T.reason)"
+        :hint="say(T.reasonHint)"
+        :lines="3"
+        :most="1000"
+        :optional="fields.decision === 'adopted'"
+        :wrong="wrong['reason']"
+      />
       <FormProblem :problem="problem" />
       <div class="actions">
         <button type="submit" class="button main" :disabled="sending">{{ say(T.replySend) }}</button>

@@ -49,5 +49,13 @@ async function remove(): Promise<void> {
       <button type="button" class="button" @click="isRemoving = true">{{ say(T.remove) }}</button>
     </div>
   </template>
-  <ReasonDialog v-if="isRemoving" :heading="T.remove" :note="T.removeNote" :reasons="[{ value: 'unwanted', name: T.remove }]" :name="T.remove" :act="remove" @close="isRemoving = false" />
+  <ReasonDialog
+    v-if="isRemoving"
+    :heading="T.remove"
+    :note="T.removeNote"
+    :reasons="[{ value: 'unwanted', name: T.remove }]"
+    :name="T.remove"
+    :act="remove"
+    @close="isRemoving = false"
+  />
 </template>

@@ -82,18 +82,40 @@ async function leave(): Promise<void> {
       <FormProblem :problem="problem" />
       <section class="card">
         <TextField v-model="fields.title" :label="say(T.title)" :most="100" :wrong="wrong['title']" />
-        <TextField v-if="fields.purpose === 'comments'" v-model="fields.text" :label="say(T.draftText)" :hint="say(T.draftHint)" :lines="14" :most="30000" :wrong="wrong['text']" />
+        <TextField
+          v-if="fields.purpose === 'comments'"
+          v-model="fields.text"
+          :label="say(T.draftText)"
+          :hint="say(T.draftHint)"
+          :lines="14"
+          :most="30000"
+          :wrong="wrong['text']"
+        />
         <TextField v-else v-model="fields.text" :label="say(T.text)" :lines="isVote ? 6 : 3" :most="30000" :wrong="wrong['text']" :optional="!isVote" />
         <div v-if="placeholders.length > 0" class="panel">
           <p>{{ say(T.placeholdersHint) }}</p>
-          <TextField v-for="placeholder in placeholders" :key="placeholder" lang="zh-CN" :model-value="fields.values[placeholder] ?? ''" :label="placeholder" @update:model-value="fields.values[placeholder] = $event" />
+          <TextField
+            v-for="placeholder in placeholders"
+            :key="placeholder"
+            lang="zh-CN"
+            :model-value="fields.values[placeholder] ?? ''"
+            :label="placeholder"
+            @update:model-value="fields.values[placeholder] = $event"
+          />
         </div>
-        <TextField v-if="fields.purpose !== 'comments'" v-model="fields.contact" :label="say(T.contact)" :hint="say(T.contactHint)" :most="100" :optional="!isVote" />
+        <TextField
+          v-if="fields.purpose !== 'comments'"
+          v-model="fields.contact"
+          :label="say(T.contact)"
+          :hint="say(T.contactHint)"
+          :most="100"
+          :optional="!isVote"
+        />
         <div v-if="isVote" class="field">
           <label :for="`${id}-subject`">{{ say(T.subject) }}</label>
           <p class="hint">{{ say(majorityOf(fields.subject)) }}</p>
           <select :id="`${id}-subject`" v-model="fields.subject">
-            <option v-for="[value, { name }] in subjects" :key="value" :value="value">{{ say(name) }}</option>
+            <option v-for="[ value, { name } ] in subjects" :key="value" :value="value">{{ say(name) }}</option>
           </select>
         </div>
       </section>
@@ -102,16 +124,39 @@ async function leave(): Promise<void> {
           <TextField v-model="question.text" :label="say(T.question(index + 1))" :wrong="wrong[`questions/${index}/text`]" />
           <p v-if="!question.text && !question.options && examples.length > 0" class="list-examples">
             <span class="soft">{{ say(T.examples) }}</span>
-            <button v-for="example in examples" :key="example.text" type="button" class="small-button" lang="zh-CN" @click="Object.assign(question, example)">{{ example.text }}</button>
+            <button v-for="example in examples" :key="example.text" type="button" class="small-button" lang="zh-CN" @click="Object.assign(question, example)">{{
+              example.text
+            }}</button>
           </p>
-          <TextField v-model="question.options" :label="say(T.options(index + 1))" :hint="say(T.optionsHint)" :lines="Math.max(3, question.options.split('\n').length)" :most="2000" :wrong="findFieldError(`questions/${index}/options`)" />
+          <TextField
+            v-model="question.options"
+            :label="say(T.options(index + 1))"
+            :hint="say(T.optionsHint)"
+            :lines="Math.max(3, question.options.split('\n').length)"
+            :most="2000"
+            :wrong="findFieldError(`questions/${index}/options`)"
+          />
           <p v-if="!question.options" class="list-examples">
             <span class="soft">{{ say(T.usualOptions) }}</span>
-            <button v-for="options in USUAL_OPTIONS" :key="options.join()" type="button" class="small-button" lang="zh-CN" @click="question.options = options.join('\n')">{{ options.join(' / ') }}</button>
+            <button
+              v-for="options in USUAL_OPTIONS"
+              :key="options.join()"
+              type="button"
+              class="small-button"
+              lang="zh-CN"
+              @click="question.options = options.join('\n')"
+              >{{
+                options.join(' / ')
+              }}</button
+            >
           </p>
-          <button v-if="fields.questions.length > 1" type="button" class="small-button" @click="fields.questions.splice(index, 1)">{{ say(T.removeQuestion(index + 1)) }}</button>
+          <button v-if="fields.questions.length > 1" type="button" class="small-button" @click="fields.questions.splice(index, 1)">{{
+            say(T.removeQuestion(index + 1))
+          }}</button>
         </section>
-        <p v-if="fields.questions.length < MAX_QUESTIONS"><button type="button" class="button" @click="fields.questions.push(newQuestion())">+ {{ say(T.addQuestion) }}</button></p>
+        <p v-if="fields.questions.length < MAX_QUESTIONS"
+          ><button type="button" class="button" @click="fields.questions.push(newQuestion())">+ {{ say(T.addQuestion) }}</button></p
+        >
       </template>
       <section class="card">
         <ExtentPicker v-model="fields.extent" :questions="[]" :wrong="wrong" :words="EXTENT_WORDS" :begins-with-part="isVote && !list" is-named />

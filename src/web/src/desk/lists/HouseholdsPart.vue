@@ -22,18 +22,28 @@ const STATES = Object.entries({ all: T.everybody, silent: T.didNotAnswer, answer
 
 <template>
   <h2>{{ say(T.households) }}</h2>
-  <ListFrame v-slot="{ rows }" :key="households.map(({ at }) => at).join()" :page="loadPage" :search="say(T.flat)" :states="STATES.map(([value, name]) => ({ value, name: say(name) }))">
+  <ListFrame
+    v-slot="{ rows }"
+    :key="households.map(({ at }) => at).join()"
+    :page="loadPage"
+    :search="say(T.flat)"
+    :states="STATES.map(([value, name]) => ({ value, name: say(name) }))"
+  >
     <div class="scroll" tabindex="0">
       <table class="list">
         <thead>
-          <tr><th>{{ say(T.flat) }}</th><th>{{ say(T.name) }}</th><th class="number minor">{{ say(T.area) }}</th><th>{{ say(T.state) }}</th></tr>
+          <tr
+            ><th>{{ say(T.flat) }}</th><th>{{ say(T.name) }}</th><th class="number minor">{{ say(T.area) }}</th><th>{{ say(T.state) }}</th></tr
+          >
         </thead>
         <tbody>
           <tr v-for="household in rows" :key="household.voter">
             <td>{{ say(formatUnits(household.units)) }}</td>
             <td lang="zh-CN">{{ household.name }}</td>
             <td class="number minor">{{ say(area(household.area)) }}</td>
-            <td v-if="household.answered && household.way && household.at"><span class="tag good">{{ say(T.answered) }}</span> <small>{{ say(CHANNEL_LABELS[household.way]) }} · {{ say(moment(household.at)) }}</small></td>
+            <td v-if="household.answered && household.way && household.at"
+              ><span class="tag good">{{ say(T.answered) }}</span> <small>{{ say(CHANNEL_LABELS[household.way]) }} · {{ say(moment(household.at)) }}</small></td
+            >
             <td v-else>{{ say(T.didNotAnswer) }} <small v-if="!household.has_phone">{{ say(T.noPhone) }}</small></td>
           </tr>
         </tbody>

@@ -50,7 +50,9 @@ async function reload(): Promise<void> {
       </template>
       <RunningPart v-else :path="path" :list="list" :may-act="mayAct" :on-changed="reload"><VoteParts :path="path" :list="list" /></RunningPart>
       <FoldPart :title="say(T.content)"><ListContent :community="community" :list="list" /></FoldPart>
-      <FoldPart :title="say(T.responses)" :hint="say(T.responsesHint)" @toggle="showsResponses = ($event.target as HTMLDetailsElement).open"><ResponsesPart v-if="showsResponses" :path="path" :list="list" /></FoldPart>
+      <FoldPart :title="say(T.responses)" :hint="say(T.responsesHint)" @toggle="showsResponses = ($event.target as HTMLDetailsElement).open"
+        ><ResponsesPart v-if="showsResponses" :path="path" :list="list" /></FoldPart
+      >
     </template>
   </AskedPart>
 </template>

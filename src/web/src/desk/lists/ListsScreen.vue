@@ -34,7 +34,10 @@ function startFromTemplate(fields: ListFields): void {
       <div v-else class="scroll">
         <table class="list">
           <thead>
-            <tr><th>{{ say(T.title) }}</th><th>{{ say(T.kind) }}</th><th>{{ say(T.extent) }}</th><th>{{ say(T.state) }}</th><th class="minor">{{ say(T.period) }}</th></tr>
+            <tr
+              ><th>{{ say(T.title) }}</th><th>{{ say(T.kind) }}</th><th>{{ say(T.extent) }}</th><th>{{ say(T.state) }}</th
+              ><th class="minor">{{ say(T.period) }}</th></tr
+            >
           </thead>
           <tbody>
             <tr v-for="list in items" :key="list.id">
@@ -49,5 +52,7 @@ function startFromTemplate(fields: ListFields): void {
       </div>
     </section>
   </AskedPart>
-  <PageActions><RouterLink v-if="isInGroup(place.community.value)" class="button" :to="linkTo('polls/new', community)">{{ say(T.newPoll) }}</RouterLink></PageActions>
+  <PageActions
+    ><RouterLink v-if="isInGroup(place.community.value)" class="button" :to="linkTo('polls/new', community)">{{ say(T.newPoll) }}</RouterLink></PageActions
+  >
 </template>

@@ -134,24 +134,49 @@ function close(): void {
 <template>
   <DialogFrame :heading="say(T.enter)" :hint="say(T.enterHint)" @close="close">
     <form ref="form" @submit.prevent="submitForm">
-      <div role="status"><p v-if="statusMessages.length > 0" class="panel" :class="isSuperseded ? 'bad' : 'good'">{{ statusMessages.map(say).join(' ') }}</p></div>
+      <div role="status"
+        ><p v-if="statusMessages.length > 0" class="panel" :class="isSuperseded ? 'bad' : 'good'">{{ statusMessages.map(say).join(' ') }}</p></div
+      >
       <TextField v-model="fields.flat" :label="say(T.flat)" :hint="say(T.enterFlat)" :wrong="flatError" />
-      <ChoiceField v-if="matches.length > 0 && !flatError" v-model="fields.voter" :label="say(T.chooseHousehold)" :choices="matches.map(({ voter, units, name }) => ({ value: voter, name: `${say(formatUnits(units))} ${name}` }))" />
+      <ChoiceField
+        v-if="matches.length > 0 && !flatError"
+        v-model="fields.voter"
+        :label="say(T.chooseHousehold)"
+        :choices="matches.map(({ voter, units, name }) => ({ value: voter, name: `${say(formatUnits(units))} ${name}` }))"
+      />
       <div v-if="household?.answered && list.purpose !== 'comments'" class="panel warn">
         <p>{{ say(T.alreadyAnswered) }}</p>
         <label v-if="mayCorrect" class="tick"><input v-model="fields.corrects" type="checkbox" /><span>{{ say(T.corrects) }}</span></label>
         <label class="tick"><input v-model="fields.withdraws" type="checkbox" /><span>{{ say(T.withdraws) }}</span></label>
       </div>
       <template v-if="!fields.withdraws">
-        <ChoiceField v-for="(question, index) in list.questions" :key="index" v-model="fields.answers[index]!" class="inline" :label="question.text" :choices="listChoices(question.options)" :wrong="wrong[`answers/${index}`]" />
+        <ChoiceField
+          v-for="(question, index) in list.questions"
+          :key="index"
+          v-model="fields.answers[index]!"
+          class="inline"
+          :label="question.text"
+          :choices="listChoices(question.options)"
+          :wrong="wrong[`answers/${index}`]"
+        />
         <div v-if="list.purpose === 'comments'" class="field">
           <label :for="`${id}-paragraph`">{{ say(T.chooseParagraph) }}</label>
           <select :id="`${id}-paragraph`" v-model="fields.paragraph">
             <option :value="0">{{ say(T.paragraph(undefined)) }}</option>
-            <option v-for="(text, index) in list.paragraphs" :key="index" :value="index + 1">{{ say(T.paragraph(index + 1)) }} {{ [...text].slice(0, 20).join('') }}</option>
+            <option v-for="(text, index) in list.paragraphs" :key="index" :value="index + 1"
+              >{{ say(T.paragraph(index + 1)) }} {{ [...text].slice(0, 20).join('') }}</option
+            >
           </select>
         </div>
-        <TextField v-model="fields.comment" :label="say(T.comment)" :hint="list.purpose === 'signed_vote' ? say(T.commentIsNoObjection) : ''" :lines="2" :most="1000" :optional="list.purpose !== 'comments'" :wrong="wrong['comment/text']" />
+        <TextField
+          v-model="fields.comment"
+          :label="say(T.comment)"
+          :hint="list.purpose === 'signed_vote' ? say(T.commentIsNoObjection) : ''"
+          :lines="2"
+          :most="1000"
+          :optional="list.purpose !== 'comments'"
+          :wrong="wrong['comment/text']"
+        />
       </template>
       <div class="field">
         <label :for="`${id}-scan`">{{ say(T.scanField) }}</label>

@@ -31,22 +31,36 @@ const saveScan = (scan: string, name: string): Promise<void> =>
     <div class="scroll" tabindex="0">
       <table class="list">
         <thead>
-          <tr><th>{{ say(T.flat) }}</th><th>{{ say(T.name) }}</th><th>{{ say(T.answer) }}</th><th>{{ say(T.evidence) }}</th></tr>
+          <tr
+            ><th>{{ say(T.flat) }}</th><th>{{ say(T.name) }}</th><th>{{ say(T.answer) }}</th><th>{{ say(T.evidence) }}</th></tr
+          >
         </thead>
         <tbody>
           <tr v-for="response in items" :key="response.id">
             <td>{{ say(formatUnits(response.units)) }}</td>
             <td lang="zh-CN">{{ response.name }}</td>
             <td>
-              <span lang="zh-CN">{{ formatAnswers(response.answers) }}</span>{{ ' ' }}<span v-if="response.status !== 'counts'" class="tag">{{ say(RESPONSE_STATES[response.status]) }}</span>
+              <span lang="zh-CN">{{ formatAnswers(response.answers) }}</span>{{ ' '
+              }}<span v-if="response.status !== 'counts'" class="tag">{{ say(RESPONSE_STATES[response.status]) }}</span>
               <div v-if="response.comment" class="text" lang="zh-CN">{{ response.comment.text }}</div>
             </td>
             <td>
               {{ say(CHANNEL_LABELS[response.way]) }} · {{ say(moment(response.at)) }}
               <small v-if="response.agent" class="apart">{{ say(labelled(T.agent, response.agent)) }}</small>
               <small v-if="response.entered_by" class="apart">{{ say(labelled(T.enteredBy, response.entered_by)) }}</small>
-              <button v-if="response.scan" type="button" class="small-button" :disabled="sending" @click="saveScan(response.scan, formatUnits(response.units).zh)">{{ say(T.scan) }}</button>
-              <svg v-if="response.signature" class="list-signature" role="img" :aria-label="say(T.signature)" viewBox="0 0 600 300"><path :d="response.signature" /></svg>
+              <button
+                v-if="response.scan"
+                type="button"
+                class="small-button"
+                :disabled="sending"
+                @click="saveScan(response.scan, formatUnits(response.units).zh)"
+                >{{
+                  say(T.scan)
+                }}</button
+              >
+              <svg v-if="response.signature" class="list-signature" role="img" :aria-label="say(T.signature)" viewBox="0 0 600 300"
+                ><path :d="response.signature" /></svg
+              >
             </td>
           </tr>
         </tbody>

@@ -48,6 +48,9 @@ function copyToNewDraft(): void {
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
     <p>{{ say(T.tableHint) }}</p>
     <TotalsTable :list="list" :totals="totals" />
-    <p class="soft small list-digest">{{ say(T.digest) }}{{ say(COLON) }}<code>{{ list.digest?.slice(0, 32).replace(/.{8}(?!$)/g, '$& ') }}</code>{{ ' ' }}<button type="button" class="small-button" :disabled="sending" @click="saveCsv">{{ say(T.saveCsv) }}</button></p>
+    <p class="soft small list-digest"
+      >{{ say(T.digest) }}{{ say(COLON) }}<code>{{ list.digest?.slice(0, 32).replace(/.{8}(?!$)/g, '$& ') }}</code>{{ ' '
+      }}<button type="button" class="small-button" :disabled="sending" @click="saveCsv">{{ say(T.saveCsv) }}</button></p
+    >
   </section>
 </template>

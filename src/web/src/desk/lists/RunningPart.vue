@@ -57,7 +57,9 @@ async function close(_: string, headers: Readonly<Record<string, string>>): Prom
       <div class="actions">
         <template v-if="mayAct && isOpen">
           <button type="button" class="button" @click="dialog = 'paper'">{{ say(T.enter) }}</button>
-          <button v-if="isOver || list.purpose === 'opinion'" type="button" class="button" :class="{ main: isOver }" @click="dialog = 'close'">{{ say(T.close) }}</button>
+          <button v-if="isOver || list.purpose === 'opinion'" type="button" class="button" :class="{ main: isOver }" @click="dialog = 'close'">{{
+            say(T.close)
+          }}</button>
         </template>
         <button type="button" class="button" :disabled="progressQuery.waiting" @click="refresh">{{ say(W.refresh) }}</button>
         <button v-if="mayAct && mayCancel" type="button" class="button" @click="dialog = 'cancel'">{{ say(T.cancel) }}</button>
@@ -72,6 +74,14 @@ async function close(_: string, headers: Readonly<Record<string, string>>): Prom
     <HouseholdsPart v-if="isOpen" :households="households" />
     <PaperDialog v-if="dialog === 'paper'" :path="path" :list="list" :households="households" @entered="refresh" @close="dialog = undefined" />
   </AskedPart>
-  <ReasonDialog v-if="dialog === 'close'" :heading="T.close" :note="T.closeNote" :reasons="[{ value: 'over', name: T.close }]" :name="T.close" :act="close" @close="dialog = undefined" />
+  <ReasonDialog
+    v-if="dialog === 'close'"
+    :heading="T.close"
+    :note="T.closeNote"
+    :reasons="[{ value: 'over', name: T.close }]"
+    :name="T.close"
+    :act="close"
+    @close="dialog = undefined"
+  />
   <CancelDialog v-if="dialog === 'cancel'" :path="path" @done="onChanged" @close="dialog = undefined" />
 </template>

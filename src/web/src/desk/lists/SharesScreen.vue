@@ -74,22 +74,54 @@ const save = (): Promise<void> =>
           <legend>{{ say(T.byFloor) }}</legend>
           <p class="hint">{{ say(T.byFloorHint) }}</p>
           <div class="list-floors">
-            <label v-for="floor in floors" :key="floor">{{ say(T.floor(floor)) }}<input type="number" min="0" max="10000" step="0.01" :value="findFloorWeight(floor)" @change="setFloorWeight(floor, $event.target as HTMLInputElement)" /></label>
+            <label v-for="floor in floors" :key="floor"
+              >{{ say(T.floor(floor))
+              }}<input
+                type="number"
+                min="0"
+                max="10000"
+                step="0.01"
+                :value="findFloorWeight(floor)"
+                @change="setFloorWeight(floor, $event.target as HTMLInputElement)"
+              /></label
+            >
           </div>
         </fieldset>
       </section>
       <div class="scroll">
         <table class="list">
           <thead>
-            <tr><th>{{ say(T.pays) }}</th><th>{{ say(T.weight) }}</th><th class="number">{{ say(T.share) }}</th></tr>
+            <tr
+              ><th>{{ say(T.pays) }}</th><th>{{ say(T.weight) }}</th><th class="number">{{ say(T.share) }}</th></tr
+            >
           </thead>
           <tbody>
             <tr v-for="(flat, index) in flats" :key="index">
-              <td><label class="tick"><input v-model="flat.pays" type="checkbox" /><span>{{ say(room(flat.unit)) }} <small v-if="flat.in_favour === false">{{ say(T.notInFavour) }}</small></span></label></td>
-              <td><input v-if="flat.pays" v-model.number="flat.typedWeight" class="list-weight" type="number" min="0" max="10000" step="0.01" required :aria-label="`${say(room(flat.unit))} ${say(T.weight)}`" /></td>
+              <td
+                ><label class="tick"
+                  ><input v-model="flat.pays" type="checkbox" /><span
+                    >{{ say(room(flat.unit)) }} <small v-if="flat.in_favour === false">{{ say(T.notInFavour) }}</small></span
+                  ></label
+                ></td
+              >
+              <td
+                ><input
+                  v-if="flat.pays"
+                  v-model.number="flat.typedWeight"
+                  class="list-weight"
+                  type="number"
+                  min="0"
+                  max="10000"
+                  step="0.01"
+                  required
+                  :aria-label="`${say(room(flat.unit))} ${say(T.weight)}`"
+                /></td
+              >
               <td class="number">{{ say(money(amounts[index] ?? 0)) }}</td>
             </tr>
-            <tr class="sum"><td colspan="2">{{ say(T.sum) }}</td><td class="number">{{ say(money(amounts.reduce((sum, share) => sum + share, 0))) }}</td></tr>
+            <tr class="sum"
+              ><td colspan="2">{{ say(T.sum) }}</td><td class="number">{{ say(money(amounts.reduce((sum, share) => sum + share, 0))) }}</td></tr
+            >
           </tbody>
         </table>
       </div>

@@ -48,7 +48,12 @@ const MEASURES = [
           <th scope="row" :class="{ soft: isPale }">{{ name }}</th>
           <td v-for="{ key, format } in MEASURES" :key="key">
             {{ say(format(weight[key])) }} <small>{{ shortPercent(weight[key], whole[key]) }}</small>
-            <ShareMeter :part="weight[key]" :whole="whole[key]" :pale="isPale" :needed="list.subject && index === 0 && row === 0 ? (whole[key] * 2) / 3 : undefined" />
+            <ShareMeter
+              :part="weight[key]"
+              :whole="whole[key]"
+              :pale="isPale"
+              :needed="list.subject && index === 0 && row === 0 ? (whole[key] * 2) / 3 : undefined"
+            />
           </td>
         </tr>
       </tbody>

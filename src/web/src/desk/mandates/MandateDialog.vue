@@ -93,7 +93,9 @@ const record = (number: number): Promise<void> =>
         <template v-if="kind === 'proxy'">
           <fieldset class="field" :class="{ wrong: wrong['items'] }">
             <legend>{{ say(T.items) }}</legend>
-            <label v-for="(item, at) in own.items" :key="at" class="choice"><input v-model="fields.items" type="checkbox" :value="at" /><span lang="zh-CN">{{ item.title }}</span></label>
+            <label v-for="(item, at) in own.items" :key="at" class="choice"
+              ><input v-model="fields.items" type="checkbox" :value="at" /><span lang="zh-CN">{{ item.title }}</span></label
+            >
             <p v-if="wrong['items']" class="complaint">✗ {{ wrong['items'] }}</p>
             <p v-else-if="fields.items.length < own.items.length" class="panel warn">{{ say(T.partly) }}</p>
           </fieldset>

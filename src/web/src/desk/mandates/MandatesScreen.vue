@@ -50,7 +50,12 @@ async function withdraw(): Promise<void> {
       <SheetButton v-bind="path" sheet="proxy_form" :name="say(T.proxyForm)" />
       <SheetButton v-bind="path" sheet="help_form" :name="say(T.helpForm)" />
     </section>
-    <ListFrame :key="changes" :page="page" :search="say(T.search)" :sheet="{ path: `/api/v1/communities/${community}/polls/${poll}/mandates`, name: say(T.heading) }">
+    <ListFrame
+      :key="changes"
+      :page="page"
+      :search="say(T.search)"
+      :sheet="{ path: `/api/v1/communities/${community}/polls/${poll}/mandates`, name: say(T.heading) }"
+    >
       <template #default="{ rows }">
         <ul class="list">
           <li v-for="row in rows" :key="row.id">
@@ -59,11 +64,14 @@ async function withdraw(): Promise<void> {
               <span class="tag apart" :class="{ bad: row.state === 'scan_missing' }">{{ say(STATES[row.state]) }}</span>
               <p>{{ say(KINDS[row.kind as Kind].name) }} · <span lang="zh-CN">{{ row.names }}</span></p>
               <p v-if="row.authority">
-                {{ say(T.items) }} {{ row.authority.items.map((item) => item + 1).join(', ') }} · {{ say(row.authority.instructed ? T.instructed : T.free) }} · {{ say(T.until) }} {{ say(deadline(row.authority.until)) }}
+                {{ say(T.items) }} {{ row.authority.items.map((item) => item + 1).join(', ') }} · {{ say(row.authority.instructed ? T.instructed : T.free) }} ·
+                {{ say(T.until) }} {{ say(deadline(row.authority.until)) }}
               </p>
             </div>
             <button type="button" class="small-button" @click="looked = row">{{ say(T.scans) }}</button>
-            <button v-if="serves && !['used', 'withdrawn'].includes(row.state)" type="button" class="small-button" @click="withdrawing = row.id">{{ say(T.withdraw) }}</button>
+            <button v-if="serves && !['used', 'withdrawn'].includes(row.state)" type="button" class="small-button" @click="withdrawing = row.id">{{
+              say(T.withdraw)
+            }}</button>
           </li>
         </ul>
       </template>
@@ -74,5 +82,14 @@ async function withdraw(): Promise<void> {
   <DialogFrame v-if="looked" :heading="looked.room" @close="looked = undefined">
     <FolderPart v-bind="path" :folder="looked.folder" :name="say(KINDS[looked.kind as Kind].paper)" @changed="changes += 1" />
   </DialogFrame>
-  <ReasonDialog v-if="withdrawing" :heading="T.withdraw" :note="T.withdrawNote" :reasons="[{ value: 'withdrawn', name: T.withdraw }]" :name="T.withdraw" :act="withdraw" @close="withdrawing = ''" @done="close" />
+  <ReasonDialog
+    v-if="withdrawing"
+    :heading="T.withdraw"
+    :note="T.withdrawNote"
+    :reasons="[{ value: 'withdrawn', name: T.withdraw }]"
+    :name="T.withdraw"
+    :act="withdraw"
+    @close="withdrawing = ''"
+    @done="close"
+  />
 </template>

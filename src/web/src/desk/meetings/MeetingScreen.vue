@@ -52,12 +52,22 @@ const residentsReminder = computed(() => {
 
 <template>
   <AskedPart v-slot="{ value: meeting }" :asked="meetingQuery">
-    <h1><span lang="zh-CN">{{ meeting.title }}</span> <span class="tag" :class="{ good: meeting.state === 'posted' }">{{ say(STATES[meeting.state]) }}</span></h1>
+    <h1
+      ><span lang="zh-CN">{{ meeting.title }}</span> <span class="tag" :class="{ good: meeting.state === 'posted' }">{{ say(STATES[meeting.state]) }}</span></h1
+    >
     <div v-if="nextStep" class="grid">
-      <NextFrame v-if="nextStep === 'agenda' || nextStep === 'notice'" :heading="say(nextStep === 'agenda' ? T.postAgenda : T.postResolutions)" :when="deadlineText">
+      <NextFrame
+        v-if="nextStep === 'agenda' || nextStep === 'notice'"
+        :heading="say(nextStep === 'agenda' ? T.postAgenda : T.postResolutions)"
+        :when="deadlineText"
+      >
         <p>{{ say(T.readFirst) }}</p>
         <p v-if="residentsReminder"><b>{{ say(residentsReminder) }}</b></p>
-        <template #buttons><button type="button" class="button main" @click="stepToConfirm = nextStep">{{ say(nextStep === 'agenda' ? T.postAgenda : T.postResolutions) }}</button></template>
+        <template #buttons
+          ><button type="button" class="button main" @click="stepToConfirm = nextStep">{{
+            say(nextStep === 'agenda' ? T.postAgenda : T.postResolutions)
+          }}</button></template
+        >
       </NextFrame>
       <NextFrame v-else-if="nextStep === 'wait'" :heading="say(T.waitForDay)" is-wait>
         <p>{{ say(T.waitForDayHint) }}</p>
@@ -79,22 +89,44 @@ const residentsReminder = computed(() => {
     </div>
     <p v-if="meeting.notice_entry">
       <PrintButton :path="`${estateApiPath}/board/${meeting.notice_entry}/print`" :name="say(T.printNotice)" main />
-      <RouterLink v-if="canEdit && meeting.state === 'cancelled'" class="button" :to="`${linkTo('meetings/new', community)}?like=${id}`">{{ say(T.planAgain) }}</RouterLink>
+      <RouterLink v-if="canEdit && meeting.state === 'cancelled'" class="button" :to="`${linkTo('meetings/new', community)}?like=${id}`">{{
+        say(T.planAgain)
+      }}</RouterLink>
     </p>
 
-    <MinutesCard v-if="meeting.state === 'held' || meeting.state === 'posted'" :community="community" :meeting="meeting" :can-edit="canEdit" :refresh="refresh" />
+    <MinutesCard
+      v-if="meeting.state === 'held' || meeting.state === 'posted'"
+      :community="community"
+      :meeting="meeting"
+      :can-edit="canEdit"
+      :refresh="refresh"
+    />
     <section class="card">
       <h2>{{ say(T.agenda) }}</h2>
       <p>{{ say(dayNamed(meeting.day)) }} {{ meeting.time }} · {{ meeting.place }}</p>
-      <ol lang="zh-CN"><li v-for="(item, index) in meeting.agenda" :key="index">{{ item }}</li></ol>
+      <ol lang="zh-CN"
+        ><li v-for="(item, index) in meeting.agenda" :key="index">{{ item }}</li></ol
+      >
       <QuorumNote v-if="meeting.state !== 'cancelled'" :meeting="meeting" />
       <div class="actions">
-        <PrintButton v-if="meeting.agenda_entry && nextStep !== 'wait' && meeting.state !== 'cancelled'" :path="`${estateApiPath}/board/${meeting.agenda_entry}/print`" :name="say(T.printAgenda)" />
+        <PrintButton
+          v-if="meeting.agenda_entry && nextStep !== 'wait' && meeting.state !== 'cancelled'"
+          :path="`${estateApiPath}/board/${meeting.agenda_entry}/print`"
+          :name="say(T.printAgenda)"
+        />
         <template v-if="canEdit">
           <RouterLink v-if="meeting.state === 'draft'" class="button" :to="linkTo(`meetings/${id}/plan`, community)">{{ say(T.changePlan) }}</RouterLink>
           <RouterLink v-if="meeting.state === 'draft' && meeting.day === meeting.today" class="button" :to="minutesLink">{{ say(T.record) }}</RouterLink>
           <button v-if="meeting.state === 'called'" type="button" class="button" @click="stepToConfirm = 'cancel'">{{ say(T.callOff) }}</button>
-          <button v-if="!meeting.called_on && !meeting.notice_entry && meeting.scans.length === 0" type="button" class="button" @click="stepToConfirm = 'discard'">{{ say(T.discard) }}</button>
+          <button
+            v-if="!meeting.called_on && !meeting.notice_entry && meeting.scans.length === 0"
+            type="button"
+            class="button"
+            @click="stepToConfirm = 'discard'"
+            >{{
+              say(T.discard)
+            }}</button
+          >
         </template>
       </div>
     </section>

@@ -25,7 +25,9 @@ const loadPage = (cursor: string | undefined): Promise<Page<Schema<'MeetingSumma
 <template>
   <h1 class="unseen">{{ say(T.meetings) }}</h1>
   <AskedPart v-slot="{ value: { term_has_ended: hasEnded, law } }" :asked="attendanceQuery">
-    <p v-if="hasEnded !== false" class="panel">{{ say(hasEnded ? T.termEnded : T.noTerm) }} <RouterLink :to="linkTo('term', community)">{{ say(T.toTerm) }}</RouterLink></p>
+    <p v-if="hasEnded !== false" class="panel"
+      >{{ say(hasEnded ? T.termEnded : T.noTerm) }} <RouterLink :to="linkTo('term', community)">{{ say(T.toTerm) }}</RouterLink></p
+    >
     <PageActions v-else-if="isInGroup(place.community.value)">
       <RouterLink class="button main" :to="linkTo('meetings/new', community)">{{ say(T.planMeeting) }}</RouterLink>
     </PageActions>
@@ -49,7 +51,12 @@ const loadPage = (cursor: string | undefined): Promise<Page<Schema<'MeetingSumma
     <section v-if="membersWithMeetings.length > 0" class="card">
       <h2>{{ say(T.attendance) }}</h2>
       <table class="list">
-        <thead><tr><th scope="col">{{ say(T.member) }}</th><th scope="col" class="number">{{ say(T.held) }}</th><th scope="col" class="number">{{ say(T.missed) }}</th></tr></thead>
+        <thead
+          ><tr
+            ><th scope="col">{{ say(T.member) }}</th><th scope="col" class="number">{{ say(T.held) }}</th
+            ><th scope="col" class="number">{{ say(T.missed) }}</th></tr
+          ></thead
+        >
         <tbody>
           <tr v-for="member in membersWithMeetings" :key="member.id">
             <th scope="row">{{ member.name }} <span v-if="member.reaches_limit" class="tag warn">{{ say(T.missedHalf) }}</span></th>
@@ -58,7 +65,9 @@ const loadPage = (cursor: string | undefined): Promise<Page<Schema<'MeetingSumma
           </tr>
         </tbody>
       </table>
-      <p v-if="membersWithMeetings.some((member) => member.reaches_limit)" class="panel warn">{{ say(law.basis === 'A' ? T.missedHalfByDefault : T.missedHalfByLaw) }} {{ say(citeLaw(law)) }}</p>
+      <p v-if="membersWithMeetings.some((member) => member.reaches_limit)" class="panel warn"
+        >{{ say(law.basis === 'A' ? T.missedHalfByDefault : T.missedHalfByLaw) }} {{ say(citeLaw(law)) }}</p
+      >
     </section>
   </AskedPart>
 </template>

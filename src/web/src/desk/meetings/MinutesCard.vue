@@ -48,7 +48,11 @@ const removeScan = (file: string): Promise<void> =>
       <li v-for="({ text, agreed, verdict }, index) in meeting.resolutions" :key="index">
         <div class="grow">
           <b class="text" lang="zh-CN">{{ text }}</b>
-          <p>{{ say(describeVoteCount(agreed.length, meeting.needed.agreed)) }}<br />{{ say(T.agreed) }}{{ say(COLON) }}{{ listNames(({ id }) => agreed.includes(id)) }}</p>
+          <p
+            >{{ say(describeVoteCount(agreed.length, meeting.needed.agreed)) }}<br />{{ say(T.agreed) }}{{ say(COLON) }}{{
+              listNames(({ id }) => agreed.includes(id))
+            }}</p
+          >
         </div>
         <span class="tag" :class="VERDICTS[verdict].tone">{{ say(VERDICTS[verdict].name) }}</span>
       </li>
@@ -56,14 +60,31 @@ const removeScan = (file: string): Promise<void> =>
     <p v-if="meeting.scans.length > 0">
       <span v-for="(scan, index) in meeting.scans" :key="scan.id">
         <button type="button" class="small-button" :disabled="sending" @click="downloadScan(scan)">✓ {{ say(T.signed) }} {{ index + 1 }}</button>
-        <button v-if="canEdit && meeting.state === 'held'" type="button" class="small-button" :aria-label="`${say(T.remove)} ${index + 1}`" :disabled="sending" @click="removeScan(scan.id)">{{ say(T.remove) }}</button>
+        <button
+          v-if="canEdit && meeting.state === 'held'"
+          type="button"
+          class="small-button"
+          :aria-label="`${say(T.remove)} ${index + 1}`"
+          :disabled="sending"
+          @click="removeScan(scan.id)"
+          >{{
+            say(T.remove)
+          }}</button
+        >
       </span>
     </p>
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
     <div class="actions">
       <PrintButton :path="`${meetingApiPath}/minutes`" :name="say(T.printMinutes)" />
       <ScanButton v-if="canEdit" :path="path" :refresh="refresh" />
-      <RouterLink v-if="canEdit && meeting.state === 'held' && meeting.scans.length === 0" class="button" :to="linkTo(`meetings/${meeting.id}/minutes`, community)">{{ say(T.changeMinutes) }}</RouterLink>
+      <RouterLink
+        v-if="canEdit && meeting.state === 'held' && meeting.scans.length === 0"
+        class="button"
+        :to="linkTo(`meetings/${meeting.id}/minutes`, community)"
+        >{{
+          say(T.changeMinutes)
+        }}</RouterLink
+      >
     </div>
     <p v-if="canEdit && meeting.state === 'held' && meeting.scans.length > 0" class="hint">{{ say(T.signedMinutesNote) }}</p>
   </section>

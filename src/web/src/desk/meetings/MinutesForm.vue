@@ -56,7 +56,9 @@ const save = (): Promise<void> =>
     <fieldset class="field inline">
       <legend>{{ say(T.present) }}</legend>
       <p class="hint">{{ say(T.noProxy) }}</p>
-      <label v-for="{ id, name } in meeting.members" :key="id" class="choice"><input v-model="fields.present" type="checkbox" :value="id" /><span>{{ name }}</span></label>
+      <label v-for="{ id, name } in meeting.members" :key="id" class="choice"
+        ><input v-model="fields.present" type="checkbox" :value="id" /><span>{{ name }}</span></label
+      >
       <p>
         <button type="button" class="small-button" @click="fields.present = toIds(meeting.members)">{{ say(T.allCame) }}</button>
         <b role="status">{{ say(describeAttendance(presentMembers.length, meeting.needed.present)) }}</b>
@@ -68,11 +70,20 @@ const save = (): Promise<void> =>
     <p class="panel">{{ say(T.powersNote) }}</p>
     <div v-for="(resolution, index) in fields.resolutions" :key="index" class="resolution">
       <p v-if="meeting.agenda.includes(resolution.item)" class="soft">{{ say(labelled(T.agenda, resolution.item)) }}</p>
-      <TextField v-model="resolution.text" :label="say(resolutionLabel(index + 1))" :hint="say(T.resolutionHint)" :lines="2" :most="500" :wrong="wrong[`resolutions/${index}/text`]" />
+      <TextField
+        v-model="resolution.text"
+        :label="say(resolutionLabel(index + 1))"
+        :hint="say(T.resolutionHint)"
+        :lines="2"
+        :most="500"
+        :wrong="wrong[`resolutions/${index}/text`]"
+      />
       <fieldset class="field inline">
         <legend>{{ say(T.agreed) }}</legend>
         <p v-if="presentMembers.length === 0" class="hint">{{ say(T.tickPresentFirst) }}</p>
-        <label v-for="{ id, name } in presentMembers" :key="id" class="choice"><input v-model="resolution.agreed" type="checkbox" :value="id" /><span>{{ name }}</span></label>
+        <label v-for="{ id, name } in presentMembers" :key="id" class="choice"
+          ><input v-model="resolution.agreed" type="checkbox" :value="id" /><span>{{ name }}</span></label
+        >
       </fieldset>
       <p role="status">
         <span class="tag" :class="previewVerdict(resolution.agreed).tone">{{ say(previewVerdict(resolution.agreed).name) }}</span>

@@ -19,7 +19,16 @@ const formQuery = ask(() => Promise.all([readAttendance(community), prefillId ? 
   <h1>{{ say(id ? T.changePlan : T.planMeeting) }}</h1>
   <AskedPart v-slot="{ value: [attendance, meeting] }" :asked="formQuery">
     <!-- Issues link to this screen even if the estate has no committee. -->
-    <p v-if="!id && attendance.term_has_ended !== false" class="panel">{{ say(attendance.term_has_ended ? T.termEnded : T.noTerm) }} <RouterLink :to="linkTo('term', community)">{{ say(T.toTerm) }}</RouterLink></p>
-    <PlanForm v-else :community="community" :notice-days="attendance.notice_days" :demand-days="attendance.demand_days" :draft="id ? meeting : undefined" :prefill="meeting" />
+    <p v-if="!id && attendance.term_has_ended !== false" class="panel"
+      >{{ say(attendance.term_has_ended ? T.termEnded : T.noTerm) }} <RouterLink :to="linkTo('term', community)">{{ say(T.toTerm) }}</RouterLink></p
+    >
+    <PlanForm
+      v-else
+      :community="community"
+      :notice-days="attendance.notice_days"
+      :demand-days="attendance.demand_days"
+      :draft="id ? meeting : undefined"
+      :prefill="meeting"
+    />
   </AskedPart>
 </template>

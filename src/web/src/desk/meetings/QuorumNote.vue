@@ -19,7 +19,9 @@ const laws = computed(() => {
 </script>
 
 <template>
-  <p>{{ say(describeQuorum(meeting)) }}<small v-for="{ law, label } in laws" :key="law.source"><br />{{ label && say(label) }}{{ say(citeLaw(law)) }}</small></p>
+  <p
+    >{{ say(describeQuorum(meeting)) }}<small v-for="{ law, label } in laws" :key="law.source"><br />{{ label && say(label) }}{{ say(citeLaw(law)) }}</small></p
+  >
   <p v-if="meeting.has_too_few" class="panel bad">{{ say(TOO_FEW) }}</p>
   <p v-else-if="meeting.needed.agreed < meeting.needed.agreed_of_seats" class="panel warn">{{ say(warnOfEmptySeats(meeting)) }}</p>
 </template>

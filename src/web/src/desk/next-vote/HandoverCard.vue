@@ -29,7 +29,9 @@ const inRow = (names: readonly string[]): string => [...new Set(names)].join('ã€
         <dt>{{ say(T.roll) }}</dt>
         <dd v-if="handover.roll.changed_units">
           {{ say(rollChanged(handover.roll.changed_units)) }}
-          <RouterLink :to="{ path: linkTo(`roll/versions/${handover.roll.version}`, community), query: { since: handover.roll.since } }">{{ say(T.seeChanges) }}</RouterLink>
+          <RouterLink :to="{ path: linkTo(`roll/versions/${handover.roll.version}`, community), query: { since: handover.roll.since } }">{{
+            say(T.seeChanges)
+          }}</RouterLink>
         </dd>
         <dd v-else>{{ say(handover.roll.since ? T.rollSame : T.rollPresent) }}</dd>
       </template>

@@ -18,12 +18,18 @@ const { candidates } = defineProps<{
       <PhotoView v-if="own.photo" :path="own.photo" :alt="say(W.photoOf) + own.name" />
       <div v-else class="portrait none">{{ say(W.noPhoto) }}</div>
       <div>
-        <p class="who"><strong>{{ index + 1 }} <span lang="zh-CN">{{ own.name }}</span></strong></p>
+        <p class="who"
+          ><strong>{{ index + 1 }} <span lang="zh-CN">{{ own.name }}</span></strong></p
+        >
         <p>{{ aboutCandidate(own) }}</p>
         <details v-if="own.resume || own.plans" open>
           <summary>{{ say(W.details) }}</summary>
-          <template v-if="own.resume"><h4>{{ say(W.resume) }}</h4><p class="text" lang="zh-CN">{{ own.resume }}</p></template>
-          <template v-if="own.plans"><h4>{{ say(W.plans) }}</h4><p class="text" lang="zh-CN">{{ own.plans }}</p></template>
+          <template v-if="own.resume"
+            ><h4>{{ say(W.resume) }}</h4><p class="text" lang="zh-CN">{{ own.resume }}</p></template
+          >
+          <template v-if="own.plans"
+            ><h4>{{ say(W.plans) }}</h4><p class="text" lang="zh-CN">{{ own.plans }}</p></template
+          >
         </details>
       </div>
     </li>

@@ -63,5 +63,15 @@ async function ended(): Promise<void> {
       <button v-if="withdraws" type="button" class="button danger" @click="open = 'withdraw'">{{ say(T.withdraw) }}</button>
     </div>
   </FoldPart>
-  <EndDialog v-if="open" :path="path" :version="version" :act="open" :state="state" :name="nominee.form.name" @close="open = undefined" @done="ended" @stale="$emit('done')" />
+  <EndDialog
+    v-if="open"
+    :path="path"
+    :version="version"
+    :act="open"
+    :state="state"
+    :name="nominee.form.name"
+    @close="open = undefined"
+    @done="ended"
+    @stale="$emit('done')"
+  />
 </template>

@@ -48,7 +48,15 @@ function allNo(): void {
   <template v-if="signed">
     <h2>{{ say(T.statements) }}</h2>
     <p><button type="button" class="small-button" @click="allNo">{{ say(T.allNo) }}</button> <small>{{ say(T.yesNote) }}</small></p>
-    <ChoiceField v-for="name in statements" :key="name" v-model="form.statements[name]" class="inline answer" :label="say(STATEMENTS[name])" :choices="yesNo" :wrong="wrong[`statements/${name}`]" />
+    <ChoiceField
+      v-for="name in statements"
+      :key="name"
+      v-model="form.statements[name]"
+      class="inline answer"
+      :label="say(STATEMENTS[name])"
+      :choices="yesNo"
+      :wrong="wrong[`statements/${name}`]"
+    />
     <h2>{{ say(T.signatures) }}</h2>
     <TickField v-model="form.pledged" :wrong="wrong['pledged']">{{ say(T.pledged) }}</TickField>
     <TickField v-model="form.publishable" :wrong="wrong['publishable']">{{ say(T.publishable) }}</TickField>

@@ -46,7 +46,9 @@ const facts = computed(
   <section class="card" :class="{ warn: remarks.length > 0 }">
     <template v-if="remarks.length > 0">
       <h2>{{ say(T.check) }}</h2>
-      <ul><li v-for="remark in remarks" :key="remark">{{ remark }}</li></ul>
+      <ul
+        ><li v-for="remark in remarks" :key="remark">{{ remark }}</li></ul
+      >
     </template>
     <p v-else>✓ {{ say(T.nothing) }}</p>
   </section>
@@ -57,8 +59,12 @@ const facts = computed(
       <div v-else class="portrait none">{{ say(T.noPhoto) }}</div>
       <div>
         <p lang="zh-CN">{{ [form.political_status, form.occupation].filter(Boolean).join(' · ') }}</p>
-        <template v-if="form.resume"><h3>{{ say(PUBLIC.resume) }}</h3><p class="text" lang="zh-CN">{{ form.resume }}</p></template>
-        <template v-if="form.plans"><h3>{{ say(PUBLIC.plans) }}</h3><p class="text" lang="zh-CN">{{ form.plans }}</p></template>
+        <template v-if="form.resume"
+          ><h3>{{ say(PUBLIC.resume) }}</h3><p class="text" lang="zh-CN">{{ form.resume }}</p></template
+        >
+        <template v-if="form.plans"
+          ><h3>{{ say(PUBLIC.plans) }}</h3><p class="text" lang="zh-CN">{{ form.plans }}</p></template
+        >
       </div>
     </div>
   </section>
@@ -67,10 +73,15 @@ const facts = computed(
     <p class="hint">{{ say(T.namesakesFlat) }}</p>
     <table class="list">
       <tbody>
-        <tr v-for="[name, value] in facts" v-show="value" :key="name.zh"><th scope="row">{{ say(name) }}</th><td>{{ value }}</td></tr>
+        <tr v-for="[ name, value ] in facts" v-show="value" :key="name.zh"
+          ><th scope="row">{{ say(name) }}</th><td>{{ value }}</td></tr
+        >
         <tr v-for="name in statements" :key="name">
           <th scope="row">{{ say(STATEMENTS[name]) }}</th>
-          <td><strong v-if="form.statements[name]">{{ say(W.yes) }}</strong><template v-else-if="form.statements[name] === false">{{ say(W.no) }}</template><template v-else>–</template></td>
+          <td
+            ><strong v-if="form.statements[name]">{{ say(W.yes) }}</strong><template v-else-if="form.statements[name] === false">{{ say(W.no) }}</template
+            ><template v-else>–</template></td
+          >
         </tr>
       </tbody>
     </table>

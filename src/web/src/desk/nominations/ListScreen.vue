@@ -80,7 +80,9 @@ async function done(): Promise<void> {
   <AskedPart v-slot="{ value: { version, proposal: now } }" :asked="asked">
     <section v-if="hangs" class="card">
       <p><strong class="is-good">✓ {{ say(T.published) }}</strong> <template v-if="ends">{{ say(T.until) }} {{ say(deadline(ends)) }}</template></p>
-      <ol class="standing"><li v-for="(own, index) in standing" :key="index" lang="zh-CN">{{ own.name }} <small>{{ buildingOf(own) }}</small></li></ol>
+      <ol class="standing"
+        ><li v-for="(own, index) in standing" :key="index" lang="zh-CN">{{ own.name }} <small>{{ buildingOf(own) }}</small></li></ol
+      >
       <p v-if="state === 'candidates_published'">{{ say(T.hang) }}</p>
       <RouterLink v-if="state === 'candidates_published'" class="button main" :to="linkTo('notices', community, poll)">{{ say(T.toNotices) }}</RouterLink>
       <a class="button" :href="`/p/${poll}#/candidates`" target="_blank" rel="noopener">{{ say(T.publicPage) }}</a>
@@ -92,13 +94,36 @@ async function done(): Promise<void> {
       <p>{{ say(T.why) }}</p>
       <ChoiceField v-model="rule" class="inline" :label="say(T.rule)" :choices="rules" />
       <StrokesList v-if="rule === 'strokes'" v-model:order="moved" v-model:reason="reason" :groups="now.groups" :missing="reasonMissing" />
-      <LotSteps v-else :community="community" :poll="poll" :lots="now.lots" :all="all" :order="order" :decided="now.undecided === 0" :leads="leads && changes" @changed="asked.again()" />
+      <LotSteps
+        v-else
+        :community="community"
+        :poll="poll"
+        :lots="now.lots"
+        :all="all"
+        :order="order"
+        :decided="now.undecided === 0"
+        :leads="leads && changes"
+        @changed="asked.again()"
+      />
       <p v-if="!leads">{{ say(T.chairOnly) }}</p>
       <template v-else-if="changes && now.undecided === 0 && order.length > 0">
         <p class="hint">{{ say(T.lookHint) }}</p>
         <button type="button" class="button main" @click="check">{{ say(T.check) }}</button>
       </template>
     </section>
-    <PublishDialog v-if="open" :community="community" :poll="poll" :version="version" :order="order" :publication="publication" :warnings="now.warnings" @close="open = false; asked.again()" @done="done" />
+    <PublishDialog
+      v-if="open"
+      :community="community"
+      :poll="poll"
+      :version="version"
+      :order="order"
+      :publication="publication"
+      :warnings="now.warnings"
+      @close="
+        open = false;
+        asked.again();
+      "
+      @done="done"
+    />
   </AskedPart>
 </template>

@@ -54,10 +54,18 @@ function done(): void {
   <section v-else-if="last" class="panel">
     <table class="list">
       <tbody>
-        <tr><th scope="row">{{ say(T.which) }}</th><td lang="zh-CN">{{ last.source }}</td></tr>
-        <tr><th scope="row">{{ say(T.announcedAt) }}</th><td>{{ say(moment(last.announced_at)) }}</td></tr>
-        <tr><th scope="row">{{ say(T.knownFrom) }}</th><td>{{ say(moment(last.seed_from)) }}</td></tr>
-        <tr v-if="last.seed"><th scope="row">{{ say(T.number) }}</th><td><strong>{{ last.seed }}</strong></td></tr>
+        <tr
+          ><th scope="row">{{ say(T.which) }}</th><td lang="zh-CN">{{ last.source }}</td></tr
+        >
+        <tr
+          ><th scope="row">{{ say(T.announcedAt) }}</th><td>{{ say(moment(last.announced_at)) }}</td></tr
+        >
+        <tr
+          ><th scope="row">{{ say(T.knownFrom) }}</th><td>{{ say(moment(last.seed_from)) }}</td></tr
+        >
+        <tr v-if="last.seed"
+          ><th scope="row">{{ say(T.number) }}</th><td><strong>{{ last.seed }}</strong></td></tr
+        >
       </tbody>
     </table>
     <p v-if="same === true" class="is-good">✓ {{ say(PUBLIC.recomputed) }}</p>
@@ -69,7 +77,9 @@ function done(): void {
   </section>
   <template v-if="order.length > 0">
     <h2>{{ say(T.order) }}</h2>
-    <ol class="standing"><li v-for="own in order" :key="own.number" lang="zh-CN">{{ own.name }} <small>{{ buildingOf(own) }}</small></li></ol>
+    <ol class="standing"
+      ><li v-for="own in order" :key="own.number" lang="zh-CN">{{ own.name }} <small>{{ buildingOf(own) }}</small></li></ol
+    >
   </template>
   <LotDialog v-if="open" :community="community" :poll="poll" :act="open" @close="open = undefined" @done="done" />
 </template>

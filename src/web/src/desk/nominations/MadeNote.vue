@@ -50,7 +50,10 @@ const print = (): void => window.print();
         <QrCode :text="link" :label="say(T.note)" />
         <div>
           <p>{{ say(asks ? T.noteAsk : T.noteWhy) }}</p>
-          <p>{{ say(T.noteNumber) }}{{ say(COLON) }}<strong>{{ made.number }}</strong><br />{{ say(T.noteSecret) }}{{ say(COLON) }}<code>{{ made.secret }}</code></p>
+          <p
+            >{{ say(T.noteNumber) }}{{ say(COLON) }}<strong>{{ made.number }}</strong><br />{{ say(T.noteSecret) }}{{ say(COLON)
+            }}<code>{{ made.secret }}</code></p
+          >
         </div>
       </div>
     </section>

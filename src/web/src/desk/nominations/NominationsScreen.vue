@@ -82,7 +82,9 @@ useKeys({
           <p v-if="accepted.length > 0">{{ say(ACCEPTED) }} <strong v-if="published">{{ say(T.published) }}</strong></p>
           <p v-if="value.proposal.differs" class="panel warn">{{ say(T.differs) }}</p>
           <RouterLink v-if="toReview" class="button main" :to="lookAt(place, toReview.id)">{{ say(T.review) }}</RouterLink>
-          <RouterLink v-if="accepted.length > 0" class="button" :class="{ main: waiting === 0 && !published }" :to="addressOf(place, 'list')">{{ say(published ? T.seeList : T.toList) }}</RouterLink>
+          <RouterLink v-if="accepted.length > 0" class="button" :class="{ main: waiting === 0 && !published }" :to="addressOf(place, 'list')">{{
+            say(published ? T.seeList : T.toList)
+          }}</RouterLink>
           <RouterLink v-if="takes" class="button" :class="{ main: all.length === 0 }" :to="addressOf(place, 'new')">{{ say(T.paper) }}</RouterLink>
           <SheetButton v-if="takes" :community="community" :poll="poll" sheet="nomination_form" :name="say(T.blankForm)" />
         </template>
@@ -90,7 +92,9 @@ useKeys({
       </section>
 
       <section v-if="all.length > 0" class="card">
-        <header><h2>{{ say(T.all) }}</h2><p>{{ say(T.listLooks) }}</p></header>
+        <header
+          ><h2>{{ say(T.all) }}</h2><p>{{ say(T.listLooks) }}</p></header
+        >
         <div class="scroll">
           <table class="list">
             <thead>
@@ -110,7 +114,9 @@ useKeys({
                 <td v-else class="soft">{{ say(T.unseen) }}</td>
                 <td>
                   <span class="tag" :class="{ good: row.standing === 'accepted', warn: row.standing === 'in_review' }">{{ say(standingOf(row)) }}</span>
-                  <small v-if="row.standing === 'in_review' && waitsForOthers(row)">{{ ' ' }}{{ say(seen.get(row.id)?.isReviewed ? T.mineDone : T.mineLater) }}</small>
+                  <small v-if="row.standing === 'in_review' && waitsForOthers(row)"
+                    >{{ ' ' }}{{ say(seen.get(row.id)?.isReviewed ? T.mineDone : T.mineLater) }}</small
+                  >
                 </td>
                 <td class="minor">{{ say(ORIGINS[row.origin]) }}</td>
                 <td class="minor">{{ say(day(row.created_at)) }}</td>

@@ -65,10 +65,26 @@ async function changed(): Promise<void> {
         <FormSheet :community="community" :poll="poll" :looked="value" :nominee="value.nominee" />
       </div>
       <div>
-        <ConsentPart v-if="value.nomination.standing === 'awaits_consent'" :path="path" :version="version" :nominee="value.nominee" :works="works && changes" @done="changed" />
+        <ConsentPart
+          v-if="value.nomination.standing === 'awaits_consent'"
+          :path="path"
+          :version="version"
+          :nominee="value.nominee"
+          :works="works && changes"
+          @done="changed"
+        />
         <template v-else>
           <IdentityPart :path="path" :version="version" :nominee="value.nominee" :names="names.value" :works="works && changes" @done="changed" />
-          <ReviewPart :path="path" :version="version" :looked="value" :nominee="value.nominee" :names="names.value" :works="works && changes" :next="next" @done="changed" />
+          <ReviewPart
+            :path="path"
+            :version="version"
+            :looked="value"
+            :nominee="value.nominee"
+            :names="names.value"
+            :works="works && changes"
+            :next="next"
+            @done="changed"
+          />
         </template>
         <ChangePart v-if="works" :path="path" :version="version" :looked="value" :nominee="value.nominee" :state="state" @done="changed" />
       </div>

@@ -133,7 +133,14 @@ const save = (): Promise<void> =>
       <h2>{{ say(T.who) }}</h2>
       <ChoiceField v-model="fields.origin" class="inline" :label="say(T.how)" :choices="origins" :wrong="wrong['origin']" />
       <RecommenderField v-if="fields.origin === 'owners'" v-model="fields.voters" :community="community" :poll="poll" :wrong="wrong['origin/voters']" />
-      <TextField v-if="fields.origin === 'body'" v-model="fields.body" :label="say(T.bodyName)" :hint="say(T.bodyHint)" :most="60" :wrong="wrong['origin/name']" />
+      <TextField
+        v-if="fields.origin === 'body'"
+        v-model="fields.body"
+        :label="say(T.bodyName)"
+        :hint="say(T.bodyHint)"
+        :most="60"
+        :wrong="wrong['origin/name']"
+      />
       <div class="short-fields">
         <TextField v-model="fields.name" :label="say(T.name)" :most="60" :wrong="wrong['name'] && (fields.name.trim() ? say(T.notOnRoll) : wrong['name'])" />
         <TextField v-model="fields.phone" :label="say(T.phone)" type="tel" inputmode="tel" :most="20" optional :wrong="wrong['phone']" />
@@ -145,7 +152,15 @@ const save = (): Promise<void> =>
       </div>
       <FoldPart :title="say(T.rare)">
         <TextField v-model="idNumber" :label="say(T.idNumber)" :hint="say(T.idHint)" :most="40" optional :wrong="wrong['id_number']" />
-        <TextField v-model="fields.surname" :label="say(T.surname)" :hint="say(T.surnameHint)" :most="1" inputmode="numeric" optional :wrong="wrong['surname']" />
+        <TextField
+          v-model="fields.surname"
+          :label="say(T.surname)"
+          :hint="say(T.surnameHint)"
+          :most="1"
+          inputmode="numeric"
+          optional
+          :wrong="wrong['surname']"
+        />
       </FoldPart>
       <template v-if="!self">
         <ChoiceField v-model="fields.signed" class="inline" :label="say(T.consentAsk)" :choices="signatures" :wrong="wrong['signed']" />

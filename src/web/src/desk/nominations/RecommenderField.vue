@@ -64,13 +64,32 @@ async function add(): Promise<void> {
     <ul v-if="chosen.length > 0">
       <li v-for="own in chosen" :key="own.number">
         <span lang="zh-CN">{{ own.words }}</span>
-        <button type="button" class="small-button" :aria-label="`${say(T.remove)} ${own.words}`" @click="chosen = chosen.filter(({ number }) => number !== own.number)">{{ say(T.remove) }}</button>
+        <button
+          type="button"
+          class="small-button"
+          :aria-label="`${say(T.remove)} ${own.words}`"
+          @click="chosen = chosen.filter(({ number }) => number !== own.number)"
+          >{{
+            say(T.remove)
+          }}</button
+        >
       </li>
     </ul>
     <p class="beside">
-      <input :id="id" v-model="typed" type="text" maxlength="60" autocomplete="off" :aria-invalid="wrong || missing ? true : undefined" :aria-describedby="`${id}-hint`" @keydown.enter.prevent="add" />
+      <input
+        :id="id"
+        v-model="typed"
+        type="text"
+        maxlength="60"
+        autocomplete="off"
+        :aria-invalid="wrong || missing ? true : undefined"
+        :aria-describedby="`${id}-hint`"
+        @keydown.enter.prevent="add"
+      />
       <button type="button" class="small-button" :disabled="busy" @click="add">{{ say(T.add) }}</button>
     </p>
-    <p v-if="missing || wrong || problem" class="complaint" role="alert"><span aria-hidden="true">✗ </span>{{ problem?.message ?? (missing ? say(missing) : wrong) }}</p>
+    <p v-if="missing || wrong || problem" class="complaint" role="alert"
+      ><span aria-hidden="true">✗ </span>{{ problem?.message ?? (missing ? say(missing) : wrong) }}</p
+    >
   </div>
 </template>

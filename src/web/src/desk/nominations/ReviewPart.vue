@@ -88,13 +88,17 @@ const give = (): Promise<void> =>
 
 <template>
   <section class="card">
-    <h2>{{ say(T.reviews) }} <span v-if="!inReview" class="is-good">{{ say(T.conclusion) }}{{ say(STANDINGS[looked.nomination.standing] ?? T.standing) }}</span></h2>
+    <h2
+      >{{ say(T.reviews) }}
+      <span v-if="!inReview" class="is-good">{{ say(T.conclusion) }}{{ say(STANDINGS[looked.nomination.standing] ?? T.standing) }}</span></h2
+    >
     <p v-if="inReview" class="hint">{{ say(T.rule) }}</p>
     <p v-if="inReview && !identified">{{ say(T.firstIdentity) }}</p>
     <p v-else-if="asks && nominee.reviews.length > 0" class="panel">{{ say(T.hidden) }}</p>
     <ul v-else-if="nominee.reviews.length > 0">
       <li v-for="own in nominee.reviews" :key="own.by">
-        <span lang="zh-CN">{{ names?.get(own.by) ?? '…' }}</span>{{ say(COLON) }}<strong>{{ say(own.accepts ? T.passes : T.fails) }}</strong>{{ ' ' }}<small>{{ say(moment(own.at)) }}</small>
+        <span lang="zh-CN">{{ names?.get(own.by) ?? '…' }}</span>{{ say(COLON) }}<strong>{{ say(own.accepts ? T.passes : T.fails) }}</strong>{{ ' '
+        }}<small>{{ say(moment(own.at)) }}</small>
         <template v-if="own.reasons.length > 0"><br />{{ own.reasons.map((reason) => say(REASONS[reason] ?? T.reasons)).join('、') }}</template>
         <template v-if="own.note"><br /><span class="text" lang="zh-CN">{{ own.note }}</span></template>
       </li>
@@ -110,7 +114,9 @@ const give = (): Promise<void> =>
       <ChoiceField v-model="fields.verdict" class="inline" :label="say(T.verdict)" :choices="choices" :wrong="wrong['verdict']" />
       <fieldset v-if="fields.verdict === 'reject'" class="field reasons" :class="{ wrong: wrong['reasons'] }">
         <legend>{{ say(T.reasons) }}</legend>
-        <label v-for="(name, reason) in REASONS" :key="reason" class="tick"><input v-model="fields.reasons" type="checkbox" :value="reason" />{{ say(name) }}</label>
+        <label v-for="(name, reason) in REASONS" :key="reason" class="tick"
+          ><input v-model="fields.reasons" type="checkbox" :value="reason" />{{ say(name) }}</label
+        >
         <p v-if="wrong['reasons']" class="complaint"><span aria-hidden="true">✗ </span>{{ wrong['reasons'] }}</p>
       </fieldset>
       <TextField v-model="fields.note" :label="say(T.note)" :hint="say(T.noteHint)" :lines="2" :most="1000" optional :wrong="wrong['note']" />

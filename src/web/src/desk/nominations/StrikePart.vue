@@ -61,14 +61,21 @@ const strike = (): Promise<void> =>
       <li v-for="(name, index) in labels" :key="name">
         <span class="grow" lang="zh-CN">{{ name }}</span>
         <strong v-if="struckAt(index)">{{ say(struckSaid(struckAt(index)!)) }}</strong>
-        <button v-else-if="acts" type="button" class="small-button" @click="asked = index">{{ say(T.strike) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ name }}</span></button>
+        <button v-else-if="acts" type="button" class="small-button" @click="asked = index"
+          >{{ say(T.strike) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ name }}</span></button
+        >
       </li>
     </ul>
     <DialogFrame v-if="asked !== undefined" :heading="say(labelled(T.strike, labels[asked] ?? ''))" @close="asked = undefined">
       <form @submit.prevent="strike">
         <FormProblem :problem="problem" />
         <p class="panel warn">{{ say(T.hint) }}</p>
-        <ChoiceField v-model="cause" :label="say(T.cause)" :choices="(['withdrew', 'ineligible', 'died'] as const).map((value) => ({ value, name: say(CAUSES[value]!) }))" :wrong="wrong['cause']" />
+        <ChoiceField
+          v-model="cause"
+          :label="say(T.cause)"
+          :choices="(['withdrew', 'ineligible', 'died'] as const).map((value) => ({ value, name: say(CAUSES[value]!) }))"
+          :wrong="wrong['cause']"
+        />
         <TextField v-model="reason" :label="say(T.reason)" :hint="say(T.reasonHint)" :wrong="wrong['reason']" :optional="cause === 'withdrew'" />
         <div class="actions">
           <button type="submit" class="button danger" :disabled="sending">{{ say(T.strike) }}</button>

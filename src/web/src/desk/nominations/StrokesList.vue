@@ -44,5 +44,12 @@ function rise(index: number): void {
       <button v-if="rises(index)" type="button" class="small-button" :aria-label="`${say(T.up)} ${own.name}`" @click="rise(index)">↑ {{ say(T.up) }}</button>
     </li>
   </ol>
-  <TextField v-if="doubts.length > 0" v-model="reason" :label="say(T.reason)" :hint="say(T.reasonHint)" :most="200" :wrong="missing && !reason.trim() ? say(T.empty) : ''" />
+  <TextField
+    v-if="doubts.length > 0"
+    v-model="reason"
+    :label="say(T.reason)"
+    :hint="say(T.reasonHint)"
+    :most="200"
+    :wrong="missing && !reason.trim() ? say(T.empty) : ''"
+  />
 </template>

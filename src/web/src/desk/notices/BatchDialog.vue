@@ -53,7 +53,9 @@ const sendAll = (): Promise<void> =>
     </ul>
     <FormProblem :problem="problem" />
     <div class="actions">
-      <button type="button" class="button main" :disabled="sending || waiting.length === 0" @click="sendAll">{{ say(sending ? T.sending : sendPhotos(waiting.length)) }}</button>
+      <button type="button" class="button main" :disabled="sending || waiting.length === 0" @click="sendAll">{{
+        say(sending ? T.sending : sendPhotos(waiting.length))
+      }}</button>
       <button type="button" class="button" :disabled="sending" @click="$emit('close')">{{ say(W.cancel) }}</button>
     </div>
   </DialogFrame>

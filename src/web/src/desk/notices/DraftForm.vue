@@ -205,21 +205,41 @@ const discard = (): Promise<void> =>
       <p v-for="warning in saved.value.warnings" :key="warning" class="panel warn">{{ warning }}</p>
 
       <template v-for="(part, index) in fields.parts" :key="part.part">
-        <TextField v-model="part.text" :label="say(PARTS[part.part] ?? T.text)" :lines="LINES.includes(part.part) ? 1 : Math.max(2, rowsOf(part.text))" :most="LINES.includes(part.part) ? 200 : 20000" :wrong="wrongPart(index)" />
-        <p v-if="part.part === 'date' && part.text !== today"><button type="button" class="small-button" @click="part.text = today">{{ say(T.today) }}</button></p>
+        <TextField
+          v-model="part.text"
+          :label="say(PARTS[part.part] ?? T.text)"
+          :lines="LINES.includes(part.part) ? 1 : Math.max(2, rowsOf(part.text))"
+          :most="LINES.includes(part.part) ? 200 : 20000"
+          :wrong="wrongPart(index)"
+        />
+        <p v-if="part.part === 'date' && part.text !== today"
+          ><button type="button" class="small-button" @click="part.text = today">{{ say(T.today) }}</button></p
+        >
       </template>
-      <TextField v-model="fields.places" :label="say(T.places)" :hint="say(T.placesHint)" :lines="Math.min(12, places.length + 2)" :most="30000" :wrong="wrongPlaces" />
+      <TextField
+        v-model="fields.places"
+        :label="say(T.places)"
+        :hint="say(T.placesHint)"
+        :lines="Math.min(12, places.length + 2)"
+        :most="30000"
+        :wrong="wrongPlaces"
+      />
       <p class="soft">{{ say(placesCount(places.length)) }}</p>
 
       <div class="actions kept">
         <p role="status">
           <template v-if="kept">✓ {{ say(T.saved) }}</template>
-          <template v-if="gaps > 0">{{ say(toFill(gaps)) }} <button type="button" class="small-button" @click="goToGap">{{ say(T.next) }}<KeyHint :name="say(T.nextKey)" /></button></template>
+          <template v-if="gaps > 0"
+            >{{ say(toFill(gaps)) }}
+            <button type="button" class="small-button" @click="goToGap">{{ say(T.next) }}<KeyHint :name="say(T.nextKey)" /></button></template
+          >
           <template v-else-if="lacking && saved.value.missing.length > 0">{{ say(T.incomplete) }}</template>
           <template v-else>✓ {{ say(T.filled) }}</template>
         </p>
         <button v-if="leads" type="submit" class="button" :class="{ main: gaps === 0 }" :disabled="sending">{{ say(T.check) }}</button>
-        <button :type="leads ? 'button' : 'submit'" class="button" :class="{ main: !leads || gaps > 0 }" :disabled="sending" @click="leads && keep()">{{ say(T.save) }}</button>
+        <button :type="leads ? 'button' : 'submit'" class="button" :class="{ main: !leads || gaps > 0 }" :disabled="sending" @click="leads && keep()">{{
+          say(T.save)
+        }}</button>
         <button type="button" class="button danger" @click="discarding = true">{{ say(T.discard) }}</button>
         <p v-if="!leads" class="soft">{{ say(T.chairOnly) }}</p>
       </div>

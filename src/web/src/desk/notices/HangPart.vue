@@ -107,7 +107,9 @@ const correct = (): Promise<void> =>
     <h2>{{ say(writes ? T.hangStep : T.hangOnly) }}</h2>
     <AskedPart v-slot="{ value: last }" :asked="asked">
       <p role="status"><strong>{{ say(photosCount(done.length, notice.places.length)) }}</strong></p>
-      <p v-if="missing.length === 0" class="panel good">✓ {{ say(T.allHang) }}<template v-if="notice.hung?.since">{{ ' ' }}{{ say(postedAt(moment(notice.hung.since))) }}</template></p>
+      <p v-if="missing.length === 0" class="panel good"
+        >✓ {{ say(T.allHang) }}<template v-if="notice.hung?.since">{{ ' ' }}{{ say(postedAt(moment(notice.hung.since))) }}</template></p
+      >
       <template v-else>
         <div v-if="posts" class="to-phone">
           <QrCode :text="here" :label="say(T.toPhone)" />
@@ -121,13 +123,29 @@ const correct = (): Promise<void> =>
         </div>
         <h3>{{ say(T.missing) }}</h3>
         <ul class="places">
-          <PlaceLine v-for="place in missing" :key="place" :path="{ ...path, notice: notice.id }" :place="place" :last="last.get(place)" :posts="posts" @recorded="recorded" />
+          <PlaceLine
+            v-for="place in missing"
+            :key="place"
+            :path="{ ...path, notice: notice.id }"
+            :place="place"
+            :last="last.get(place)"
+            :posts="posts"
+            @recorded="recorded"
+          />
         </ul>
       </template>
       <FoldPart v-if="done.length > 0" :title="`${say(T.done)} (${done.length})`">
         <p v-if="posts" class="soft">{{ say(T.seeNote) }}</p>
         <ul class="places">
-          <PlaceLine v-for="place in done" :key="place" :path="{ ...path, notice: notice.id }" :place="place" :last="last.get(place)" :posts="posts" @recorded="recorded" />
+          <PlaceLine
+            v-for="place in done"
+            :key="place"
+            :path="{ ...path, notice: notice.id }"
+            :place="place"
+            :last="last.get(place)"
+            :posts="posts"
+            @recorded="recorded"
+          />
         </ul>
       </FoldPart>
     </AskedPart>

@@ -42,8 +42,25 @@ async function showSteps(): Promise<void> {
   <p class="back"><RouterLink :to="linkTo('notices', community, poll)">← {{ say(T.back) }}</RouterLink></p>
   <AskedPart v-slot="{ value: { own, about, until } }" :asked="asked">
     <h1>{{ say(nameKind(own.value.kind, own.value.parts[0]?.text)) }}</h1>
-    <HangPart v-if="own.value.digest" :community="community" :poll="about" :notice="own.value" :until="until" :writes="writes" :posts="roles.some((role) => role !== 'teller' && role !== 'auditor' && role !== 'operator')" @changed="asked.again()" />
-    <DraftForm v-else-if="writes" :community="community" :poll="poll" :own="own" :convener="about.convener" :leads="roles.includes('chair')" @frozen="showSteps" />
+    <HangPart
+      v-if="own.value.digest"
+      :community="community"
+      :poll="about"
+      :notice="own.value"
+      :until="until"
+      :writes="writes"
+      :posts="roles.some((role) => role !== 'teller' && role !== 'auditor' && role !== 'operator')"
+      @changed="asked.again()"
+    />
+    <DraftForm
+      v-else-if="writes"
+      :community="community"
+      :poll="poll"
+      :own="own"
+      :convener="about.convener"
+      :leads="roles.includes('chair')"
+      @frozen="showSteps"
+    />
     <NoticeText v-else :kind="own.value.kind" :parts="own.value.parts" />
   </AskedPart>
 </template>

@@ -121,8 +121,12 @@ const write = (kind: string): Promise<void> =>
             <p v-if="line.notice">{{ say(stateOf(line)) }}</p>
             <strong v-if="line.kind?.kind === 'meeting' && until" class="is-warn small">{{ say(hangBy(dayNamed(until))) }}</strong>
           </div>
-          <RouterLink v-if="line.notice" class="button" :class="{ main: index === 0 }" :to="linkOf(line.notice)">{{ say(line.notice.digest ? T.hang : T.goOn) }}</RouterLink>
-          <button v-else type="button" class="button" :class="{ main: index === 0 }" :disabled="sending" @click="write(line.kind!.kind)">{{ say(line.time === 'past' ? T.late : T.write) }}</button>
+          <RouterLink v-if="line.notice" class="button" :class="{ main: index === 0 }" :to="linkOf(line.notice)">{{
+            say(line.notice.digest ? T.hang : T.goOn)
+          }}</RouterLink>
+          <button v-else type="button" class="button" :class="{ main: index === 0 }" :disabled="sending" @click="write(line.kind!.kind)">{{
+            say(line.time === 'past' ? T.late : T.write)
+          }}</button>
         </li>
       </ul>
     </section>
@@ -133,7 +137,9 @@ const write = (kind: string): Promise<void> =>
       <div class="scroll" tabindex="0" role="region" :aria-label="say(T.all)">
         <table class="list">
           <thead>
-            <tr><th>{{ say(T.notice) }}</th><th>{{ say(T.state) }}</th><td></td></tr>
+            <tr
+              ><th>{{ say(T.notice) }}</th><th>{{ say(T.state) }}</th><td></td></tr
+            >
           </thead>
           <tbody>
             <tr v-for="line in lines" :key="line.notice?.id ?? line.kind?.kind" :class="{ soft: line.time === 'later' }">
@@ -146,7 +152,13 @@ const write = (kind: string): Promise<void> =>
                 <div v-if="!line.notice && line.kind?.whyOptional" class="small soft">{{ say(line.kind.whyOptional) }}</div>
               </td>
               <td>
-                <button v-if="writes && line.kind && line.time !== 'later' && (!line.notice || line.notice.digest)" type="button" class="small-button" :disabled="sending" @click="write(line.kind.kind)">
+                <button
+                  v-if="writes && line.kind && line.time !== 'later' && (!line.notice || line.notice.digest)"
+                  type="button"
+                  class="small-button"
+                  :disabled="sending"
+                  @click="write(line.kind.kind)"
+                >
                   {{ say(line.notice ? T.another : line.time === 'past' ? T.late : T.write) }}<span class="unseen">{{ ' ' }}{{ say(line.name) }}</span>
                 </button>
               </td>

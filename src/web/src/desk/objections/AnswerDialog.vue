@@ -84,7 +84,9 @@ const publish = (): Promise<void> =>
   <DialogFrame :heading="heading" @close="$emit('close')">
     <AskedPart v-slot="{ value }" :asked="looked">
       <StatementPart :statement="value" :at="objection.at" />
-      <p v-if="answers && objection.about === 'roll'"><RouterLink :to="linkTo(`roll/${encodeURIComponent(value.room)}`, community)">{{ say(T.flat) }}</RouterLink></p>
+      <p v-if="answers && objection.about === 'roll'"
+        ><RouterLink :to="linkTo(`roll/${encodeURIComponent(value.room)}`, community)">{{ say(T.flat) }}</RouterLink></p
+      >
     </AskedPart>
     <div v-if="overtaken && current.answer" class="panel warn" role="status">
       <p>{{ say(T.nowShown) }}</p>
@@ -93,7 +95,9 @@ const publish = (): Promise<void> =>
     </div>
     <form v-if="answers" novalidate @submit.prevent="publish">
       <ChoiceField v-model="fields.decision" class="inline" :label="say(T.decision)" :choices="choices" :wrong="wrong['decision']" />
-      <p v-if="FOLLOWS[objection.about] && !objection.late && fields.decision && fields.decision !== 'rejected'" class="panel warn">{{ say(FOLLOWS[objection.about]!) }}</p>
+      <p v-if="FOLLOWS[objection.about] && !objection.late && fields.decision && fields.decision !== 'rejected'" class="panel warn">{{
+        say(FOLLOWS[objection.about]!)
+      }}</p>
       <TextField v-model="fields.summary" :label="say(T.summary)" :hint="say(T.summaryHint)" :most="200" :wrong="wrong['summary']" />
       <TextField v-model="fields.answer" :label="say(T.reply)" :hint="say(T.replyHint)" :lines="5" :most="2000" :wrong="wrong['answer']" />
       <template v-if="objection.late">

@@ -76,7 +76,19 @@ const several = computed(() => rows.length > 1);
             <span class="tag">{{ say(DECISIONS[row.answer.decision] ?? T.answer) }}</span> <span lang="zh-CN">{{ row.answer.summary }}</span>
           </td>
           <td v-else>{{ say(until(row)) }}</td>
-          <td><button type="button" class="small-button" @click="chosen = index; emit('open', row)">{{ name(row) }}</button></td>
+          <td
+            ><button
+              type="button"
+              class="small-button"
+              @click="
+                chosen = index;
+                emit('open', row);
+              "
+              >{{
+                name(row)
+              }}</button
+            ></td
+          >
         </tr>
       </tbody>
     </table>

@@ -61,7 +61,13 @@ async function showEntered(number: number): Promise<void> {
     <button type="button" class="button" @click="entering = true">{{ say(T.enter) }}</button>
   </PageActions>
   <p class="soft">{{ say(T.intro) }} {{ say(T.holds) }}</p>
-  <ListFrame :key="turn" :page="page" :search="say(T.find)" :states="states" :sheet="{ path: `/api/v1/communities/${community}/polls/${poll}/objections`, name: say(T.heading) }">
+  <ListFrame
+    :key="turn"
+    :page="page"
+    :search="say(T.find)"
+    :states="states"
+    :sheet="{ path: `/api/v1/communities/${community}/polls/${poll}/objections`, name: say(T.heading) }"
+  >
     <template #default="{ rows }">
       <ObjectionTable :rows="rows" :periods="periods.value ?? []" :answers="answers" @open="open = $event" />
     </template>
@@ -69,5 +75,14 @@ async function showEntered(number: number): Promise<void> {
   </ListFrame>
   <p class="hint">{{ say(T.looks) }}</p>
   <PaperDialog v-if="entering" :poll="poll" @close="entering = false" @done="showEntered" />
-  <AnswerDialog v-if="open" :key="open.number" :community="community" :poll="poll" :objection="open" :answers="answers" @close="open = undefined" @done="done" />
+  <AnswerDialog
+    v-if="open"
+    :key="open.number"
+    :community="community"
+    :poll="poll"
+    :objection="open"
+    :answers="answers"
+    @close="open = undefined"
+    @done="done"
+  />
 </template>

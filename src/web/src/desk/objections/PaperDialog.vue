@@ -29,7 +29,12 @@ const submit = (): Promise<void> =>
 <template>
   <DialogFrame :heading="say(T.enter)" :hint="say(T.enterHint)" @close="$emit('close')">
     <form novalidate @submit.prevent="submit">
-      <ChoiceField v-model="fields.about" :label="say(T.enterAbout)" :choices="Object.entries(ABOUT).map(([value, name]) => ({ value, name: say(name) }))" :wrong="wrong['about'] ?? ''" />
+      <ChoiceField
+        v-model="fields.about"
+        :label="say(T.enterAbout)"
+        :choices="Object.entries(ABOUT).map(([value, name]) => ({ value, name: say(name) }))"
+        :wrong="wrong['about'] ?? ''"
+      />
       <StatementFields :model-value="fields" :words="ON_PAPER" :wrong="wrong" />
       <FormProblem :problem="problem" />
       <div class="actions">

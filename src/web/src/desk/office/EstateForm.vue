@@ -16,7 +16,13 @@ const id = useId();
 <template>
   <TextField v-model="fields.name" :label="say(T.name)" :most="60" :wrong="wrong['name']" />
   <TextField v-model="fields.address" :label="say(T.address)" :wrong="wrong['address']" />
-  <ChoiceField v-model="fields.rules" class="inline" :label="say(T.rules)" :choices="PLACES.map(({ value, name }) => ({ value, name: say(name) }))" :wrong="wrong['rules']" />
+  <ChoiceField
+    v-model="fields.rules"
+    class="inline"
+    :label="say(T.rules)"
+    :choices="PLACES.map(({ value, name }) => ({ value, name: say(name) }))"
+    :wrong="wrong['rules']"
+  />
   <div role="status">
     <p v-for="note in listNotes(fields.rules, fields.address)" :key="note.zh" class="panel warn">{{ say(note) }}</p>
   </div>

@@ -32,7 +32,11 @@ const tryOut = (): Promise<void> =>
 
 <template>
   <h1 class="unseen">{{ say(T.messages) }}</h1>
-  <PageActions><button v-if="tries && !service.sms?.codes_only" type="button" class="button" :disabled="sending" @click="tryOut"><AppIcon :icon="Send" />{{ say(T.trial) }}</button></PageActions>
+  <PageActions
+    ><button v-if="tries && !service.sms?.codes_only" type="button" class="button" :disabled="sending" @click="tryOut"
+      ><AppIcon :icon="Send" />{{ say(T.trial) }}</button
+    ></PageActions
+  >
   <CodesOnlyNote :instead="T.lostMessages" />
   <p class="soft">{{ say(T.noNumbers) }}</p>
   <p v-if="problem?.code === 'no_phone'" class="panel warn" role="alert">{{ problem.message }}</p>
@@ -40,7 +44,11 @@ const tryOut = (): Promise<void> =>
   <ListFrame
     :page="page"
     :search="say(T.find)"
-    :states="[{ value: 'failed', name: say(SENT.failed) }, { value: 'all', name: say(T.everything) }, ...(['waiting', 'accepted', 'delivered'] as const).map((value) => ({ value, name: say(SENT[value]) }))]"
+    :states="[
+      { value: 'failed', name: say(SENT.failed) },
+      { value: 'all', name: say(T.everything) },
+      ...(['waiting', 'accepted', 'delivered'] as const).map((value) => ({ value, name: say(SENT[value]) })),
+    ]"
     :orders="[
       { value: 'newest', name: say(T.newest) },
       { value: 'oldest', name: say(T.oldest) },

@@ -87,7 +87,8 @@ const create = (): Promise<void> =>
     </AskedPart>
     <EstateForm v-model="draft.fields" :wrong="wrong" />
     <p v-if="namesake" class="panel warn" role="alert">
-      {{ say(T.namesake) }} <RouterLink :to="linkTo('people', namesake.id)" lang="zh-CN" @click="draft.clear()">{{ namesake.name }} · {{ namesake.address }}</RouterLink>
+      {{ say(T.namesake) }}
+      <RouterLink :to="linkTo('people', namesake.id)" lang="zh-CN" @click="draft.clear()">{{ namesake.name }} · {{ namesake.address }}</RouterLink>
     </p>
     <div class="row">
       <button type="submit" class="button main" :disabled="sending">{{ say(T.create) }}</button>

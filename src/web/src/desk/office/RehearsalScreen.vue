@@ -46,7 +46,9 @@ const endRehearsal = (): Promise<void> =>
     <h2>{{ say(T.rehearsalHeading) }}</h2>
     <p>{{ say(T.rehearsalIntro) }}</p>
     <p class="soft">{{ say(T.rehearsalFacts) }}</p>
-    <p v-if="runningRehearsal" class="panel">{{ say(T.rehearsalRunning) }} <RouterLink :to="linkTo('rehearsal', runningRehearsal.community)">{{ say(T.openRehearsal) }}</RouterLink></p>
+    <p v-if="runningRehearsal" class="panel"
+      >{{ say(T.rehearsalRunning) }} <RouterLink :to="linkTo('rehearsal', runningRehearsal.community)">{{ say(T.openRehearsal) }}</RouterLink></p
+    >
     <button v-else type="button" class="button main" :disabled="sending" @click="startRehearsal">{{ say(T.startRehearsal) }}</button>
   </section>
 </template>

@@ -87,7 +87,9 @@ const prepare = (): Promise<void> =>
         <TextField v-model="witnesses" :label="say(T.cosigners)" :hint="say(T.cosignersHint)" :lines="2" :most="2000" optional :wrong="wrong['cosigners']" />
       </FoldPart>
       <div class="actions">
-        <button type="submit" class="button main" :disabled="sending || !rules.value || !isWarned || road.waiting || !isSettled">{{ say(STEPS.opening.act) }}</button>
+        <button type="submit" class="button main" :disabled="sending || !rules.value || !isWarned || road.waiting || !isSettled">{{
+          say(STEPS.opening.act)
+        }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
         <WarningsTick :against="against" @settled="isSettled = $event" />
       </div>

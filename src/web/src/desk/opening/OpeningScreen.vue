@@ -69,40 +69,103 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], of: (stair: Schema<'Slip
       <p v-else-if="value.blockers.length === 0" class="panel good">✓ {{ say(T.ready) }} <strong>{{ say(moment(value.poll.meeting.opens)) }}</strong></p>
       <div v-else class="panel warn">
         <p>{{ say(T.blocked) }}</p>
-        <ul class="lines"><li v-for="own in value.blockers" :key="own.code">{{ say(own.words) }}</li></ul>
+        <ul class="lines"
+          ><li v-for="own in value.blockers" :key="own.code">{{ say(own.words) }}</li></ul
+        >
         <RouterLink :to="linkTo('', community, poll)">{{ say(T.road) }}</RouterLink>
       </div>
     </template>
     <p v-if="before && !leads" class="soft">{{ say(T.chairActs) }}</p>
 
     <ol class="card steps">
-      <li v-for="({ name, standing }, index) in steps" :key="name" :class="[standing, { current: name === next }]" :aria-current="name === next ? 'step' : undefined">
+      <li
+        v-for="({ name, standing }, index) in steps"
+        :key="name"
+        :class="[standing, { current: name === next }]"
+        :aria-current="name === next ? 'step' : undefined"
+      >
         <h2>
-          <span class="sign" aria-hidden="true"><AppIcon v-if="standing === 'done'" :icon="Check" /><template v-else>{{ index + 1 }}</template></span>{{ say(STEPS[name].name) }}
-          <span v-if="standing !== 'now' || name === next" class="tag" :class="{ good: standing === 'done', lamp: name === next }">{{ say(STANDINGS[standing]) }}</span>
+          <span class="sign" aria-hidden="true"><AppIcon v-if="standing === 'done'" :icon="Check" /><template v-else>{{ index + 1 }}</template></span>{{
+            say(STEPS[name].name)
+          }}
+          <span v-if="standing !== 'now' || name === next" class="tag" :class="{ good: standing === 'done', lamp: name === next }">{{
+            say(STANDINGS[standing])
+          }}</span>
         </h2>
         <p v-if="standing !== 'done'">{{ say(STEPS[name].why) }}</p>
 
         <template v-if="name === 'voters' && value.voters">
-          <p>{{ say(N.voters(value.voters.voters)) }} · {{ say(value.voters.made_by === 'service' ? T.byService : T.byAuthority) }}<template v-if="value.voters.because">{{ say(COLON) }}<span lang="zh-CN">{{ value.voters.because }}</span></template></p>
+          <p
+            >{{ say(N.voters(value.voters.voters)) }} · {{ say(value.voters.made_by === 'service' ? T.byService : T.byAuthority)
+            }}<template v-if="value.voters.because">{{ say(COLON) }}<span lang="zh-CN">{{ value.voters.because }}</span></template></p
+          >
         </template>
-        <PointsPart v-else-if="name === 'points' && value.voters && leads" :community="community" :poll="poll" :voters="value.voters" :fixed="!before || !!value.opening" @changed="again" />
-        <TrusteesPart v-else-if="name === 'keys' && value.trustees" :community="community" :poll="poll" :title="value.poll.title" :table="value.trustees" :leads="leads && before && !value.opening" @changed="again" />
+        <PointsPart
+          v-else-if="name === 'points' && value.voters && leads"
+          :community="community"
+          :poll="poll"
+          :voters="value.voters"
+          :fixed="!before || !!value.opening"
+          @changed="again"
+        />
+        <TrusteesPart
+          v-else-if="name === 'keys' && value.trustees"
+          :community="community"
+          :poll="poll"
+          :title="value.poll.title"
+          :table="value.trustees"
+          :leads="leads && before && !value.opening"
+          @changed="again"
+        />
         <template v-else-if="name === 'slips' && value.stairs.length > 0">
           <p v-if="value.voters?.made_by === 'authority'">{{ say(T.authorityPrints) }}</p>
-          <p>{{ say(N.slips(sum(value.stairs, onPaper), sum(value.stairs, (stair) => onPaper(stair) - stair.waiting))) }}</p>
+          <p>{{
+            say(
+              N.slips(
+                sum(value.stairs, onPaper),
+                sum(value.stairs, (stair) => onPaper(stair) - stair.waiting),
+              ),
+            )
+          }}</p>
         </template>
 
         <template v-if="leads">
-          <button v-if="standing === 'now' && name !== 'points' && (before || name === 'slips')" type="button" class="button" :class="{ main: name === next }" @click="act(name)">{{ say(STEPS[name].act) }}</button>
+          <button
+            v-if="standing === 'now' && name !== 'points' && (before || name === 'slips')"
+            type="button"
+            class="button"
+            :class="{ main: name === next }"
+            @click="act(name)"
+            >{{
+              say(STEPS[name].act)
+            }}</button
+          >
           <button v-else-if="name === 'trustees' && before && !value.opening" type="button" class="small-button" @click="act(name)">{{ say(T.anew) }}</button>
-          <button v-else-if="name === 'slips' && standing === 'done' && value.voters?.made_by === 'service'" type="button" class="small-button" @click="act(name)">{{ say(STEPS[name].act) }}</button>
+          <button
+            v-else-if="name === 'slips' && standing === 'done' && value.voters?.made_by === 'service'"
+            type="button"
+            class="small-button"
+            @click="act(name)"
+            >{{
+              say(STEPS[name].act)
+            }}</button
+          >
         </template>
       </li>
     </ol>
-    <p v-if="lacksTellers && ['announced', 'open'].includes(value.poll.state)" class="panel warn">{{ say(T.fewTellers) }} <RouterLink :to="linkTo('staff', community, poll)">{{ say(T.toTellers) }}</RouterLink></p>
+    <p v-if="lacksTellers && ['announced', 'open'].includes(value.poll.state)" class="panel warn"
+      >{{ say(T.fewTellers) }} <RouterLink :to="linkTo('staff', community, poll)">{{ say(T.toTellers) }}</RouterLink></p
+    >
 
-    <TrusteesDialog v-if="open === 'trustees'" :community="community" :poll="poll" :began-from="value.poll.began_from" :began="(value.trustees?.messages.length ?? 0) > 0" @close="open = undefined" @done="named" />
+    <TrusteesDialog
+      v-if="open === 'trustees'"
+      :community="community"
+      :poll="poll"
+      :began-from="value.poll.began_from"
+      :began="(value.trustees?.messages.length ?? 0) > 0"
+      @close="open = undefined"
+      @done="named"
+    />
     <VotersDialog v-else-if="open === 'voters'" :community="community" :poll="poll" @close="open = undefined" @done="done('voters')" />
     <OpeningDialog v-else-if="open === 'opening'" :community="community" :poll="value.poll" @close="open = undefined" @done="done('opening')" />
   </AskedPart>

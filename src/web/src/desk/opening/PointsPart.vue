@@ -49,7 +49,12 @@ const take = (input: HTMLInputElement): Promise<void> =>
   <ol v-else>
     <li>{{ say(T.export1) }} <button type="button" class="small-button" :disabled="sending" @click="save">{{ say(T.export) }}</button></li>
     <li>{{ say(T.export2) }} <OfflinePage name="yepiao-credentials.html" /></li>
-    <li>{{ say(T.export3) }} <label class="small-button file"><input type="file" accept=".json" :disabled="sending" @change="take($event.target as HTMLInputElement)" />{{ say(T.import) }}</label></li>
+    <li
+      >{{ say(T.export3) }}
+      <label class="small-button file"
+        ><input type="file" accept=".json" :disabled="sending" @change="take($event.target as HTMLInputElement)" />{{ say(T.import) }}</label
+      ></li
+    >
   </ol>
   <p v-if="voters.waiting > 0" role="status">{{ say(N.lacking(voters.waiting)) }}</p>
   <p class="hint">{{ say(T.again) }}</p>

@@ -22,7 +22,9 @@ const numbers = ref<number[]>([]);
   <DialogFrame :heading="say(labelled(S.reprint, nameStair(place)))" @close="$emit('close')">
     <p>{{ say(S.reprintHow) }}</p>
     <AskedPart v-slot="{ value }" :asked="asked">
-      <label v-for="door in value" :key="door.number" class="choice"><input v-model="numbers" type="checkbox" :value="door.number" /><span lang="zh-CN">{{ door.room }} {{ door.name }}</span></label>
+      <label v-for="door in value" :key="door.number" class="choice"
+        ><input v-model="numbers" type="checkbox" :value="door.number" /><span lang="zh-CN">{{ door.room }} {{ door.name }}</span></label
+      >
     </AskedPart>
     <div class="actions">
       <button type="button" class="button main" :disabled="numbers.length === 0" @click="$emit('picked', numbers)">{{ say(S.print) }}</button>

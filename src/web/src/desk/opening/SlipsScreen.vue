@@ -72,16 +72,22 @@ function reprint(numbers: number[]): Promise<void> {
       <FormProblem :problem="problem" />
       <section class="card">
         <p>{{ say(savesPaper ? S.pages : S.wholePages) }}</p>
-        <p><label class="choice"><input v-model="savesPaper" type="checkbox" /> {{ say(S.savesPaper) }}</label></p>
+        <p
+          ><label class="choice"><input v-model="savesPaper" type="checkbox" /> {{ say(S.savesPaper) }}</label></p
+        >
         <TestPage :poll="poll" />
         <p>
-          <button type="button" class="button" :class="{ main: printed.size === 0 }" :disabled="sending" @click="show({ number: 1 }, say(S.trial), [])">{{ say(S.trial) }}</button>
+          <button type="button" class="button" :class="{ main: printed.size === 0 }" :disabled="sending" @click="show({ number: 1 }, say(S.trial), [])">{{
+            say(S.trial)
+          }}</button>
           <span class="hint">{{ say(S.trialHint) }}</span>
         </p>
         <div class="scroll">
           <table class="list">
             <thead>
-              <tr><th>{{ say(S.place) }}</th><th class="number">{{ say(S.count) }}</th><th class="number">{{ say(S.state) }}</th><td></td></tr>
+              <tr
+                ><th>{{ say(S.place) }}</th><th class="number">{{ say(S.count) }}</th><th class="number">{{ say(S.state) }}</th><td></td></tr
+              >
             </thead>
             <tbody>
               <tr v-for="stair in stairs" :key="nameOf(stair)">
@@ -89,15 +95,36 @@ function reprint(numbers: number[]): Promise<void> {
                 <td class="number">{{ onPaper(stair) }}</td>
                 <td class="number">{{ onPaper(stair) - stair.waiting }}</td>
                 <td>
-                  <button type="button" class="small-button" :disabled="sending" :aria-label="`${say(S.print)} ${say(nameStair(stair))}`" @click="show({ building: stair.building, stair: stair.stair }, nameOf(stair), [nameOf(stair)])">{{ say(S.print) }}</button>
-                  {{ ' ' }}<button v-if="stair.waiting > 0" type="button" class="small-button" :aria-label="`${say(S.reprint)} ${say(nameStair(stair))}`" @click="torn = stair">{{ say(S.reprint) }}</button>
+                  <button
+                    type="button"
+                    class="small-button"
+                    :disabled="sending"
+                    :aria-label="`${say(S.print)} ${say(nameStair(stair))}`"
+                    @click="show({ building: stair.building, stair: stair.stair }, nameOf(stair), [nameOf(stair)])"
+                    >{{
+                      say(S.print)
+                    }}</button
+                  >
+                  {{ ' '
+                  }}<button
+                    v-if="stair.waiting > 0"
+                    type="button"
+                    class="small-button"
+                    :aria-label="`${say(S.reprint)} ${say(nameStair(stair))}`"
+                    @click="torn = stair"
+                    >{{
+                      say(S.reprint)
+                    }}</button
+                  >
                   <small v-if="printed.has(nameOf(stair))" class="is-good"> ✓ {{ say(S.opened) }}</small>
                 </td>
               </tr>
             </tbody>
           </table>
         </div>
-        <p class="actions"><button type="button" class="button" :disabled="sending" @click="show({}, say(S.all), stairs.map(nameOf))">{{ say(S.all) }}</button></p>
+        <p class="actions"
+          ><button type="button" class="button" :disabled="sending" @click="show({}, say(S.all), stairs.map(nameOf))">{{ say(S.all) }}</button></p
+        >
       </section>
     </template>
     <ReprintDialog v-if="torn" :community="community" :poll="poll" :place="torn" @close="torn = undefined" @picked="reprint" />

@@ -75,8 +75,24 @@ const several = (count: number) => said(`${count} 位`, `${count} of them`);
       <fieldset class="field" :class="{ wrong: wrong['singles'] ?? wrong['members'] }">
         <legend>{{ say(T.names) }}</legend>
         <p v-for="(_, index) in fields.names" :key="index" class="entry-line">
-          <input v-model="fields.names[index]" type="text" maxlength="40" :required="index === 0" :aria-label="`${say(T.trustee)} ${index + 1}`" autocomplete="off" />
-          <button v-if="fields.names.length > 1" type="button" class="small-button" :aria-label="`${say(T.drop)} ${index + 1}`" @click="fields.names.splice(index, 1)">{{ say(T.drop) }}</button>
+          <input
+            v-model="fields.names[index]"
+            type="text"
+            maxlength="40"
+            :required="index === 0"
+            :aria-label="`${say(T.trustee)} ${index + 1}`"
+            autocomplete="off"
+          />
+          <button
+            v-if="fields.names.length > 1"
+            type="button"
+            class="small-button"
+            :aria-label="`${say(T.drop)} ${index + 1}`"
+            @click="fields.names.splice(index, 1)"
+            >{{
+              say(T.drop)
+            }}</button
+          >
         </p>
         <p v-if="wrong['singles'] ?? wrong['members']" class="complaint">✗ {{ wrong['singles'] ?? wrong['members'] }}</p>
         <button v-if="fields.names.length < MOST" type="button" class="small-button" @click="fields.names.push('')">{{ say(T.more) }}</button>
@@ -88,7 +104,10 @@ const several = (count: number) => said(`${count} 位`, `${count} of them`);
         <div>
           <label v-for="count in choices" :key="count" class="choice">
             <input v-model="needed" type="radio" :name="id" :value="count" />
-            <span>{{ say(several(count)) }} <small v-if="count === choices[0]">{{ say(T.advised) }}</small><small v-else-if="count === given.length">{{ say(T.allHint) }}</small></span>
+            <span
+              >{{ say(several(count)) }} <small v-if="count === choices[0]">{{ say(T.advised) }}</small
+              ><small v-else-if="count === given.length">{{ say(T.allHint) }}</small></span
+            >
           </label>
         </div>
       </fieldset>

@@ -103,7 +103,9 @@ const SAVE = computed(() =>
       <strong lang="zh-CN">{{ own.name }}</strong>
       <span :class="own.task ? 'tag' : 'is-good'">{{ say(own.says) }}</span>
       <template v-if="leads && own.task">
-        <button type="button" class="small-button" :aria-expanded="shown === own.place" @click="shown = shown === own.place ? 0 : own.place">{{ say(shown === own.place ? T.hide : T.words) }}</button>
+        <button type="button" class="small-button" :aria-expanded="shown === own.place" @click="shown = shown === own.place ? 0 : own.place">{{
+          say(shown === own.place ? T.hide : T.words)
+        }}</button>
         <div v-if="shown === own.place" class="panel">
           <p class="words">{{ own.words }}</p>
           <CopyButton class="button main" :text="own.words">{{ say(T.copy) }}</CopyButton>
@@ -121,7 +123,9 @@ const SAVE = computed(() =>
         <li v-for="own in rows" :key="own.place">
           <strong lang="zh-CN">{{ own.name }}</strong>
           <button type="button" class="small-button" @click="saveBoard(own)">{{ say(T.saveBoard) }}</button>
-          <label v-if="own.task" class="small-button file"><input type="file" :disabled="sending" @change="take(own, $event.target as HTMLInputElement)" />{{ say(T.takeFile) }}</label>
+          <label v-if="own.task" class="small-button file"
+            ><input type="file" :disabled="sending" @change="take(own, $event.target as HTMLInputElement)" />{{ say(T.takeFile) }}</label
+          >
         </li>
       </ul>
       <p v-if="done > 0 && !count"><button type="button" class="small-button" @click="saveRound">{{ say(SAVE) }}</button></p>

@@ -43,11 +43,27 @@ const freeze = (): Promise<void> =>
         <legend>{{ say(T.maker) }}</legend>
         <p class="hint">{{ say(T.makerHint) }}</p>
         <div>
-          <label class="choice"><input v-model="maker" type="radio" name="maker" value="service" required /><span><strong>{{ say(T.service) }}</strong> <small>{{ say(T.serviceWhy) }}</small></span></label>
-          <label class="choice"><input v-model="maker" type="radio" name="maker" value="authority" required /><span><strong>{{ say(T.authority) }}</strong> <small>{{ say(T.authorityWhy) }}</small></span></label>
+          <label class="choice"
+            ><input v-model="maker" type="radio" name="maker" value="service" required /><span
+              ><strong>{{ say(T.service) }}</strong> <small>{{ say(T.serviceWhy) }}</small></span
+            ></label
+          >
+          <label class="choice"
+            ><input v-model="maker" type="radio" name="maker" value="authority" required /><span
+              ><strong>{{ say(T.authority) }}</strong> <small>{{ say(T.authorityWhy) }}</small></span
+            ></label
+          >
         </div>
       </fieldset>
-      <TextField v-if="maker === 'service'" v-model="fields.because" :label="say(T.because)" :hint="say(T.becauseHint)" :lines="2" :most="400" :wrong="wrong['because']" />
+      <TextField
+        v-if="maker === 'service'"
+        v-model="fields.because"
+        :label="say(T.because)"
+        :hint="say(T.becauseHint)"
+        :lines="2"
+        :most="400"
+        :wrong="wrong['because']"
+      />
       <StepChecks v-if="against.length > 0" :warnings="against" :against="against" />
       <h3>{{ say(T.publishes) }}</h3>
       <p>{{ say(T.votersPublish) }}</p>

@@ -18,9 +18,7 @@ const term = (kind: keyof typeof BALANCE): string => `${say(BALANCE[kind])} ${co
   <section class="card balance-card">
     <h2>{{ say(T.balance) }}</h2>
     <ul class="balance">
-      <li v-for="[whole, ...parts] in SUMS" :key="whole">
-        <strong>{{ term(whole) }}</strong> = {{ parts.map(term).join(' + ') }}
-      </li>
+      <li v-for="[ whole, ...parts ] in SUMS" :key="whole"> <strong>{{ term(whole) }}</strong> = {{ parts.map(term).join(' + ') }} </li>
     </ul>
     <p class="hint">{{ say(T.countsSerials) }}</p>
   </section>

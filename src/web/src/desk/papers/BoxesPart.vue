@@ -63,7 +63,8 @@ const record = (): Promise<void> =>
   <section class="card">
     <h2>{{ say(T.heading) }}</h2>
     <p v-for="(one, index) in boxes.openings" :key="index">
-      {{ say(moment(one.opened_at)) }} · {{ say(one.seals_intact ? T.intact : T.broken) }} · <span lang="zh-CN">{{ one.place }} · {{ one.witnesses.join('、') }} {{ one.remark }}</span>
+      {{ say(moment(one.opened_at)) }} · {{ say(one.seals_intact ? T.intact : T.broken) }} ·
+      <span lang="zh-CN">{{ one.place }} · {{ one.witnesses.join('、') }} {{ one.remark }}</span>
     </p>
     <p v-for="seal in boxes.seals" :key="seal.box"><strong lang="zh-CN">{{ seal.box }}</strong> {{ say(describeSeal(seal)) }}</p>
     <div v-if="acts && boxes.takes_entries && !isEmptied" class="panel warn">

@@ -29,7 +29,9 @@ const MEANWHILE = [
 <template>
   <div class="grid halves">
     <section class="card">
-      <header><h2>{{ say(T.heading) }}</h2><p>{{ say(T.how) }}</p></header>
+      <header
+        ><h2>{{ say(T.heading) }}</h2><p>{{ say(T.how) }}</p></header
+      >
       <TellerNames :community="community" :poll="poll" />
       <StageList :stages="stages" />
       <button type="button" class="button" @click="$emit('refresh')"><AppIcon :icon="RefreshCw" />{{ say(W.refresh) }}</button>
@@ -38,7 +40,7 @@ const MEANWHILE = [
       <header><h2>{{ say(T.meanwhile) }}</h2></header>
       <ul class="lines">
         <li>{{ say(T.trustees) }}</li>
-        <li v-for="[path, name] in MEANWHILE" :key="path"><RouterLink :to="linkTo(path, community, poll)">{{ say(name) }}</RouterLink></li>
+        <li v-for="[ path, name ] in MEANWHILE" :key="path"><RouterLink :to="linkTo(path, community, poll)">{{ say(name) }}</RouterLink></li>
       </ul>
     </section>
   </div>

@@ -57,14 +57,24 @@ async function refresh(): Promise<void> {
     <SealPart v-if="papers.agreed" :community="community" :poll="poll" :papers="papers" :acts="isTeller" @done="refresh" />
     <p v-else-if="!ENDED.includes(own.state)" class="empty">{{ say(T.countWhen) }}</p>
     <template v-else-if="papers.balance.returned === 0">
-      <p v-if="boxes.value?.takes_entries === false" class="panel">{{ say(T.noPapers) }} <RouterLink :to="linkTo('result', community, poll)">{{ say(T.toTrustees) }}</RouterLink></p>
+      <p v-if="boxes.value?.takes_entries === false" class="panel"
+        >{{ say(T.noPapers) }} <RouterLink :to="linkTo('result', community, poll)">{{ say(T.toTrustees) }}</RouterLink></p
+      >
     </template>
     <template v-else>
       <p v-if="papers.entered[0]" class="panel" role="status">
         {{ say(T.waitsForSecond) }}<span lang="zh-CN">{{ papers.entered[0].name }}</span>
         <button type="button" class="small-button apart" @click="refresh">{{ say(T.look) }}</button>
       </p>
-      <TallyForm v-if="isTeller && boxes.value?.openings.length && draft.fields.round !== papers.round" :community="community" :poll="poll" :items="own.items" :papers="papers" :draft="draft" @done="refresh" />
+      <TallyForm
+        v-if="isTeller && boxes.value?.openings.length && draft.fields.round !== papers.round"
+        :community="community"
+        :poll="poll"
+        :items="own.items"
+        :papers="papers"
+        :draft="draft"
+        @done="refresh"
+      />
     </template>
   </AskedPart>
 </template>

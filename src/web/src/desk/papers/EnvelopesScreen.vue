@@ -62,7 +62,10 @@ function record(): void {
     <p v-if="!['announced', 'open', 'closed'].includes(own.state)" class="empty">{{ say(T.deskWhen) }}</p>
     <form v-else class="card" @submit.prevent="record">
       <OfflineForm v-bind="params.path" :ended="own.state === 'closed'" @closed="input?.focus()" />
-      <p v-if="own.state === 'open'">{{ say(papers.balance.issued > 0 && boxes.value?.emptied_afterwards === false ? T.recordBefore : SEALS.sealBefore) }}<strong>{{ say(deadline(closeOf(own) ?? '')) }}</strong></p>
+      <p v-if="own.state === 'open'"
+        >{{ say(papers.balance.issued > 0 && boxes.value?.emptied_afterwards === false ? T.recordBefore : SEALS.sealBefore)
+        }}<strong>{{ say(deadline(closeOf(own) ?? '')) }}</strong></p
+      >
       <div class="side-by-side">
         <div class="field">
           <label :for="`${id}-job`">{{ say(T.job) }}</label>

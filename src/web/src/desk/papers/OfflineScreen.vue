@@ -74,7 +74,17 @@ const discard = (own: string): Promise<void> =>
           </div>
           <div class="field">
             <label :for="id">{{ say(T.scan) }}</label>
-            <input :id="id" ref="input" v-model="serial" type="text" required maxlength="16" autocomplete="off" autocapitalize="characters" spellcheck="false" />
+            <input
+              :id="id"
+              ref="input"
+              v-model="serial"
+              type="text"
+              required
+              maxlength="16"
+              autocomplete="off"
+              autocapitalize="characters"
+              spellcheck="false"
+            />
           </div>
           <FormProblem :problem="problem" />
           <button type="submit" class="button main" :disabled="sending">{{ say(T.record) }}</button>

@@ -101,7 +101,9 @@ const remove = (index: number): void => void (papers.value = papers.value.filter
       <li v-for="(paper, index) in papers" :key="index">
         <strong>{{ index + 1 }}.</strong> {{ paper.join(' | ') }}
         <button type="button" class="small-button" :aria-label="`${say(T.change)} ${index + 1}`" @click="change(index)">{{ say(T.change) }}</button>
-        <button type="button" class="small-button" :disabled="changed !== undefined" :aria-label="`${say(T.remove)} ${index + 1}`" @click="remove(index)">{{ say(T.remove) }}</button>
+        <button type="button" class="small-button" :disabled="changed !== undefined" :aria-label="`${say(T.remove)} ${index + 1}`" @click="remove(index)">{{
+          say(T.remove)
+        }}</button>
       </li>
     </ol>
   </FoldPart>

@@ -79,14 +79,25 @@ const page = ({ q, cursor }: ListQuery) =>
         <TestPage :poll="poll" />
         <table class="list">
           <thead>
-            <tr><th scope="col">{{ say(T.stair) }}</th><th scope="col" class="number">{{ say(T.voters) }}</th><td></td></tr>
+            <tr
+              ><th scope="col">{{ say(T.stair) }}</th><th scope="col" class="number">{{ say(T.voters) }}</th><td></td></tr
+            >
           </thead>
           <tbody>
             <tr v-for="stair in value" :key="nameStair(stair).zh">
               <th scope="row">{{ say(nameStair(stair)) }}</th>
               <td class="number">{{ stair.voters }}</td>
               <td>
-                <button type="button" class="small-button" :disabled="sending" :aria-label="`${say(T.printStair)} ${say(nameStair(stair))}`" @click="printStair(stair)">{{ say(T.printStair) }}</button>
+                <button
+                  type="button"
+                  class="small-button"
+                  :disabled="sending"
+                  :aria-label="`${say(T.printStair)} ${say(nameStair(stair))}`"
+                  @click="printStair(stair)"
+                  >{{
+                    say(T.printStair)
+                  }}</button
+                >
               </td>
             </tr>
           </tbody>
@@ -96,11 +107,19 @@ const page = ({ q, cursor }: ListQuery) =>
     </AskedPart>
     <template v-if="papers.balance.printed > 0">
       <h2>{{ say(T.all) }}</h2>
-      <ListFrame :key="JSON.stringify(papers.balance)" v-slot="{ rows }" :page="page" :search="say(T.search)" :sheet="{ path: `/api/v1/communities/${community}/polls/${poll}/papers/list`, name: say(T.ballots) }">
+      <ListFrame
+        :key="JSON.stringify(papers.balance)"
+        v-slot="{ rows }"
+        :page="page"
+        :search="say(T.search)"
+        :sheet="{ path: `/api/v1/communities/${community}/polls/${poll}/papers/list`, name: say(T.ballots) }"
+      >
         <div class="scroll" tabindex="0" role="region" :aria-label="say(T.all)">
           <table class="list">
             <thead>
-              <tr><th scope="col">{{ say(T.serial) }}</th><th scope="col">{{ say(T.room) }}</th><th scope="col">{{ say(T.state) }}</th><td></td></tr>
+              <tr
+                ><th scope="col">{{ say(T.serial) }}</th><th scope="col">{{ say(T.room) }}</th><th scope="col">{{ say(T.state) }}</th><td></td></tr
+              >
             </thead>
             <tbody>
               <tr v-for="{ serial, room, state, number } in rows" :key="serial">
@@ -108,7 +127,16 @@ const page = ({ q, cursor }: ListQuery) =>
                 <td lang="zh-CN">{{ room }}</td>
                 <td>{{ say(STATES[state]) }}</td>
                 <td>
-                  <button v-if="number && ['issued', 'handed_over'].includes(state)" type="button" class="small-button" :disabled="sending" @click="send(() => show({ number }))">{{ say(T.again) }}</button>
+                  <button
+                    v-if="number && ['issued', 'handed_over'].includes(state)"
+                    type="button"
+                    class="small-button"
+                    :disabled="sending"
+                    @click="send(() => show({ number }))"
+                    >{{
+                      say(T.again)
+                    }}</button
+                  >
                 </td>
               </tr>
             </tbody>

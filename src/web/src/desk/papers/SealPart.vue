@@ -65,7 +65,9 @@ const beginAnew = (): Promise<void> =>
     <ol class="card sealing">
       <li><button type="button" class="button" :disabled="sending" @click="print">{{ say(T.printSheet) }}</button> {{ say(T.sign) }}</li>
       <li>
-        <label class="button file">{{ say(T.upload) }}<input type="file" accept="image/jpeg,image/png,image/webp,application/pdf" :disabled="sending" @change="upload" /></label>
+        <label class="button file"
+          >{{ say(T.upload) }}<input type="file" accept="image/jpeg,image/png,image/webp,application/pdf" :disabled="sending" @change="upload" /></label
+        >
         <span v-if="papers.scan" class="is-good"> ✓ {{ say(T.uploaded) }}</span>
       </li>
       <li>

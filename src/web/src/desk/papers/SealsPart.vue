@@ -43,7 +43,9 @@ const describe = (): Promise<void> => confirm({ box: fields.box, sealed_at: fiel
       <li v-for="seal in seals" :key="seal.box">
         <strong lang="zh-CN">{{ seal.box }}</strong> {{ say(describeSeal(seal)) }} <small lang="zh-CN">{{ seal.tellers.join('、') }}</small>
         <template v-if="seal.tellers.length < 2">
-          <button v-if="!stated.has(keyOf(seal))" type="button" class="small-button apart" :disabled="sending" @click="confirm(seal)">{{ say(SEALS.confirm) }}</button>
+          <button v-if="!stated.has(keyOf(seal))" type="button" class="small-button apart" :disabled="sending" @click="confirm(seal)">{{
+            say(SEALS.confirm)
+          }}</button>
           <button type="button" class="small-button" @click="Object.assign(fields, { box: seal.box, isShown: true })">{{ say(SEALS.correct) }}</button>
         </template>
       </li>

@@ -77,7 +77,16 @@ const handIn = (): Promise<void> =>
     <h2>{{ say(T.piles) }}</h2>
     <p class="hint">{{ say(T.pilesHint) }}</p>
     <div class="side-by-side piles">
-      <TextField v-for="kind in PILES" :key="kind" :model-value="pileText(kind)" :label="say(BALANCE[kind])" inputmode="numeric" optional :wrong="faultOfPile(kind)" @update:model-value="fields.piles[kind] = $event" />
+      <TextField
+        v-for="kind in PILES"
+        :key="kind"
+        :model-value="pileText(kind)"
+        :label="say(BALANCE[kind])"
+        inputmode="numeric"
+        optional
+        :wrong="faultOfPile(kind)"
+        @update:model-value="fields.piles[kind] = $event"
+      />
     </div>
     <p>{{ say(explainUnused(papers.balance)) }}</p>
   </section>
@@ -97,13 +106,22 @@ const handIn = (): Promise<void> =>
       <table class="list totals">
         <caption lang="zh-CN">{{ title }}</caption>
         <thead>
-          <tr><td></td><th v-for="side in SIDES" :key="side" scope="col" class="number">{{ say(T[side]) }}</th></tr>
+          <tr
+            ><td></td><th v-for="side in SIDES" :key="side" scope="col" class="number">{{ say(T[side]) }}</th></tr
+          >
         </thead>
         <tbody>
           <tr v-for="{ pointer, name, weight } in lines" :key="pointer" :class="{ chosen: differs(pointer) }">
             <th scope="row">{{ say(name) }} <span v-if="faultOf(pointer)" class="complaint">✗ {{ faultOf(pointer) }}</span></th>
             <td v-for="side in SIDES" :key="side" class="number">
-              <input v-if="fields.how === 'totals'" v-model="fields.totals[`${pointer}/${side}`]" type="text" inputmode="decimal" placeholder="0" :aria-label="`${title} ${say(name)} ${say(T[side])}`" />
+              <input
+                v-if="fields.how === 'totals'"
+                v-model="fields.totals[`${pointer}/${side}`]"
+                type="text"
+                inputmode="decimal"
+                placeholder="0"
+                :aria-label="`${title} ${say(name)} ${say(T[side])}`"
+              />
               <template v-else>{{ side === 'area' ? say(area(weight.area)) : weight.people }}</template>
             </td>
           </tr>
@@ -112,6 +130,8 @@ const handIn = (): Promise<void> =>
       <p v-for="own in [faultOf(`/${index}`), faultOf(`/${index}/options`)].filter(Boolean)" :key="own!" class="complaint">✗ {{ own }}</p>
     </div>
     <FormProblem :problem="problem" />
-    <p class="actions"><button type="button" class="button main" :disabled="sending || counted.unreadable.length > 0" @click="handIn">{{ say(T.handIn) }}</button></p>
+    <p class="actions"
+      ><button type="button" class="button main" :disabled="sending || counted.unreadable.length > 0" @click="handIn">{{ say(T.handIn) }}</button></p
+    >
   </section>
 </template>

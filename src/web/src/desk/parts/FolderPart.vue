@@ -45,11 +45,23 @@ const remove = (file: string): Promise<void> =>
 <template>
   <AskedPart v-slot="{ value }" :asked="asked">
     <div class="folder" role="group" :aria-label="name">
-      <label v-if="value.may_add" class="small-button file">{{ say(T.upload) }}<input type="file" multiple :accept="SCANS" :aria-label="`${say(T.upload)} ${name}`" :disabled="sending" @change="upload" /></label>
+      <label v-if="value.may_add" class="small-button file"
+        >{{ say(T.upload) }}<input type="file" multiple :accept="SCANS" :aria-label="`${say(T.upload)} ${name}`" :disabled="sending" @change="upload" /></label
+      >
       <span v-if="value.documents.length === 0" class="soft">{{ say(T.none) }}</span>
       <span v-for="(own, index) in value.documents" :key="own.id">
         <button type="button" class="small-button" :disabled="sending" @click="look(own)">✓ {{ say(T.file) }} {{ index + 1 }}</button>
-        <button v-if="value.may_remove" type="button" class="small-button apart" :aria-label="`${say(T.remove)} ${index + 1}`" :disabled="sending" @click="remove(own.id)">{{ say(T.remove) }}</button>
+        <button
+          v-if="value.may_remove"
+          type="button"
+          class="small-button apart"
+          :aria-label="`${say(T.remove)} ${index + 1}`"
+          :disabled="sending"
+          @click="remove(own.id)"
+          >{{
+            say(T.remove)
+          }}</button
+        >
       </span>
     </div>
   </AskedPart>

@@ -93,7 +93,9 @@ const ALL = computed(() => said(`共 ${written(total.value ?? 0)} 条`, `${writt
     <p v-if="problem" class="panel bad" role="alert">{{ problem.message }}</p>
     <MoreRows :key="JSON.stringify(chosen)" :page="load">
       <template #default="{ rows }"><slot :rows="rows" /></template>
-      <template #none><slot name="none"><p class="empty">{{ say(T.none) }}</p></slot></template>
+      <template #none
+        ><slot name="none"><p class="empty">{{ say(T.none) }}</p></slot></template
+      >
     </MoreRows>
   </div>
 </template>

@@ -13,7 +13,9 @@ const GAP = /(【请填写】)/;
     <!-- No headings: the paper is quoted, and its titles are none of this page. -->
     <p class="title">{{ findPart(parts, 'title') }}</p>
     <p v-for="(line, at) in listLines(kind, parts)" :key="at" :class="`as-${line.role}`">
-      <template v-for="(piece, index) in line.text.split(GAP)" :key="index"><mark v-if="GAP.test(piece)">{{ piece }}</mark><template v-else>{{ piece }}</template></template>
+      <template v-for="(piece, index) in line.text.split(GAP)" :key="index"
+        ><mark v-if="GAP.test(piece)">{{ piece }}</mark><template v-else>{{ piece }}</template></template
+      >
     </p>
     <p class="end">{{ findPart(parts, 'signature') }}<br />{{ findPart(parts, 'date') }}</p>
   </article>

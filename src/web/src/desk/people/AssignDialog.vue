@@ -54,7 +54,9 @@ const save = (): Promise<void> =>
   <DialogFrame :heading="say(labelled(T.assign, colleague.name))" @close="$emit('close')">
     <form @submit.prevent="save">
       <FormProblem :problem="problem" />
-      <p v-if="newer" class="panel warn" role="alert">{{ say(T.stale) }} {{ say(T.now) }}{{ newer.length > 0 ? say(buildingsInWords(newer)) : say(T.alone) }}</p>
+      <p v-if="newer" class="panel warn" role="alert"
+        >{{ say(T.stale) }} {{ say(T.now) }}{{ newer.length > 0 ? say(buildingsInWords(newer)) : say(T.alone) }}</p
+      >
       <BuildingTicks v-model="ticked" :label="say(T.where)" :buildings="buildings" :others="others" />
       <div class="actions">
         <button type="submit" class="button main" :disabled="sending || buildings.length === 0">{{ say(W.save) }}</button>

@@ -75,9 +75,26 @@ const job = (own: Grant): string => (own === 'operator' ? '' : say(JOBS[own]));
         <button type="button" class="small-button" :disabled="sending" @click="makeLeft">{{ say(SHARED.again) }}</button>
       </p>
       <p v-if="links.length > 1">
-        <button v-for="({ name }, index) in links" :key="index" type="button" class="small-button" lang="zh-CN" :aria-pressed="index === at" @click="at = index">{{ name }}</button>
+        <button
+          v-for="({ name }, index) in links"
+          :key="index"
+          type="button"
+          class="small-button"
+          lang="zh-CN"
+          :aria-pressed="index === at"
+          @click="at = index"
+          >{{
+            name
+          }}</button
+        >
       </p>
-      <LinkCard :link="shown.link.link" :words="invitationWords(place, role, shown.link.link, shown.name)" :until="shown.link.expires_at" :busy="sending" @done="$emit('close')">
+      <LinkCard
+        :link="shown.link.link"
+        :words="invitationWords(place, role, shown.link.link, shown.name)"
+        :until="shown.link.expires_at"
+        :busy="sending"
+        @done="$emit('close')"
+      >
         <button v-if="at + 1 < links.length" type="button" class="button" @click="at += 1">{{ say(T.next) }}</button>
       </LinkCard>
     </template>
@@ -88,13 +105,22 @@ const job = (own: Grant): string => (own === 'operator' ? '' : say(JOBS[own]));
         <p v-if="roles.includes('chair')" class="hint">{{ say(T.secretary) }}</p>
         <div>
           <label v-for="own in roles" :key="own" class="choice">
-            <input v-model="role" type="radio" name="role" :value="own" required /><span><strong>{{ say(ROLES[own]) }}</strong> <small>{{ job(own) }}</small></span>
+            <input v-model="role" type="radio" name="role" :value="own" required /><span
+              ><strong>{{ say(ROLES[own]) }}</strong> <small>{{ job(own) }}</small></span
+            >
           </label>
         </div>
       </fieldset>
       <TextField v-model="typed" :label="say(T.names)" :hint="say(T.namesHint)" :lines="3" :most="2000" optional :wrong="wrong['name']" />
       <p v-if="role === 'canvasser' && names.length > 1" class="hint">{{ say(T.whereLater) }}</p>
-      <BuildingTicks v-else-if="role === 'canvasser' && buildings.length > 0" v-model="ticked" :label="say(T.where)" :hint="say(T.whereHint)" :buildings="buildings" :others="staff" />
+      <BuildingTicks
+        v-else-if="role === 'canvasser' && buildings.length > 0"
+        v-model="ticked"
+        :label="say(T.where)"
+        :hint="say(T.whereHint)"
+        :buildings="buildings"
+        :others="staff"
+      />
       <label v-if="role !== 'property_company'" class="tick"><input v-model="property" type="checkbox" />{{ say(T.isProperty) }}</label>
       <div class="actions">
         <button type="submit" class="button main" :disabled="sending">{{ say(T.make) }}</button>

@@ -98,7 +98,11 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
   <AskedPart v-slot="{ value: { staff, open, buildings, offices } }" :asked="asked">
-    <PageActions><button v-if="mayInvite.length > 0" type="button" class="button main" @click="inviting = true"><AppIcon :icon="UserPlus" />{{ say(T.invite) }}</button></PageActions>
+    <PageActions
+      ><button v-if="mayInvite.length > 0" type="button" class="button main" @click="inviting = true"
+        ><AppIcon :icon="UserPlus" />{{ say(T.invite) }}</button
+      ></PageActions
+    >
     <FormProblem :problem="problem" />
     <div v-if="has('operator') && !staff.some(({ role }) => role === 'chair')" class="panel warn">
       <p>{{ say(T.noChair) }}</p>
@@ -117,14 +121,18 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
             <span v-else class="soft">{{ say(T.unnamed) }}</span>
             <p>{{ say(ROLES[one.role as Role]) }} {{ say(buildingsInWords(one.buildings)) }} · {{ say(T.until) }} {{ say(moment(one.expires_at)) }}</p>
           </div>
-          <button v-if="mayGrant.length > 0 || one.role === 'chair'" type="button" class="small-button" :disabled="sending" @click="withdraw(one)">{{ say(T.withdraw) }}</button>
+          <button v-if="mayGrant.length > 0 || one.role === 'chair'" type="button" class="small-button" :disabled="sending" @click="withdraw(one)">{{
+            say(T.withdraw)
+          }}</button>
         </li>
       </ul>
     </section>
 
     <div class="grid halves">
       <section v-for="{ role, people } in groups(staff)" :key="role" class="card job">
-        <header><h2>{{ say(ROLES[role]) }}</h2><p>{{ say(JOBS[role]) }}</p></header>
+        <header
+          ><h2>{{ say(ROLES[role]) }}</h2><p>{{ say(JOBS[role]) }}</p></header
+        >
         <p v-if="role === 'supervisor' && offices.length > 0">{{ say(officeStaff(offices)) }}</p>
         <p v-else-if="people.length === 0" class="soft">{{ say(T.nobody) }}</p>
         <ul v-if="people.length > 0" class="list">
@@ -139,8 +147,18 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
               </template>
             </div>
             <button v-if="role === 'canvasser' && canAssign(buildings)" type="button" class="small-button" @click="assigning = one">{{ say(T.assign) }}</button>
-            <button v-if="manageable && one.account !== session.me?.id" type="button" class="small-button" @click="manage(one, staff)">{{ say(T.manage) }}</button>
-            <button v-else-if="role === 'chair' && mayStepDown && one.account === session.me?.id" type="button" class="small-button" @click="manage(one, staff)">{{ say(T.stepDown) }}</button>
+            <button v-if="manageable && one.account !== session.me?.id" type="button" class="small-button" @click="manage(one, staff)">{{
+              say(T.manage)
+            }}</button>
+            <button
+              v-else-if="role === 'chair' && mayStepDown && one.account === session.me?.id"
+              type="button"
+              class="small-button"
+              @click="manage(one, staff)"
+              >{{
+                say(T.stepDown)
+              }}</button
+            >
           </li>
         </ul>
       </section>
@@ -150,8 +168,35 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
       <p>{{ say(T.barredWhy) }}</p>
     </FoldPart>
 
-    <InviteDialog v-if="inviting" :community="community" :place="place.community.value?.name ?? ''" :roles="mayInvite" :buildings="buildings" :staff="staff" @close="inviting = false" @made="invited" />
-    <AssignDialog v-if="assigning" :community="community" :colleague="assigning" :buildings="buildings" :others="staff.filter((one) => one.account !== assigning?.account)" @close="assigning = undefined" @done="done" @changed="asked.again()" />
-    <PersonDialog v-if="managed" :community="community" :held="managed" :contact="has('chair', 'member', 'supervisor')" :may-take="mayGrant" :may-step-down="mayStepDown" @close="managed = undefined" @done="done" />
+    <InviteDialog
+      v-if="inviting"
+      :community="community"
+      :place="place.community.value?.name ?? ''"
+      :roles="mayInvite"
+      :buildings="buildings"
+      :staff="staff"
+      @close="inviting = false"
+      @made="invited"
+    />
+    <AssignDialog
+      v-if="assigning"
+      :community="community"
+      :colleague="assigning"
+      :buildings="buildings"
+      :others="staff.filter((one) => one.account !== assigning?.account)"
+      @close="assigning = undefined"
+      @done="done"
+      @changed="asked.again()"
+    />
+    <PersonDialog
+      v-if="managed"
+      :community="community"
+      :held="managed"
+      :contact="has('chair', 'member', 'supervisor')"
+      :may-take="mayGrant"
+      :may-step-down="mayStepDown"
+      @close="managed = undefined"
+      @done="done"
+    />
   </AskedPart>
 </template>

@@ -85,7 +85,9 @@ const remove = ({ account, name, role, version }: Colleague): Promise<void> =>
       <template v-if="takeable.length > 0">
         <h3>{{ say(T.remove) }}</h3>
         <p class="hint">{{ say(isSelf ? T.stepDownHint : T.removeHint) }}</p>
-        <button v-for="own in takeable" :key="own.role" type="button" class="button danger" :disabled="sending" @click="remove(own)">{{ say(labelled(T.remove, ROLES[own.role])) }}</button>
+        <button v-for="own in takeable" :key="own.role" type="button" class="button danger" :disabled="sending" @click="remove(own)">{{
+          say(labelled(T.remove, ROLES[own.role]))
+        }}</button>
       </template>
     </template>
   </DialogFrame>

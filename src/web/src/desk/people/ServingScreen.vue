@@ -85,14 +85,31 @@ const firstLeft = computed(() => offices.value.find(({ left }) => left.length > 
   <p v-else-if="!names" class="panel">{{ say(T.chairNames) }}</p>
   <AskedPart v-slot="{ value: { barred, named } }" :asked="asked">
     <section v-for="{ role, people, left } in offices" :key="role" class="card job">
-      <header><h2>{{ say(ROLES[role]) }}</h2><p>{{ say(JOBS[role]) }}</p></header>
+      <header
+        ><h2>{{ say(ROLES[role]) }}</h2><p>{{ say(JOBS[role]) }}</p></header
+      >
       <p v-if="people.length === 0" class="panel">{{ say(T.none) }} <RouterLink :to="linkTo('people', community)">{{ say(T.toPeople) }}</RouterLink></p>
       <p v-else-if="role === 'teller' && people.filter((one) => named.has(nameOf(one))).length < 2" class="panel warn">{{ say(T.few) }}</p>
-      <button v-if="names && left.length > 0" type="button" class="button" :class="{ main: left === firstLeft }" :disabled="busy" @click="changeAll(left, true)">{{ say(T.all) }}</button>
+      <button
+        v-if="names && left.length > 0"
+        type="button"
+        class="button"
+        :class="{ main: left === firstLeft }"
+        :disabled="busy"
+        @click="changeAll(left, true)"
+        >{{
+          say(T.all)
+        }}</button
+      >
       <ul class="list">
         <li v-for="one in people" :key="one.account">
           <label class="tick">
-            <input type="checkbox" :checked="named.has(nameOf(one))" :disabled="!names || busy || (barred.has(one.account) && !named.has(nameOf(one)))" @change="changeAll([one], !named.has(nameOf(one)))" />
+            <input
+              type="checkbox"
+              :checked="named.has(nameOf(one))"
+              :disabled="!names || busy || (barred.has(one.account) && !named.has(nameOf(one)))"
+              @change="changeAll([one], !named.has(nameOf(one)))"
+            />
             <span><strong lang="zh-CN">{{ one.name }}</strong> <small>{{ one.login }}</small></span>
           </label>
           <span v-if="role === 'canvasser'" class="soft apart">{{ say(buildingsInWords(one.buildings)) }}</span>

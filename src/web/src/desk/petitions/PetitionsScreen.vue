@@ -34,7 +34,8 @@ function callAssembly(petition: Petition): void {
     <section v-for="petition in items" :key="petition.id" class="card petition">
       <h2>{{ say(TITLES[petition.kind]) }} <span class="tag" :class="{ warn: petition.handed_in_at }">{{ say(STATES[petition.state]) }}</span></h2>
       <p class="soft">
-        {{ say(day(petition.opened_at)) }} {{ say(T.opened) }}<template v-if="petition.handed_in_at"> · {{ say(day(petition.handed_in_at)) }} {{ say(T.handedIn) }}</template>
+        {{ say(day(petition.opened_at)) }} {{ say(T.opened)
+        }}<template v-if="petition.handed_in_at"> · {{ say(day(petition.handed_in_at)) }} {{ say(T.handedIn) }}</template>
       </p>
       <p v-if="petition.text" class="panel demand" lang="zh-CN">{{ petition.text }}</p>
       <div class="progress"><PetitionProgress :petition="petition" /></div>

@@ -36,7 +36,9 @@ const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/c
     <div class="scroll">
       <table class="list">
         <thead>
-          <tr><th v-for="heading in [T.unit, T.name, T.area, T.signingMethod, T.signedAt, T.check]" :key="heading.en">{{ say(heading) }}</th></tr>
+          <tr
+            ><th v-for="heading in [T.unit, T.name, T.area, T.signingMethod, T.signedAt, T.check]" :key="heading.en">{{ say(heading) }}</th></tr
+          >
         </thead>
         <tbody>
           <tr v-for="signature in details.signatures" :key="signature.id">

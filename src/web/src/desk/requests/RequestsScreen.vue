@@ -64,7 +64,13 @@ const T = {
   <h1 class="unseen">{{ say(T.heading) }}</h1>
   <p :class="takesRequests ? 'soft' : 'empty'">{{ say(takesRequests ? T.intro : T.when) }}</p>
   <FormProblem :problem="problem" />
-  <ListFrame v-if="takesRequests" :key="changes" :page="page" :search="say(T.find)" :sheet="{ path: `/api/v1/communities/${community}/polls/${poll}/voter-requests`, name: say(T.heading) }">
+  <ListFrame
+    v-if="takesRequests"
+    :key="changes"
+    :page="page"
+    :search="say(T.find)"
+    :sheet="{ path: `/api/v1/communities/${community}/polls/${poll}/voter-requests`, name: say(T.heading) }"
+  >
     <template #default="{ rows }">
       <ul class="list">
         <li v-for="request in rows" :key="request.id">

@@ -63,7 +63,9 @@ const saveRecord = (): Promise<void> =>
       <PageActions>
         <SheetButton :community="community" :poll="poll" sheet="summary" :name="say(T.sheet)" />
         <SheetButton v-if="progress.road.state !== 'counted'" :community="community" :poll="poll" sheet="poster" :name="say(T.poster)" />
-        <a v-if="!hasEnded(progress.road.state)" class="button" :href="recordPath" download="record.zip" @click="tell(T.recordIs)"><AppIcon :icon="Download" />{{ say(T.record) }}</a>
+        <a v-if="!hasEnded(progress.road.state)" class="button" :href="recordPath" download="record.zip" @click="tell(T.recordIs)"
+          ><AppIcon :icon="Download" />{{ say(T.record) }}</a
+        >
         <button v-else type="button" class="button" :disabled="sending" @click="saveRecord"><AppIcon :icon="Download" />{{ say(T.record) }}</button>
         <StepButton v-if="mayPublish" :progress="progress" main @done="refresh" />
         <RouterLink v-else-if="progress.road.next" class="button" :to="linkTo('', community, poll)">{{ say(T.next) }}</RouterLink>
@@ -73,7 +75,15 @@ const saveRecord = (): Promise<void> =>
         <template #urgent>
           <RoundLink :poll="progress.poll" />
           <RunOffPart :poll="progress.poll" :result="counted.result" />
-          <TiePart v-if="tied" :community="community" :poll="poll" :item="tied" :lot="counted.lot" :published="progress.road.state !== 'counted'" @changed="refresh" />
+          <TiePart
+            v-if="tied"
+            :community="community"
+            :poll="poll"
+            :item="tied"
+            :lot="counted.lot"
+            :published="progress.road.state !== 'counted'"
+            @changed="refresh"
+          />
         </template>
       </ResultView>
       <SecrecyNote v-if="!hasEnded(progress.road.state)" :community="community" :poll="poll" stage="counted" />
@@ -82,7 +92,9 @@ const saveRecord = (): Promise<void> =>
       {{ say(T.papers) }} <RouterLink v-if="mayOpen('count', roles)" :to="linkTo('count', community, poll)">{{ say(T.toCount) }}</RouterLink>
     </p>
     <section v-else-if="count" class="card">
-      <PageActions><button type="button" class="button" @click="refresh"><AppIcon :icon="RefreshCw" />{{ say(W.refresh) }}</button></PageActions>
+      <PageActions
+        ><button type="button" class="button" @click="refresh"><AppIcon :icon="RefreshCw" />{{ say(W.refresh) }}</button></PageActions
+      >
       <h2>{{ say(T.trustees) }}</h2>
       <SecrecyNote :community="community" :poll="poll" stage="counted" />
       <CountTrustees :community="community" :count="count" @changed="refresh" />

@@ -32,10 +32,19 @@ async function begin(_: string, header: Readonly<Record<string, string>>): Promi
   <section v-if="undecided.length > 0 && !poll.run_off" class="card">
     <h2>{{ say(T.heading) }}</h2>
     <p v-for="item in undecided" :key="item.title">
-      <span v-if="undecided.length > 1" lang="zh-CN">{{ item.title }} · </span>{{ say(T.among) }}<strong lang="zh-CN">{{ item.run_off.map(({ name }) => name).join('、') }}</strong>
+      <span v-if="undecided.length > 1" lang="zh-CN">{{ item.title }} · </span>{{ say(T.among)
+      }}<strong lang="zh-CN">{{ item.run_off.map(({ name }) => name).join('、') }}</strong>
     </p>
     <button v-if="mayBegin" type="button" class="button main" @click="isOpen = true">{{ say(T.begin) }}</button>
     <p v-else class="soft">{{ say(poll.state === 'counted' ? T.afterPublishing : T.chairOnly) }}</p>
-    <ReasonDialog v-if="isOpen" :heading="T.begin" :note="T.note" :reasons="[{ value: 'no_decision', name: T.heading }]" :name="T.begin" :act="begin" @close="isOpen = false" />
+    <ReasonDialog
+      v-if="isOpen"
+      :heading="T.begin"
+      :note="T.note"
+      :reasons="[{ value: 'no_decision', name: T.heading }]"
+      :name="T.begin"
+      :act="begin"
+      @close="isOpen = false"
+    />
   </section>
 </template>

@@ -55,12 +55,16 @@ async function beginRevote(_: string, header: Readonly<Record<string, string>>):
 <template>
   <section class="card">
     <h2>{{ say(T.heading) }}</h2>
-    <p v-for="(tie, index) in ties" :key="index"><strong lang="zh-CN">{{ tie.candidates.map((at) => item.options[at]?.name).join('、') }}</strong> {{ say(T.contest(tie)) }}</p>
+    <p v-for="(tie, index) in ties" :key="index"
+      ><strong lang="zh-CN">{{ tie.candidates.map((at) => item.options[at]?.name).join('、') }}</strong> {{ say(T.contest(tie)) }}</p
+    >
     <AskedPart v-slot="{ value: { byLot, revote } }" :asked="asked">
       <template v-if="lot">
         <TieLotView :lot="lot" :item="item" />
         <template v-if="!lot.seed">
-          <button v-if="leads && Date.parse(lot.seed_from) <= serviceNow()" type="button" class="button main" @click="open = 'seed'">{{ say(LOT.enter) }}</button>
+          <button v-if="leads && Date.parse(lot.seed_from) <= serviceNow()" type="button" class="button main" @click="open = 'seed'">{{
+            say(LOT.enter)
+          }}</button>
           <p v-else>{{ say(LOT.waits) }}</p>
         </template>
       </template>
@@ -68,10 +72,20 @@ async function beginRevote(_: string, header: Readonly<Record<string, string>>):
       <p v-else-if="!byLot && ties.every(({ seats }) => seats === 0)">{{ say(T.onlyAlternates) }}</p>
       <template v-else>
         <p>{{ say(byLot ? T.byLot : T.byRevote) }}</p>
-        <button v-if="leads && published" type="button" class="button main" @click="open = byLot ? 'announce' : 'revote'">{{ say(byLot ? LOT.announce : T.revote) }}</button>
+        <button v-if="leads && published" type="button" class="button main" @click="open = byLot ? 'announce' : 'revote'">{{
+          say(byLot ? LOT.announce : T.revote)
+        }}</button>
       </template>
     </AskedPart>
-    <ReasonDialog v-if="open === 'revote'" :heading="T.revote" :note="T.revoteNote" :reasons="[{ value: 'tie', name: T.heading }]" :name="T.revote" :act="beginRevote" @close="open = undefined" />
+    <ReasonDialog
+      v-if="open === 'revote'"
+      :heading="T.revote"
+      :note="T.revoteNote"
+      :reasons="[{ value: 'tie', name: T.heading }]"
+      :name="T.revote"
+      :act="beginRevote"
+      @close="open = undefined"
+    />
     <LotDialog v-else-if="open" v-bind="params.path" :act="open" tie @close="open = undefined" @done="showLot" />
   </section>
 </template>

@@ -11,7 +11,9 @@ defineProps<{ milestones: readonly Milestone[] }>();
 
 <template>
   <section class="card">
-    <header><h2>{{ say(T.allDates) }}</h2><p v-if="milestones.some(({ plan }) => plan)">{{ say(T.plannedDates) }}</p></header>
+    <header
+      ><h2>{{ say(T.allDates) }}</h2><p v-if="milestones.some(({ plan }) => plan)">{{ say(T.plannedDates) }}</p></header
+    >
     <p v-if="milestones.length === 0" class="empty">{{ say(T.noDates) }}</p>
     <ol v-else class="list milestones">
       <li v-for="{ day, name, plan } in milestones" :key="name.en" :class="{ soft: day < dayAt(serviceNow()) }">

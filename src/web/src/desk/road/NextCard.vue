@@ -44,13 +44,19 @@ const classOf = (index: number): string => (index === 0 && next.value.step !== '
 <template>
   <NextFrame :heading="say(next.heading)" :when="next.when && say(next.when)" :is-wait="next.isWait">
     <p v-for="line in next.lines" :key="line.en">{{ say(line) }}</p>
-    <TellerNames v-if="(progress.road.counting?.papers_open || progress.road.counting?.entries_until) && mayOpen('staff', roles)" :community="progress.poll.community" :poll="progress.poll.id" />
+    <TellerNames
+      v-if="(progress.road.counting?.papers_open || progress.road.counting?.entries_until) && mayOpen('staff', roles)"
+      :community="progress.poll.community"
+      :poll="progress.poll.id"
+    />
     <slot />
     <template #buttons>
       <StepButton v-if="next.step === 'main'" :progress="progress" main @done="$emit('done')" />
       <template v-for="(way, index) in ways" :key="way.name.en">
         <a v-if="'href' in way" :class="classOf(index)" :href="way.href">{{ say(way.name) }}</a>
-        <RouterLink v-else :class="classOf(index)" :to="linkTo(way.path, progress.poll.community, way.of === 'community' ? '' : progress.poll.id)">{{ say(way.name) }}</RouterLink>
+        <RouterLink v-else :class="classOf(index)" :to="linkTo(way.path, progress.poll.community, way.of === 'community' ? '' : progress.poll.id)">{{
+          say(way.name)
+        }}</RouterLink>
       </template>
       <StepButton v-if="next.step === 'aside'" :progress="progress" :main="false" :label="next.stepName" @done="$emit('done')" />
       <slot name="buttons" />

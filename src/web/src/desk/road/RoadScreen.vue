@@ -106,7 +106,9 @@ async function done(): Promise<void> {
       <div>
         <NextCard :progress="progress" @done="refresh">
           <template #buttons>
-            <button v-if="leads && state === 'cancelled'" type="button" class="button main" :disabled="sending" @click="beginAgain">{{ say(T.beginAgain) }}</button>
+            <button v-if="leads && state === 'cancelled'" type="button" class="button main" :disabled="sending" @click="beginAgain">{{
+              say(T.beginAgain)
+            }}</button>
           </template>
         </NextCard>
         <section v-if="progress.road.next?.blockers.length || needsOffers" class="card">
@@ -114,7 +116,10 @@ async function done(): Promise<void> {
           <ul class="list">
             <li v-for="(blocker, index) in progress.road.next?.blockers" :key="index">
               <span class="tile" :class="{ warn: !blocker.until }"><AppIcon :icon="blocker.until ? Clock : CircleAlert" /></span>
-              <div class="grow">{{ say(blocker.code === 'too_early' && progress.road.next?.action === 'open' ? T.notOpenYet : withShortDays(blocker.words)) }}<p v-if="blocker.can_be_set_aside && !blocker.until">{{ say(T.asideFirst) }}</p></div>
+              <div class="grow"
+                >{{ say(blocker.code === 'too_early' && progress.road.next?.action === 'open' ? T.notOpenYet : withShortDays(blocker.words))
+                }}<p v-if="blocker.can_be_set_aside && !blocker.until">{{ say(T.asideFirst) }}</p></div
+              >
               <RouterLink v-if="remedy(blocker.code)" :to="remedy(blocker.code)!" class="small-button">{{ say(T.handle) }}</RouterLink>
             </li>
             <li v-if="needsOffers">
@@ -139,6 +144,14 @@ async function done(): Promise<void> {
         </FoldPart>
       </div>
     </div>
-    <ReturnDialog v-if="open" :community="community" :poll="poll" :version="progress.version" :earlier="open === 'back' ? earlier : []" @close="open = undefined" @done="done" />
+    <ReturnDialog
+      v-if="open"
+      :community="community"
+      :poll="poll"
+      :version="progress.version"
+      :earlier="open === 'back' ? earlier : []"
+      @close="open = undefined"
+      @done="done"
+    />
   </AskedPart>
 </template>

@@ -30,6 +30,16 @@ function finish(): void {
   <!-- Outside of the filled card and the page's head, whose styles it would take. -->
   <Teleport v-if="isOpen && next" to="#content">
     <!-- Made anew if the step has changed meanwhile: its times and its reason would be those of before. -->
-    <StepDialog :key="JSON.stringify(next)" :community="progress.poll.community" :poll="progress.poll.id" :version="progress.version" :next="next" :road="progress.road" :has-offers="progress.poll.items.some(({ type }) => type === 'choice')" @close="isOpen = false" @done="finish" />
+    <StepDialog
+      :key="JSON.stringify(next)"
+      :community="progress.poll.community"
+      :poll="progress.poll.id"
+      :version="progress.version"
+      :next="next"
+      :road="progress.road"
+      :has-offers="progress.poll.items.some(({ type }) => type === 'choice')"
+      @close="isOpen = false"
+      @done="finish"
+    />
   </Teleport>
 </template>

@@ -94,7 +94,14 @@ const take = (): Promise<void> =>
 </script>
 
 <template>
-  <DialogFrame v-if="words" :heading="say(words.name)" :hint="say(words.publishes)" :icon="STEP_ICONS[next.action]" :wide="hasNotice(next.action)" @close="$emit('close')">
+  <DialogFrame
+    v-if="words"
+    :heading="say(words.name)"
+    :hint="say(words.publishes)"
+    :icon="STEP_ICONS[next.action]"
+    :wide="hasNotice(next.action)"
+    @close="$emit('close')"
+  >
     <form @submit.prevent="take" @change="refresh">
       <div :class="{ 'step-columns': hasNotice(next.action) }">
         <div>
@@ -119,7 +126,9 @@ const take = (): Promise<void> =>
             @update:model-value="reasons[name] = $event"
           />
           <TextField v-if="unanswered" v-model="reason" :label="say(T.whyUnanswered)" :lines="3" :most="1000" :wrong="wrong['reason'] ?? ''" />
-          <p class="note warn"><AppIcon :icon="TriangleAlert" /><span>{{ say(words.fixes) }} <b v-if="lastDayToPost">{{ say(postBy(dayNamed(lastDayToPost))) }}</b></span></p>
+          <p class="note warn"
+            ><AppIcon :icon="TriangleAlert" /><span>{{ say(words.fixes) }} <b v-if="lastDayToPost">{{ say(postBy(dayNamed(lastDayToPost))) }}</b></span></p
+          >
           <template v-if="hasNotice(next.action)">
             <h3>{{ say(T.noticeLater) }}</h3>
             <ol class="checklist">

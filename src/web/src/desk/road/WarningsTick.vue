@@ -18,5 +18,7 @@ watch(isSettled, (value) => emit('settled', value), { immediate: true });
 </script>
 
 <template>
-  <label v-if="against.length > 0" class="choice warnings-tick"><input v-model="isTicked" type="checkbox" @change.stop />{{ say(readWarnings(against.length)) }}</label>
+  <label v-if="against.length > 0" class="choice warnings-tick"
+    ><input v-model="isTicked" type="checkbox" @change.stop />{{ say(readWarnings(against.length)) }}</label
+  >
 </template>

@@ -71,7 +71,15 @@ function correct(): Promise<void> | undefined {
       <FormProblem :problem="problem" />
       <template v-if="!leaveOut">
         <TextField v-model="area" :label="say(T.area)" inputmode="numeric" :wrong="badArea ? say(T.badArea) : wrong['area_centi_m2']" optional />
-        <TextField v-model="owners" :label="say(T.owners)" :hint="say(T.ownersHint)" :lines="3" :most="5000" :wrong="wrong['owners'] ?? wrong['owners/name'] ?? wrong['owners/id_number']" optional />
+        <TextField
+          v-model="owners"
+          :label="say(T.owners)"
+          :hint="say(T.ownersHint)"
+          :lines="3"
+          :most="5000"
+          :wrong="wrong['owners'] ?? wrong['owners/name'] ?? wrong['owners/id_number']"
+          optional
+        />
       </template>
       <label class="choice"><input v-model="leaveOut" type="checkbox" /><span>{{ say(T.leaveOut) }}</span></label>
       <TextField v-model="reason" :label="say(T.reason)" :most="1000" :wrong="wrong['reason']" />

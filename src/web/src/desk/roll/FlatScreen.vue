@@ -35,7 +35,11 @@ const has = (...some: readonly Role[]): boolean => some.some((role) => roles.val
 
 <template>
   <AskedPart v-slot="{ value: { card } }" :asked="asked">
-    <p class="back"><RouterLink :to="{ path: linkTo('roll', community), query: card ? { building: card.unit.building } : {} }">← {{ say(F.back) }}<template v-if="card?.unit.building"> · {{ say(building(card.unit.building)) }}</template></RouterLink></p>
+    <p class="back"
+      ><RouterLink :to="{ path: linkTo('roll', community), query: card ? { building: card.unit.building } : {} }"
+        >← {{ say(F.back) }}<template v-if="card?.unit.building"> · {{ say(building(card.unit.building)) }}</template></RouterLink
+      ></p
+    >
     <h1 v-if="!card">{{ unit }}</h1>
     <p v-if="!card" class="empty">{{ say(F.gone) }}</p>
     <template v-else>
@@ -45,7 +49,12 @@ const has = (...some: readonly Role[]): boolean => some.some((role) => roles.val
       </p>
       <SlipPart v-for="poll in card.polls" :key="poll.poll" :community="community" :poll="poll" :flat="card.unit" :roles="roles" @changed="refresh" />
       <div class="grid halves">
-        <OwnersPart v-if="has('chair', 'member', 'supervisor', 'canvasser')" :community="community" :unit="card.unit.id" :phones="has('chair', 'member', 'supervisor')" />
+        <OwnersPart
+          v-if="has('chair', 'member', 'supervisor', 'canvasser')"
+          :community="community"
+          :unit="card.unit.id"
+          :phones="has('chair', 'member', 'supervisor')"
+        />
         <VotePart v-if="has('chair', 'member', 'supervisor', 'teller')" :community="community" :voter="card.voter" />
         <ClaimsPart v-if="card.claims" :community="community" :claims="card.claims" />
       </div>

@@ -36,7 +36,14 @@ const hasAreas = (rows: readonly Schema<'RollUnit'>[]): boolean => rows.some((fl
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
   <RollTabs :community="community" />
-  <ListFrame :key="building" :page="page" :search="say(T.find)" :states="uses" :orders="orders" :sheet="{ path: `/api/v1/communities/${community}/roll/units`, query: only, name: say(T.heading) }">
+  <ListFrame
+    :key="building"
+    :page="page"
+    :search="say(T.find)"
+    :states="uses"
+    :orders="orders"
+    :sheet="{ path: `/api/v1/communities/${community}/roll/units`, query: only, name: say(T.heading) }"
+  >
     <template #more>
       <select v-if="(buildings.value?.items.length ?? 0) > 1" :value="building" :aria-label="say(T.building)" @change="choose">
         <option value="">{{ say(T.everywhere) }}</option>

@@ -51,7 +51,8 @@ const record = (): Promise<void> =>
     </ul>
     <p>{{ say(T.inBoth) }} <strong lang="zh-CN">{{ overlap.shared.join('、') }}</strong></p>
     <p v-if="decision">
-      ✓ <span lang="zh-CN">{{ decision.reason }}</span> <small lang="zh-CN">{{ by }} {{ say(moment(decision.at)) }}</small>{{ ' ' }}<button v-if="decides && !writing" type="button" class="small-button" @click="writing = true">{{ say(T.again) }}</button>
+      ✓ <span lang="zh-CN">{{ decision.reason }}</span> <small lang="zh-CN">{{ by }} {{ say(moment(decision.at)) }}</small>{{ ' '
+      }}<button v-if="decides && !writing" type="button" class="small-button" @click="writing = true">{{ say(T.again) }}</button>
     </p>
     <form v-if="writing" @submit.prevent="record">
       <FormProblem :problem="problem" />

@@ -39,7 +39,13 @@ const go = (): Promise<void> =>
     <form @submit.prevent="go">
       <FormProblem :problem="problem" />
       <p class="panel warn">{{ say(note) }}</p>
-      <ChoiceField v-if="why" v-model="chosen" :label="say(why)" :choices="reasons.map((own) => ({ value: own.value, name: say(own.name) }))" :wrong="wrong['because']" />
+      <ChoiceField
+        v-if="why"
+        v-model="chosen"
+        :label="say(why)"
+        :choices="reasons.map((own) => ({ value: own.value, name: say(own.name) }))"
+        :wrong="wrong['because']"
+      />
       <div class="actions">
         <button type="submit" class="button main" :disabled="sending">{{ say(name) }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>

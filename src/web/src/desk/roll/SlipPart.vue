@@ -28,11 +28,26 @@ const seesAll = roles.some((role) => role !== 'canvasser' && role !== 'operator'
     <template v-else>
       <p>
         <strong>{{ say(SLIPS[poll.slip.state]) }}</strong>
-        <template v-if="poll.slip.room !== addressOf(flat)"> · {{ say(F.home) }} <RouterLink :to="linkTo(`roll/${encodeURIComponent(poll.slip.room)}`, community)">{{ poll.slip.room }}</RouterLink></template>
+        <template v-if="poll.slip.room !== addressOf(flat)">
+          · {{ say(F.home) }} <RouterLink :to="linkTo(`roll/${encodeURIComponent(poll.slip.room)}`, community)">{{ poll.slip.room }}</RouterLink></template
+        >
       </p>
-      <SlipActions v-if="roles.includes('chair') && poll.state !== 'closed'" :community="community" :poll="poll" :slip="poll.slip" @changed="$emit('changed')" />
+      <SlipActions
+        v-if="roles.includes('chair') && poll.state !== 'closed'"
+        :community="community"
+        :poll="poll"
+        :slip="poll.slip"
+        @changed="$emit('changed')"
+      />
       <p v-else-if="poll.state !== 'closed'" class="soft">{{ say(F.chairOnly) }}</p>
-      <SlipRecords v-if="poll.slip.deliveries.length > 0" :community="community" :poll="poll.poll" :deliveries="poll.slip.deliveries" :leads="roles.includes('chair')" @changed="$emit('changed')" />
+      <SlipRecords
+        v-if="poll.slip.deliveries.length > 0"
+        :community="community"
+        :poll="poll.poll"
+        :deliveries="poll.slip.deliveries"
+        :leads="roles.includes('chair')"
+        @changed="$emit('changed')"
+      />
       <PaperPart v-if="poll.papers" :community="community" :poll="poll.poll" :number="poll.slip.number" :papers="poll.papers" @changed="$emit('changed')" />
     </template>
   </section>

@@ -35,7 +35,10 @@ const totals = ({ parking_counts, with_parking, without_parking }: Version) => (
   <AskedPart v-slot="{ value: { version } }" :asked="newest">
     <NoRoll v-if="!version" :community="community" />
     <template v-else>
-      <p>{{ say(versionName(version.number)) }} · {{ say(T.total) }} {{ say(people(totals(version).people)) }} · {{ say(area(totals(version).area_centi_m2)) }}</p>
+      <p
+        >{{ say(versionName(version.number)) }} · {{ say(T.total) }} {{ say(people(totals(version).people)) }} ·
+        {{ say(area(totals(version).area_centi_m2)) }}</p
+      >
       <ListFrame
         v-slot="{ rows }"
         :page="(query) => page(version!.id, query)"
@@ -68,7 +71,9 @@ const totals = ({ parking_counts, with_parking, without_parking }: Version) => (
                 <td>
                   <ul class="flats">
                     <li v-for="unit in voter.units" :key="unit.building + unit.stair + unit.room">
-                      <component :is="seesFlats ? 'RouterLink' : 'span'" :to="seesFlats ? linkToFlat(community, unit) : undefined">{{ say(room(unit)) }}</component>
+                      <component :is="seesFlats ? 'RouterLink' : 'span'" :to="seesFlats ? linkToFlat(community, unit) : undefined">{{
+                        say(room(unit))
+                      }}</component>
                       <small v-if="!unit.counts">{{ say(bracketed(T.noArea)) }}</small>
                     </li>
                   </ul>

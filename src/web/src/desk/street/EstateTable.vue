@@ -34,14 +34,23 @@ const shortTitle = (title: string, estate: string): string => (title.startsWith(
       </thead>
       <tbody>
         <tr v-for="{ community, name, street, owners, poll, other_polls: otherPolls, next, term_ends_on: termEnd, status } in rowsWithStatus" :key="community">
-          <td class="estate" lang="zh-CN"><RouterLink to="/" :aria-current="undefined" @click="choosePlace(community, poll?.id)">{{ name }}</RouterLink><small v-if="withStreet">{{ street }}</small></td>
+          <td class="estate" lang="zh-CN"
+            ><RouterLink to="/" :aria-current="undefined" @click="choosePlace(community, poll?.id)">{{ name }}</RouterLink
+            ><small v-if="withStreet">{{ street }}</small></td
+          >
           <td class="number">{{ owners === undefined ? '' : count(owners) }}</td>
           <template v-if="poll">
             <td class="matter">
               <span lang="zh-CN" :title="poll.title">{{ shortTitle(poll.title, name) }}</span>
-              <small v-for="{ id, title } in otherPolls" :key="id" :title="title">{{ say(T.also) }}<RouterLink :to="linkTo('', community, id)" lang="zh-CN">{{ shortTitle(title, name) }}</RouterLink></small>
+              <small v-for="{ id, title } in otherPolls" :key="id" :title="title"
+                >{{ say(T.also) }}<RouterLink :to="linkTo('', community, id)" lang="zh-CN">{{ shortTitle(title, name) }}</RouterLink></small
+              >
             </td>
-            <td class="keep"><span class="pips" aria-hidden="true"><b v-for="step in STEP_COUNT" :key="step" :class="{ done: step <= STEPS[poll.state] }" /></span>{{ say(STATES[poll.state]) }}</td>
+            <td class="keep"
+              ><span class="pips" aria-hidden="true"><b v-for="step in STEP_COUNT" :key="step" :class="{ done: step <= STEPS[poll.state] }" /></span>{{
+                say(STATES[poll.state])
+              }}</td
+            >
           </template>
           <td v-else colspan="2" class="soft">{{ say(T.noPoll) }}</td>
           <td v-for="measure in MEASURES" :key="measure">
@@ -55,7 +64,9 @@ const shortTitle = (title: string, estate: string): string => (title.startsWith(
             <small v-if="termEnd">{{ say(dayNamed(termEnd)) }} {{ say(T.termEnds) }}</small>
           </td>
           <td class="keep">
-            <RouterLink v-if="status.step" class="tag" :class="status.tone" :to="status.step.to"><AppIcon :icon="status.icon" />{{ say(status.tag) }}</RouterLink>
+            <RouterLink v-if="status.step" class="tag" :class="status.tone" :to="status.step.to"
+              ><AppIcon :icon="status.icon" />{{ say(status.tag) }}</RouterLink
+            >
             <span v-else class="tag good"><AppIcon :icon="status.icon" />{{ say(status.tag) }}</span>
           </td>
         </tr>

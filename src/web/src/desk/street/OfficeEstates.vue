@@ -45,7 +45,9 @@ async function moveChosen(): Promise<void> {
 
 <template>
   <section class="card">
-    <header><h2>{{ say(T.ownEstates) }}</h2><p>{{ say(T.estatesHint) }}</p></header>
+    <header
+      ><h2>{{ say(T.ownEstates) }}</h2><p>{{ say(T.estatesHint) }}</p></header
+    >
     <FindForm v-model="words" />
     <MoreRows :key="words" :page="page">
       <template #default="{ rows }">

@@ -86,7 +86,9 @@ const saveSpreadsheet = (): Promise<void> =>
 </script>
 
 <template>
-  <PageActions><button type="button" class="button" :disabled="sending" @click="saveSpreadsheet"><AppIcon :icon="Download" />{{ say(W.saveSheet) }}</button></PageActions>
+  <PageActions
+    ><button type="button" class="button" :disabled="sending" @click="saveSpreadsheet"><AppIcon :icon="Download" />{{ say(W.saveSheet) }}</button></PageActions
+  >
   <FormProblem :problem="problem" />
   <AskedPart :asked="summary">
     <NextFrame v-if="nextStep" class="office-step" :heading="say(nextStep.heading)">
@@ -94,17 +96,33 @@ const saveSpreadsheet = (): Promise<void> =>
       <template #buttons><RouterLink class="button main" :to="nextStep.to">{{ say(T.go) }}</RouterLink></template>
     </NextFrame>
     <div v-if="figures" class="grid office-figures">
-      <RouterLink v-for="{ state, name, icon, tone, value, caption } in tiles" :key="state" class="card row" :to="withParam('state', state)" replace :aria-current="undefined">
+      <RouterLink
+        v-for="{ state, name, icon, tone, value, caption } in tiles"
+        :key="state"
+        class="card row"
+        :to="withParam('state', state)"
+        replace
+        :aria-current="undefined"
+      >
         <span class="tile" :class="tone"><AppIcon :icon="icon" /></span>
         <span class="grow"><small>{{ say(name) }}</small><br /><strong>{{ count(value) }}</strong> <small>{{ say(caption) }}</small></span>
       </RouterLink>
     </div>
-    <p v-else class="panel">{{ say(T.many) }} <button type="button" class="small-button" :disabled="summary.waiting" @click="loadFullSummary">{{ say(T.sumUp) }}</button></p>
+    <p v-else class="panel"
+      >{{ say(T.many) }} <button type="button" class="small-button" :disabled="summary.waiting" @click="loadFullSummary">{{ say(T.sumUp) }}</button></p
+    >
     <section class="card office-estates">
       <header>
         <h2>{{ say(T.estates) }}</h2>
         <nav class="tabs" :aria-label="say(T.estates)">
-          <RouterLink v-for="{ state, name, value } in tabs" :key="state" :to="withParam('state', state)" replace :aria-current="state === param('state') ? 'page' : undefined">{{ say(name) }} {{ value }}</RouterLink>
+          <RouterLink
+            v-for="{ state, name, value } in tabs"
+            :key="state"
+            :to="withParam('state', state)"
+            replace
+            :aria-current="state === param('state') ? 'page' : undefined"
+            >{{ say(name) }} {{ value }}</RouterLink
+          >
         </nav>
         <FindForm :model-value="param('q')" @update:model-value="router.replace(withParam('q', $event))" />
       </header>

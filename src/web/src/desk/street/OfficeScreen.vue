@@ -43,7 +43,13 @@ const save = (version: string): Promise<void> =>
       <form class="card" novalidate @submit.prevent="save(version)">
         <FormProblem :problem="problem" />
         <TextField v-model="fields.name" :label="say(T.name)" :most="60" :wrong="wrong['name']" />
-        <OfficeSelect v-if="own.kind === 'street'" v-model="fields.district" :label="say(T.inDistrict)" :offices="all.filter(({ kind }) => kind === 'district')" optional />
+        <OfficeSelect
+          v-if="own.kind === 'street'"
+          v-model="fields.district"
+          :label="say(T.inDistrict)"
+          :offices="all.filter(({ kind }) => kind === 'district')"
+          optional
+        />
         <button type="submit" class="button" :disabled="sending">{{ say(W.save) }}</button>
       </form>
     </div>

@@ -71,7 +71,9 @@ function remove({ account }: Colleague): Promise<void> {
 
 <template>
   <section class="card">
-    <header><h2>{{ say(T.staff) }}</h2><p>{{ say(T.staffHint) }}</p></header>
+    <header
+      ><h2>{{ say(T.staff) }}</h2><p>{{ say(T.staffHint) }}</p></header
+    >
     <FormProblem :problem="problem" />
     <AskedPart v-slot="{ value: { staff, open } }" :asked="asked">
       <ul class="list">

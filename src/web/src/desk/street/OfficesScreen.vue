@@ -41,7 +41,9 @@ const create = (): Promise<void> =>
       <section v-if="offices.length > 0" class="card">
         <ul class="list">
           <li v-for="{ id, kind, name, district } in offices" :key="id">
-            <span class="grow" lang="zh-CN"><RouterLink :to="linkTo(`offices/${id}`)">{{ name }}</RouterLink> <small>{{ offices.find((other) => other.id === district)?.name }}</small></span>
+            <span class="grow" lang="zh-CN"
+              ><RouterLink :to="linkTo(`offices/${id}`)">{{ name }}</RouterLink> <small>{{ offices.find((other) => other.id === district)?.name }}</small></span
+            >
             <span class="tag">{{ say(T[kind]) }}</span>
           </li>
         </ul>
@@ -51,7 +53,13 @@ const create = (): Promise<void> =>
         <FormProblem :problem="problem" />
         <ChoiceField v-model="fields.kind" class="inline" :label="say(T.kind)" :choices="KINDS.map((value) => ({ value, name: say(T[value]) }))" />
         <TextField v-model="fields.name" :label="say(T.name)" :most="60" :wrong="wrong['name']" />
-        <OfficeSelect v-if="fields.kind === 'street' && districts().length > 0" v-model="fields.district" :label="say(T.inDistrict)" :offices="districts()" optional />
+        <OfficeSelect
+          v-if="fields.kind === 'street' && districts().length > 0"
+          v-model="fields.district"
+          :label="say(T.inDistrict)"
+          :offices="districts()"
+          optional
+        />
         <button type="submit" class="button main" :disabled="sending">{{ say(T.create) }}</button>
       </form>
     </div>

@@ -51,7 +51,9 @@ const T = {
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
   <PageActions>
-    <button v-if="report.value" type="button" class="button" :disabled="report.waiting" @click="report.again()"><AppIcon :icon="RefreshCw" />{{ say(report.waiting ? T.checking : T.again) }}</button>
+    <button v-if="report.value" type="button" class="button" :disabled="report.waiting" @click="report.again()"
+      ><AppIcon :icon="RefreshCw" />{{ say(report.waiting ? T.checking : T.again) }}</button
+    >
   </PageActions>
   <AskedPart v-slot="{ value }" :asked="report">
     <section class="card">

@@ -35,7 +35,15 @@ const findListError = (wrong: Form['wrong'], list: string): string | undefined =
       <TextField v-model="fields.director" :label="say(T.director)" :most="40" optional />
       <TextField v-model="fields.deputy" :label="say(T.deputies)" optional />
     </div>
-    <TextField v-model="fields.member" :label="say(T.otherMembers)" :hint="say(T.namesHint)" :lines="3" :most="1000" :wrong="findListError(wrong, 'members')" optional />
+    <TextField
+      v-model="fields.member"
+      :label="say(T.otherMembers)"
+      :hint="say(T.namesHint)"
+      :lines="3"
+      :most="1000"
+      :wrong="findListError(wrong, 'members')"
+      optional
+    />
     <div class="term-fields">
       <TextField v-model="fields.alternates" :label="say(T.alternates)" :most="1000" :wrong="findListError(wrong, 'alternates')" optional />
       <TextField v-model="fields.vacant" :label="say(T.emptySeats)" inputmode="numeric" :most="2" :wrong="wrong['seats']" optional />

@@ -43,11 +43,25 @@ async function submit(key: Form['key']): Promise<void> {
 </script>
 
 <template>
-  <FormDialog v-if="presetKind === 'stepped_in'" v-slot="{ wrong }" :heading="say(describeStepIn(member.name))" :hint="say(T.stepInEffect)" :button="say(T.stepIn)" :submit="submit">
+  <FormDialog
+    v-if="presetKind === 'stepped_in'"
+    v-slot="{ wrong }"
+    :heading="say(describeStepIn(member.name))"
+    :hint="say(T.stepInEffect)"
+    :button="say(T.stepIn)"
+    :submit="submit"
+  >
     <DayField v-model="day" :label="say(T.day)" :latest="outlook.today" :wrong="wrong['day']" />
     <p v-if="preview" class="panel">{{ preview }}</p>
   </FormDialog>
-  <FormDialog v-else v-slot="{ wrong }" :heading="`${say(T.recordDeparture)} · ${member.name}`" :hint="say(T.leaveEffect)" :button="say(T.enterAndPost)" :submit="submit">
+  <FormDialog
+    v-else
+    v-slot="{ wrong }"
+    :heading="`${say(T.recordDeparture)} · ${member.name}`"
+    :hint="say(T.leaveEffect)"
+    :button="say(T.enterAndPost)"
+    :submit="submit"
+  >
     <ChoiceField v-model="kind" :label="say(T.cause)" :choices="causes" :hint="(kind === 'recalled' ? outlook.recall : outlook.seat_ends).source" />
     <DayField v-model="day" :label="say(T.day)" :latest="outlook.today" :wrong="wrong['day']" />
     <p v-if="preview" class="panel">{{ preview }}</p>

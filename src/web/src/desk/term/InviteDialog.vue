@@ -43,8 +43,18 @@ const linkAccount = ({ id, name, unit, in_doubt }: Member): Promise<void> =>
 </script>
 
 <template>
-  <DialogFrame :heading="say(member ? describeInvitation(member.name) : T.caretaker)" :hint="say(member ? T.inviteHint : T.caretakerHint)" @close="$emit('close')">
-    <LinkCard v-if="invitation" :link="invitation.link" :words="invitationWords(estateName, role, invitation.link, member?.name ?? '')" :until="invitation.expires_at" @done="$emit('close')" />
+  <DialogFrame
+    :heading="say(member ? describeInvitation(member.name) : T.caretaker)"
+    :hint="say(member ? T.inviteHint : T.caretakerHint)"
+    @close="$emit('close')"
+  >
+    <LinkCard
+      v-if="invitation"
+      :link="invitation.link"
+      :words="invitationWords(estateName, role, invitation.link, member?.name ?? '')"
+      :until="invitation.expires_at"
+      @done="$emit('close')"
+    />
     <form v-else @submit.prevent="member && account ? linkAccount(member) : invite()">
       <FormProblem :problem="problem" />
       <label v-if="member && colleagues.length > 0" class="field">

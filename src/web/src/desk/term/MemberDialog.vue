@@ -28,7 +28,13 @@ function submit(key: Form['key']): Promise<unknown> {
 </script>
 
 <template>
-  <FormDialog v-slot="{ wrong }" :heading="say(member ? T.edit : T.addMember)" :hint="say(member ? T.editHint : T.enterHint)" :button="say(member ? T.save : T.enterAndPost)" :submit="submit">
+  <FormDialog
+    v-slot="{ wrong }"
+    :heading="say(member ? T.edit : T.addMember)"
+    :hint="say(member ? T.editHint : T.enterHint)"
+    :button="say(member ? T.save : T.enterAndPost)"
+    :submit="submit"
+  >
     <TextField v-model="name" :label="say(T.name)" :most="40" :wrong="wrong['name']" />
     <p class="hint">{{ say(T.flatHint) }}</p>
     <div class="term-fields">

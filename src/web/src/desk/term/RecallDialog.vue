@@ -34,7 +34,15 @@ const submit = (key: Form['key']): Promise<void> =>
     </fieldset>
     <section v-for="(recall, index) in chosenRecalls" :key="recall.member">
       <h3 lang="zh-CN">{{ recall.name }}</h3>
-      <TextField v-model="recall.grounds" :label="say(T.grounds)" :hint="say(T.groundsHint)" :lines="3" :most="200000" :wrong="wrong[`items/${index}/text`]" optional />
+      <TextField
+        v-model="recall.grounds"
+        :label="say(T.grounds)"
+        :hint="say(T.groundsHint)"
+        :lines="3"
+        :most="200000"
+        :wrong="wrong[`items/${index}/text`]"
+        optional
+      />
       <AnnexField v-model="recall.annexes" :label="say(T.defence)" :hint="say(T.defenceHint)" :wrong="(field) => wrong[`items/${index}/${field}`]" />
     </section>
   </FormDialog>

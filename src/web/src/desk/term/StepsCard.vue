@@ -36,7 +36,17 @@ const steps = computed(() => listSteps(term, outlook, sales).map((step) => ({ ..
           <p v-if="citation">{{ duty && say(T.period) }}<span lang="zh-CN">{{ citation.source }}</span></p>
         </div>
         <div class="term-buttons">
-          <button v-for="([name, action], buttonIndex) in buttons" :key="buttonIndex" type="button" class="button" :class="{ main: index + buttonIndex === 0 }" @click="$emit('act', action)">{{ say(name) }}</button>
+          <button
+            v-for="([ name, action ], buttonIndex) in buttons"
+            :key="buttonIndex"
+            type="button"
+            class="button"
+            :class="{ main: index + buttonIndex === 0 }"
+            @click="$emit('act', action)"
+            >{{
+              say(name)
+            }}</button
+          >
           <RouterLink v-if="flat" class="button" :class="{ main: index === 0 }" :to="linkToFlat(community, flat)">{{ say(T.toRoll) }}</RouterLink>
           <RouterLink v-if="poll" class="button" :to="linkTo(poll === outlook.tied_poll ? 'result' : '', community, poll)">{{ say(T.openPoll) }}</RouterLink>
         </div>

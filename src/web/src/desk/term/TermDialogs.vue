@@ -39,14 +39,39 @@ const withdraw = (event: string) => (): Promise<unknown> =>
   <InviteDialog v-else-if="action.kind === 'caretaker'" :community="community" :estate-name="estateName" :term="term" />
   <MemberDialog v-else-if="action.kind === 'edit'" :community="community" :term="term.id" :today="outlook.today" :member="action.member" />
   <MemberDialog v-else-if="action.kind === 'add'" :community="community" :term="term.id" :today="outlook.today" />
-  <EventDialog v-else-if="action.kind === 'leave'" :community="community" :term="term.id" :outlook="outlook" :member="action.member" :preset-kind="action.cause" />
-  <EventDialog v-else-if="action.kind === 'step_in'" :community="community" :term="term.id" :outlook="outlook" :member="action.member" preset-kind="stepped_in" />
+  <EventDialog
+    v-else-if="action.kind === 'leave'"
+    :community="community"
+    :term="term.id"
+    :outlook="outlook"
+    :member="action.member"
+    :preset-kind="action.cause"
+  />
+  <EventDialog
+    v-else-if="action.kind === 'step_in'"
+    :community="community"
+    :term="term.id"
+    :outlook="outlook"
+    :member="action.member"
+    preset-kind="stepped_in"
+  />
   <RecallDialog v-else-if="action.kind === 'recall'" :term="term" :create-poll="createPoll" />
-  <FormDialog v-else-if="action.kind === 'by_election' || action.kind === 'renewal'" :heading="say(ELECTIONS[action.kind].heading)" :button="say(T.makeDraft)" :submit="startElection(action.kind)">
+  <FormDialog
+    v-else-if="action.kind === 'by_election' || action.kind === 'renewal'"
+    :heading="say(ELECTIONS[action.kind].heading)"
+    :button="say(T.makeDraft)"
+    :submit="startElection(action.kind)"
+  >
     <p>{{ say(ELECTIONS[action.kind].description) }}</p>
     <p class="hint">{{ say(T.onlyDraft) }}</p>
   </FormDialog>
-  <FormDialog v-else-if="action.kind === 'withdraw'" :heading="say(T.withdrawHeading)" :hint="say(T.withdrawEffect)" :button="say(T.withdrawAndPost)" :submit="withdraw(action.event.id)">
+  <FormDialog
+    v-else-if="action.kind === 'withdraw'"
+    :heading="say(T.withdrawHeading)"
+    :hint="say(T.withdrawEffect)"
+    :button="say(T.withdrawAndPost)"
+    :submit="withdraw(action.event.id)"
+  >
     <p>{{ findMember(term, action.event.member)?.name }} · {{ say(EVENTS[action.event.kind]) }}</p>
   </FormDialog>
   <FormDialog v-else :heading="say(T.handOver)" :hint="say(T.handOverCheck)" :button="say(T.handOver)" :submit="handOver">

@@ -91,13 +91,29 @@ const OTHER_ACTIONS = [
       <PrintButton :path="printUrl(postedNotice)" :name="say(T.print)" main />
     </div>
     <template v-if="currentTerm?.outlook">
-      <StepsCard :community="community" :term="currentTerm" :outlook="currentTerm.outlook" :sales="salesQuery.value ?? []" :is-allowed="isAllowed" @act="openDialog" />
+      <StepsCard
+        :community="community"
+        :term="currentTerm"
+        :outlook="currentTerm.outlook"
+        :sales="salesQuery.value ?? []"
+        :is-allowed="isAllowed"
+        @act="openDialog"
+      />
       <section class="card">
         <h2>{{ say(T.members) }} <span v-if="currentTerm.has_ended" class="tag warn">{{ say(TERM_ENDED) }}</span></h2>
         <p class="soft">{{ say(describeTerm(currentTerm)) }} · {{ say(describeSeats(currentTerm.seats, listSittingMembers(currentTerm).length)) }}</p>
         <MembersCard :term="currentTerm" :may-change="isAllowed('leave')" @act="openDialog" />
         <div class="actions">
-          <button v-for="[kind, name] in OTHER_ACTIONS.filter(([item]) => isAllowed(item))" :key="kind" type="button" class="button" @click="openDialog({ kind })">{{ say(name) }}</button>
+          <button
+            v-for="[ kind, name ] in OTHER_ACTIONS.filter(([item]) => isAllowed(item))"
+            :key="kind"
+            type="button"
+            class="button"
+            @click="openDialog({ kind })"
+            >{{
+              say(name)
+            }}</button
+          >
           <RouterLink v-if="currentTerm.notice" class="button" :to="linkTo(`board/${currentTerm.notice}`, community)">{{ say(T.listNotice) }}</RouterLink>
         </div>
       </section>
@@ -112,17 +128,23 @@ const OTHER_ACTIONS = [
             </div>
             <div class="term-buttons">
               <RouterLink v-if="event.notice" class="small-button" :to="linkTo(`board/${event.notice}`, community)">{{ say(T.notice) }}</RouterLink>
-              <button v-if="!event.poll && isAllowed('withdraw')" type="button" class="small-button" @click="openDialog({ kind: 'withdraw', event })">{{ say(T.withdraw) }}</button>
+              <button v-if="!event.poll && isAllowed('withdraw')" type="button" class="small-button" @click="openDialog({ kind: 'withdraw', event })">{{
+                say(T.withdraw)
+              }}</button>
             </div>
           </li>
         </ul>
       </section>
       <section v-if="value.length > 1" class="card">
         <h2>{{ say(T.earlierTerms) }}</h2>
-        <p v-for="term in value.slice(1)" :key="term.id">{{ say(describeTerm(term)) }} · {{ say(listNames(listSittingMembers(term).map(({ name }) => name))) }}</p>
+        <p v-for="term in value.slice(1)" :key="term.id"
+          >{{ say(describeTerm(term)) }} · {{ say(listNames(listSittingMembers(term).map(({ name }) => name))) }}</p
+        >
       </section>
       <p class="term-buttons">
-        <button v-if="currentTerm.outlook.vacancies > 0 && isAllowed('add')" type="button" class="small-button" @click="openDialog({ kind: 'add' })">{{ say(T.addMember) }}</button>
+        <button v-if="currentTerm.outlook.vacancies > 0 && isAllowed('add')" type="button" class="small-button" @click="openDialog({ kind: 'add' })">{{
+          say(T.addMember)
+        }}</button>
         <button v-if="isAllowed('enter')" type="button" class="small-button" @click="openDialog({ kind: 'enter' })">{{ say(T.enterNextCommittee) }}</button>
       </p>
     </template>
@@ -132,7 +154,13 @@ const OTHER_ACTIONS = [
       <button v-if="isAllowed('enter')" type="button" class="button main" @click="openDialog({ kind: 'enter' })">{{ say(T.enter) }}</button>
     </section>
   </AskedPart>
-  <EnterDialog v-if="action?.kind === 'enter'" :community="community" :replaces="currentTerm !== undefined" @close="action = undefined" @done="showPostedNotice" />
+  <EnterDialog
+    v-if="action?.kind === 'enter'"
+    :community="community"
+    :replaces="currentTerm !== undefined"
+    @close="action = undefined"
+    @done="showPostedNotice"
+  />
   <TermDialogs
     v-else-if="action && currentTerm?.outlook"
     :community="community"

@@ -23,7 +23,9 @@ const shortcuts = computed(() => SHORTCUTS.filter(({ path }) => path !== 'lists'
   <section class="card">
     <h2>{{ say(HEADING) }}</h2>
     <div class="estate-work">
-      <RouterLink v-for="{ path, name, description } in shortcuts" :key="path" :to="linkTo(path, estate.community)"><b>{{ say(name) }}</b> <small>{{ say(description) }}</small></RouterLink>
+      <RouterLink v-for="{ path, name, description } in shortcuts" :key="path" :to="linkTo(path, estate.community)"
+        ><b>{{ say(name) }}</b> <small>{{ say(description) }}</small></RouterLink
+      >
     </div>
   </section>
 </template>

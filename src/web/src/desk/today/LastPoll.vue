@@ -26,5 +26,8 @@ const filed = ask(async () => (mayOpen('filed', roles) ? (await listPolls(commun
       <RouterLink class="button" :to="linkTo('filed', community)">{{ say(T.toFiled) }}</RouterLink>
     </template>
   </NextFrame>
-  <p v-else class="empty">{{ say(T.noPoll) }} <RouterLink v-if="mayBegin && !filed.waiting" class="small-button" :to="linkTo('polls/new', community)">{{ say(T.nextVote) }}</RouterLink></p>
+  <p v-else class="empty"
+    >{{ say(T.noPoll) }}
+    <RouterLink v-if="mayBegin && !filed.waiting" class="small-button" :to="linkTo('polls/new', community)">{{ say(T.nextVote) }}</RouterLink></p
+  >
 </template>

@@ -45,12 +45,17 @@ const KINDS = [
     </header>
     <div class="month" aria-hidden="true">
       <span v-for="name in WEEKDAYS" :key="name.en" class="weekday">{{ say(name) }}</span>
-      <span v-for="{ day, kind, milestone, ends: spanEdges, note } in cells" :key="day" :class="[kind, spanEdges, { today: day === today, due: milestone }]" :title="milestone && say(milestone.name)">
+      <span
+        v-for="{ day, kind, milestone, ends: spanEdges, note } in cells"
+        :key="day"
+        :class="[kind, spanEdges, { today: day === today, due: milestone }]"
+        :title="milestone && say(milestone.name)"
+      >
         {{ dayOfMonth(day) === 1 ? say(short(nameDay(day))) : dayOfMonth(day) }}<small v-if="note">{{ say(note) }}</small>
       </span>
     </div>
     <p aria-hidden="true">
-      <template v-for="[kind, name] in KINDS" :key="kind">
+      <template v-for="[ kind, name ] in KINDS" :key="kind">
         <span v-if="cells.some((cell) => cell.kind === kind)" class="legend"><b :class="kind" />{{ say(name) }}</span>
       </template>
       <span v-if="firstLaterMilestone" class="soft small">{{ say(nameDay(firstLaterMilestone.day)) }} {{ say(firstLaterMilestone.name) }}</span>

@@ -64,16 +64,26 @@ const tasks = computed(() => {
         <p v-if="verdict"><b>{{ say(verdict.headline) }}</b></p>
         <template #beside>
           <table v-if="firstStairs.length > 0" class="first-stairs minor">
-            <thead><tr><th scope="col">{{ say(T.goHere) }}</th><th scope="col">{{ say(T.notVoted) }}</th></tr></thead>
+            <thead
+              ><tr
+                ><th scope="col">{{ say(T.goHere) }}</th><th scope="col">{{ say(T.notVoted) }}</th></tr
+              ></thead
+            >
             <tbody>
-              <tr v-for="stair in firstStairs" :key="nameStair(stair).zh"><th scope="row">{{ say(nameStair(stair)) }}</th><td>{{ say(people(stair.open.people)) }}</td></tr>
+              <tr v-for="stair in firstStairs" :key="nameStair(stair).zh"
+                ><th scope="row">{{ say(nameStair(stair)) }}</th><td>{{ say(people(stair.open.people)) }}</td></tr
+              >
             </tbody>
           </table>
         </template>
       </NextCard>
       <StateCard :progress="progress" :turnout="progress.road.voting ?? counted?.result.certified.participation" />
       <TaskCard :tasks="tasks" />
-      <MonthCard :dates="listDates(progress.poll, progress.road, estate.group_until)" :today="dayAt(serviceNow())" :to="linkTo('', estate.community, poll.poll)" />
+      <MonthCard
+        :dates="listDates(progress.poll, progress.road, estate.group_until)"
+        :today="dayAt(serviceNow())"
+        :to="linkTo('', estate.community, poll.poll)"
+      />
     </div>
     <EstateWork v-if="isInGroup(estate) && !estate.rehearsal_of && (tasks.length === 0 || counted)" :estate="estate" />
   </AskedPart>

@@ -27,7 +27,9 @@ const stages = computed(() => {
 
 <template>
   <section v-if="turnout" class="card">
-    <header><h2>{{ say(T.turnout) }}</h2><p>{{ say(T.bothNeeded) }}</p></header>
+    <header
+      ><h2>{{ say(T.turnout) }}</h2><p>{{ say(T.bothNeeded) }}</p></header
+    >
     <div class="gauges"><ShareGauge v-for="side in listSides(turnout)" :key="side.name.en" :side="side" /></div>
   </section>
   <section v-else-if="stages" class="card">
@@ -37,7 +39,9 @@ const stages = computed(() => {
   <section v-else class="card">
     <header><h2>{{ say(T.items) }}</h2></header>
     <ol class="list asked-items">
-      <li v-for="(item, index) in progress.poll.items" :key="index"><span class="soft">{{ index + 1 }}</span><span class="grow" lang="zh-CN">{{ item.title }}</span></li>
+      <li v-for="(item, index) in progress.poll.items" :key="index"
+        ><span class="soft">{{ index + 1 }}</span><span class="grow" lang="zh-CN">{{ item.title }}</span></li
+      >
     </ol>
   </section>
 </template>

@@ -19,7 +19,9 @@ defineProps<{ tasks: readonly TaskLine[] }>();
         <p v-for="hint in task.hints" :key="hint.en">{{ say(hint) }}</p>
       </div>
       <span v-if="task.due" class="tag" :class="task.tone">{{ say(task.due) }}</span>
-      <RouterLink v-if="task.button" class="small-button" :to="task.button.to" :aria-label="say(labelled(task.button.name, task.name))">{{ say(task.button.name) }}</RouterLink>
+      <RouterLink v-if="task.button" class="small-button" :to="task.button.to" :aria-label="say(labelled(task.button.name, task.name))">{{
+        say(task.button.name)
+      }}</RouterLink>
       <TickButton v-if="task.tick" :path="task.tick" :name="task.name" />
     </li>
   </ul>

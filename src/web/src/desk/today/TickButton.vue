@@ -37,5 +37,13 @@ async function markAsDone(): Promise<void> {
 
 <template>
   <button type="button" class="small-button" :aria-label="say(labelled(T.tick, name))" @click="showsConfirmation = true">{{ say(T.tick) }}</button>
-  <ReasonDialog v-if="showsConfirmation" :heading="name" :note="note" :reasons="[{ value: 'done', name: T.confirm }]" :name="T.confirm" :act="markAsDone" @close="showsConfirmation = false" />
+  <ReasonDialog
+    v-if="showsConfirmation"
+    :heading="name"
+    :note="note"
+    :reasons="[{ value: 'done', name: T.confirm }]"
+    :name="T.confirm"
+    :act="markAsDone"
+    @close="showsConfirmation = false"
+  />
 </template>

@@ -45,7 +45,14 @@ const elsewhere = computed(() =>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
   <PageActions>
     <span class="soft">{{ say(date) }}</span>
-    <RouterLink v-if="estate && isInGroup(estate) && ['published', 'final'].includes(poll?.state ?? '')" class="small-button" :to="linkTo('polls/new', estate.community)">{{ say(T.nextVote) }}</RouterLink>
+    <RouterLink
+      v-if="estate && isInGroup(estate) && ['published', 'final'].includes(poll?.state ?? '')"
+      class="small-button"
+      :to="linkTo('polls/new', estate.community)"
+      >{{
+        say(T.nextVote)
+      }}</RouterLink
+    >
   </PageActions>
   <SystemAlert v-if="session.me?.operator" />
   <RunningLists v-if="estate && mayOpen('lists', rolesIn(estate))" :key="estate.community" :community="estate.community" />
@@ -59,7 +66,9 @@ const elsewhere = computed(() =>
   <p v-else-if="!session.me?.company_of" class="empty">{{ say(T.noRole) }}</p>
   <CompanyIssues v-if="session.me?.company_of" />
   <section v-if="elsewhere.length > 0" class="card task-card">
-    <header><h2>{{ say(T.elsewhere) }}</h2><p v-if="work?.next">{{ say(ONLY_SOME) }}</p></header>
+    <header
+      ><h2>{{ say(T.elsewhere) }}</h2><p v-if="work?.next">{{ say(ONLY_SOME) }}</p></header
+    >
     <template v-for="{ id, name, tasks } in elsewhere" :key="id">
       <h3 lang="zh-CN">{{ name }}</h3>
       <TaskLines :tasks="tasks" />

@@ -79,9 +79,15 @@ function labelOf(day: number, index: number): Said {
     <div class="unseen">
       <table>
         <caption>{{ say(T.heading) }}</caption>
-        <thead><tr><th scope="col">{{ say(T.day) }}</th><th scope="col">{{ say(T.added) }}</th><th scope="col">{{ say(T.total) }}</th></tr></thead>
+        <thead
+          ><tr
+            ><th scope="col">{{ say(T.day) }}</th><th scope="col">{{ say(T.added) }}</th><th scope="col">{{ say(T.total) }}</th></tr
+          ></thead
+        >
         <tbody>
-          <tr v-for="{ day, total, added } in begun" :key="day"><th scope="row">{{ say(nameDay(day)) }}</th><td>{{ signed(added) }}</td><td>{{ count(total) }}</td></tr>
+          <tr v-for="{ day, total, added } in begun" :key="day"
+            ><th scope="row">{{ say(nameDay(day)) }}</th><td>{{ signed(added) }}</td><td>{{ count(total) }}</td></tr
+          >
         </tbody>
       </table>
     </div>

@@ -89,11 +89,20 @@ const record = (): Promise<void> =>
           <button type="submit" class="button main" :disabled="sending">{{ say(T.noteDelivery) }}</button>
         </form>
       </div>
-      <ListFrame :key="changes" v-slot="{ rows }" :page="page" :search="say(T.room)" :states="states" :sheet="{ path: `/api/v1/communities/${community}/polls/${poll}/slips/deliveries/list`, name: say(T.deliveries) }">
+      <ListFrame
+        :key="changes"
+        v-slot="{ rows }"
+        :page="page"
+        :search="say(T.room)"
+        :states="states"
+        :sheet="{ path: `/api/v1/communities/${community}/polls/${poll}/slips/deliveries/list`, name: say(T.deliveries) }"
+      >
         <div class="scroll">
           <table class="list">
             <thead>
-              <tr><th scope="col">{{ say(T.room) }}</th><th scope="col">{{ say(T.owner) }}</th><th scope="col">{{ say(T.state) }}</th></tr>
+              <tr
+                ><th scope="col">{{ say(T.room) }}</th><th scope="col">{{ say(T.owner) }}</th><th scope="col">{{ say(T.state) }}</th></tr
+              >
             </thead>
             <tbody>
               <tr v-for="row in rows" :key="row.number">

@@ -84,7 +84,7 @@ const savePhoto = (door: Door, visit: string): Promise<void> =>
         <label for="doors-stair">{{ say(D.which) }}</label>
         <select id="doors-stair" v-model="chosen">
           <option :value="0">{{ say(T.all) }}</option>
-          <option v-for="[first] in stairs" :key="first.number" :value="first.number">{{ say(nameStair(first)) }}</option>
+          <option v-for="[ first ] in stairs" :key="first.number" :value="first.number">{{ say(nameStair(first)) }}</option>
         </select>
       </div>
       <p class="actions">
@@ -97,7 +97,9 @@ const savePhoto = (door: Door, visit: string): Promise<void> =>
       <FormProblem :problem="problem" />
       <table v-if="rows.length > 0" class="list">
         <thead>
-          <tr><th scope="col">{{ say(stair ? T.room : D.care) }}</th><th scope="col">{{ say(D.visits) }}</th></tr>
+          <tr
+            ><th scope="col">{{ say(stair ? T.room : D.care) }}</th><th scope="col">{{ say(D.visits) }}</th></tr
+          >
         </thead>
         <tbody>
           <tr v-for="door in rows" :key="door.number">
@@ -105,8 +107,19 @@ const savePhoto = (door: Door, visit: string): Promise<void> =>
             <td>
               <p v-for="visit in door.visits" :key="visit.id">
                 <VisitText :visit="visit" />
-                <button v-if="visit.has_photo && seesOwners" type="button" class="small-button" :disabled="sending" @click="savePhoto(door, visit.id)">{{ say(D.photo) }}</button>
-                <button v-if="!hasEnded && roles.includes('chair') && judgeDoor(door) === 'conflict'" type="button" class="small-button" :disabled="sending" @click="withdraw(visit.id)">{{ say(D.wrong) }}</button>
+                <button v-if="visit.has_photo && seesOwners" type="button" class="small-button" :disabled="sending" @click="savePhoto(door, visit.id)">{{
+                  say(D.photo)
+                }}</button>
+                <button
+                  v-if="!hasEnded && roles.includes('chair') && judgeDoor(door) === 'conflict'"
+                  type="button"
+                  class="small-button"
+                  :disabled="sending"
+                  @click="withdraw(visit.id)"
+                  >{{
+                    say(D.wrong)
+                  }}</button
+                >
               </p>
             </td>
           </tr>

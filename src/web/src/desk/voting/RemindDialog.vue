@@ -35,7 +35,9 @@ const remind = (): Promise<void> =>
       <div class="field">
         <label for="remind-stair">{{ say(T.whichStair) }}</label>
         <select id="remind-stair" v-model="chosen">
-          <option v-for="(stair, index) in stairs" :key="index" :value="index">{{ say(labelled(nameStair(stair), T.notVoted(people(stair.open.people)))) }}</option>
+          <option v-for="(stair, index) in stairs" :key="index" :value="index">{{
+            say(labelled(nameStair(stair), T.notVoted(people(stair.open.people))))
+          }}</option>
         </select>
       </div>
       <p>{{ say(T.remindNote) }}</p>

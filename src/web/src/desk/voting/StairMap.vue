@@ -39,12 +39,24 @@ const span = (cells: number): string => `span ${Math.min(3, Math.ceil(cells / ce
       <div v-for="{ name, cells } in buildings" :key="name.zh" :style="{ gridColumn: span(cells.length) }">
         <p class="roof" :lang="langOf(name)">{{ say(T.roof(name)) }}</p>
         <div class="stairs">
-          <span v-for="cell in cells" :key="cell.stair" :class="[heatOf(cell), { picked: isFirst(cell) }]" :title="say(labelled(nameStair(cell), people(cell.open.people)))">
+          <span
+            v-for="cell in cells"
+            :key="cell.stair"
+            :class="[heatOf(cell), { picked: isFirst(cell) }]"
+            :title="say(labelled(nameStair(cell), people(cell.open.people)))"
+          >
             {{ cell.open.people }}<small v-if="stairs.length <= FEW && cell.stair">{{ say(stairNamed(cell.stair)) }}</small>
           </span>
         </div>
       </div>
     </div>
-    <p class="soft small">{{ say(mapSummary(stairs.length, stairs.reduce((sum, { open }) => sum + open.people, 0))) }}</p>
+    <p class="soft small">{{
+      say(
+        mapSummary(
+          stairs.length,
+          stairs.reduce((sum, { open }) => sum + open.people, 0),
+        ),
+      )
+    }}</p>
   </section>
 </template>

@@ -124,7 +124,9 @@ async function refresh(): Promise<void> {
                 <td class="number minor">{{ stair.turnout.took_part.people }} / {{ stair.turnout.entitled.people }}</td>
                 <td class="number minor">{{ stair.handed_over }}</td>
                 <td>
-                  <button v-if="leads && isOpen && stair.open.people > 0" type="button" class="small-button" @click="toRemind = stair">{{ say(T.remind) }}</button>
+                  <button v-if="leads && isOpen && stair.open.people > 0" type="button" class="small-button" @click="toRemind = stair">{{
+                    say(T.remind)
+                  }}</button>
                   {{ lastReminder(stair) }}
                 </td>
               </tr>
@@ -134,7 +136,15 @@ async function refresh(): Promise<void> {
         <p v-if="leads"><RouterLink :to="linkTo('messages', community)">{{ say(T.messages) }}</RouterLink></p>
       </FoldPart>
       <ExtendDialog v-if="extending" :progress="value.progress" @close="extending = false" @done="refresh" />
-      <RemindDialog v-if="toRemind" :community="community" :poll="poll" :stairs="value.ranked.filter(({ open }) => open.people > 0)" :suggested="toRemind" @close="toRemind = undefined" @done="refresh" />
+      <RemindDialog
+        v-if="toRemind"
+        :community="community"
+        :poll="poll"
+        :stairs="value.ranked.filter(({ open }) => open.people > 0)"
+        :suggested="toRemind"
+        @close="toRemind = undefined"
+        @done="refresh"
+      />
     </template>
   </AskedPart>
 </template>

@@ -11,7 +11,7 @@ defineProps<{ period: Schema<'BoardPeriod'>; accounts: Accounts }>();
 <template>
   <p class="small soft">{{ say(describePeriod(period)) }}</p>
   <dl class="ledger">
-    <template v-for="[figure, name] in ACCOUNT_FIGURES" :key="figure">
+    <template v-for="[ figure, name ] in ACCOUNT_FIGURES" :key="figure">
       <dt :class="{ sum: figure === 'closing' }">{{ say(name) }}</dt>
       <dd :class="{ sum: figure === 'closing' }">{{ say(money(accounts[figure])) }}</dd>
     </template>

@@ -36,7 +36,9 @@ const T = {
       </select>
     </div>
     <MoreRows :key="kind" :page="loadPage">
-      <template #default="{ rows }"><div class="card lines"><BoardLines :lines="rows" /></div></template>
+      <template #default="{ rows }"
+        ><div class="card lines"><BoardLines :lines="rows" /></div></template
+      >
       <template #none><p class="card">{{ say(kind ? T.noneOfKind : T.none) }}</p></template>
     </MoreRows>
   </template>

@@ -57,7 +57,9 @@ const T = {
     <template v-if="entry.content">
       <article class="card">
         <AccountsTable v-if="entry.content.accounts && entry.content.period" :period="entry.content.period" :accounts="entry.content.accounts" />
-        <p v-else-if="entry.content.period" class="small soft">{{ say(entry.content.link === 'committee' ? T.displayPeriod : T.period) }}{{ say(describePeriod(entry.content.period)) }}</p>
+        <p v-else-if="entry.content.period" class="small soft"
+          >{{ say(entry.content.link === 'committee' ? T.displayPeriod : T.period) }}{{ say(describePeriod(entry.content.period)) }}</p
+        >
         <p v-if="entry.content.previous_closing !== undefined" class="panel warn">{{ say(T.openingMismatch(money(entry.content.previous_closing))) }}</p>
         <template v-if="entry.content.settlement">
           <p lang="zh-CN"><b>{{ entry.content.settlement.name }}</b></p>

@@ -49,7 +49,9 @@ const T = {
       </section>
       <section v-if="term.alternates.length > 0" class="card lines">
         <div class="card-head"><h2>{{ say(T.alternates) }}</h2></div>
-        <p v-for="({ name }, index) in term.alternates" :key="index"><span class="soft">{{ say(describeAlternate(index + 1)) }}</span>{{ ' ' }}<span lang="zh-CN">{{ name }}</span></p>
+        <p v-for="({ name }, index) in term.alternates" :key="index"
+          ><span class="soft">{{ say(describeAlternate(index + 1)) }}</span>{{ ' ' }}<span lang="zh-CN">{{ name }}</span></p
+        >
       </section>
       <section v-if="term.changes.length > 0" class="card lines">
         <div class="card-head"><h2>{{ say(T.changes) }}</h2></div>

@@ -77,7 +77,9 @@ async function remindOrSubmit(): Promise<void> {
 <template>
   <h1 tabindex="-1">{{ say(words.heading) }}</h1>
   <div v-if="createdIssue" class="card" role="status">
-    <div class="row lead"><span class="tile solid"><AppIcon :icon="Check" /></span><h2 class="grow">{{ say(W.taken) }}</h2></div>
+    <div class="row lead"
+      ><span class="tile solid"><AppIcon :icon="Check" /></span><h2 class="grow">{{ say(W.taken) }}</h2></div
+    >
     <p>{{ say(W.takenNumber) }} <b>{{ createdIssue.number }}</b></p>
     <p>{{ say(T.receivedHint) }}</p>
     <p v-if="!list"><b>{{ say(T.urgent) }}</b></p>

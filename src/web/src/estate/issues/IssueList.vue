@@ -53,7 +53,9 @@ const openByNumber = (): void => void (location.hash = `#/issues/${numberInput.v
     </template>
     <template #none><p v-if="myIssues.length === 0" class="card">{{ say(T.none) }}</p></template>
   </MoreRows>
-  <p v-if="counts?.waiting" class="soft small">{{ say(said(`全小区有 ${counts.waiting} 件等待受理，受理以后公开摘要。`, `${counts.waiting} not taken up yet; a summary is published once they are.`)) }}</p>
+  <p v-if="counts?.waiting" class="soft small">{{
+    say(said(`全小区有 ${counts.waiting} 件等待受理，受理以后公开摘要。`, `${counts.waiting} not taken up yet; a summary is published once they are.`))
+  }}</p>
   <FoldPart :title="say(T.find)">
     <form @submit.prevent="openByNumber">
       <TextField v-model="numberInput" :label="say(T.number)" :most="9" inputmode="numeric" />

@@ -30,7 +30,9 @@ const linkUrl = ({ kind, id, entry = '' }: Schema<'IssueLink'>): string => ({ me
         <p><StateTag :issue="issue" /></p>
         <p v-if="issue.state === 'new'">{{ say(T.waitingNote) }}</p>
         <dl class="facts">
-          <template v-if="issue.party"><dt>{{ say(T.party) }}</dt><dd>{{ say(PARTIES[issue.party]) }}</dd></template>
+          <template v-if="issue.party"
+            ><dt>{{ say(T.party) }}</dt><dd>{{ say(PARTIES[issue.party]) }}</dd></template
+          >
           <dt>{{ say(T.raisedOn) }}</dt><dd>{{ say(day(issue.at)) }}</dd>
           <dt>{{ say(T.due) }}</dt><dd>{{ say(dayNamed(issue.due)) }}</dd>
         </dl>
@@ -48,8 +50,14 @@ const linkUrl = ({ kind, id, entry = '' }: Schema<'IssueLink'>): string => ({ me
       <div v-if="issue.list || issue.links.length > 0" class="card lines">
         <a v-if="issue.list" class="go" :href="`#/lists/${issue.list}`"><span class="grow">{{ say(T.toList) }}</span><AppIcon :icon="ChevronRight" /></a>
         <template v-for="link in issue.links" :key="link.id">
-          <div v-if="link.stage === 'preparing' || link.stage === 'cancelled'" class="go"><span class="grow">{{ say(LINK_LABELS[link.kind]) }}</span><span class="soft">{{ say(STAGES[link.stage]) }}</span></div>
-          <a v-else class="go" :href="linkUrl(link)"><span class="grow">{{ say(LINK_LABELS[link.kind]) }}</span><span class="soft">{{ say(STAGES[link.stage]) }}</span><AppIcon :icon="ChevronRight" /></a>
+          <div v-if="link.stage === 'preparing' || link.stage === 'cancelled'" class="go"
+            ><span class="grow">{{ say(LINK_LABELS[link.kind]) }}</span><span class="soft">{{ say(STAGES[link.stage]) }}</span></div
+          >
+          <a v-else class="go" :href="linkUrl(link)"
+            ><span class="grow">{{ say(LINK_LABELS[link.kind]) }}</span><span class="soft">{{ say(STAGES[link.stage]) }}</span><AppIcon
+              :icon="ChevronRight"
+            /></a
+          >
         </template>
       </div>
       <template v-for="{ id, stage, entry } in issue.links" :key="id"><MeetingNotice v-if="entry && stage === 'ended'" :entry="entry" /></template>

@@ -11,6 +11,8 @@ const sharedDetails = defineModel<PersonalDetail[]>({ required: true });
   <fieldset class="field">
     <legend>{{ say(T.sharedDetails) }}</legend>
     <p class="hint">{{ say(T.sharedDetailsHint) }}</p>
-    <label v-for="(name, detail) in PERSONAL_DETAILS" :key="detail" class="choice"><input v-model="sharedDetails" type="checkbox" :value="detail" /><span>{{ say(name) }}</span></label>
+    <label v-for="(name, detail) in PERSONAL_DETAILS" :key="detail" class="choice"
+      ><input v-model="sharedDetails" type="checkbox" :value="detail" /><span>{{ say(name) }}</span></label
+    >
   </fieldset>
 </template>

@@ -32,11 +32,21 @@ const listChoices = (options: readonly string[]): { value: string; name: string 
       <label :for="id">{{ say(T.paragraph) }}</label>
       <select :id="id" v-model="input.paragraph">
         <option value="">{{ say(T.wholeDraft) }}</option>
-        <option v-for="(text, index) in list.paragraphs" :key="index" :value="String(index + 1)">{{ say(paragraphLabel(index + 1)) }} {{ [...text].slice(0, 12).join('') }}</option>
+        <option v-for="(text, index) in list.paragraphs" :key="index" :value="String(index + 1)"
+          >{{ say(paragraphLabel(index + 1)) }} {{ [...text].slice(0, 12).join('') }}</option
+        >
       </select>
     </div>
     <p v-if="input.paragraph" class="card small" lang="zh-CN">{{ list.paragraphs?.[Number(input.paragraph) - 1] }}</p>
     <TextField v-model="input.text" :label="say(T.comment)" :lines="4" :most="MAX_COMMENT_LENGTH" />
   </template>
-  <TextField v-else v-model="input.text" :label="say(T.remark)" :hint="list.purpose === 'signed_vote' ? say(T.remarkIsNoObjection) : ''" :lines="2" :most="MAX_COMMENT_LENGTH" optional />
+  <TextField
+    v-else
+    v-model="input.text"
+    :label="say(T.remark)"
+    :hint="list.purpose === 'signed_vote' ? say(T.remarkIsNoObjection) : ''"
+    :lines="2"
+    :most="MAX_COMMENT_LENGTH"
+    optional
+  />
 </template>

@@ -47,6 +47,10 @@ const hasTakenPart = ask(async () => {
     <code class="digest">{{ list.digest }}</code>
     <p class="small">{{ say(T.digestHint) }}</p>
   </FoldPart>
-  <div v-if="list.takes_lines" class="foot"><a class="button" :class="{ main: !hasTakenPart.value }" :href="myResponseLink">{{ say(ACTION_LABELS[list.purpose][hasTakenPart.value ? 'again' : 'begin']) }}</a></div>
+  <div v-if="list.takes_lines" class="foot"
+    ><a class="button" :class="{ main: !hasTakenPart.value }" :href="myResponseLink">{{
+      say(ACTION_LABELS[list.purpose][hasTakenPart.value ? 'again' : 'begin'])
+    }}</a></div
+  >
   <a v-else-if="list.state !== 'published' && !isCancelled" class="button" :href="myResponseLink">{{ say(T.viewMyResponse) }}</a>
 </template>

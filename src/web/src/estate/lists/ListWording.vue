@@ -29,7 +29,9 @@ const isUndecided = computed(() => !list.totals && list.state !== 'cancelled');
   <template v-else-if="isUndecided && list.questions.length > 0">
     <section class="card">
       <h2>{{ say(T.questions) }}</h2>
-      <ol class="list-questions" lang="zh-CN"><li v-for="({ text }, question) in list.questions" :key="question">{{ text }}</li></ol>
+      <ol class="list-questions" lang="zh-CN"
+        ><li v-for="({ text }, question) in list.questions" :key="question">{{ text }}</li></ol
+      >
       <p class="small">{{ list.takes_lines ? say(T.chooseLater) : '' }} {{ say(T.totalsLater) }}</p>
     </section>
     <!-- The options are collapsed. Otherwise owners would tap them, although they cannot be chosen here. -->

@@ -27,7 +27,9 @@ const lists = computed(() => listsQuery.value?.items.map(toNamedList).filter((li
     <a v-for="list in lists" :key="list.id" class="go" :href="linkTo('lists', list.id)">
       <span class="grow">
         <b lang="zh-CN">{{ list.title }}</b>
-        <span class="soft below"><span class="tag" :class="{ lamp: list.takes_lines }">{{ say(PURPOSES[list.purpose]) }}</span> {{ say(describeState(list)) }}</span>
+        <span class="soft below"
+          ><span class="tag" :class="{ lamp: list.takes_lines }">{{ say(PURPOSES[list.purpose]) }}</span> {{ say(describeState(list)) }}</span
+        >
         <span class="soft below">{{ say(describeAudience(list)) }}</span>
       </span>
       <AppIcon :icon="ChevronRight" />

@@ -85,7 +85,10 @@ function startEditing(): void {
 
 <template>
   <div ref="top" class="row spread small" tabindex="-1">
-    <span v-if="myResponse.value"><b>{{ myResponse.value.units.map((unit) => say(room(unit))).join(' · ') }}</b>{{ ' ' }}<span class="soft keep">{{ say(area(myResponse.value.area)) }}</span></span>
+    <span v-if="myResponse.value"
+      ><b>{{ myResponse.value.units.map((unit) => say(room(unit))).join(' · ') }}</b>{{ ' '
+      }}<span class="soft keep">{{ say(area(myResponse.value.area)) }}</span></span
+    >
     <button type="button" class="quiet" @click="emit('leave', 'other_owner')">{{ say(T.otherOwner) }}</button>
   </div>
   <AskedPart v-slot="{ value }" :asked="myResponse">

@@ -33,7 +33,13 @@ const denominator = computed(() => (outcome.value ? totals.answered : totals.ent
     </template>
     <h2 lang="zh-CN">{{ list.questions[question]?.text }}</h2>
     <p class="small soft">{{ say(outcome ? T.percentOfParticipants : T.percentOfAll) }}</p>
-    <ShareRow v-for="(part, option) in options" :key="option" :name="optionLabel(list.questions[question]?.options[option] ?? '')" :part="part" :whole="denominator" />
+    <ShareRow
+      v-for="(part, option) in options"
+      :key="option"
+      :name="optionLabel(list.questions[question]?.options[option] ?? '')"
+      :part="part"
+      :whole="denominator"
+    />
     <ShareRow v-if="skipped.people > 0" :name="T.skipped" :part="skipped" :whole="denominator" pale />
     <ShareRow v-if="!outcome" :name="T.didNotAnswer" :part="totals.silent" :whole="denominator" pale />
   </section>

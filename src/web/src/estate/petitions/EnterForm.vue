@@ -78,10 +78,24 @@ function leave(event: Event): void {
 <template>
   <form ref="form" class="task petition-entry" @submit.prevent="send(submitSignature)">
     <p v-if="statusMessage" ref="status" class="panel" :class="isQueued ? 'warn' : 'good'" role="status" tabindex="-1">{{ say(statusMessage) }}</p>
-    <ChoiceField v-model="channel" :label="say(T.signingMethod)" :choices="[{ value: 'paper', name: say(T.onPaper) }, { value: 'door', name: say(T.onScreen) }]" />
+    <ChoiceField
+      v-model="channel"
+      :label="say(T.signingMethod)"
+      :choices="[
+        { value: 'paper', name: say(T.onPaper) },
+        { value: 'door', name: say(T.onScreen) },
+      ]"
+    />
     <UnitFields v-model:building="fields.building" v-model:stair="fields.stair" v-model:room="fields.room" :wrong="unitComplaints(wrong, 'unit/')" />
     <TextField v-model="fields.name" :label="say(T.name)" :most="60" :wrong="wrong['name']" />
-    <TextField v-if="!petition.has_roll" v-model="fields.area" :label="say(T.area)" :hint="say(T.areaHint)" :most="20" :wrong="isMissing.area ? say(T.invalidArea) : wrong['area']" />
+    <TextField
+      v-if="!petition.has_roll"
+      v-model="fields.area"
+      :label="say(T.area)"
+      :hint="say(T.areaHint)"
+      :most="20"
+      :wrong="isMissing.area ? say(T.invalidArea) : wrong['area']"
+    />
     <template v-if="channel === 'door'">
       <p v-if="petition.text" class="card text" lang="zh-CN">{{ petition.text }}</p>
       <ReadersNote />
@@ -91,7 +105,9 @@ function leave(event: Event): void {
     <p v-else class="small">{{ say(T.keepPaper) }}</p>
     <p v-if="petition.tells_owner" class="small">{{ say(T.ownerIsTold) }}</p>
     <PrivacyNote />
-    <p v-if="problem && problem.fields.length === 0" class="panel bad" role="alert" tabindex="-1"><b>{{ say(describeFailure(lastSigner)) }}</b><br />{{ problem.message }}</p>
+    <p v-if="problem && problem.fields.length === 0" class="panel bad" role="alert" tabindex="-1"
+      ><b>{{ say(describeFailure(lastSigner)) }}</b><br />{{ problem.message }}</p
+    >
     <FormProblem v-else :problem="problem" />
     <div class="foot two petition-foot">
       <p v-if="asksToDiscard" class="panel warn" role="alert">{{ say(T.notEntered) }}</p>

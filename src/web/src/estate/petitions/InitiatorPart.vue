@@ -78,9 +78,13 @@ function signOut(): void {
       <li v-for="signature in details.signatures" :key="signature.id" class="row spread">
         <span>
           <b>{{ signature.units.map((unit) => say(room(unit))).join(' · ') }} <span lang="zh-CN">{{ signature.name }}</span></b><br />
-          <span class="small soft">{{ say(area(signature.area)) }} · {{ say(CHANNEL_LABELS[signature.way]) }}{{ details.petition.has_roll ? '' : ` · ${say(UNCHECKED)}` }}</span>
+          <span class="small soft"
+            >{{ say(area(signature.area)) }} · {{ say(CHANNEL_LABELS[signature.way]) }}{{ details.petition.has_roll ? '' : ` · ${say(UNCHECKED)}` }}</span
+          >
         </span>
-        <button v-if="isOpen && signature.may_strike" type="button" class="quiet keep" @click="pendingAction = toRemoveAction(signature)">{{ say(T.removeSignature) }}</button>
+        <button v-if="isOpen && signature.may_strike" type="button" class="quiet keep" @click="pendingAction = toRemoveAction(signature)">{{
+          say(T.removeSignature)
+        }}</button>
       </li>
     </ul>
     <p v-for="access in details.readers" :key="access.at" class="small">{{ say(describeSupervisorAccess(access)) }}</p>
@@ -96,8 +100,12 @@ function signOut(): void {
   <div v-if="pendingAction" class="foot two petition-foot">
     <p class="panel warn" role="alert"><b v-if="pendingAction.subject" lang="zh-CN">{{ pendingAction.subject }}</b> {{ say(pendingAction.question) }}</p>
     <button type="button" class="button" @click="pendingAction = undefined">{{ say(T.cancel) }}</button>
-    <button type="button" class="button" :class="pendingAction === HAND_IN ? 'main' : 'danger'" :disabled="sending" @click="runAction(pendingAction)">{{ say(pendingAction.button) }}</button>
+    <button type="button" class="button" :class="pendingAction === HAND_IN ? 'main' : 'danger'" :disabled="sending" @click="runAction(pendingAction)">{{
+      say(pendingAction.button)
+    }}</button>
   </div>
   <div v-else-if="isOpen && details.petition.reached && hasUnsent" class="foot"><p class="panel warn small">{{ say(T.sendFirst) }}</p></div>
-  <div v-else-if="isOpen && details.petition.reached" class="foot"><button type="button" class="button main" @click="pendingAction = HAND_IN">{{ say(T.handIn) }}</button></div>
+  <div v-else-if="isOpen && details.petition.reached" class="foot"
+    ><button type="button" class="button main" @click="pendingAction = HAND_IN">{{ say(T.handIn) }}</button></div
+  >
 </template>

@@ -62,7 +62,16 @@ async function submitCode(): Promise<void> {
     </div>
   </form>
   <form v-else class="task" @submit.prevent="send(sendCode)">
-    <TextField v-model="fields.phone" type="tel" inputmode="tel" autocomplete="tel" :label="say(T.phone)" :hint="say(T.phoneHint)" :most="20" :wrong="wrong['phone']" />
+    <TextField
+      v-model="fields.phone"
+      type="tel"
+      inputmode="tel"
+      autocomplete="tel"
+      :label="say(T.phone)"
+      :hint="say(T.phoneHint)"
+      :most="20"
+      :wrong="wrong['phone']"
+    />
     <FormProblem :problem="problem" />
     <div class="foot"><button type="submit" class="button main" :disabled="sending">{{ say(T.sendCode) }}</button></div>
   </form>

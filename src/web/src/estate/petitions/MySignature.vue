@@ -46,7 +46,14 @@ async function submitCode(body: object, key: Form['key']): Promise<void> {
 
 <template>
   <ReadersNote is-brief />
-  <PetitionerForm v-if="!pass" :has-roll="petition.has_roll" :code-path="`${route}/code`" :label="say(signsAtOnce ? T.signNow : T.view)" :advice="say(T.noCodeToSign)" :submit="submitCode">
+  <PetitionerForm
+    v-if="!pass"
+    :has-roll="petition.has_roll"
+    :code-path="`${route}/code`"
+    :label="say(signsAtOnce ? T.signNow : T.view)"
+    :advice="say(T.noCodeToSign)"
+    :submit="submitCode"
+  >
     <p v-if="(problem ?? mySignature.problem)?.status === 401" class="panel warn" role="status">{{ say(T.expired) }}</p>
   </PetitionerForm>
   <AskedPart v-else v-slot="{ value }" :asked="mySignature">
@@ -64,7 +71,14 @@ async function submitCode(body: object, key: Form['key']): Promise<void> {
         <p class="small">{{ say(T.mayWithdraw) }}</p>
         <button type="button" class="button" :disabled="sending" @click="changeSignature('DELETE')">{{ say(T.withdraw) }}</button>
       </template>
-      <button v-else-if="petition.state === 'open'" type="button" class="button" :class="{ main: signsAtOnce && !value.line }" :disabled="sending" @click="changeSignature('PUT')">
+      <button
+        v-else-if="petition.state === 'open'"
+        type="button"
+        class="button"
+        :class="{ main: signsAtOnce && !value.line }"
+        :disabled="sending"
+        @click="changeSignature('PUT')"
+      >
         {{ say(T.signNow) }}
       </button>
     </section>

@@ -61,7 +61,14 @@ async function openPetition(proof: object, key: Form['key']): Promise<void> {
 <template>
   <h1 tabindex="-1">{{ say(T.start) }}</h1>
   <AskedPart v-slot="{ value: { kinds, has_roll } }" :asked="petitionsQuery">
-    <PetitionerForm v-if="fields.isWritten && kindRules" :has-roll="has_roll" code-path="petition-code" :label="say(T.open)" :advice="say(T.noCodeToOpen)" :submit="openPetition">
+    <PetitionerForm
+      v-if="fields.isWritten && kindRules"
+      :has-roll="has_roll"
+      code-path="petition-code"
+      :label="say(T.open)"
+      :advice="say(T.noCodeToOpen)"
+      :submit="openPetition"
+    >
       <ReadersNote is-brief />
       <template #after>
         <div class="card">
@@ -75,7 +82,9 @@ async function openPetition(proof: object, key: Form['key']): Promise<void> {
       <ReadersNote />
       <ChoiceField v-model="fields.kind" :label="say(T.purpose)" :choices="kinds.map(({ kind }) => ({ value: kind, name: say(TITLES[kind]) }))" />
       <template v-if="kindRules">
-        <p class="card small">{{ say(describeThreshold(kindRules.threshold)) }}<br /><span class="soft" lang="zh-CN">{{ kindRules.threshold.citation.source }}</span></p>
+        <p class="card small"
+          >{{ say(describeThreshold(kindRules.threshold)) }}<br /><span class="soft" lang="zh-CN">{{ kindRules.threshold.citation.source }}</span></p
+        >
         <TextField
           v-model="fields.text"
           :label="say(TEXT_LABELS[kindRules.kind])"

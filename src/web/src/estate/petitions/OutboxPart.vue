@@ -35,7 +35,9 @@ send();
 </script>
 
 <template>
-  <p v-if="queuedCount > 0" class="panel warn" role="status"><b>{{ say(describeQueueSize(queuedCount)) }}</b><br />{{ say(initiatorPass ? T.sentLater : T.sentAfterCode) }}</p>
+  <p v-if="queuedCount > 0" class="panel warn" role="status"
+    ><b>{{ say(describeQueueSize(queuedCount)) }}</b><br />{{ say(initiatorPass ? T.sentLater : T.sentAfterCode) }}</p
+  >
   <p v-else-if="hasDelivered" class="panel good" role="status">{{ say(describeDelivery(lastDelivery)) }}</p>
   <template v-if="showsNames && initiatorPass">
     <RefusedSignature v-for="signature in refusedSignatures" :key="signature.key" :signature="signature" />

@@ -17,7 +17,9 @@ const shorten = (text: string): string => text.replace(/^([^]{24})[^]+/u, '$1…
     <span class="grow">
       <b>{{ say(TITLES[petition.kind]) }}</b>
       <span v-if="petition.text" class="below" lang="zh-CN">{{ shorten(petition.text) }}</span>
-      <span class="soft below"><span class="tag" :class="{ lamp: petition.state === 'open' }">{{ say(STATES[petition.state]) }}</span> {{ say(describeEnd(petition)) }}</span>
+      <span class="soft below"
+        ><span class="tag" :class="{ lamp: petition.state === 'open' }">{{ say(STATES[petition.state]) }}</span> {{ say(describeEnd(petition)) }}</span
+      >
     </span>
     <AppIcon :icon="ChevronRight" />
   </a>

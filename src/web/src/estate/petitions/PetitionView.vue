@@ -61,12 +61,21 @@ if (part === 'enter' && cachedDetails) petitionQuery.value = { details: cachedDe
       <p class="card">{{ say(T.unknown) }}</p>
     </template>
     <template v-else>
-      <p v-if="part === '' || petition.state !== 'open'" class="petition-state"><span class="tag" :class="{ lamp: petition.state === 'open' }">{{ say(STATES[petition.state]) }}</span> {{ say(describeEnd(petition)) }}</p>
+      <p v-if="part === '' || petition.state !== 'open'" class="petition-state"
+        ><span class="tag" :class="{ lamp: petition.state === 'open' }">{{ say(STATES[petition.state]) }}</span> {{ say(describeEnd(petition)) }}</p
+      >
       <h1 tabindex="-1" class="petition-title">{{ say(TITLES[petition.kind]) }}</h1>
-      <MySignature v-if="part === 'sign' || part === 'own'" :petition="petition" :signs-at-once="part === 'sign' && petition.state === 'open'" @outdated="petitionQuery.again()" />
+      <MySignature
+        v-if="part === 'sign' || part === 'own'"
+        :petition="petition"
+        :signs-at-once="part === 'sign' && petition.state === 'open'"
+        @outdated="petitionQuery.again()"
+      />
       <EnterForm v-else-if="part === 'enter' && details && petition.state === 'open'" :petition="petition" @outdated="petitionQuery.again()" />
       <template v-else>
-        <p v-if="details && isStale" class="panel small" role="status">{{ say(T.stale) }} <button type="button" class="quiet" @click="petitionQuery.again()">{{ say(W.again) }}</button></p>
+        <p v-if="details && isStale" class="panel small" role="status"
+          >{{ say(T.stale) }} <button type="button" class="quiet" @click="petitionQuery.again()">{{ say(W.again) }}</button></p
+        >
         <NextStep v-if="details" :details="details" />
         <p v-if="petition.text" class="card text" lang="zh-CN">{{ petition.text }}</p>
         <section class="card petition-progress"><PetitionProgress :petition="petition" /></section>

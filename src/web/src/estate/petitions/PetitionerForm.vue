@@ -50,7 +50,13 @@ async function submitCode(proof: IdentityProof, key: Form['key']): Promise<void>
       <slot />
       <template v-if="!hasRoll">
         <TextField v-model="fields.phone" type="tel" inputmode="tel" autocomplete="tel" :label="say(T.phone)" :most="20" :wrong="wrong['phone']" />
-        <TextField v-model="fields.area" :label="say(T.area)" :hint="say(T.areaHint)" :most="20" :wrong="showsErrors && area === undefined ? say(T.invalidArea) : wrong['area']" />
+        <TextField
+          v-model="fields.area"
+          :label="say(T.area)"
+          :hint="say(T.areaHint)"
+          :most="20"
+          :wrong="showsErrors && area === undefined ? say(T.invalidArea) : wrong['area']"
+        />
       </template>
     </template>
     <template #after><slot name="after" /></template>

@@ -10,5 +10,9 @@ defineProps<{ isBrief?: boolean }>();
 
 <template>
   <p v-if="isBrief" class="small"><b>{{ say(T.notSecret) }}</b> {{ say(T.readersInBrief) }} <b>{{ say(T.hiddenInBrief) }}</b></p>
-  <p v-else class="note warn"><AppIcon :icon="Eye" /><span><b>{{ say(T.hiddenFromCommittee) }}</b><br /><b>{{ say(T.notSecret) }}</b> {{ say(T.readers) }} {{ say(T.operatorNote) }}</span></p>
+  <p v-else class="note warn"
+    ><AppIcon :icon="Eye" /><span
+      ><b>{{ say(T.hiddenFromCommittee) }}</b><br /><b>{{ say(T.notSecret) }}</b> {{ say(T.readers) }} {{ say(T.operatorNote) }}</span
+    ></p
+  >
 </template>

@@ -21,7 +21,9 @@ function sendAgain(): void {
 
 <template>
   <form class="card petition-entry" @submit.prevent="sendAgain">
-    <p class="panel bad" role="alert"><b>{{ say(T.refused) }}{{ say(room(signature.body.unit)) }} <span lang="zh-CN">{{ signature.body.name }}</span></b><br />{{ signature.refusal }}</p>
+    <p class="panel bad" role="alert"
+      ><b>{{ say(T.refused) }}{{ say(room(signature.body.unit)) }} <span lang="zh-CN">{{ signature.body.name }}</span></b><br />{{ signature.refusal }}</p
+    >
     <p class="small">{{ say(T.correctHere) }}</p>
     <UnitFields v-model:building="fields.building" v-model:stair="fields.stair" v-model:room="fields.room" :wrong="unitComplaints({}, '')" />
     <TextField v-model="fields.name" :label="say(T.name)" :most="60" />

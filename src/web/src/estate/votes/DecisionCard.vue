@@ -33,13 +33,18 @@ const EVIDENCE_LINKS = [
 <template>
   <section class="card lines outcomes">
     <div class="card-head"><h2 lang="zh-CN">{{ poll.title }}</h2></div>
-    <p class="small soft">{{ say(poll.state === 'published' ? T.notFinal : T.final) }}<template v-if="poll.closes"> · {{ say(day(new Date(Date.parse(poll.closes) - 1).toISOString())) }}</template></p>
+    <p class="small soft"
+      >{{ say(poll.state === 'published' ? T.notFinal : T.final)
+      }}<template v-if="poll.closes"> · {{ say(day(new Date(Date.parse(poll.closes) - 1).toISOString())) }}</template></p
+    >
     <AskedPart v-slot="{ value }" :asked="outcomes">
       <a v-for="({ title, word, tone }, index) in value" :key="index" class="go small" :href="`/p/${poll.id}#/result`">
         <span class="grow" lang="zh-CN">{{ title }}</span>{{ ' ' }}
         <span class="tag" :class="tone"><AppIcon :icon="tone === 'good' ? Check : Minus" />{{ say(word) }}</span>
       </a>
     </AskedPart>
-    <a v-for="{ name, href } in EVIDENCE_LINKS" :key="href" class="go small" :href="href"><span class="grow soft">{{ say(name) }}</span><AppIcon :icon="ChevronRight" /></a>
+    <a v-for="{ name, href } in EVIDENCE_LINKS" :key="href" class="go small" :href="href"
+      ><span class="grow soft">{{ say(name) }}</span><AppIcon :icon="ChevronRight" /></a
+    >
   </section>
 </template>

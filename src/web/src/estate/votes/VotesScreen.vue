@@ -36,6 +36,8 @@ const T = {
   <DecisionCard v-for="poll in decided.slice(0, shownCount)" :key="poll.id" :poll="poll" />
   <button v-if="decided.length > shownCount" type="button" class="button" @click="shownCount += DECISIONS_PER_PAGE">{{ say(T.more) }}</button>
   <FoldPart v-if="cancelled.length > 0" :title="say(T.cancelled)">
-    <a v-for="{ id, title } in cancelled" :key="id" class="go" :href="`/p/${id}`"><span class="grow" lang="zh-CN">{{ title }}</span><AppIcon :icon="ChevronRight" /></a>
+    <a v-for="{ id, title } in cancelled" :key="id" class="go" :href="`/p/${id}`"
+      ><span class="grow" lang="zh-CN">{{ title }}</span><AppIcon :icon="ChevronRight" /></a
+    >
   </FoldPart>
 </template>

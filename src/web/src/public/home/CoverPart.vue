@@ -55,7 +55,9 @@ const timeLeft = computed(() => (ends.value !== undefined && Date.parse(ends.val
       <span v-if="summary && until" class="keep">{{ say(until) }}</span>
       <span v-else-if="timeLeft" class="keep">{{ say(timeLeft) }}</span>
     </p>
-    <h1 tabindex="-1" :aria-label="summary && say(summary.headline)" :lang="summary ? undefined : 'zh-CN'"><span v-for="clause in clauses" :key="clause">{{ clause }}</span></h1>
+    <h1 tabindex="-1" :aria-label="summary && say(summary.headline)" :lang="summary ? undefined : 'zh-CN'"
+      ><span v-for="clause in clauses" :key="clause">{{ clause }}</span></h1
+    >
     <p v-if="poll.extent">{{ say(decidedBy(extentSaid(poll.extent))) }}</p>
     <p v-if="summary">{{ say(summary.turnout) }}</p>
     <p v-else-if="until">{{ say(until) }}</p>

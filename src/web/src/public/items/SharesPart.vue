@@ -77,7 +77,8 @@ const T = {
         <div v-for="(flat, index) in found.items" :key="index" class="panel cost">
           <p><b>{{ say(room(flat)) }}</b> <span class="soft">{{ say(area(flat.area_centi_m2)) }}</span></p>
           <p v-for="(cost, at) in found.costs" :key="at" class="ruled">
-            <span>{{ say(T.item(cost.item + 1)) }}<span lang="zh-CN">{{ cost.name }}</span></span>{{ ' ' }}<b class="own-share">{{ say(money(flat.amounts[at] ?? 0)) }}</b>
+            <span>{{ say(T.item(cost.item + 1)) }}<span lang="zh-CN">{{ cost.name }}</span></span>{{ ' '
+            }}<b class="own-share">{{ say(money(flat.amounts[at] ?? 0)) }}</b>
           </p>
         </div>
         <p v-if="found.items.length === 0" class="panel warn">{{ say(unit.building.trim() && unit.stair.trim() ? T.none : T.incomplete) }}</p>

@@ -24,7 +24,15 @@ function hint(field: keyof Statement): string {
 <template>
   <TextField v-model="fields.text" :label="say(words.text)" :hint="hint('text')" :lines="5" :most="2000" :wrong="wrong['text']" />
   <template v-for="part in parts" :key="part">
-    <TextField v-if="part === 'contact'" v-model="fields.contact" :label="say(words.contact)" :hint="hint('contact')" :most="100" v-bind="isOwn ? { type: 'tel', inputmode: 'tel', autocomplete: 'tel' } : {}" :wrong="wrong['contact']" />
+    <TextField
+      v-if="part === 'contact'"
+      v-model="fields.contact"
+      :label="say(words.contact)"
+      :hint="hint('contact')"
+      :most="100"
+      v-bind="isOwn ? { type: 'tel', inputmode: 'tel', autocomplete: 'tel' } : {}"
+      :wrong="wrong['contact']"
+    />
     <template v-else>
       <TextField v-model="fields.name" :label="say(words.name)" :hint="hint('name')" :most="40" :autocomplete="isOwn ? 'name' : 'off'" :wrong="wrong['name']" />
       <TextField v-model="fields.room" :label="say(words.room)" :hint="hint('room')" :most="60" :wrong="wrong['room']" />

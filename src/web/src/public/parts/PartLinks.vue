@@ -45,7 +45,13 @@ const lineOf = (part: Part): { name: Said; amount: Said | undefined } => ({
 </script>
 
 <template>
-  <a v-for="{ part, name, amount } in parts.map((part) => ({ part, ...lineOf(part) }))" :key="part" class="go" :href="linkTo(part)" :aria-current="part === place.part ? 'page' : undefined">
+  <a
+    v-for="{ part, name, amount } in parts.map((part) => ({ part, ...lineOf(part) }))"
+    :key="part"
+    class="go"
+    :href="linkTo(part)"
+    :aria-current="part === place.part ? 'page' : undefined"
+  >
     <AppIcon :icon="ICONS[part]" />
     <span class="grow">{{ say(name) }}</span>
     <span v-if="amount" class="soft small keep">{{ say(amount) }}</span>

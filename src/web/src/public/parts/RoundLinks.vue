@@ -15,7 +15,11 @@ const T = {
 
 <template>
   <div class="card lines">
-    <a v-if="poll.run_off" class="go" :href="`/p/${poll.run_off}`"><AppIcon :icon="Repeat" /><b class="grow">{{ say(T.forward) }}</b><AppIcon :icon="ChevronRight" /></a>
-    <a v-if="poll.follows" class="go" :href="`/p/${poll.follows}#/result`"><AppIcon :icon="Repeat" /><span class="grow">{{ say(T.back) }}</span><AppIcon :icon="ChevronRight" /></a>
+    <a v-if="poll.run_off" class="go" :href="`/p/${poll.run_off}`"
+      ><AppIcon :icon="Repeat" /><b class="grow">{{ say(T.forward) }}</b><AppIcon :icon="ChevronRight" /></a
+    >
+    <a v-if="poll.follows" class="go" :href="`/p/${poll.follows}#/result`"
+      ><AppIcon :icon="Repeat" /><span class="grow">{{ say(T.back) }}</span><AppIcon :icon="ChevronRight" /></a
+    >
   </div>
 </template>

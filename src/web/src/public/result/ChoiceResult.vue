@@ -45,7 +45,9 @@ const SIDES: readonly { side: 'people' | 'area'; words: (value: number) => Said 
           <span>{{ say(words(row.votes[side])) }}<br /><span class="soft">{{ shortPercent(row.votes[side], whole[side]) }}</span></span>
         </div>
         <div class="standing">
-          <span v-if="row.standing" :class="row.isChosen ? 'tag solid' : row.goesOn ? 'tag warn' : 'soft small'"><AppIcon v-if="row.isChosen" :icon="Check" />{{ say(row.standing) }}</span>
+          <span v-if="row.standing" :class="row.isChosen ? 'tag solid' : row.goesOn ? 'tag warn' : 'soft small'"
+            ><AppIcon v-if="row.isChosen" :icon="Check" />{{ say(row.standing) }}</span
+          >
         </div>
       </li>
     </ul>

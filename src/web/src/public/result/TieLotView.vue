@@ -15,7 +15,9 @@ defineProps<{ lot: Schema<'TieLot'>; item: Committee }>();
     <h3 id="tie-lot">{{ say(W.title) }}</h3>
     <p>{{ say(W.among) }}<span lang="zh-CN">{{ lot.entrants.join('、') }}</span></p>
     <template v-for="(one, index) in lot.settled ?? []" :key="index">
-      <p v-if="one.seats.length > 0"><b>{{ say(W.seats) }}<span lang="zh-CN">{{ one.seats.join('、') }}</span></b></p>
+      <p v-if="one.seats.length > 0"
+        ><b>{{ say(W.seats) }}<span lang="zh-CN">{{ one.seats.join('、') }}</span></b></p
+      >
       <p v-if="one.alternates.length > 0">{{ say(W.alternates) }}<span lang="zh-CN">{{ one.alternates.join('、') }}</span></p>
     </template>
     <LotPart :lot="lot" :same="lotHolds(lot, item)" />

@@ -31,7 +31,9 @@ const W = {
     <p>{{ say(W.how) }}</p>
   </section>
   <div class="card lines">
-    <a v-if="!service.sms?.codes_only" class="go" href="/r"><AppIcon :icon="MessageSquareText" /><span class="grow">{{ say(W.bySms) }}</span><AppIcon :icon="ChevronRight" /></a>
+    <a v-if="!service.sms?.codes_only" class="go" href="/r"
+      ><AppIcon :icon="MessageSquareText" /><span class="grow">{{ say(W.bySms) }}</span><AppIcon :icon="ChevronRight" /></a
+    >
     <PartLinks :poll="poll" :parts="['request']" />
   </div>
   <p class="small soft">{{ say(W.paper) }}</p>

@@ -52,7 +52,11 @@ const needed = computed(() => {
   <section v-if="rows.length > 1" class="card">
     <h3>{{ say(T.all) }}</h3>
     <p role="status"><strong v-if="waiting">{{ say(waiting) }}</strong></p>
-    <ul class="rows"><li v-for="({ name, says, owes }, at) in rows" :key="at"><span lang="zh-CN">{{ name }}</span> <span class="tag" :class="owes ? 'warn' : 'good'">{{ say(says) }}</span></li></ul>
+    <ul class="rows"
+      ><li v-for="({ name, says, owes }, at) in rows" :key="at"
+        ><span lang="zh-CN">{{ name }}</span> <span class="tag" :class="owes ? 'warn' : 'good'">{{ say(says) }}</span></li
+      ></ul
+    >
     <p class="hint">{{ say(needed) }}</p>
   </section>
 </template>

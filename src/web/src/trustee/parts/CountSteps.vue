@@ -59,17 +59,23 @@ const lockedIn = (name: string): Said =>
     <template v-if="step === 'sign' && !isAlone">
       <h3>{{ say(STEPS.compare[1]) }}</h3>
       <p>{{ say(T.compareRecord) }}</p>
-      <DigitsForm :digest="digest" :own="owner" :label="T.heard" :action="T.compareAndSign" @same="handIn('signature')"><p>{{ say(T.signWhy) }} {{ say(T.once) }}</p></DigitsForm>
+      <DigitsForm :digest="digest" :own="owner" :label="T.heard" :action="T.compareAndSign" @same="handIn('signature')"
+        ><p>{{ say(T.signWhy) }} {{ say(T.once) }}</p></DigitsForm
+      >
     </template>
     <template v-else>
       <p v-if="step === 'signed'">{{ say(link ? T.stay : T.needSignatures) }}</p>
       <template v-else>
         <p>{{ say(step === 'sign' ? T.signWhy : T.decryptWhy) }} {{ hasSigned ? '' : say(T.once) }}</p>
-        <button type="button" class="button main" @click="handIn(step === 'sign' ? 'signature' : 'share')">{{ say(step === 'sign' ? T.sign : T.decrypt) }}</button>
+        <button type="button" class="button main" @click="handIn(step === 'sign' ? 'signature' : 'share')">{{
+          say(step === 'sign' ? T.sign : T.decrypt)
+        }}</button>
       </template>
       <OwnDigits v-if="!isAlone" :digest="digest" :own="owner" :label="T.asked" :open="step === 'signed'" />
     </template>
-    <FoldPart :title="say(T.statement)" :icon="FileText"><p><code>{{ state.count?.statement }}</code></p></FoldPart>
+    <FoldPart :title="say(T.statement)" :icon="FileText"
+      ><p><code>{{ state.count?.statement }}</code></p></FoldPart
+    >
   </template>
   <p v-if="state.lockedFile && step !== 'done'" class="panel">{{ say(lockedIn(state.lockedFile)) }}</p>
 </template>

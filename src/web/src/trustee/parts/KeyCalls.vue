@@ -39,9 +39,13 @@ const askToRead = (name: string): Said => said(`请${name}念，您输入听到�
     <legend>{{ say(T.speaker) }}</legend>
     <template v-for="{ member, name } in others" :key="member">
       <p v-if="ticked.has(member)" class="choice ticked">✓&ensp;<span lang="zh-CN">{{ name }}</span>&ensp;{{ say(T.same) }}</p>
-      <label v-else class="choice" lang="zh-CN"><input type="radio" name="speaker" :checked="member === speaker?.member" @change="chosen = member" />{{ name }}</label>
+      <label v-else class="choice" lang="zh-CN"
+        ><input type="radio" name="speaker" :checked="member === speaker?.member" @change="chosen = member" />{{ name }}</label
+      >
     </template>
   </fieldset>
-  <div role="status"><p v-if="agreed && speaker" class="note good"><AppIcon :icon="CircleCheck" />{{ say(agreed) }}</p></div>
+  <div role="status"
+    ><p v-if="agreed && speaker" class="note good"><AppIcon :icon="CircleCheck" />{{ say(agreed) }}</p></div
+  >
   <DigitsForm v-if="speaker" :digest="digest" :own="me?.member ?? 0" :speaker="speaker.member" :label="askToRead(speaker.name)" :action="T.goOn" @same="tick" />
 </template>

@@ -13,6 +13,8 @@ defineProps<{ digest: string /** The own number. */; own: number; label: Said }>
 <template>
   <FoldPart :title="say(label)" :icon="Phone">
     <p class="hint">{{ say(T.largeOnly) }}</p>
-    <ol class="digits"><li v-for="(group, at) in groupsOfSpeaker(digest, own)" :key="at">{{ group }}</li></ol>
+    <ol class="digits"
+      ><li v-for="(group, at) in groupsOfSpeaker(digest, own)" :key="at">{{ group }}</li></ol
+    >
   </FoldPart>
 </template>

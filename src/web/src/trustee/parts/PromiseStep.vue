@@ -24,7 +24,9 @@ const inWeChat = navigator.userAgent.includes('MicroMessenger');
     <p>{{ say(T.why) }}</p>
     <p>{{ say(T.what) }}</p>
     <h3>{{ say(T.promises) }}</h3>
-    <ol><li v-for="(promise, index) in PROMISES" :key="index">{{ say(promise) }}</li></ol>
+    <ol
+      ><li v-for="(promise, index) in PROMISES" :key="index">{{ say(promise) }}</li></ol
+    >
     <button type="button" class="button main" @click="agreed = true">{{ say(T.agree) }}</button>
     <FoldPart :title="say(T.have)" :icon="KeyRound"><KeyOpener /></FoldPart>
   </template>

@@ -32,7 +32,17 @@ const answers = computed(() => (asked.value ? lookUp(report, asked.value, asked.
     </div>
     <form class="field entry" @submit.prevent="asked = typed">
       <label for="tracker">{{ say(W.lookup) }}</label>
-      <input id="tracker" v-model="typed" type="text" maxlength="100" :placeholder="say(W.lookupCode)" autocomplete="off" autocapitalize="off" spellcheck="false" required />
+      <input
+        id="tracker"
+        v-model="typed"
+        type="text"
+        maxlength="100"
+        :placeholder="say(W.lookupCode)"
+        autocomplete="off"
+        autocapitalize="off"
+        spellcheck="false"
+        required
+      />
       <button type="submit" class="button main">{{ say(W.lookupGo) }}</button>
     </form>
     <p v-if="!asked" class="hint">{{ say(W.lookupHint) }}</p>
