@@ -135,7 +135,7 @@ inline_schemas!(
     store::timer::TimerAction,
     flows::filing::OfficeEvent,
     flows::invite::InvitationState,
-    flows::issues::Detail,
+    flows::issues::ReporterDetail,
     flows::issues::links::LinkKind,
     flows::issues::links::LinkStage,
     flows::join::LinkState,

@@ -33,5 +33,5 @@ pub(super) fn after_poll_finalized(ctx: &mut Context<'_>, community: &str) -> Re
 
 /// A lot has resolved a tie: the winners take their seats.
 pub(super) fn after_lot_drawn(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
-    terms::apply_lot(ctx, poll)
+    terms::apply_tie_draw(ctx, poll)
 }

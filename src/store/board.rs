@@ -6,18 +6,18 @@ use crate::store::schema::board_entries;
 use crate::store::{Connection, Millis, Result, text_enum};
 
 text_enum! {
-    /// What is left of an entry. Something is taken down because it holds personal data.
+    /// Whether an entry or its files were taken down. The staff take down content that has personal data.
     pub(crate) enum EntryState { Posted, FilesTakenDown, TakenDown }
 }
 
 /// An entry without its content.
 #[derive(Debug, Clone, Queryable, Selectable, Insertable)]
 #[diesel(table_name = board_entries, treat_none_as_default_value = false)]
-pub(crate) struct Row {
+pub(crate) struct BoardEntryRow {
     /// UUIDv7.
     pub(crate) id: String,
     pub(crate) community_id: String,
-    /// From 1 in each community, without gaps.
+    /// The entry's number. Each community counts from 1, without gaps.
     pub(crate) number: i64,
     pub(crate) kind: EntryKind,
     pub(crate) state: EntryState,
@@ -31,25 +31,29 @@ pub(crate) struct Row {
     pub(crate) taken_down_at: Option<Millis>,
 }
 
-pub(crate) fn add(conn: &mut Connection, row: &Row, content: &str) -> Result<()> {
+pub(crate) fn add(conn: &mut Connection, row: &BoardEntryRow, content: &str) -> Result<()> {
     diesel::insert_into(board_entries::table).values(row).execute(conn)?;
     diesel::update(board_entries::table.find(&row.id)).set(board_entries::content.eq(content)).execute(conn)?;
     Ok(())
 }
 
 /// All entries of a community, newest first.
-pub(crate) fn list(conn: &mut Connection, community: &str) -> Result<Vec<Row>> {
+pub(crate) fn list(conn: &mut Connection, community: &str) -> Result<Vec<BoardEntryRow>> {
     let rows = board_entries::table.filter(board_entries::community_id.eq(community)).order(board_entries::number.desc());
-    Ok(rows.select(Row::as_select()).load(conn)?)
+    Ok(rows.select(BoardEntryRow::as_select()).load(conn)?)
 }
 
-/// The entries of a kind with their frozen JSON, newest first.
-pub(crate) fn list_with_contents(conn: &mut Connection, community: &str, kind: EntryKind) -> Result<Vec<(Row, Option<String>)>> {
+/// The entries of one kind with their content as JSON, newest first.
+pub(crate) fn list_with_contents(
+    conn: &mut Connection,
+    community: &str,
+    kind: EntryKind,
+) -> Result<Vec<(BoardEntryRow, Option<String>)>> {
     let rows = board_entries::table.filter(board_entries::community_id.eq(community)).filter(board_entries::kind.eq(kind));
-    Ok(rows.order(board_entries::number.desc()).select((Row::as_select(), board_entries::content)).load(conn)?)
+    Ok(rows.order(board_entries::number.desc()).select((BoardEntryRow::as_select(), board_entries::content)).load(conn)?)
 }
 
-/// The frozen JSON of an entry. `None` if it was taken down.
+/// An entry's content as JSON. `None` if the entry was taken down.
 pub(crate) fn find_content(conn: &mut Connection, id: &str) -> Result<Option<String>> {
     Ok(board_entries::table.find(id).select(board_entries::content).first::<Option<String>>(conn).optional()?.flatten())
 }

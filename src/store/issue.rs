@@ -9,26 +9,26 @@ use crate::store::{Connection, Millis, Result, plus_one, text_enum};
 
 text_enum! {
     pub(crate) enum IssueState {
-        /// 等待受理: nobody has written its summary yet.
+        /// Waiting to be accepted (等待受理). The staff have not written a summary yet.
         New,
-        /// 办理中: it has a summary and a responsible party.
+        /// In progress (办理中). The issue has a summary and a responsible party.
         Open,
-        /// 已办结. For an objection to a list: 已解决.
+        /// Closed (已办结). For an objection to a list, this means resolved (已解决).
         Closed,
     }
 }
 
 text_enum! {
-    /// Who is responsible for an issue.
+    /// The party that is responsible for an issue.
     pub(crate) enum Party {
-        /// 党支部.
+        /// The local branch of the Communist Party (党支部).
         #[allow(clippy::enum_variant_names, reason = "this party is the Communist Party")]
         PartyBranch,
-        /// 居委会.
+        /// The residents' committee (居委会).
         ResidentsCommittee,
-        /// 业委会.
+        /// The owners' committee (业委会).
         OwnersCommittee,
-        /// 物业.
+        /// The property company (物业).
         PropertyCompany,
     }
 }
@@ -39,44 +39,44 @@ pub(crate) struct Issue {
     /// UUIDv7.
     pub(crate) id: String,
     pub(crate) community_id: String,
-    /// The named list that this objects to.
+    /// The id of the named list, if the issue is an objection to one.
     pub(crate) list_id: Option<String>,
-    /// From 1 in each community, in order of arrival.
+    /// The issue's number. Each community counts from 1, in order of arrival.
     pub(crate) number: i64,
     /// Row version, incremented on every update by the staff.
     pub(crate) version: i64,
-    /// When it arrived.
+    /// When the issue was submitted.
     pub(crate) at: Millis,
-    /// The raiser's masked name, such as `王**`.
+    /// The reporter's masked name, such as `王**`.
     pub(crate) masked_name: String,
-    /// Name, room and contact as sealed JSON.
+    /// The reporter's name, room and contact, as encrypted JSON.
     pub(crate) person: String,
-    /// The sealed text.
+    /// The reporter's text, encrypted.
     pub(crate) text: String,
-    /// SHA-256 of the secret with which the raiser adds photos, hexadecimal.
+    /// SHA-256 of the secret that lets the reporter add photos, hexadecimal.
     pub(crate) secret_digest: String,
     pub(crate) state: IssueState,
     pub(crate) party: Option<Party>,
-    /// The last day for the answer, as `YYYY-MM-DD`.
+    /// The deadline for the answer, as `YYYY-MM-DD`.
     pub(crate) due: String,
     /// A summary that can be published.
     pub(crate) summary: Option<String>,
-    /// JSON of `flows::issues::Handling`.
+    /// The replies, the links and the details that the reporter shares with the property company, as JSON.
     pub(crate) handling: String,
-    /// When person, text and photos are erased. `None` once they are.
+    /// When `person`, `text` and the photos will be erased. `None` after the erasure.
     pub(crate) erase_at: Option<Millis>,
 }
 
-/// Which of a community's issues a query reads.
+/// Selects which of a community's issues a query reads.
 #[derive(Debug, Clone, Copy)]
-pub(crate) enum Scope<'s> {
+pub(crate) enum IssueScope<'s> {
     /// Issues and objections to lists.
     All,
     /// Issues, without objections to lists.
     Estate,
     /// The objections to this list.
     List(&'s str),
-    /// What is assigned to this party.
+    /// The issues that are assigned to this party.
     Party(Party),
 }
 
@@ -100,7 +100,7 @@ pub(crate) fn by_number(conn: &mut Connection, community: &str, number: i64) -> 
 pub(crate) fn page(
     conn: &mut Connection,
     community: &str,
-    (scope, states): (Scope<'_>, &[IssueState]),
+    (scope, states): (IssueScope<'_>, &[IssueState]),
     before: i64,
     limit: i64,
 ) -> Result<Vec<Issue>> {
@@ -113,27 +113,28 @@ pub(crate) fn page(
         .limit(limit)
         .select(Issue::as_select());
     Ok(match scope {
-        Scope::All => rows.load(conn)?,
-        Scope::Estate => rows.filter(issues::list_id.is_null()).load(conn)?,
-        Scope::List(list) => rows.filter(issues::list_id.eq(list)).load(conn)?,
-        Scope::Party(party) => rows.filter(issues::party.eq(party.as_str())).load(conn)?,
+        IssueScope::All => rows.load(conn)?,
+        IssueScope::Estate => rows.filter(issues::list_id.is_null()).load(conn)?,
+        IssueScope::List(list) => rows.filter(issues::list_id.eq(list)).load(conn)?,
+        IssueScope::Party(party) => rows.filter(issues::party.eq(party.as_str())).load(conn)?,
     })
 }
 
-/// How many issues are in this state, and when the oldest of them arrived.
-pub(crate) fn backlog(conn: &mut Connection, community: &str, scope: Scope<'_>, state: IssueState) -> Result<Backlog> {
+/// Returns the number of issues in this state, and the arrival time of the oldest.
+pub(crate) fn load_backlog(conn: &mut Connection, community: &str, scope: IssueScope<'_>, state: IssueState) -> Result<Backlog> {
     let rows = issues::table.filter(issues::community_id.eq(community)).filter(issues::state.eq(state));
     let figures = (count_star(), min(issues::at));
     Ok(match scope {
-        Scope::All => rows.select(figures).first(conn)?,
-        Scope::Estate => rows.filter(issues::list_id.is_null()).select(figures).first(conn)?,
-        Scope::List(list) => rows.filter(issues::list_id.eq(list)).select(figures).first(conn)?,
-        Scope::Party(party) => rows.filter(issues::party.eq(party.as_str())).select(figures).first(conn)?,
+        IssueScope::All => rows.select(figures).first(conn)?,
+        IssueScope::Estate => rows.filter(issues::list_id.is_null()).select(figures).first(conn)?,
+        IssueScope::List(list) => rows.filter(issues::list_id.eq(list)).select(figures).first(conn)?,
+        IssueScope::Party(party) => rows.filter(issues::party.eq(party.as_str())).select(figures).first(conn)?,
     })
 }
 
-/// Counts the issues that were due before `today`. An objection that has its answer is not late, even if it is unresolved.
-pub(crate) fn overdue_backlog(conn: &mut Connection, community: &str, today: &str) -> Result<Backlog> {
+/// Counts the issues that were due before `today`. An objection that the staff have accepted is never overdue, even if it is
+/// unresolved.
+pub(crate) fn load_overdue_backlog(conn: &mut Connection, community: &str, today: &str) -> Result<Backlog> {
     let rows = issues::table
         .filter(issues::community_id.eq(community))
         .filter(issues::due.lt(today))
@@ -141,21 +142,21 @@ pub(crate) fn overdue_backlog(conn: &mut Connection, community: &str, today: &st
     Ok(rows.select((count_star(), min(issues::at))).first(conn)?)
 }
 
-/// The newest issues with this masked name that are not taken up yet.
-pub(crate) fn newest_waiting(conn: &mut Connection, community: &str, masked_name: &str, limit: i64) -> Result<Vec<Issue>> {
+/// The newest issues with this masked name that the staff have not accepted yet.
+pub(crate) fn list_newest_waiting(conn: &mut Connection, community: &str, masked_name: &str, limit: i64) -> Result<Vec<Issue>> {
     let rows = issues::table.filter(issues::community_id.eq(community)).filter(issues::state.eq(IssueState::New));
     let rows = rows.filter(issues::masked_name.eq(masked_name)).order(issues::number.desc());
     Ok(rows.limit(limit).select(Issue::as_select()).load(conn)?)
 }
 
-/// The size in bytes of each photo of a community's issues that are not taken up yet.
-pub(crate) fn waiting_photo_sizes(conn: &mut Connection, community: &str) -> Result<Vec<i64>> {
+/// The size in bytes of each photo that belongs to an issue which the staff have not accepted yet.
+pub(crate) fn list_waiting_photo_sizes(conn: &mut Connection, community: &str) -> Result<Vec<i64>> {
     let waiting = issues::table.filter(issues::community_id.eq(community)).filter(issues::state.eq(IssueState::New));
     let rows = files::table.filter(files::community_id.eq(community)).filter(files::owner_id.eq_any(waiting.select(issues::id)));
     Ok(rows.select(files::bytes).load(conn)?)
 }
 
-/// Stores what the staff can change, and increments the version. The community must be locked.
+/// Saves the columns that the staff can change, and increments the version. The community must be locked.
 pub(crate) fn save(conn: &mut Connection, issue: &Issue) -> Result<()> {
     let change = (
         issues::state.eq(issue.state),
@@ -175,7 +176,7 @@ pub(crate) fn set_secret_digest(conn: &mut Connection, id: &str, digest: &str) -
     Ok(())
 }
 
-/// The ids of the issues whose personal data are to be erased by `cutoff`, with that time, the earliest first.
+/// The id and erasure time of each issue whose personal data are due for erasure by `cutoff`, earliest first.
 pub(crate) fn list_expiring(conn: &mut Connection, community: &str, cutoff: Millis) -> Result<Vec<(String, Millis)>> {
     let rows = issues::table.filter(issues::community_id.eq(community)).filter(issues::erase_at.le(cutoff));
     Ok(rows.order(issues::erase_at).select((issues::id, issues::erase_at.assume_not_null())).load(conn)?)
@@ -186,7 +187,7 @@ pub(crate) fn postpone_erasure(conn: &mut Connection, id: &str, until: Millis) -
     Ok(())
 }
 
-/// Overwrites the raiser's data and the text with the given sealed values.
+/// Erases the reporter's details and text by overwriting them with the given encrypted values.
 pub(crate) fn erase(conn: &mut Connection, id: &str, person: &str, text: &str) -> Result<()> {
     let change = (
         issues::person.eq(person),

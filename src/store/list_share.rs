@@ -1,10 +1,10 @@
-//! How the costs of signed votes are shared.
+//! The split of a signed vote's cost between the flats that pay.
 
 use crate::store::prelude::*;
 use crate::store::schema::list_shares;
 use crate::store::{Connection, Result};
 
-/// The shares of one list.
+/// The cost shares of one named list.
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = list_shares, treat_none_as_default_value = false)]
 pub(crate) struct ListShares {
@@ -18,7 +18,7 @@ pub(crate) fn find(conn: &mut Connection, list: &str) -> Result<Option<ListShare
     Ok(list_shares::table.find(list).select(ListShares::as_select()).first(conn).optional()?)
 }
 
-/// The caller holds the lock of the list.
+/// Replaces a list's cost shares. The list must be locked.
 pub(crate) fn replace(conn: &mut Connection, shares: &ListShares) -> Result<()> {
     diesel::delete(list_shares::table.find(&shares.id)).execute(conn)?;
     diesel::insert_into(list_shares::table).values(shares).execute(conn)?;

@@ -7,11 +7,11 @@ use crate::store::{Connection, Millis, Result, text_enum};
 text_enum! {
     pub(crate) enum MeetingState {
         Draft,
-        /// Its agenda is posted.
+        /// The agenda is posted on the board.
         Called,
-        /// Its minutes are entered, and can still be corrected.
+        /// The minutes are entered, and can still be corrected.
         Held,
-        /// Its resolutions are posted.
+        /// The resolutions are posted on the board.
         Posted,
         Cancelled,
     }
@@ -26,16 +26,16 @@ pub(crate) struct MeetingRow {
     pub(crate) term_id: String,
     pub(crate) version: i64,
     pub(crate) state: MeetingState,
-    /// Such as `2027-03-01`.
+    /// The date of the meeting, as `YYYY-MM-DD`.
     pub(crate) day: String,
-    /// JSON.
+    /// Time, place and agenda, as JSON.
     pub(crate) plan: String,
-    /// Sealed JSON.
+    /// The minutes, as encrypted JSON.
     pub(crate) minutes: Option<String>,
     /// The day on which the agenda was posted.
     pub(crate) called_on: Option<String>,
     pub(crate) agenda_entry: Option<String>,
-    /// The board's entry with the resolutions, or with the cancellation.
+    /// The id of the board entry that announces the resolutions or the cancellation.
     pub(crate) notice_entry: Option<String>,
     pub(crate) created_at: Millis,
 }
@@ -50,7 +50,7 @@ pub(crate) fn find(conn: &mut Connection, community: &str, id: &str) -> Result<O
     Ok(row.select(MeetingRow::as_select()).first(conn).optional()?)
 }
 
-/// A community's meetings before the one with this day and id, latest first.
+/// One page of a community's meetings, latest first. The page starts after the meeting with this day and id.
 pub(crate) fn page(conn: &mut Connection, community: &str, (day, id): (&str, &str), limit: i64) -> Result<Vec<MeetingRow>> {
     let is_earlier = meetings::day.lt(day).or(meetings::day.eq(day).and(meetings::id.lt(id)));
     let rows = meetings::table.filter(meetings::community_id.eq(community)).filter(is_earlier);
@@ -67,14 +67,14 @@ pub(crate) fn list_plans(
     Ok(rows.select((meetings::id, meetings::state, meetings::day, meetings::plan)).load(conn)?)
 }
 
-/// The meetings of a term that were held after a day.
+/// The meetings of a term that have minutes and took place after the date `after`.
 pub(crate) fn list_held(conn: &mut Connection, community: &str, term: &str, after: &str) -> Result<Vec<MeetingRow>> {
     let rows = meetings::table.filter(meetings::community_id.eq(community)).filter(meetings::term_id.eq(term));
     let rows = rows.filter(meetings::minutes.is_not_null()).filter(meetings::day.gt(after));
     Ok(rows.select(MeetingRow::as_select()).load(conn)?)
 }
 
-/// The caller must have locked the community.
+/// Saves a changed meeting. The community must be locked.
 pub(crate) fn update(conn: &mut Connection, row: &MeetingRow) -> Result<()> {
     let change = (
         meetings::version.eq(row.version),

@@ -1,4 +1,4 @@
-//! Named lists (签名册) with their lines, comments and frozen tables. No function changes a line.
+//! Named lists (签名册) with their lines, comments and final tables. A line is one response of one voter, and is never updated.
 
 use diesel::dsl::{count_star, min};
 
@@ -9,8 +9,8 @@ use crate::store::task::Backlog;
 use crate::store::{Connection, Millis, Result, text_enum};
 
 text_enum! {
-    /// The stored state of a list. A published one opens when its time has come, which nobody has to record.
-    pub(crate) enum StoredState { Draft, Published, Closed, Cancelled }
+    /// The state of a list in the database. There is no `Open`: a published list is open from `opens_at`, without any write.
+    pub(crate) enum StoredListState { Draft, Published, Closed, Cancelled }
 }
 
 #[derive(Queryable, Selectable, Insertable)]
@@ -22,44 +22,44 @@ pub(crate) struct ListRow {
     /// Row version, incremented on every update.
     pub(crate) version: i64,
     pub(crate) purpose: Purpose,
-    pub(crate) state: StoredState,
-    /// JSON.
+    pub(crate) state: StoredListState,
+    /// Title, text, questions and other settings, as JSON.
     pub(crate) content: String,
-    /// The version of the roll at the publication; once the list is closed, the one by which it was counted.
+    /// The roll version at the time of publication. After closing, the version that was used for the count.
     pub(crate) roll_id: Option<String>,
     pub(crate) opens_at: Option<Millis>,
-    /// The first instant at which an owner is too late.
+    /// The deadline for responses. A response at exactly this time is too late.
     pub(crate) closes_at: Option<Millis>,
-    /// `None` if an owner opened the list.
+    /// The staff account that created the list. `None` for a petition, which an owner opens.
     pub(crate) created_by: Option<String>,
     pub(crate) created_at: Millis,
     pub(crate) published_at: Option<Millis>,
-    /// When it was closed or cancelled.
+    /// When the list was closed or cancelled.
     pub(crate) ended_at: Option<Millis>,
-    /// JSON.
+    /// The published totals, as JSON.
     pub(crate) figures: Option<String>,
     pub(crate) cancel_reason: Option<String>,
 }
 
-/// A line without its evidence, which is large.
+/// One response of one voter. The evidence column is left out because it is large.
 #[derive(Queryable, Selectable)]
 #[diesel(table_name = list_lines)]
 pub(crate) struct LineRow {
     pub(crate) id: String,
     pub(crate) list_id: String,
-    /// From 1, in the order of arrival.
+    /// The line's number in its list, from 1, in order of arrival.
     pub(crate) number: i64,
-    /// The key that the voter had when the line arrived.
+    /// The voter's key at the time when the line arrived.
     pub(crate) voter: String,
-    /// Sealed JSON.
+    /// The voter's names, flats and answers, as encrypted JSON.
     pub(crate) content: String,
-    /// `None` if the owner used the phone.
+    /// The staff account that entered the line. `None` if an owner or a petition's initiator sent it.
     pub(crate) entered_by: Option<String>,
     pub(crate) signed_at: Millis,
     pub(crate) recorded_at: Millis,
 }
 
-/// A comment on a draft. It has the id and the number of its line.
+/// A comment on a draft. It has the same id and number as the line that contains its text.
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = list_comments, treat_none_as_default_value = false)]
 pub(crate) struct CommentRow {
@@ -69,7 +69,7 @@ pub(crate) struct CommentRow {
     pub(crate) number: i64,
     pub(crate) paragraph: Option<i64>,
     pub(crate) created_at: Millis,
-    /// JSON.
+    /// The staff's answer, as JSON.
     pub(crate) answer: Option<String>,
 }
 
@@ -90,13 +90,13 @@ pub(crate) fn lock(conn: &mut Connection, community: &str, id: &str) -> Result<(
     Ok(())
 }
 
-/// All lists of a community, petitions among them, newest first.
+/// All lists of a community, including petitions, newest first.
 pub(crate) fn list_by_community(conn: &mut Connection, community: &str) -> Result<Vec<ListRow>> {
     let rows = named_lists::table.filter(named_lists::community_id.eq(community));
     Ok(rows.order(named_lists::id.desc()).select(ListRow::as_select()).load(conn)?)
 }
 
-/// Stores everything that can change. The list must be locked.
+/// Saves all columns that can change. The list must be locked.
 pub(crate) fn save(conn: &mut Connection, list: &ListRow) -> Result<()> {
     let change = (
         named_lists::version.eq(list.version),
@@ -115,18 +115,18 @@ pub(crate) fn save(conn: &mut Connection, list: &ListRow) -> Result<()> {
     Ok(())
 }
 
-/// Deletes a draft, which has no lines.
+/// Deletes a list. It must have no lines: it is a draft, or its lines were erased.
 pub(crate) fn remove(conn: &mut Connection, id: &str) -> Result<()> {
     diesel::delete(named_lists::table.find(id)).execute(conn)?;
     Ok(())
 }
 
-/// Counts the staff's lists whose time is over and which nobody has closed.
-pub(crate) fn overdue_backlog(conn: &mut Connection, community: &str, now: Millis) -> Result<Backlog> {
+/// Counts the lists that are past their deadline but not closed yet. Petitions are excluded.
+pub(crate) fn load_overdue_backlog(conn: &mut Connection, community: &str, now: Millis) -> Result<Backlog> {
     let rows = named_lists::table
         .filter(named_lists::community_id.eq(community))
         .filter(named_lists::purpose.ne(Purpose::Petition))
-        .filter(named_lists::state.eq(StoredState::Published))
+        .filter(named_lists::state.eq(StoredListState::Published))
         .filter(named_lists::closes_at.le(now));
     Ok(rows.select((count_star(), min(named_lists::closes_at))).first(conn)?)
 }
@@ -155,19 +155,19 @@ pub(crate) fn count_lines(conn: &mut Connection, list: &str) -> Result<i64> {
     Ok(list_lines::table.filter(list_lines::list_id.eq(list)).count().get_result(conn)?)
 }
 
-/// Who entered each line of a voter.
-pub(crate) fn list_enterers(conn: &mut Connection, list: &str, voter: &str) -> Result<Vec<Option<String>>> {
+/// The `entered_by` account of each of a voter's lines.
+pub(crate) fn list_entering_accounts(conn: &mut Connection, list: &str, voter: &str) -> Result<Vec<Option<String>>> {
     let rows = list_lines::table.filter(list_lines::list_id.eq(list)).filter(list_lines::voter.eq(voter));
     Ok(rows.select(list_lines::entered_by).load(conn)?)
 }
 
 /// All lines of a list, in the order of arrival.
-pub(crate) fn lines(conn: &mut Connection, list: &str) -> Result<Vec<LineRow>> {
+pub(crate) fn list_lines_in_order(conn: &mut Connection, list: &str) -> Result<Vec<LineRow>> {
     let rows = list_lines::table.filter(list_lines::list_id.eq(list));
     Ok(rows.order(list_lines::number).select(LineRow::as_select()).load(conn)?)
 }
 
-/// The id and the sealed evidence of each line of a list.
+/// The id and the encrypted evidence of each line of a list.
 pub(crate) fn list_evidence(conn: &mut Connection, list: &str) -> Result<Vec<(String, String)>> {
     Ok(list_lines::table.filter(list_lines::list_id.eq(list)).select((list_lines::id, list_lines::evidence)).load(conn)?)
 }
@@ -178,7 +178,7 @@ pub(crate) fn add_comment(conn: &mut Connection, comment: &CommentRow) -> Result
 }
 
 /// All comments on a draft, in the order of arrival.
-pub(crate) fn comments(conn: &mut Connection, list: &str) -> Result<Vec<CommentRow>> {
+pub(crate) fn list_comments_in_order(conn: &mut Connection, list: &str) -> Result<Vec<CommentRow>> {
     let rows = list_comments::table.filter(list_comments::list_id.eq(list));
     Ok(rows.order(list_comments::number).select(CommentRow::as_select()).load(conn)?)
 }
@@ -188,11 +188,11 @@ pub(crate) fn set_answer(conn: &mut Connection, comment: &str, answer: &str) -> 
     Ok(())
 }
 
-/// Counts the unanswered comments, without those on cancelled lists.
-pub(crate) fn comment_backlog(conn: &mut Connection, community: &str) -> Result<Backlog> {
+/// Counts the unanswered comments, except on cancelled lists.
+pub(crate) fn load_comment_backlog(conn: &mut Connection, community: &str) -> Result<Backlog> {
     let cancelled: Vec<String> = named_lists::table
         .filter(named_lists::community_id.eq(community))
-        .filter(named_lists::state.eq(StoredState::Cancelled))
+        .filter(named_lists::state.eq(StoredListState::Cancelled))
         .select(named_lists::id)
         .load(conn)?;
     let rows = list_comments::table

@@ -1,19 +1,19 @@
-//! What a petition (联名) has beside its named list.
+//! Petitions (联名). Each petition is also a named list; these tables hold only the additional data.
 
 use crate::assembly::petition::PetitionKind;
 use crate::store::prelude::*;
 use crate::store::schema::{petition_readings, petitions};
 use crate::store::{Connection, Millis, Result};
 
-/// A petition without its directory, which is large.
+/// A petition. Its phone directory is left out because it is large.
 #[derive(Queryable, Selectable)]
 #[diesel(table_name = petitions)]
 pub(crate) struct PetitionRow {
-    /// The id of its list.
+    /// The petition's id, which is also the id of its named list.
     pub(crate) id: String,
     pub(crate) community_id: String,
     pub(crate) kind: PetitionKind,
-    /// The estate's place when the petition began.
+    /// The jurisdiction whose law applies: the estate's rule set when the petition began.
     pub(crate) place: String,
     /// Keyed digest of the initiator's phone. `None` once the names are erased.
     pub(crate) initiator: Option<String>,
@@ -48,7 +48,7 @@ pub(crate) fn list_by_community(conn: &mut Connection, community: &str) -> Resul
     Ok(rows.order(petitions::id.desc()).select(PetitionRow::as_select()).load(conn)?)
 }
 
-/// The petitions of which the committee may know, newest first.
+/// The petitions that were handed in, newest first. The committee may see only these.
 pub(crate) fn list_handed_in(conn: &mut Connection, community: &str) -> Result<Vec<PetitionRow>> {
     Ok(list_by_community(conn, community)?.into_iter().filter(|row| row.handed_in_at.is_some()).collect())
 }
@@ -58,8 +58,8 @@ pub(crate) fn mark_handed_in(conn: &mut Connection, id: &str, now: Millis) -> Re
     Ok(())
 }
 
-/// Replaces the time at which this account last read the names.
-pub(crate) fn record_reading(conn: &mut Connection, id: &str, account: &str, now: Millis) -> Result<()> {
+/// Records that this account has read the signers' names. Only the latest time is kept.
+pub(crate) fn record_name_access(conn: &mut Connection, id: &str, account: &str, now: Millis) -> Result<()> {
     let row = petition_readings::table.find((id, account));
     if diesel::update(row).set(petition_readings::read_at.eq(now)).execute(conn)? == 0 {
         let values = (
@@ -72,13 +72,13 @@ pub(crate) fn record_reading(conn: &mut Connection, id: &str, account: &str, now
     Ok(())
 }
 
-/// Each account that has read the names, and when it last did.
-pub(crate) fn list_readings(conn: &mut Connection, id: &str) -> Result<Vec<(String, Millis)>> {
+/// Each account that has read the signers' names, with the time of its latest access.
+pub(crate) fn list_name_accesses(conn: &mut Connection, id: &str) -> Result<Vec<(String, Millis)>> {
     let rows = petition_readings::table.filter(petition_readings::petition_id.eq(id)).order(petition_readings::read_at);
     Ok(rows.select((petition_readings::account_id, petition_readings::read_at)).load(conn)?)
 }
 
-/// Deletes the phones, and who read the names.
+/// Deletes the phone numbers, and the records of who read the signers' names.
 pub(crate) fn erase_personal_data(conn: &mut Connection, id: &str) -> Result<()> {
     diesel::delete(petition_readings::table.filter(petition_readings::petition_id.eq(id))).execute(conn)?;
     let change = (petitions::initiator.eq(None::<&str>), petitions::directory.eq(None::<&str>));
@@ -86,7 +86,7 @@ pub(crate) fn erase_personal_data(conn: &mut Connection, id: &str) -> Result<()>
     Ok(())
 }
 
-/// Deletes a petition whose personal data are erased.
+/// Deletes a petition. Its personal data must be erased first.
 pub(crate) fn remove(conn: &mut Connection, id: &str) -> Result<()> {
     diesel::delete(petitions::table.find(id)).execute(conn)?;
     Ok(())

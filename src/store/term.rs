@@ -1,4 +1,4 @@
-//! The terms of committees, and which polls have been applied to them.
+//! Committees' terms of office, and a record of the polls whose results were applied to them.
 
 use crate::assembly::course::Phase;
 use crate::store::prelude::*;
@@ -12,7 +12,7 @@ pub(crate) struct TermRow {
     pub(crate) community_id: String,
     pub(crate) number: i64,
     pub(crate) version: i64,
-    /// The sealed content.
+    /// Dates, members and events, as encrypted JSON.
     pub(crate) content: String,
     pub(crate) created_at: Millis,
 }
@@ -33,15 +33,15 @@ pub(crate) fn page(conn: &mut Connection, community: &str, before: i64, limit: i
     Ok(rows.order(terms::number.desc()).limit(limit).select(TermRow::as_select()).load(conn)?)
 }
 
-/// Replaces the content. The caller must have locked the community.
+/// Replaces a term's content and increments its version. The community must be locked.
 pub(crate) fn update(conn: &mut Connection, id: &str, content: &str) -> Result<()> {
     let change = (terms::content.eq(content), terms::version.eq(plus_one(terms::version)));
     diesel::update(terms::table.find(id)).set(change).execute(conn)?;
     Ok(())
 }
 
-/// The community and id of each final poll about a committee that has not been applied, oldest first. Without
-/// `community`, those of all communities.
+/// The final polls about a committee whose results are not applied yet, as pairs of community id and poll id, oldest first. If
+/// `community` is `None`, all communities are searched.
 pub(crate) fn list_unapplied_polls(conn: &mut Connection, community: Option<&str>) -> Result<Vec<(String, String)>> {
     let is_election = polls::items.like(r#"%"type":"committee"%"#);
     let rows = polls::table

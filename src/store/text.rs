@@ -244,7 +244,7 @@ mod tests {
             ("logs.revote", words::<RevoteRule>(&[])),
             ("logs.state", words::<State>(&[])),
             ("meetings.state", words::<store::meeting::MeetingState>(&[])),
-            ("duty_ticks.party", words::<store::duty_tick::Party>(&[])),
+            ("duty_ticks.party", words::<store::duty_tick::DutyHolder>(&[])),
             ("memberships.role", words::<Role>(&[])),
             ("messages.because", words::<Failure>(&[])),
             ("messages.state", words::<store::message::MessageStatus>(&[])),

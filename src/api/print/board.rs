@@ -6,7 +6,7 @@ use crate::api::print::annexes::Header;
 use crate::api::print::notice::NoticePage;
 use crate::api::print::{Document, QrLink, heading, render_qr, shares};
 use crate::api::service::Service;
-use crate::flows::board::{self, Entry};
+use crate::flows::board::{self, PostedEntry};
 use crate::flows::{Context, Error, Refusal};
 use crate::store::community::Community;
 
@@ -29,7 +29,7 @@ pub(in crate::api) fn render_entry(
     ctx: &mut Context<'_>,
     service: &Service,
     community: &Community,
-    entry: &Entry,
+    entry: &PostedEntry,
 ) -> Result<Document, Error> {
     let content = entry.content.as_ref().ok_or(Error::NotFound)?;
     let caption = if content.annexes.is_empty() { "扫码看原文" } else { "扫码看原文\n和附件" };

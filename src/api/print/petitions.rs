@@ -71,7 +71,7 @@ pub(in crate::api) fn render_form(ctx: &mut Context<'_>, origin: &str, petition:
 /// The table with names. `compares` adds what the newest roll says of each stated signature, which only supervisors may learn.
 pub(in crate::api) fn render_table(ctx: &mut Context<'_>, petition: &Petition, compares: bool) -> Result<Document> {
     let community = communities::load_public(ctx, &petition.row.community_id)?;
-    let (signed, counted) = (signatures::count(ctx, petition)?, signatures::list(ctx, petition)?);
+    let (signed, counted) = (signatures::count_signers(ctx, petition)?, signatures::list_valid_signatures(ctx, petition)?);
     let check = if compares { supervision::check_against_roll(ctx, petition, &counted)? } else { None };
     let evidence = lines::load_evidence(ctx, &petition.list)?;
     let describe_check = |position: usize| match check.as_ref().and_then(|check| check.is_on_roll.get(position)) {
@@ -88,13 +88,13 @@ pub(in crate::api) fn render_table(ctx: &mut Context<'_>, petition: &Petition, c
             p {
                 b {
                     @if petition.state(ctx.now) == PetitionState::HandedIn { (day) " 递交，" } @else { "没有递交。截至 " (day) "，" }
-                    "签名 " (describe_weight(signed)) "，" (if petition.is_reached(signed, petition.entitled())? { "已" } else { "未" }) "达到。"
+                    "签名 " (describe_weight(signed)) "，" (if petition.reaches_threshold(signed, petition.entitled())? { "已" } else { "未" }) "达到。"
                 }
             }
             @if let Some(check) = &check {
                 p {
                     "按现在的业主名册核对：全体 " (describe_weight(check.entitled)) "；签名 " (describe_weight(check.signed)) "，"
-                    (if petition.is_reached(check.signed, check.entitled)? { "已" } else { "未" }) "达到。"
+                    (if petition.reaches_threshold(check.signed, check.entitled)? { "已" } else { "未" }) "达到。"
                 }
             }
             table {

@@ -1,4 +1,4 @@
-//! Ticks on duties. The duties themselves are part of `/api/v1/work`.
+//! Routes that mark a legal duty as done (a tick) or remove the mark. `/api/v1/work` lists the duties.
 
 use serde::Deserialize;
 
@@ -14,32 +14,33 @@ pub(super) fn routes(router: &mut Router) {
 struct DutyPath {
     /// The community's id.
     community: String,
-    /// The duty's `duty`, as `/api/v1/work` lists it.
+    /// The kind of duty: the field `duty` in `/api/v1/work`.
     duty: String,
-    /// The duty's `subject`.
+    /// The field `subject` of the same duty in `/api/v1/work`.
     subject: String,
 }
 
-/// Tick a duty as done.
+/// Mark a duty as done.
 ///
-/// Only for an open duty with `takes_tick`. The committee and the supervisor each tick their own list.
+/// The duty must be open and have `takes_tick` set. The committee and the supervisor have separate lists, and each marks only its
+/// own.
 #[utoipa::path(put, path = "/api/v1/communities/{community}/duties/{duty}/{subject}/tick",
-    tag = "meetings", params(DutyPath), responses((status = 204, description = "Ticked")))]
+    tag = "meetings", params(DutyPath), responses((status = 204, description = "Marked as done")))]
 fn tick_duty(call: Call, path: PathParams<DutyPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
-        duties::tick(ctx, &access, &path.duty, &path.subject)?;
+        duties::tick_duty(ctx, &access, &path.duty, &path.subject)?;
         Ok(reply::no_content())
     })
 }
 
-/// Take the tick of a duty back.
+/// Mark a duty as not done.
 #[utoipa::path(delete, path = "/api/v1/communities/{community}/duties/{duty}/{subject}/tick",
-    tag = "meetings", params(DutyPath), responses((status = 204, description = "Open again")))]
+    tag = "meetings", params(DutyPath), responses((status = 204, description = "The duty is open again")))]
 fn untick_duty(call: Call, path: PathParams<DutyPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
-        duties::untick(ctx, &access, &path.duty, &path.subject)?;
+        duties::untick_duty(ctx, &access, &path.duty, &path.subject)?;
         Ok(reply::no_content())
     })
 }

@@ -49,12 +49,12 @@ impl From<Question> for ListQuestion {
 pub(in crate::api) struct TotalsView {
     entitled: PeopleAndArea,
     answered: PeopleAndArea,
-    /// Those who did not answer, or withdrew.
+    /// The voters who did not respond, or who withdrew their response.
     silent: PeopleAndArea,
-    /// How many who answered are no longer on the roll. Their answers do not count.
+    /// The number of respondents who are no longer on the roll. Their responses do not count.
     lapsed: u64,
     questions: Vec<ListQuestionTotals>,
-    /// Only a signed vote that is closed has one.
+    /// The result. Present only for a signed vote that is closed.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     verdict: Option<MatterVerdict>,
     /// The majority that a signed vote needs.
@@ -65,9 +65,9 @@ pub(in crate::api) struct TotalsView {
 /// The totals of one question.
 #[derive(Serialize, ToSchema)]
 struct ListQuestionTotals {
-    /// In the order of the question's options.
+    /// The totals for each option, in the order of the question's options.
     options: Vec<PeopleAndArea>,
-    /// Those who answered the list, but not this question.
+    /// The voters who responded to the list but skipped this question.
     skipped: PeopleAndArea,
 }
 
@@ -92,7 +92,7 @@ impl TotalsView {
     }
 }
 
-/// A named list (签名册). It has no names, and is the same for the staff and the public.
+/// A named list (签名册). This view contains no owners' names, and is the same for the staff and the public.
 #[derive(Serialize, ToSchema)]
 #[schema(as = NamedList)]
 pub(in crate::api) struct ListView {
@@ -100,38 +100,39 @@ pub(in crate::api) struct ListView {
     /// The current version. Put it in quotation marks when you send it in `If-Match`.
     version: i64,
     purpose: Purpose,
-    /// A list is `open` until somebody closes it, also after `closes_at`.
+    /// A list stays `open` until the staff close it, even after `closes_at`.
     state: State,
     title: String,
     text: String,
-    /// The paragraphs of a draft that takes comments, which number them from 1. Empty for other lists.
+    /// The paragraphs of the text, if the list collects comments on a draft. Comments refer to them by number, from 1. Empty for
+    /// other lists.
     paragraphs: Vec<String>,
-    /// Empty for the whole estate.
+    /// The buildings and stairs whose owners are asked. Empty for the whole estate.
     extent: Vec<ExtentPart>,
     annexes: Vec<Annex>,
     questions: Vec<ListQuestion>,
-    /// What a signed vote decides.
+    /// The legal category of a signed vote's proposal.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     subject: Option<Subject>,
     convener: Convener,
-    /// For how many whole days owners can answer.
+    /// The number of full days during which owners can respond.
     days: u16,
-    /// In a draft: when it would open if it were published now.
+    /// When the list opens. For a draft, this assumes that it is published now.
     #[schema(format = DateTime)]
     opens_at: String,
-    /// The first instant at which an owner is too late. In a draft: if it were published now.
+    /// The deadline for responses (exclusive). For a draft, this assumes that it is published now.
     #[schema(format = DateTime)]
     closes_at: String,
     /// Whether an owner can answer now.
     takes_lines: bool,
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
     published_at: Option<String>,
-    /// When it was closed or cancelled.
+    /// When the list was closed or cancelled.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
     ended_at: Option<String>,
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     cancel_reason: Option<String>,
-    /// The voters of the extent when the list was published or, later, closed.
+    /// The eligible voters at the time of publication. Updated when the list is closed.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     entitled: Option<PeopleAndArea>,
     /// Present once the list is closed.
@@ -140,7 +141,8 @@ pub(in crate::api) struct ListView {
     /// SHA-256 of `table.csv`. Present once the list is closed.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     digest: Option<String>,
-    /// Whether a line that the staff enter is told to the owner by SMS. That depends on the operator's provider and templates.
+    /// Whether owners get an SMS when the staff enter a response for them. This depends on the operator's SMS provider and
+    /// templates.
     tells_owner: bool,
 }
 
@@ -164,14 +166,14 @@ impl ListView {
             days: content.days,
             opens_at: to_rfc3339(opens_at),
             closes_at: to_rfc3339(closes_at),
-            takes_lines: list.takes_lines(ctx.now),
+            takes_lines: list.accepts_responses(ctx.now),
             published_at: row.published_at.map(to_rfc3339),
             ended_at: row.ended_at.map(to_rfc3339),
             cancel_reason: row.cancel_reason.clone(),
             entitled: figures.entitled.map(PeopleAndArea::from),
             totals: figures.totals.clone().map(|totals| TotalsView::new(list, totals)),
             digest: figures.digest.map(|digest| digest.to_string()),
-            tells_owner: trace::can_tell_owners(ctx)?,
+            tells_owner: trace::can_notify_owners(ctx)?,
         })
     }
 }

@@ -11,11 +11,13 @@ use crate::crypto::hash::Digest;
 use crate::election::package::Annex;
 use crate::election::time::DAY_MS;
 use crate::flows::audit::{self, Action};
-use crate::flows::board::{CONTENT_COLUMN, Entry, find_correction, list_accounts, list_valid, load};
+use crate::flows::board::{
+    CONTENT_COLUMN, PostedEntry, find_correction, list_current_entries, list_financial_accounts, load_entry,
+};
 use crate::flows::fields::invalid_field;
 use crate::flows::limits::MAX_BOARD_ENTRIES_PER_DAY;
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, annexes, column, communities, fields, polls, shares};
-use crate::store::board::{self, EntryState, Row};
+use crate::store::board::{self, BoardEntryRow, EntryState};
 use crate::store::community;
 
 /// Maximum length of a title, in characters.
@@ -38,11 +40,11 @@ pub(crate) struct NewEntry {
     /// The id of the entry that this one replaces.
     pub(crate) corrects: Option<String>,
     pub(crate) accounts: Option<Accounts>,
-    pub(crate) final_sum: Option<FinalSum>,
+    pub(crate) final_sum: Option<FinalCost>,
 }
 
 /// The final cost of a project that a poll's item approved, in fen (0.01 yuan).
-pub(crate) struct FinalSum {
+pub(crate) struct FinalCost {
     pub(crate) poll: String,
     pub(crate) item: u16,
     pub(crate) amount: u64,
@@ -69,7 +71,12 @@ impl NewEntry {
 
 /// Validates an entry and posts it on the board. The caller must have checked the permission; `account` is only for the audit
 /// log.
-pub(crate) fn post(ctx: &mut Context<'_>, community: &str, account: Option<&str>, mut entry: NewEntry) -> Result<Entry> {
+pub(crate) fn post_entry(
+    ctx: &mut Context<'_>,
+    community: &str,
+    account: Option<&str>,
+    mut entry: NewEntry,
+) -> Result<PostedEntry> {
     for annex in &mut entry.annexes {
         annex.title = clean_line(&annex.title);
     }
@@ -90,7 +97,7 @@ pub(crate) fn post(ctx: &mut Context<'_>, community: &str, account: Option<&str>
     let (today, rows) = (communities::local_date(&estate, ctx.now)?, board::list(ctx.conn, community)?);
     let corrects = entry.corrects.as_deref().map(|id| check_correction(&rows, id, entry.kind)).transpose()?;
     check_accounts(ctx, community, &entry, today)?;
-    let settlement = entry.final_sum.as_ref().map(|sum| settle(ctx, community, &entry, sum)).transpose()?;
+    let settlement = entry.final_sum.as_ref().map(|sum| build_settlement(ctx, community, &entry, sum)).transpose()?;
     annexes::check_named(ctx, community, &entry.annexes, "/annexes")?;
     let number = rows.first().map_or(0, |newest| newest.number).saturating_add(1);
     let content = Content {
@@ -110,37 +117,37 @@ pub(crate) fn post(ctx: &mut Context<'_>, community: &str, account: Option<&str>
         accounts: entry.accounts,
         settlement,
     };
-    let frozen = column::to_jcs(CONTENT_COLUMN, &content)?;
-    let row = Row {
+    let content_json = column::to_jcs(CONTENT_COLUMN, &content)?;
+    let row = BoardEntryRow {
         id: ctx.new_id(),
         community_id: community.to_owned(),
         number,
         kind: entry.kind,
         state: EntryState::Posted,
         title,
-        digest: Digest::of(frozen.as_bytes()).to_string(),
+        digest: Digest::of(content_json.as_bytes()).to_string(),
         corrects: entry.corrects,
         posted_at: ctx.now,
         taken_down_at: None,
     };
-    board::add(ctx.conn, &row, &frozen)?;
+    board::add(ctx.conn, &row, &content_json)?;
     audit::record(ctx, community, account, Action::BoardPosted, &row.id, &[("digest", row.digest.as_str().into())])?;
-    Ok(Entry { row, content: Some(content), corrected_by: None })
+    Ok(PostedEntry { row, content: Some(content), corrected_by: None })
 }
 
 /// Posts an entry for a staff member, unless the daily limit is reached.
-pub(crate) fn post_by_staff(ctx: &mut Context<'_>, access: &CommunityAccess, entry: NewEntry) -> Result<Entry> {
+pub(crate) fn post_staff_entry(ctx: &mut Context<'_>, access: &CommunityAccess, entry: NewEntry) -> Result<PostedEntry> {
     let since = ctx.now.saturating_sub(DAY_MS);
     if board::list(ctx.conn, access.community())?.iter().filter(|row| row.posted_at > since).count() >= MAX_BOARD_ENTRIES_PER_DAY
     {
         return Err(Refusal::BoardDayFull.into());
     }
-    post(ctx, access.community(), Some(&access.caller().account), entry)
+    post_entry(ctx, access.community(), Some(&access.caller().account), entry)
 }
 
 /// Checks that the entry `id` can be corrected, and returns its number.
-fn check_correction(rows: &[Row], id: &str, kind: EntryKind) -> Result<u32> {
-    let Some(corrected) = rows.iter().find(|row| row.id == id && row.kind == kind) else {
+fn check_correction(rows: &[BoardEntryRow], id: &str, kind: EntryKind) -> Result<u32> {
+    let Some(corrected_entry) = rows.iter().find(|row| row.id == id && row.kind == kind) else {
         let messages = [
             "公告栏上没有这一类的这份公告；更正不能改变类别",
             "The board has no such entry of this kind; a correction keeps the kind",
@@ -151,7 +158,7 @@ fn check_correction(rows: &[Row], id: &str, kind: EntryKind) -> Result<u32> {
         let messages = ["这份公告已经更正过，请更正最新的那一份", "This entry is corrected already; correct the newest one"];
         return Err(invalid_field("corrects", "corrected_already", messages));
     }
-    Ok(u32::try_from(corrected.number)?)
+    Ok(u32::try_from(corrected_entry.number)?)
 }
 
 fn check_accounts(ctx: &mut Context<'_>, community: &str, entry: &NewEntry, today: Date) -> Result<()> {
@@ -167,7 +174,7 @@ fn check_accounts(ctx: &mut Context<'_>, community: &str, entry: &NewEntry, toda
             ["请填这一期的起止日期", "Give the first and the last day of the period"],
         ));
     };
-    let others = list_accounts(ctx, community)?.into_iter().filter(|(id, _)| entry.corrects.as_ref() != Some(id));
+    let others = list_financial_accounts(ctx, community)?.into_iter().filter(|(id, _)| entry.corrects.as_ref() != Some(id));
     let others: Vec<_> = others.map(|(_, accounts)| accounts).collect();
     accounts.check(period, &others, today).map_err(|fault| Error::field(fault.pointer(), "accounts_wrong", fault.words()))?;
     if entry.annexes.is_empty() {
@@ -182,7 +189,7 @@ fn check_accounts(ctx: &mut Context<'_>, community: &str, entry: &NewEntry, toda
 
 /// Checks a project's final cost against the approved amount. A project can have only one final cost; otherwise several entries
 /// could add up to more than was approved.
-fn settle(ctx: &mut Context<'_>, community: &str, entry: &NewEntry, sum: &FinalSum) -> Result<Settlement> {
+fn build_settlement(ctx: &mut Context<'_>, community: &str, entry: &NewEntry, sum: &FinalCost) -> Result<Settlement> {
     let poll = match polls::load_public(ctx, &sum.poll) {
         Ok((poll, estate)) if estate.id == community && entry.kind == EntryKind::Fund => poll,
         Ok(_) | Err(Error::NotFound) => return Err(Refusal::CostNotCarried.into()),
@@ -191,8 +198,10 @@ fn settle(ctx: &mut Context<'_>, community: &str, entry: &NewEntry, sum: &FinalS
     let cost = shares::find_carried_cost(ctx, &poll, sum.item.into())?.ok_or(Refusal::CostNotCarried)?;
     shares::split_final_sum(ctx, &poll, sum.item.into(), sum.amount)?;
     let is_same_work = |other: &Settlement| other.poll == sum.poll && other.item == sum.item;
-    let posted = list_valid(ctx, community, EntryKind::Fund)?;
-    if posted.iter().any(|(id, other)| entry.corrects.as_ref() != Some(id) && other.settlement.as_ref().is_some_and(is_same_work))
+    let fund_entries = list_current_entries(ctx, community, EntryKind::Fund)?;
+    if fund_entries
+        .iter()
+        .any(|(id, other)| entry.corrects.as_ref() != Some(id) && other.settlement.as_ref().is_some_and(is_same_work))
     {
         let messages = [
             "这一项的结算已经公示过。要改，请更正那一份",
@@ -204,9 +213,14 @@ fn settle(ctx: &mut Context<'_>, community: &str, entry: &NewEntry, sum: &FinalS
 }
 
 /// Takes down a whole entry or only its files, to remove personal data. Its number, kind, date and digest stay on the board.
-pub(crate) fn take_down(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, only_files: bool) -> Result<Entry> {
+pub(crate) fn take_down_entry(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+    only_files: bool,
+) -> Result<PostedEntry> {
     community::lock(ctx.conn, access.community())?;
-    let entry = load(ctx, access.community(), id)?;
+    let entry = load_entry(ctx, access.community(), id)?;
     match (entry.row.state, only_files) {
         (EntryState::Posted, true) if entry.content.as_ref().is_some_and(|content| !content.annexes.is_empty()) => {
             board::take_files_down(ctx.conn, id, ctx.now)?;
@@ -216,5 +230,5 @@ pub(crate) fn take_down(ctx: &mut Context<'_>, access: &CommunityAccess, id: &st
         _ => return Ok(entry),
     }
     audit::record_in_community(ctx, access, Action::BoardTakenDown, id, &[("only_files", only_files.into())])?;
-    load(ctx, access.community(), id)
+    load_entry(ctx, access.community(), id)
 }

@@ -1,5 +1,5 @@
-//! Who sits on an estate's committee: its stored terms, and the roles that follow from them. The rules are in
-//! [`crate::assembly::term`]; the flows that change a term are in [`terms`](crate::flows::terms).
+//! An estate's committee: its stored terms, and the roles that its members get. The rules are in [`crate::assembly::term`]; the
+//! flows that change a term are in [`terms`](crate::flows::terms).
 //!
 //! Only the newest term changes, and only under the community's lock. An estate without a term is not affected by anything here.
 
@@ -24,7 +24,7 @@ const CONTENT_COLUMN: &str = "terms.content";
 pub(crate) struct StoredTerm {
     pub(crate) id: String,
     pub(crate) community: String,
-    /// Counts the terms that the service knows of, which need not be all that the estate has had.
+    /// The term's number among those recorded in this service. The estate may have had earlier, unrecorded terms.
     pub(crate) number: i64,
     pub(crate) version: i64,
     pub(crate) term: Term,
@@ -44,7 +44,7 @@ impl StoredTerm {
     }
 }
 
-/// The estate's law, and its date at this time.
+/// The estate's law, and the local date at the time `at`.
 pub(super) fn load_law_and_day(ctx: &mut Context<'_>, community: &str, at: Millis) -> Result<(&'static Law, Date)> {
     let community = community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
     Ok((law::of_community(&community)?, communities::local_date(&community, at)?))
@@ -57,23 +57,23 @@ pub(crate) fn load_law_and_today(ctx: &mut Context<'_>, community: &str) -> Resu
 }
 
 /// The terms whose number is less than `before`, newest first.
-pub(crate) fn page(ctx: &mut Context<'_>, community: &str, before: i64, limit: i64) -> Result<Vec<StoredTerm>> {
+pub(crate) fn list_terms(ctx: &mut Context<'_>, community: &str, before: i64, limit: i64) -> Result<Vec<StoredTerm>> {
     term::page(ctx.conn, community, before, limit)?.into_iter().map(|row| StoredTerm::open(ctx, row)).collect()
 }
 
 /// The newest term, even if it has ended.
 pub(crate) fn find_current(ctx: &mut Context<'_>, community: &str) -> Result<Option<StoredTerm>> {
-    Ok(page(ctx, community, i64::MAX, 1)?.pop())
+    Ok(list_terms(ctx, community, i64::MAX, 1)?.pop())
 }
 
-/// The committee that may act today.
+/// Returns the current term. Refused if there is none or it has ended.
 pub(crate) fn require_current(ctx: &mut Context<'_>, community: &str) -> Result<StoredTerm> {
-    let stored = find_current(ctx, community)?.ok_or(Refusal::NoTerm)?;
+    let stored_term = find_current(ctx, community)?.ok_or(Refusal::NoTerm)?;
     let (_, today) = load_law_and_today(ctx, community)?;
-    if stored.term.has_ended(today) { Err(Refusal::TermEnded.into()) } else { Ok(stored) }
+    if stored_term.term.has_ended(today) { Err(Refusal::TermEnded.into()) } else { Ok(stored_term) }
 }
 
-pub(crate) fn load(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<StoredTerm> {
+pub(crate) fn load_term(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<StoredTerm> {
     let row = term::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?;
     StoredTerm::open(ctx, row)
 }
@@ -85,15 +85,20 @@ pub(super) fn lock_current(ctx: &mut Context<'_>, community: &str) -> Result<Opt
 }
 
 /// Locks a term that the caller wants to change. Refused if a later one exists, or if the caller's recall is being voted on.
-pub(crate) fn lock(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<StoredTerm> {
-    load(ctx, access.community(), id)?;
-    let stored = lock_current(ctx, access.community())?.filter(|current| current.id == id).ok_or(Refusal::TermReplaced)?;
-    guards::check_no_own_recall(ctx, access, &stored)?;
-    Ok(stored)
+pub(crate) fn lock_term(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<StoredTerm> {
+    load_term(ctx, access.community(), id)?;
+    let stored_term = lock_current(ctx, access.community())?.filter(|current| current.id == id).ok_or(Refusal::TermReplaced)?;
+    guards::check_no_own_recall(ctx, access, &stored_term)?;
+    Ok(stored_term)
 }
 
-/// Stores the term that follows `previous`, whose members' flats are no longer needed.
-pub(super) fn insert(ctx: &mut Context<'_>, community: &str, previous: Option<StoredTerm>, mut term: Term) -> Result<StoredTerm> {
+/// Stores a new term after `previous`. The previous members' flats and invitations are no longer needed, and are removed.
+pub(super) fn insert_term(
+    ctx: &mut Context<'_>,
+    community: &str,
+    previous: Option<StoredTerm>,
+    mut term: Term,
+) -> Result<StoredTerm> {
     term.recorded_on = Some(load_law_and_today(ctx, community)?.1);
     let number = previous.as_ref().map_or(1, |previous| previous.number.saturating_add(1));
     if let Some(mut previous) = previous {

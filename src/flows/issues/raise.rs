@@ -1,31 +1,31 @@
-//! What a visitor does: raises an issue or objects to a list, and adds photos.
+//! Lets a visitor raise an issue or object to a list, and add photos.
 
 use zeroize::Zeroizing;
 
 use crate::assembly::duties::Duty;
 use crate::flows::audit::{self, Action};
 use crate::flows::files::{self, Kind, Owner, SanitisedFile};
-use crate::flows::issues::{Detail, Handling, find_public, links, locations, open_statement};
+use crate::flows::issues::{HandlingRecord, ReporterDetail, decrypt_statement, find_public_issue, links, storage_locations};
 use crate::flows::statement::{DUPLICATE_CHECK_LIMIT, MAX_UNANSWERED, Statement};
 use crate::flows::submission_limits::Submitter;
 use crate::flows::{Context, Error, Fault, Refusal, Result, communities, expiry, fields, law, token};
-use crate::store::issue::{self, Issue, IssueState, Scope};
+use crate::store::issue::{self, Issue, IssueScope, IssueState};
 use crate::store::{TextEnum as _, community};
 
-/// Maximum total size of the photos of one community's issues that are not taken up yet: several hundred photos.
-const MAX_WAITING_BYTES: i64 = 256 << 20;
+/// Maximum total size of the photos of a community's issues that are not accepted yet. It is enough for several hundred photos.
+const MAX_WAITING_PHOTO_BYTES: i64 = 256 << 20;
 
 pub(crate) struct IssueInput {
-    /// The named list that this objects to.
+    /// The id of the named list, if the issue is an objection to one.
     pub(crate) list: Option<String>,
     pub(crate) statement: Statement,
-    /// What the property company may see, as words of [`Detail`].
+    /// The details that the property company may see, as names of [`ReporterDetail`] variants.
     pub(crate) shares: Vec<String>,
 }
 
-/// Raises an issue. Returns its number and the secret for adding photos. An exact duplicate of one that is not taken up yet gets
-/// the existing number.
-pub(crate) fn submit(
+/// Raises an issue. Returns its number and the secret for adding photos. An exact duplicate of an issue that is not accepted yet
+/// gets the existing number and a new secret.
+pub(crate) fn submit_issue(
     ctx: &mut Context<'_>,
     community_id: &str,
     input: &IssueInput,
@@ -34,29 +34,30 @@ pub(crate) fn submit(
     let community = communities::load_public(ctx, community_id)?;
     community::lock(ctx.conn, community_id)?;
     let statement = input.statement.validate()?;
-    let agreed: Vec<Detail> = input.shares.iter().map(|word| fields::parse_enum("shares", word)).collect::<Result<_, _>>()?;
-    let shares = Detail::ALL.iter().copied().filter(|detail| agreed.contains(detail)).collect();
-    let handling = Handling { shares, ..Handling::default() }.to_json()?;
+    let shared_details: Vec<ReporterDetail> =
+        input.shares.iter().map(|word| fields::parse_enum("shares", word)).collect::<Result<_, _>>()?;
+    let shares = ReporterDetail::ALL.iter().copied().filter(|detail| shared_details.contains(detail)).collect();
+    let handling = HandlingRecord { shares, ..HandlingRecord::default() }.to_json()?;
     if let Some(list) = &input.list {
-        links::check_objectable(ctx, community_id, list)?;
+        links::check_list_is_public(ctx, community_id, list)?;
     }
     let (masked_name, secret) = (statement.masked_name(), token::generate(ctx.rng));
     let secret_digest = token::sha256_hex(&secret);
-    for earlier in issue::newest_waiting(ctx.conn, community_id, &masked_name, DUPLICATE_CHECK_LIMIT)? {
-        if earlier.list_id == input.list && earlier.handling == handling && open_statement(ctx, &earlier)? == statement {
+    for earlier in issue::list_newest_waiting(ctx.conn, community_id, &masked_name, DUPLICATE_CHECK_LIMIT)? {
+        if earlier.list_id == input.list && earlier.handling == handling && decrypt_statement(ctx, &earlier)? == statement {
             issue::set_secret_digest(ctx.conn, &earlier.id, &secret_digest)?;
             return Ok((earlier.number, secret));
         }
     }
-    // Each list has its own limit, so that a flood of issues cannot keep an objection out.
-    let scope = input.list.as_deref().map_or(Scope::Estate, Scope::List);
-    if !submitter.may_submit(issue::backlog(ctx.conn, community_id, scope, IssueState::New)?.0, MAX_UNANSWERED) {
+    // Each list has its own limit, so that a flood of other issues cannot block an objection.
+    let scope = input.list.as_deref().map_or(IssueScope::Estate, IssueScope::List);
+    if !submitter.may_submit(issue::load_backlog(ctx.conn, community_id, scope, IssueState::New)?.0, MAX_UNANSWERED) {
         return Err(Refusal::TooManyIssues.into());
     }
     let today = communities::local_date(&community, ctx.now)?;
     let due = law::of_community(&community)?.due(Duty::AnswerIssue, today).ok_or(Fault::Impossible("no period for issues"))?;
     let id = ctx.new_id();
-    let [person, text] = statement.seal(ctx, locations(&id))?;
+    let [person, text] = statement.seal(ctx, storage_locations(&id))?;
     let row = Issue {
         id,
         community_id: community.id,
@@ -80,9 +81,10 @@ pub(crate) fn submit(
     Ok((row.number, secret))
 }
 
-/// Returns the issue to which the holder of this secret may still add photos. A wrong secret is answered like an unknown number.
-pub(crate) fn find_for_photo(ctx: &mut Context<'_>, community: &str, number: i64, secret: &str) -> Result<Issue> {
-    let row = find_public(ctx, community, number)?;
+/// Returns the issue if the secret is right and the issue still accepts photos. A wrong secret gives the same error as an unknown
+/// number.
+pub(crate) fn authorize_photo_upload(ctx: &mut Context<'_>, community: &str, number: i64, secret: &str) -> Result<Issue> {
+    let row = find_public_issue(ctx, community, number)?;
     if row.secret_digest != token::sha256_hex(secret) {
         return Err(Error::NotFound);
     }
@@ -92,13 +94,14 @@ pub(crate) fn find_for_photo(ctx: &mut Context<'_>, community: &str, number: i64
 /// Adds a photo, unless the issue already has the same one.
 pub(crate) fn add_photo(ctx: &mut Context<'_>, community: &str, number: i64, secret: &str, photo: &SanitisedFile) -> Result<()> {
     community::lock(ctx.conn, community)?;
-    let row = find_for_photo(ctx, community, number, secret)?;
+    let row = authorize_photo_upload(ctx, community, number, secret)?;
     let (owner, digest) = (Owner(Kind::Issue, &row.id), photo.digest());
     if files::list(ctx, owner)?.iter().any(|file| file.digest == digest) {
         return Ok(());
     }
     let size = i64::try_from(photo.content().len())?;
-    if issue::waiting_photo_sizes(ctx.conn, community)?.into_iter().fold(size, i64::saturating_add) > MAX_WAITING_BYTES {
+    if issue::list_waiting_photo_sizes(ctx.conn, community)?.into_iter().fold(size, i64::saturating_add) > MAX_WAITING_PHOTO_BYTES
+    {
         return Err(Refusal::IssuePhotosFull.into());
     }
     files::save(ctx, community, owner, photo, None)?;

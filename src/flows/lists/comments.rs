@@ -1,4 +1,4 @@
-//! Comments on a draft. Each is answered, and only then published, without the owner's name.
+//! Owners' comments on a draft document. A comment is published only after it is answered, and without the owner's name.
 
 use std::collections::HashMap;
 
@@ -15,42 +15,44 @@ const MAX_ANSWER_LEN: usize = 1_000;
 
 /// The public answer to a comment.
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Answer {
-    /// 采纳.
+pub(crate) struct CommentAnswer {
+    /// Whether the comment was adopted (采纳).
     pub(crate) is_adopted: bool,
     pub(crate) reason: Option<String>,
-    /// The comment as it is published: the owner's words, or a summary if they name somebody.
+    /// The published text of the comment: the original, or a summary if the original names a person.
     pub(crate) text: String,
     pub(crate) at: Millis,
 }
 
 pub(crate) struct Comment {
     pub(crate) row: CommentRow,
-    /// The owner's words, or the published text for those who may not read them.
+    /// The original text, or the published text if the caller may not read the original.
     pub(crate) text: String,
-    pub(crate) answer: Option<Answer>,
+    pub(crate) answer: Option<CommentAnswer>,
 }
 
-/// All comments with their published texts, which are empty until they are answered.
-fn load(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<Comment>> {
+/// Loads all comments with their published text. That text is empty until the comment is answered.
+fn load_comments(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<Comment>> {
     let mut comments = Vec::new();
-    for row in named_list::comments(ctx.conn, &list.row.id)? {
-        let answer: Option<Answer> = row.answer.as_deref().map(|text| column::from_json(ANSWER_COLUMN, text)).transpose()?;
+    for row in named_list::list_comments_in_order(ctx.conn, &list.row.id)? {
+        let answer: Option<CommentAnswer> =
+            row.answer.as_deref().map(|text| column::from_json(ANSWER_COLUMN, text)).transpose()?;
         comments.push(Comment { row, text: answer.as_ref().map(|answer| answer.text.clone()).unwrap_or_default(), answer });
     }
     Ok(comments)
 }
 
-/// All comments with the owners' words, unless those are erased.
+/// Loads all comments with their original text. After erasure, only the published text remains.
 pub(super) fn load_originals(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<Comment>> {
-    let mut comments = load(ctx, list)?;
+    let mut comments = load_comments(ctx, list)?;
     if comments.is_empty() {
         return Ok(comments);
     }
-    let rows: HashMap<i64, _> = named_list::lines(ctx.conn, &list.row.id)?.into_iter().map(|row| (row.number, row)).collect();
+    let rows: HashMap<i64, _> =
+        named_list::list_lines_in_order(ctx.conn, &list.row.id)?.into_iter().map(|row| (row.number, row)).collect();
     for comment in &mut comments {
         if let Some(row) = rows.get(&comment.row.number)
-            && let Some(remark) = lines::open_content(ctx, row)?.statement.comment
+            && let Some(remark) = lines::decrypt_content(ctx, row)?.statement.comment
         {
             comment.text = remark.text;
         }
@@ -58,30 +60,30 @@ pub(super) fn load_originals(ctx: &mut Context<'_>, list: &NamedList) -> Result<
     Ok(comments)
 }
 
-/// Returns the comments for the staff, and logs who read them.
-pub(crate) fn read(ctx: &mut Context<'_>, access: &CommunityAccess, list: &NamedList) -> Result<Vec<Comment>> {
+/// Returns the original comments for the staff, and records the access in the audit log.
+pub(crate) fn load_and_log_access(ctx: &mut Context<'_>, access: &CommunityAccess, list: &NamedList) -> Result<Vec<Comment>> {
     let comments = load_originals(ctx, list)?;
     if !comments.is_empty() {
-        trace::record(ctx, access, list, Action::LookedAtLines, &[("what", "comments".into())])?;
+        trace::log_action(ctx, access, list, Action::LookedAtLines, &[("what", "comments".into())])?;
     }
     Ok(comments)
 }
 
-/// Returns how many comments were received, and the answered ones.
+/// Returns the number of comments received, and the comments that have an answer.
 pub(crate) fn list_published(ctx: &mut Context<'_>, list: &NamedList) -> Result<(usize, Vec<Comment>)> {
-    let comments = load(ctx, list)?;
+    let comments = load_comments(ctx, list)?;
     Ok((comments.len(), comments.into_iter().filter(|comment| comment.answer.is_some()).collect()))
 }
 
-/// An answer, as entered.
+/// The staff's answer to a comment, before validation.
 pub(crate) struct AnswerInput {
     pub(crate) is_adopted: bool,
     pub(crate) reason: String,
     pub(crate) summary: String,
 }
 
-/// Answers a comment of a locked list. An answer can be corrected, so that a name that was published by mistake can be taken out.
-pub(crate) fn answer(
+/// Answers a comment on a locked list. An answer can be replaced, for example to remove a name that was published by mistake.
+pub(crate) fn answer_comment(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     list: &NamedList,
@@ -95,9 +97,13 @@ pub(crate) fn answer(
     };
     let (reason, summary) = (validate("reason", &input.reason, !input.is_adopted), validate("summary", &input.summary, false));
     fields::accept_all!(reason, summary);
-    let answer =
-        Answer { is_adopted: input.is_adopted, reason, text: summary.unwrap_or_else(|| comment.text.clone()), at: ctx.now };
+    let answer = CommentAnswer {
+        is_adopted: input.is_adopted,
+        reason,
+        text: summary.unwrap_or_else(|| comment.text.clone()),
+        at: ctx.now,
+    };
     named_list::set_answer(ctx.conn, &comment.row.id, &column::to_json(ANSWER_COLUMN, &answer)?)?;
-    trace::record(ctx, access, list, Action::CommentAnswered, &[("number", number.into())])?;
+    trace::log_action(ctx, access, list, Action::CommentAnswered, &[("number", number.into())])?;
     Ok(Comment { answer: Some(answer), ..comment })
 }

@@ -10,7 +10,7 @@ use crate::flows::lists::voters::Electorate;
 use crate::flows::lists::{self, NamedList, trace};
 use crate::flows::{CommunityAccess, Context, Error, FieldFault, Refusal, Result, annexes, fields, rolls};
 use crate::store::community;
-use crate::store::named_list::{self, StoredState};
+use crate::store::named_list::{self, StoredListState};
 
 const MAX_TITLE_LEN: usize = 100;
 /// Enough for the rules of procedure (议事规则) or the management covenant (管理规约) of a large estate.
@@ -19,23 +19,28 @@ const MAX_QUESTIONS: usize = 10;
 const MAX_QUESTION_LEN: usize = 200;
 const MAX_OPTIONS: usize = 9;
 const MAX_OPTION_LEN: usize = 60;
-const MAX_PARTS: usize = 200;
+const MAX_EXTENT_PARTS: usize = 200;
 const MAX_DAYS: u16 = 90;
 
-pub(crate) fn create(ctx: &mut Context<'_>, access: &CommunityAccess, purpose: Purpose, input: Content) -> Result<NamedList> {
+pub(crate) fn create_draft(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    purpose: Purpose,
+    input: Content,
+) -> Result<NamedList> {
     community::lock(ctx.conn, access.community())?;
     let rows = named_list::list_by_community(ctx.conn, access.community())?;
-    if rows.iter().filter(|row| lists::is_for_staff(row) && row.ended_at.is_none()).count() >= MAX_UNFINISHED_LISTS {
+    if rows.iter().filter(|row| lists::is_visible_to_staff(row) && row.ended_at.is_none()).count() >= MAX_UNFINISHED_LISTS {
         return Err(Refusal::TooManyLists.into());
     }
-    let content = validate(ctx, access.community(), purpose, input)?;
-    let list = lists::insert(ctx, access.community(), purpose, content, Some(&access.caller().account))?;
-    trace::record(ctx, access, &list, Action::ListDrafted, &[])?;
+    let content = validate_content(ctx, access.community(), purpose, input)?;
+    let list = lists::insert_draft(ctx, access.community(), purpose, content, Some(&access.caller().account))?;
+    trace::log_action(ctx, access, &list, Action::ListDrafted, &[])?;
     Ok(list)
 }
 
 /// Replaces the content of a locked draft.
-pub(crate) fn update(
+pub(crate) fn update_draft(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     list: &mut NamedList,
@@ -43,24 +48,24 @@ pub(crate) fn update(
     input: Content,
 ) -> Result<()> {
     check_is_draft(list)?;
-    list.content = validate(ctx, access.community(), purpose, input)?;
+    list.content = validate_content(ctx, access.community(), purpose, input)?;
     list.row.purpose = purpose;
     list.save(ctx)?;
-    trace::record(ctx, access, list, Action::ListChanged, &[])
+    trace::log_action(ctx, access, list, Action::ListChanged, &[])
 }
 
 /// Deletes a locked draft.
-pub(crate) fn delete(ctx: &mut Context<'_>, access: &CommunityAccess, list: &NamedList) -> Result<()> {
+pub(crate) fn delete_draft(ctx: &mut Context<'_>, access: &CommunityAccess, list: &NamedList) -> Result<()> {
     check_is_draft(list)?;
     named_list::remove(ctx.conn, &list.row.id)?;
-    trace::record(ctx, access, list, Action::ListDiscarded, &[])
+    trace::log_action(ctx, access, list, Action::ListDiscarded, &[])
 }
 
 pub(super) fn check_is_draft(list: &NamedList) -> Result<(), Refusal> {
-    if list.row.state == StoredState::Draft { Ok(()) } else { Err(Refusal::ListFrozen) }
+    if list.row.state == StoredListState::Draft { Ok(()) } else { Err(Refusal::ListFrozen) }
 }
 
-fn validate(ctx: &mut Context<'_>, community: &str, purpose: Purpose, input: Content) -> Result<Content> {
+fn validate_content(ctx: &mut Context<'_>, community: &str, purpose: Purpose, input: Content) -> Result<Content> {
     let Content { title, text, extent, annexes, questions, subject, convener, days } = input;
     let title = fields::line("title", &title, MAX_TITLE_LEN);
     let text = if purpose == Purpose::Opinion {
@@ -88,7 +93,7 @@ fn validate(ctx: &mut Context<'_>, community: &str, purpose: Purpose, input: Con
             return Err(fields::invalid_field("purpose", "unknown", messages));
         }
     };
-    if extent.len() > MAX_PARTS {
+    if extent.len() > MAX_EXTENT_PARTS {
         return Err(Refusal::Field { field: "extent", reason: FieldFault::Long }.into());
     }
     if !extent.is_empty() {
@@ -153,7 +158,7 @@ fn validate_questions(questions: &[Question]) -> Result<Vec<Question>> {
     Ok(valid)
 }
 
-/// Like [`fields::line`], for a field inside an array.
+/// Validates a single-line text like [`fields::line`], for a field inside an array.
 fn validate_line(pointer: String, text: &str, max_len: usize) -> Result<String> {
     fields::line("", text, max_len).map_err(|refusal| match refusal {
         Refusal::Field { reason, .. } => Error::field(pointer, reason.code(), reason.messages()),

@@ -21,7 +21,7 @@ const MAX_COMMENT_LEN: usize = 1_000;
 
 /// A free-text comment by an owner.
 #[derive(Clone, Serialize, Deserialize)]
-pub(crate) struct Remark {
+pub(crate) struct OwnerComment {
     /// The number of the draft's paragraph, from 1. `None` if the comment is about the whole text.
     pub(crate) paragraph: Option<u32>,
     pub(crate) text: String,
@@ -29,10 +29,10 @@ pub(crate) struct Remark {
 
 /// An owner's response: answers, a comment, or a withdrawal.
 #[derive(Clone, Default, Serialize, Deserialize)]
-pub(crate) struct Statement {
+pub(crate) struct Response {
     /// For each question, the index of the chosen option.
     pub(crate) answers: Vec<Option<usize>>,
-    pub(crate) comment: Option<Remark>,
+    pub(crate) comment: Option<OwnerComment>,
     pub(crate) is_withdrawal: bool,
 }
 
@@ -47,14 +47,14 @@ pub(crate) struct Evidence {
     pub(crate) agent: Option<String>,
 }
 
-/// A line to be appended.
+/// The input for a new line (one response of one voter).
 pub(crate) struct NewLine {
     /// A random id from the client, as 32 hexadecimal digits. It makes retries safe.
     pub(crate) id: String,
     pub(crate) way: Way,
     /// When the owner signed.
     pub(crate) at: Millis,
-    pub(crate) statement: Statement,
+    pub(crate) statement: Response,
     pub(crate) evidence: Evidence,
     /// The staff account that entered the line.
     pub(crate) entered_by: Option<String>,
@@ -70,12 +70,12 @@ pub(crate) struct LineContent {
     pub(crate) names: Vec<String>,
     pub(crate) area: u64,
     pub(crate) way: Way,
-    pub(crate) statement: Statement,
+    pub(crate) statement: Response,
     corrects: Option<i64>,
 }
 
 /// A decrypted line, matched to a voter, with its status: counted, replaced or lapsed.
-pub(crate) struct ReviewedLine {
+pub(crate) struct RankedLine {
     pub(crate) row: LineRow,
     pub(crate) content: LineContent,
     /// The signer's index in the electorate. `None` if the signer is no longer a voter.
@@ -84,7 +84,7 @@ pub(crate) struct ReviewedLine {
     is_mistyped: bool,
 }
 
-impl ReviewedLine {
+impl RankedLine {
     fn to_line(&self) -> Line<'_> {
         let statement = &self.content.statement;
         Line {
@@ -97,19 +97,19 @@ impl ReviewedLine {
     }
 
     /// Whether this is the voter's latest line.
-    pub(crate) fn is_last(&self) -> bool {
+    pub(crate) fn is_latest(&self) -> bool {
         self.status != Status::Replaced
     }
 }
 
 /// The id of a stored line, and whether this call created it.
-pub(crate) struct Appended {
+pub(crate) struct AppendOutcome {
     pub(crate) id: String,
     pub(crate) is_new: bool,
 }
 
 /// Appends a line to a locked list. Sending an existing line again succeeds and changes nothing, even after the list has ended.
-pub(crate) fn append(ctx: &mut Context<'_>, list: &NamedList, voter: &ListVoter, new: NewLine) -> Result<Appended> {
+pub(crate) fn append_line(ctx: &mut Context<'_>, list: &NamedList, voter: &ListVoter, new: NewLine) -> Result<AppendOutcome> {
     let NewLine { id, way, at, statement, evidence, entered_by, corrects } = new;
     if id.len() != 32 || !id.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f')) {
         return Err(Refusal::Field { field: "id", reason: FieldFault::Characters }.into());
@@ -117,16 +117,18 @@ pub(crate) fn append(ctx: &mut Context<'_>, list: &NamedList, voter: &ListVoter,
     let list_id = &list.row.id;
     let id = ctx.vault.keyed_digest("list_line", &[list_id, &voter.key, &id]);
     if named_list::has_line(ctx.conn, &id)? {
-        return Ok(Appended { id, is_new: false });
+        return Ok(AppendOutcome { id, is_new: false });
     }
     steps::check_is_open(list, ctx.now)?;
     let signed_at = at.min(ctx.now).max(list.row.opens_at.unwrap_or(Millis::MIN));
-    if !list.takes_lines(signed_at) {
+    if !list.accepts_responses(signed_at) {
         return Err(Refusal::ListEnded.into());
     }
-    let statement = validate(list, statement)?;
-    let enterers = named_list::list_enterers(ctx.conn, list_id, &voter.key)?;
-    if enterers.iter().filter(|enterer| enterer.is_some() == entered_by.is_some()).count() >= MAX_LINES_PER_VOTER {
+    let statement = validate_response(list, statement)?;
+    let entering_accounts = named_list::list_entering_accounts(ctx.conn, list_id, &voter.key)?;
+    if entering_accounts.iter().filter(|entered_by_name| entered_by_name.is_some() == entered_by.is_some()).count()
+        >= MAX_LINES_PER_VOTER
+    {
         return Err(Refusal::TooManyLines.into());
     }
     let number = named_list::count_lines(ctx.conn, list_id)?.saturating_add(1);
@@ -149,17 +151,17 @@ pub(crate) fn append(ctx: &mut Context<'_>, list: &NamedList, voter: &ListVoter,
     let (list_id, voter, recorded_at) = (list_id.clone(), voter.key.clone(), ctx.now);
     let row = LineRow { id, list_id, number, voter, content, entered_by, signed_at, recorded_at };
     named_list::add_line(ctx.conn, &row, &evidence)?;
-    Ok(Appended { id: row.id, is_new: true })
+    Ok(AppendOutcome { id: row.id, is_new: true })
 }
 
-fn validate(list: &NamedList, Statement { mut answers, comment, is_withdrawal }: Statement) -> Result<Statement> {
+fn validate_response(list: &NamedList, Response { mut answers, comment, is_withdrawal }: Response) -> Result<Response> {
     let (purpose, questions) = (list.row.purpose, &list.content.questions);
     if is_withdrawal {
         if purpose == Purpose::Comments {
             let messages = ["提过的意见不能撤回，可以再补充一条", "A comment cannot be withdrawn; add another one"];
             return Err(fields::invalid_field("withdraw", "unknown", messages));
         }
-        return Ok(Statement { is_withdrawal, ..Statement::default() });
+        return Ok(Response { is_withdrawal, ..Response::default() });
     }
     let is_unknown = |(index, answer): (usize, &Option<usize>)| {
         questions.get(index).is_none_or(|question| answer.is_some_and(|option| option >= question.options.len()))
@@ -169,12 +171,12 @@ fn validate(list: &NamedList, Statement { mut answers, comment, is_withdrawal }:
     }
     answers.resize(questions.len(), None);
     let comment = match comment.filter(|comment| !fields::is_blank(&comment.text)) {
-        Some(Remark { paragraph, text }) => {
+        Some(OwnerComment { paragraph, text }) => {
             let paragraphs = if purpose == Purpose::Comments { list.content.paragraphs().count() } else { 0 };
             if paragraph.is_some_and(|number| !usize::try_from(number).is_ok_and(|number| (1..=paragraphs).contains(&number))) {
                 return Err(Refusal::Field { field: "comment/paragraph", reason: FieldFault::Unknown }.into());
             }
-            Some(Remark { paragraph, text: fields::text("comment/text", &text, MAX_COMMENT_LEN)? })
+            Some(OwnerComment { paragraph, text: fields::text("comment/text", &text, MAX_COMMENT_LEN)? })
         }
         None => None,
     };
@@ -190,26 +192,26 @@ fn validate(list: &NamedList, Statement { mut answers, comment, is_withdrawal }:
     if is_empty {
         return Err(fields::invalid_field("answers", "empty", ["还没有选，请选一项", "Nothing is chosen; choose an answer"]));
     }
-    Ok(Statement { answers, comment, is_withdrawal })
+    Ok(Response { answers, comment, is_withdrawal })
 }
 
-pub(super) fn open_content(ctx: &Context<'_>, row: &LineRow) -> Result<LineContent> {
+pub(super) fn decrypt_content(ctx: &Context<'_>, row: &LineRow) -> Result<LineContent> {
     Ok(ctx.vault.open_json(StorageLocation(LINE_COLUMN, &row.id), &row.content)?)
 }
 
 /// Decrypts all lines of a list, in order of arrival, and sets the status of each. The caller must have checked the permission.
-pub(crate) fn review(ctx: &mut Context<'_>, list: &NamedList, electorate: &Electorate) -> Result<Vec<ReviewedLine>> {
+pub(crate) fn load_ranked_lines(ctx: &mut Context<'_>, list: &NamedList, electorate: &Electorate) -> Result<Vec<RankedLine>> {
     let mut lines = Vec::new();
-    for row in named_list::lines(ctx.conn, &list.row.id)? {
-        let content = open_content(ctx, &row)?;
+    for row in named_list::list_lines_in_order(ctx.conn, &list.row.id)? {
+        let content = decrypt_content(ctx, &row)?;
         let voter = electorate.find_signer(&row.voter, &content.units, &content.names);
-        lines.push(ReviewedLine { row, content, voter, status: Status::Replaced, is_mistyped: false });
+        lines.push(RankedLine { row, content, voter, status: Status::Replaced, is_mistyped: false });
     }
-    let mistyped: HashSet<i64> = lines.iter().filter_map(|line| line.content.corrects).collect();
+    let mistyped_numbers: HashSet<i64> = lines.iter().filter_map(|line| line.content.corrects).collect();
     for line in &mut lines {
-        line.is_mistyped = mistyped.contains(&line.row.number);
+        line.is_mistyped = mistyped_numbers.contains(&line.row.number);
     }
-    let statuses = list::rank(&lines.iter().map(ReviewedLine::to_line).collect::<Vec<_>>());
+    let statuses = list::rank(&lines.iter().map(RankedLine::to_line).collect::<Vec<_>>());
     for (line, status) in lines.iter_mut().zip(statuses) {
         line.status = status;
     }
@@ -217,20 +219,20 @@ pub(crate) fn review(ctx: &mut Context<'_>, list: &NamedList, electorate: &Elect
 }
 
 /// Adds up the lines that count. The totals have no verdict.
-pub(crate) fn count(list: &NamedList, electorate: &Electorate, lines: &[ReviewedLine]) -> Result<Totals> {
+pub(crate) fn count_totals(list: &NamedList, electorate: &Electorate, lines: &[RankedLine]) -> Result<Totals> {
     let areas: Vec<u64> = electorate.voters.iter().map(|voter| voter.area).collect();
-    let lines: Vec<Line<'_>> = lines.iter().map(ReviewedLine::to_line).collect();
+    let lines: Vec<Line<'_>> = lines.iter().map(RankedLine::to_line).collect();
     Ok(list::count(&list.content.questions, &areas, &lines).or_fault("a roll that is too large to count")?)
 }
 
 /// Returns the list's current totals, without a verdict.
-pub(crate) fn count_progress(ctx: &mut Context<'_>, list: &NamedList) -> Result<Totals> {
+pub(crate) fn load_current_totals(ctx: &mut Context<'_>, list: &NamedList) -> Result<Totals> {
     if let Some(totals) = &list.figures.totals {
         return Ok(Totals { verdict: None, ..totals.clone() });
     }
     let electorate = Electorate::for_list(ctx, list)?;
-    let reviewed = review(ctx, list, &electorate)?;
-    count(list, &electorate, &reviewed)
+    let ranked_lines = load_ranked_lines(ctx, list, &electorate)?;
+    count_totals(list, &electorate, &ranked_lines)
 }
 
 /// Returns the evidence of each line, by line id. The caller must have checked the permission.
@@ -245,18 +247,18 @@ pub(crate) fn load_evidence(ctx: &mut Context<'_>, list: &NamedList) -> Result<H
 
 /// A line with the details that the staff can see.
 pub(crate) struct LineDetails {
-    pub(crate) line: ReviewedLine,
+    pub(crate) line: RankedLine,
     /// The voter's current key.
     pub(crate) voter_key: String,
     pub(crate) evidence: Evidence,
     /// The name of the staff member who entered the line.
-    pub(crate) enterer: Option<String>,
+    pub(crate) entered_by_name: Option<String>,
 }
 
 /// Returns all lines with names and evidence, and records the access in the audit log.
-pub(crate) fn read(ctx: &mut Context<'_>, access: &CommunityAccess, list: &NamedList) -> Result<Vec<LineDetails>> {
+pub(crate) fn load_and_log_access(ctx: &mut Context<'_>, access: &CommunityAccess, list: &NamedList) -> Result<Vec<LineDetails>> {
     let electorate = Electorate::for_list(ctx, list)?;
-    let lines = review(ctx, list, &electorate)?;
+    let lines = load_ranked_lines(ctx, list, &electorate)?;
     let mut accounts: Vec<&str> = lines.iter().filter_map(|line| line.row.entered_by.as_deref()).collect();
     accounts.sort_unstable();
     accounts.dedup();
@@ -271,9 +273,9 @@ pub(crate) fn read(ctx: &mut Context<'_>, access: &CommunityAccess, list: &Named
         let evidence = evidence_by_line.remove(&line.row.id).unwrap_or_default();
         let voter_key =
             line.voter.and_then(|voter| electorate.voters.get(voter)).map_or(&line.row.voter, |voter| &voter.key).clone();
-        let enterer = line.row.entered_by.as_ref().and_then(|account| names.get(account)).cloned();
-        details.push(LineDetails { line, voter_key, evidence, enterer });
+        let entered_by_name = line.row.entered_by.as_ref().and_then(|account| names.get(account)).cloned();
+        details.push(LineDetails { line, voter_key, evidence, entered_by_name });
     }
-    trace::record(ctx, access, list, Action::LookedAtLines, &[("what", "lines".into())])?;
+    trace::log_action(ctx, access, list, Action::LookedAtLines, &[("what", "lines".into())])?;
     Ok(details)
 }

@@ -1,7 +1,8 @@
-//! Named lists 签名册: owners answer under their names, without keys or slips. Only totals are published.
+//! Named lists (签名册): owners respond under their own names, without encryption keys or voting slips. Each response is called a
+//! line. Only totals are published.
 //!
-//! A petition is a list too, but it is often against the staff. So [`load`], [`lock`] and the public functions do not find one, and
-//! [`trace`] leaves no trace of it.
+//! A petition is stored as a list too, but it is often directed against the staff. So [`load_for_staff`], [`lock_for_staff`] and the functions for
+//! the public treat petitions as not found, and [`trace`] writes no audit entry or message for them.
 
 pub(crate) mod comments;
 pub(crate) mod draft;
@@ -26,49 +27,50 @@ use crate::flows::{CommunityAccess, Context, Error, Result, annexes, column, com
 use crate::store::Millis;
 use crate::store::file::File;
 use crate::store::list_share;
-use crate::store::named_list::{self, ListRow, StoredState};
+use crate::store::named_list::{self, ListRow, StoredListState};
 
 const CONTENT_COLUMN: &str = "named_lists.content";
 const FIGURES_COLUMN: &str = "named_lists.figures";
-/// How many of the newest lists are shown.
-const MAX_LISTED: usize = 200;
+/// Maximum number of lists returned. The newest are kept.
+const MAX_LISTS_SHOWN: usize = 200;
 
-/// The public numbers of a list.
+/// The published totals of a list, and the digest of its table.
 #[derive(Default, Serialize, Deserialize)]
-pub(crate) struct Figures {
-    /// Who may answer.
+pub(crate) struct PublishedTotals {
+    /// The number and area of the eligible voters.
     pub(crate) entitled: Option<Weight>,
-    /// Set when the list is closed. Running totals by area would show who answered what.
+    /// Set only when the list is closed, because changes in a running total of area would reveal how each owner answered.
     pub(crate) totals: Option<Totals>,
-    /// SHA-256 of the file of the table.
+    /// SHA-256 of the table's CSV file.
     pub(crate) digest: Option<Digest>,
 }
 
-/// A list with its JSON columns read.
+/// A list with its JSON columns parsed.
 pub(crate) struct NamedList {
     pub(crate) row: ListRow,
     pub(crate) content: Content,
-    pub(crate) figures: Figures,
+    pub(crate) figures: PublishedTotals,
 }
 
 impl NamedList {
-    pub(crate) fn read(row: ListRow) -> Result<Self> {
-        let figures: Option<Figures> = row.figures.as_deref().map(|text| column::from_json(FIGURES_COLUMN, text)).transpose()?;
+    pub(crate) fn from_row(row: ListRow) -> Result<Self> {
+        let figures: Option<PublishedTotals> =
+            row.figures.as_deref().map(|text| column::from_json(FIGURES_COLUMN, text)).transpose()?;
         Ok(Self { content: column::from_json(CONTENT_COLUMN, &row.content)?, figures: figures.unwrap_or_default(), row })
     }
 
     pub(crate) fn state(&self, now: Millis) -> State {
         match self.row.state {
-            StoredState::Draft => State::Draft,
-            StoredState::Published if self.row.opens_at.is_some_and(|at| at <= now) => State::Open,
-            StoredState::Published => State::Published,
-            StoredState::Closed => State::Closed,
-            StoredState::Cancelled => State::Cancelled,
+            StoredListState::Draft => State::Draft,
+            StoredListState::Published if self.row.opens_at.is_some_and(|at| at <= now) => State::Open,
+            StoredListState::Published => State::Published,
+            StoredListState::Closed => State::Closed,
+            StoredListState::Cancelled => State::Cancelled,
         }
     }
 
     /// Whether an owner can answer now.
-    pub(crate) fn takes_lines(&self, now: Millis) -> bool {
+    pub(crate) fn accepts_responses(&self, now: Millis) -> bool {
         self.state(now) == State::Open && self.row.closes_at.is_some_and(|at| now < at)
     }
 
@@ -80,14 +82,14 @@ impl NamedList {
         Ok(named_list::save(ctx.conn, &self.row)?)
     }
 
-    /// Refuses if the names were erased.
+    /// Refuses if the list's personal data were erased.
     pub(crate) fn check_not_erased(&self, ctx: &mut Context<'_>) -> Result<()> {
         expiry::check_not_erased(ctx, &self.row.id)
     }
 }
 
-/// Stores a new draft. The caller has checked its content.
-pub(crate) fn insert(
+/// Stores a new draft. The caller must have validated the content.
+pub(crate) fn insert_draft(
     ctx: &mut Context<'_>,
     community: &str,
     purpose: Purpose,
@@ -99,7 +101,7 @@ pub(crate) fn insert(
         community_id: community.to_owned(),
         version: 1,
         purpose,
-        state: StoredState::Draft,
+        state: StoredListState::Draft,
         content: column::to_json(CONTENT_COLUMN, &content)?,
         roll_id: None,
         opens_at: None,
@@ -112,60 +114,60 @@ pub(crate) fn insert(
         cancel_reason: None,
     };
     named_list::add(ctx.conn, &row)?;
-    Ok(NamedList { row, content, figures: Figures::default() })
+    Ok(NamedList { row, content, figures: PublishedTotals::default() })
 }
 
-/// Loads a list of any purpose, and checks no right.
-pub(crate) fn load_any(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<NamedList> {
-    NamedList::read(named_list::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?)
+/// Loads a list of any purpose, including a petition. It checks no permission.
+pub(crate) fn load_unchecked(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<NamedList> {
+    NamedList::from_row(named_list::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?)
 }
 
-/// Like [`load_any`], and locks the list until the transaction ends.
-pub(crate) fn lock_any(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<NamedList> {
+/// Like [`load_unchecked`], and locks the list until the transaction ends.
+pub(crate) fn lock_unchecked(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<NamedList> {
     named_list::lock(ctx.conn, community, id)?;
-    load_any(ctx, community, id)
+    load_unchecked(ctx, community, id)
 }
 
-fn is_for_staff(row: &ListRow) -> bool {
+fn is_visible_to_staff(row: &ListRow) -> bool {
     row.purpose != Purpose::Petition
 }
 
 fn is_public(row: &ListRow) -> bool {
-    is_for_staff(row) && row.published_at.is_some()
+    is_visible_to_staff(row) && row.published_at.is_some()
 }
 
-fn keep_if(list: NamedList, is_visible: fn(&ListRow) -> bool) -> Result<NamedList> {
+fn require_visible(list: NamedList, is_visible: fn(&ListRow) -> bool) -> Result<NamedList> {
     if is_visible(&list.row) { Ok(list) } else { Err(Error::NotFound) }
 }
 
 /// Loads a list for the staff.
-pub(crate) fn load(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<NamedList> {
-    keep_if(load_any(ctx, access.community(), id)?, is_for_staff)
+pub(crate) fn load_for_staff(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<NamedList> {
+    require_visible(load_unchecked(ctx, access.community(), id)?, is_visible_to_staff)
 }
 
-/// Like [`load`], and locks the list until the transaction ends.
-pub(crate) fn lock(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<NamedList> {
-    keep_if(lock_any(ctx, access.community(), id)?, is_for_staff)
+/// Like [`load_for_staff`], and locks the list until the transaction ends.
+pub(crate) fn lock_for_staff(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<NamedList> {
+    require_visible(lock_unchecked(ctx, access.community(), id)?, is_visible_to_staff)
 }
 
 /// Loads a list that everybody may see.
 pub(crate) fn load_public(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<NamedList> {
     communities::load_public(ctx, community)?;
-    keep_if(load_any(ctx, community, id)?, is_public)
+    require_visible(load_unchecked(ctx, community, id)?, is_public)
 }
 
 fn list_newest(ctx: &mut Context<'_>, community: &str, is_visible: fn(&ListRow) -> bool) -> Result<Vec<NamedList>> {
     named_list::list_by_community(ctx.conn, community)?
         .into_iter()
         .filter(is_visible)
-        .take(MAX_LISTED)
-        .map(NamedList::read)
+        .take(MAX_LISTS_SHOWN)
+        .map(NamedList::from_row)
         .collect()
 }
 
 /// The staff's lists, newest first.
-pub(crate) fn list(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Vec<NamedList>> {
-    list_newest(ctx, access.community(), is_for_staff)
+pub(crate) fn list_for_staff(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Vec<NamedList>> {
+    list_newest(ctx, access.community(), is_visible_to_staff)
 }
 
 /// The lists that everybody may see, newest first.
@@ -182,17 +184,17 @@ pub(crate) fn find_public_annex(ctx: &mut Context<'_>, community: &str, id: &str
     Ok((annex.title.clone(), annexes::find_file(ctx, community, digest)?.ok_or(Error::NotFound)?))
 }
 
-/// The digests of the annexes that lists name, without those of the lists in `erased`.
+/// The digests of all lists' annexes, except for the lists whose ids are in `erased`.
 pub(crate) fn list_annex_digests(ctx: &mut Context<'_>, community: &str, erased: &HashSet<String>) -> Result<HashSet<String>> {
     let mut digests = HashSet::new();
     for row in named_list::list_by_community(ctx.conn, community)?.into_iter().filter(|row| !erased.contains(&row.id)) {
-        digests.extend(NamedList::read(row)?.content.annexes.iter().map(|annex| annex.sha256.to_string()));
+        digests.extend(NamedList::from_row(row)?.content.annexes.iter().map(|annex| annex.sha256.to_string()));
     }
     Ok(digests)
 }
 
 /// Erases the names, signatures and scans of a list. Its text, its totals and the published comments stay.
-pub(crate) fn erase(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<()> {
+pub(crate) fn erase_personal_data(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<()> {
     named_list::lock(ctx.conn, community, id)?;
     list_share::erase_payers(ctx.conn, id)?;
     scans::delete_all(ctx, id)?;

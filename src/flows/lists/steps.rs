@@ -9,12 +9,12 @@ use crate::flows::board::{self, NewEntry};
 use crate::flows::lists::voters::Electorate;
 use crate::flows::lists::{NamedList, draft, lines, table, trace};
 use crate::flows::{CommunityAccess, Context, Error, Fault, Faults, Refusal, Result, ResultExt as _, estate_rules, fields};
-use crate::store::named_list::StoredState;
+use crate::store::named_list::StoredListState;
 use crate::store::{Millis, community};
 
 const MAX_REASON_LEN: usize = 500;
 
-/// When a list opens and closes. For a draft: when it would, if it were published now.
+/// Returns the times at which a list opens and closes. For a draft, it assumes that the list is published now.
 pub(crate) fn find_schedule(ctx: &mut Context<'_>, list: &NamedList) -> Result<(Millis, Millis)> {
     if let Some(schedule) = list.row.opens_at.zip(list.row.closes_at) {
         return Ok(schedule);
@@ -25,26 +25,26 @@ pub(crate) fn find_schedule(ctx: &mut Context<'_>, list: &NamedList) -> Result<(
     Ok(list::schedule(rules.rules(), list.row.purpose, list.content.days, ctx.now).or_fault("a list beyond the calendar")?)
 }
 
-/// Freezes a draft and makes it public.
-pub(crate) fn publish(ctx: &mut Context<'_>, access: &CommunityAccess, list: &mut NamedList) -> Result<()> {
+/// Publishes a draft. Its content cannot be changed afterwards.
+pub(crate) fn publish_list(ctx: &mut Context<'_>, access: &CommunityAccess, list: &mut NamedList) -> Result<()> {
     draft::check_is_draft(list)?;
     let electorate = Electorate::for_list(ctx, list)?;
     // The roll may have changed since the draft was saved.
     draft::check_extent(&list.content.extent, &electorate)?;
     let (opens_at, closes_at) = find_schedule(ctx, list)?;
-    start(ctx, list, opens_at, closes_at, Some(&electorate))?;
-    trace::record(ctx, access, list, Action::ListPublished, &[])
+    mark_published(ctx, list, opens_at, closes_at, Some(&electorate))?;
+    trace::log_action(ctx, access, list, Action::ListPublished, &[])
 }
 
-/// Gives a draft its dates and its roll.
-pub(crate) fn start(
+/// Marks a draft as published, and saves its opening time, closing time and roll version.
+pub(crate) fn mark_published(
     ctx: &mut Context<'_>,
     list: &mut NamedList,
     opens_at: Millis,
     closes_at: Millis,
     electorate: Option<&Electorate>,
 ) -> Result<()> {
-    list.row.state = StoredState::Published;
+    list.row.state = StoredListState::Published;
     list.row.published_at = Some(ctx.now);
     (list.row.opens_at, list.row.closes_at) = (Some(opens_at), Some(closes_at));
     list.row.roll_id = electorate.and_then(|electorate| electorate.roll_id.clone());
@@ -52,20 +52,20 @@ pub(crate) fn start(
     list.save(ctx)
 }
 
-/// Closes a list and counts it by the newest roll. The staff can see the answers, so they may not end a vote or the time for
-/// comments early while anybody is silent.
-pub(crate) fn close(ctx: &mut Context<'_>, access: &CommunityAccess, list: &mut NamedList) -> Result<()> {
+/// Closes a list, counts it against the newest roll, and posts the result on the board. The staff can see the answers, so they
+/// may close a vote or a comment period early only if every voter has responded.
+pub(crate) fn close_list(ctx: &mut Context<'_>, access: &CommunityAccess, list: &mut NamedList) -> Result<()> {
     check_is_open(list, ctx.now)?;
     let electorate = Electorate::for_list(ctx, list)?;
-    if list.takes_lines(ctx.now) && list.row.purpose != Purpose::Opinion {
-        let reviewed = lines::review(ctx, list, &electorate)?;
-        if lines::count(list, &electorate, &reviewed)?.silent.people > 0 {
+    if list.accepts_responses(ctx.now) && list.row.purpose != Purpose::Opinion {
+        let ranked_lines = lines::load_ranked_lines(ctx, list, &electorate)?;
+        if lines::count_totals(list, &electorate, &ranked_lines)?.silent.people > 0 {
             return Err(Refusal::ListStillRuns.into());
         }
     }
-    finish(ctx, list, &electorate)?;
+    store_final_result(ctx, list, &electorate)?;
     post_result(ctx, access, list)?;
-    trace::record(
+    trace::log_action(
         ctx,
         access,
         list,
@@ -84,39 +84,39 @@ fn post_result(ctx: &mut Context<'_>, access: &CommunityAccess, list: &NamedList
         link: Some(format!("lists/{}", list.row.id)),
         ..NewEntry::new(kind, title, text)
     };
-    board::post(ctx, access.community(), Some(&access.caller().account), entry).map(drop)
+    board::post_entry(ctx, access.community(), Some(&access.caller().account), entry).map(drop)
 }
 
-/// Freezes the totals and the table of an open list.
-pub(crate) fn finish(ctx: &mut Context<'_>, list: &mut NamedList, electorate: &Electorate) -> Result<()> {
-    let reviewed = lines::review(ctx, list, electorate)?;
-    let mut totals = lines::count(list, electorate, &reviewed)?;
+/// Marks an open list as closed, and stores its final totals and table.
+pub(crate) fn store_final_result(ctx: &mut Context<'_>, list: &mut NamedList, electorate: &Electorate) -> Result<()> {
+    let ranked_lines = lines::load_ranked_lines(ctx, list, electorate)?;
+    let mut totals = lines::count_totals(list, electorate, &ranked_lines)?;
     if let Some(subject) = list.content.subject {
         totals.verdict = Some(list::decide(subject, &totals).or_fault("a signed vote whose totals do not add up")?);
     }
-    list.figures.digest = Some(table::freeze(ctx, list, electorate, &reviewed)?);
+    list.figures.digest = Some(table::store_table(ctx, list, electorate, &ranked_lines)?);
     list.figures.entitled = Some(totals.entitled);
     list.figures.totals = Some(totals);
-    list.row.state = StoredState::Closed;
+    list.row.state = StoredListState::Closed;
     list.row.ended_at = Some(ctx.now);
     list.row.roll_id.clone_from(&electorate.roll_id);
     list.save(ctx)
 }
 
-/// Ends a published list without totals. The reason is public. A vote whose time is up must get its verdict, because the staff
-/// know it already.
-pub(crate) fn cancel(ctx: &mut Context<'_>, access: &CommunityAccess, list: &mut NamedList, reason: &str) -> Result<()> {
+/// Cancels a published list without totals. The reason is public. A vote that is past its deadline cannot be cancelled, because
+/// the staff already know the result.
+pub(crate) fn cancel_list(ctx: &mut Context<'_>, access: &CommunityAccess, list: &mut NamedList, reason: &str) -> Result<()> {
     if list.state(ctx.now) != State::Published {
         check_is_open(list, ctx.now)?;
-        if list.row.purpose == Purpose::SignedVote && !list.takes_lines(ctx.now) {
+        if list.row.purpose == Purpose::SignedVote && !list.accepts_responses(ctx.now) {
             return Err(Refusal::ListEnded.into());
         }
     }
     list.row.cancel_reason = Some(fields::text("reason", reason, MAX_REASON_LEN)?);
-    list.row.state = StoredState::Cancelled;
+    list.row.state = StoredListState::Cancelled;
     list.row.ended_at = Some(ctx.now);
     list.save(ctx)?;
-    trace::record(ctx, access, list, Action::ListCancelled, &[])
+    trace::log_action(ctx, access, list, Action::ListCancelled, &[])
 }
 
 pub(super) fn check_is_open(list: &NamedList, now: Millis) -> Result<(), Refusal> {

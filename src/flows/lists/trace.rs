@@ -1,4 +1,4 @@
-//! Everything that a list leaves in the audit log and in the list of messages. The staff read both, so a petition leaves nothing.
+//! Writes all audit entries and SMS about lists. The staff can read both, so nothing is written here for a petition.
 
 use serde_json::Value;
 
@@ -10,8 +10,8 @@ use crate::flows::lists::voters::ListVoter;
 use crate::flows::messages::{self, Coverage, NewMessage, Topic};
 use crate::flows::{CommunityAccess, Context, Result, rolls, sms_holds};
 
-/// Logs what a member of the staff did with a list, or saw of it.
-pub(crate) fn record(
+/// Writes an audit entry for a staff member's action on a list, unless the list is a petition.
+pub(crate) fn log_action(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     list: &NamedList,
@@ -26,15 +26,15 @@ pub(crate) fn record(
 
 const LINE_ENTERED: Topic = Topic::Decision(Decision::LineEntered);
 
-/// Whether the message about an entered line would go out now. Only the third set of templates has a text for it, and the provider
-/// may not have approved that yet.
-pub(crate) fn can_tell_owners(ctx: &mut Context<'_>) -> Result<bool> {
+/// Whether the SMS about an entered line can be sent now. Its text exists only in template set 3, which the SMS provider may not
+/// have approved yet.
+pub(crate) fn can_notify_owners(ctx: &mut Context<'_>) -> Result<bool> {
     Ok(ctx.sms == Coverage::Everything && !sms_holds::list(ctx.conn, ctx.now)?.iter().any(|hold| hold.covers(LINE_ENTERED)))
 }
 
-/// Tells each right holder of a voter that somebody entered a line for them, so that a forged one is noticed. Returns whether a
-/// message was queued.
-pub(crate) fn tell_owner(ctx: &mut Context<'_>, list: &NamedList, voter: &ListVoter) -> Result<bool> {
+/// Sends an SMS to each of a voter's right holders, saying that somebody entered a line for them, so that they can notice a
+/// forgery. Returns whether any SMS was queued.
+pub(crate) fn notify_owner(ctx: &mut Context<'_>, list: &NamedList, voter: &ListVoter) -> Result<bool> {
     if list.row.purpose == Purpose::Petition || ctx.sms != Coverage::Everything {
         return Ok(false);
     }

@@ -1,4 +1,4 @@
-//! Who may answer a list: the voters of its extent in one version of the roll.
+//! The eligible voters of a list: the owners in its buildings and stairs, according to one version of the roll.
 
 use std::collections::HashMap;
 
@@ -14,20 +14,20 @@ use crate::flows::{Context, Refusal, Result, rolls};
 pub(crate) struct ListVoter {
     /// A keyed digest of the right holders. Unlike a voter's number, it is the same in every version of the roll.
     pub(crate) key: String,
-    /// The voter's units inside the extent.
+    /// The voter's units in the buildings and stairs that the list covers.
     pub(crate) units: Vec<UnitAddress>,
     /// The names of the right holders, sorted.
     pub(crate) names: Vec<String>,
-    /// The first right holder's name, as public lists show it.
+    /// The first right holder's name, masked as in `王**`.
     pub(crate) masked_name: String,
-    /// The lookup keys of the right holders.
+    /// The keys under which the right holders are found on the roll.
     pub(crate) holders: Vec<String>,
     pub(crate) area: u64,
 }
 
 /// All voters of a list, in the order of their first units.
 pub(crate) struct Electorate {
-    /// The id of the version of the roll, if the voters come from one.
+    /// The id of the roll version. `None` for a petition without a roll.
     pub(crate) roll_id: Option<String>,
     pub(crate) voters: Vec<ListVoter>,
     pub(crate) total: Weight,
@@ -46,10 +46,10 @@ impl Electorate {
     }
 
     pub(crate) fn load(ctx: &mut Context<'_>, community: &str, version: &str, extent: &[Part]) -> Result<Self> {
-        let stored = rolls::open_part(ctx, community, version, extent)?;
-        let (roll, mut voters) = (&stored.roll, Vec::new());
+        let stored_roll = rolls::open_part(ctx, community, version, extent)?;
+        let (roll, mut voters) = (&stored_roll.roll, Vec::new());
         for voter in roll.voters() {
-            let mut keys: Vec<&str> = voter.holders.iter().filter_map(|holder| stored.holder_key(*holder)).collect();
+            let mut keys: Vec<&str> = voter.holders.iter().filter_map(|holder| stored_roll.holder_key(*holder)).collect();
             keys.sort_unstable();
             let people: Vec<_> = voter.holders.iter().filter_map(|holder| roll.holders().get(*holder)).collect();
             let mut names: Vec<String> = people.iter().map(|holder| holder.name.clone()).collect();
@@ -66,8 +66,8 @@ impl Electorate {
         Ok(Self::new(Some(version.to_owned()), voters, roll.total()))
     }
 
-    /// The voters by which a list goes now. A running list follows the newest roll, so that a buyer can answer and a seller's line
-    /// lapses. A petition keeps its roll, because the staff can change the newest one.
+    /// Loads the voters that currently apply to a list. A running list uses the newest roll, so that a buyer can respond and a
+    /// seller's line stops counting. A petition keeps its original roll, because the staff can change the newest one.
     pub(crate) fn for_list(ctx: &mut Context<'_>, list: &NamedList) -> Result<Self> {
         list.check_not_erased(ctx)?;
         let row = &list.row;
@@ -79,24 +79,26 @@ impl Electorate {
         Self::load(ctx, &row.community_id, &version.ok_or(Refusal::NoRoll)?, &list.content.extent)
     }
 
-    /// The voter for whom an owner answers, with its position. Somebody who owns one flat alone and one with others is part of two
-    /// voters; then the flat that they named decides.
+    /// Finds the voter that an owner responds for, with its index. A person who owns one flat alone and another jointly belongs
+    /// to two voters; then the flat that they signed in with decides.
     pub(crate) fn find_owner(&self, owner: &Owner) -> Option<(usize, &ListVoter)> {
-        let own: Vec<_> = self.voters.iter().enumerate().filter(|(_, voter)| voter.holders.contains(&owner.holder)).collect();
-        match own.as_slice() {
+        let own_voters: Vec<_> =
+            self.voters.iter().enumerate().filter(|(_, voter)| voter.holders.contains(&owner.holder)).collect();
+        match own_voters.as_slice() {
             [only] => Some(*only),
             several => several.iter().copied().find(|(_, voter)| voter.units.contains(&owner.unit)),
         }
     }
 
-    /// The voter with this key, with its position.
-    pub(crate) fn find_key(&self, key: &str) -> Option<(usize, &ListVoter)> {
+    /// The voter with this key, and its index.
+    pub(crate) fn find_by_key(&self, key: &str) -> Option<(usize, &ListVoter)> {
         let position = *self.position_by_key.get(key)?;
         Some((position, self.voters.get(position)?))
     }
 
-    /// The position of the voter who signed a line. A key changes when the roll learns or corrects an ID number, so the same names in
-    /// the same flat are the same voter too. Not so without a roll, where anybody can state a neighbour's flat and name.
+    /// Finds the index of the voter who signed a line. A voter's key changes when an ID number is added or corrected on the roll,
+    /// so the same names in the same flat also match. Without a roll only the key matches, because anybody could enter a
+    /// neighbour's flat and name.
     pub(super) fn find_signer(&self, key: &str, units: &[UnitAddress], names: &[String]) -> Option<usize> {
         let has_names = |position: &&usize| self.voters.get(**position).is_some_and(|voter| voter.names == names);
         let by_unit = || units.iter().filter_map(|unit| self.position_by_unit.get(unit)).find(has_names);

@@ -1,4 +1,4 @@
-//! The committee's meetings: planned, posted, held, signed, and posted again with their resolutions.
+//! The committee's meetings. A meeting is drafted, announced and held; then its minutes are signed and its resolutions posted.
 
 pub(crate) mod minutes;
 pub(crate) mod plan;
@@ -26,15 +26,15 @@ pub(crate) struct Meeting {
     pub(crate) minutes: Option<Minutes>,
 }
 
-/// An estate's day and law.
-pub(crate) struct Setting {
+/// The law that applies to an estate, and today's date in its time zone.
+pub(crate) struct LawAndDate {
     pub(crate) today: Date,
     pub(crate) law: &'static Law,
 }
 
-pub(crate) fn load_setting(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Setting> {
+pub(crate) fn load_law_and_date(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<LawAndDate> {
     let estate = communities::get(ctx, access)?;
-    Ok(Setting { today: communities::local_date(&estate, ctx.now)?, law: law::of_community(&estate)? })
+    Ok(LawAndDate { today: communities::local_date(&estate, ctx.now)?, law: law::of_community(&estate)? })
 }
 
 pub(crate) fn parse_stored_day(text: &str) -> Result<Date> {
@@ -45,27 +45,33 @@ pub(crate) fn parse_stored_plan(text: &str) -> Result<Plan> {
     Ok(column::from_json(PLAN_COLUMN, text)?)
 }
 
-fn read(ctx: &Context<'_>, row: MeetingRow) -> Result<Meeting> {
+fn decode_meeting(ctx: &Context<'_>, row: MeetingRow) -> Result<Meeting> {
     let open = |sealed: &str| ctx.vault.open_json::<Minutes>(StorageLocation(MINUTES_COLUMN, &row.id), sealed);
     let minutes = row.minutes.as_deref().map(open).transpose()?;
     let called_on = row.called_on.as_deref().map(parse_stored_day).transpose()?;
     Ok(Meeting { day: parse_stored_day(&row.day)?, called_on, plan: parse_stored_plan(&row.plan)?, minutes, row })
 }
 
-pub(crate) fn load(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<Meeting> {
+pub(crate) fn load_meeting(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<Meeting> {
     let row = meeting::find(ctx.conn, access.community(), id)?.ok_or(Error::NotFound)?;
-    read(ctx, row)
+    decode_meeting(ctx, row)
 }
 
-/// The meetings before the one with this day and id, latest first. An empty day begins with the latest.
-pub(crate) fn page(ctx: &mut Context<'_>, access: &CommunityAccess, (day, id): (&str, &str), limit: i64) -> Result<Vec<Meeting>> {
+/// One page of meetings, latest first, starting after the meeting with this day and id. An empty day gives the first page.
+pub(crate) fn list_meetings(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    (day, id): (&str, &str),
+    limit: i64,
+) -> Result<Vec<Meeting>> {
     let day = if day.is_empty() { "9999-12-31" } else { day };
     let rows = meeting::page(ctx.conn, access.community(), (day, id), limit)?;
-    rows.into_iter().map(|row| read(ctx, row)).collect()
+    rows.into_iter().map(|row| decode_meeting(ctx, row)).collect()
 }
 
-/// Loads a meeting in order to change it. Whoever changes something that they have read names its version.
-fn lock(
+/// Locks the community and loads a meeting for a change. Refused unless the meeting is in one of `states` and, if `version` is
+/// given, still has that version.
+fn lock_meeting(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     id: &str,
@@ -73,14 +79,14 @@ fn lock(
     states: &[MeetingState],
 ) -> Result<Meeting> {
     community::lock(ctx.conn, access.community())?;
-    let meeting = load(ctx, access, id)?;
+    let meeting = load_meeting(ctx, access, id)?;
     if version.is_some_and(|version| version != meeting.row.version) {
         return Err(Refusal::Stale.into());
     }
     if states.contains(&meeting.row.state) { Ok(meeting) } else { Err(Refusal::MeetingState.into()) }
 }
 
-fn save(ctx: &mut Context<'_>, access: &CommunityAccess, mut meeting: Meeting, action: Action) -> Result<Meeting> {
+fn save_and_log(ctx: &mut Context<'_>, access: &CommunityAccess, mut meeting: Meeting, action: Action) -> Result<Meeting> {
     let row = &mut meeting.row;
     row.version = row.version.saturating_add(1);
     row.day = meeting.day.to_string();
@@ -94,17 +100,18 @@ fn save(ctx: &mut Context<'_>, access: &CommunityAccess, mut meeting: Meeting, a
     Ok(meeting)
 }
 
-/// The term of a meeting on this day. Refused from the first day of a later term, when another committee decides.
+/// Loads the term that a meeting belongs to. Refused if a later term has begun by `day`, because another committee decides from
+/// then on.
 fn load_term_in_office(ctx: &mut Context<'_>, row: &MeetingRow, day: Date) -> Result<Term> {
-    let own = committee::load(ctx, &row.community_id, &row.term_id)?;
-    let all = committee::page(ctx, &row.community_id, i64::MAX, i64::MAX)?;
-    if all.iter().any(|other| other.number > own.number && other.term.starts_on <= day) {
+    let meeting_term = committee::load_term(ctx, &row.community_id, &row.term_id)?;
+    let all_terms = committee::list_terms(ctx, &row.community_id, i64::MAX, i64::MAX)?;
+    if all_terms.iter().any(|other| other.number > meeting_term.number && other.term.starts_on <= day) {
         return Err(Refusal::TermReplaced.into());
     }
-    Ok(own.term)
+    Ok(meeting_term.term)
 }
 
-/// Who has a seat on a day. Nobody is present yet.
+/// The members in office on `day`, all initially marked as absent.
 pub(crate) fn list_members(term: &Term, day: Date) -> Vec<Attendee> {
     let sitting = term.sitting_on(day).into_iter();
     sitting

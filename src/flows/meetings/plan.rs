@@ -10,12 +10,12 @@ use crate::flows::audit::{self, Action};
 use crate::flows::board::{self, NewEntry};
 use crate::flows::fields::{self, invalid_field};
 use crate::flows::limits::MAX_MEETINGS_PER_TERM;
-use crate::flows::meetings::{Meeting, PLAN_COLUMN, load_setting, load_term_in_office, lock, save};
+use crate::flows::meetings::{Meeting, PLAN_COLUMN, load_law_and_date, load_term_in_office, lock_meeting, save_and_log};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, column, committee};
 use crate::store::community;
 use crate::store::meeting::{self, MeetingRow, MeetingState};
 
-pub(super) const MAX_ITEMS: usize = 20;
+pub(super) const MAX_AGENDA_ITEMS: usize = 20;
 /// Maximum length of an agenda item, in characters.
 const MAX_ITEM_LEN: usize = 200;
 const MAX_PLACE_LEN: usize = 100;
@@ -31,14 +31,14 @@ pub(crate) struct PlanInput {
 }
 
 /// Gives a field error the JSON pointer of an array element. Other refusals are unchanged.
-pub(super) fn point_at(pointer: String, refusal: Refusal) -> Error {
+pub(super) fn attach_json_pointer(pointer: String, refusal: Refusal) -> Error {
     match refusal {
         Refusal::Field { reason, .. } => Error::field(pointer, reason.code(), reason.messages()),
         other => other.into(),
     }
 }
 
-fn check_plan(input: &PlanInput, term: &Term) -> Result<(Date, Plan)> {
+fn validate_plan(input: &PlanInput, term: &Term) -> Result<(Date, Plan)> {
     let Ok(day) = input.day.parse::<Date>() else {
         return Err(invalid_field("day", "unknown", ["请填写日期，例如 2027-03-01", "Enter a day such as 2027-03-01"]));
     };
@@ -53,19 +53,22 @@ fn check_plan(input: &PlanInput, term: &Term) -> Result<(Date, Plan)> {
         return Err(invalid_field("time", "unknown", ["请填写几点开会，例如 19:00", "Enter a time such as 19:00"]));
     };
     let place = fields::line("place", &input.place, MAX_PLACE_LEN)?;
-    if !(1..=MAX_ITEMS).contains(&input.agenda.len()) {
-        let messages = [format!("请写 1 到 {MAX_ITEMS} 项议程"), format!("An agenda has 1 to {MAX_ITEMS} items")];
+    if !(1..=MAX_AGENDA_ITEMS).contains(&input.agenda.len()) {
+        let messages = [format!("请写 1 到 {MAX_AGENDA_ITEMS} 项议程"), format!("An agenda has 1 to {MAX_AGENDA_ITEMS} items")];
         return Err(Error::field("/agenda", if input.agenda.is_empty() { "empty" } else { "too_long" }, messages));
     }
     let mut agenda = Vec::new();
     for (index, item) in input.agenda.iter().enumerate() {
-        agenda.push(fields::line("agenda", item, MAX_ITEM_LEN).map_err(|refusal| point_at(format!("/agenda/{index}"), refusal))?);
+        agenda.push(
+            fields::line("agenda", item, MAX_ITEM_LEN)
+                .map_err(|refusal| attach_json_pointer(format!("/agenda/{index}"), refusal))?,
+        );
     }
-    let demanded_on = input.demanded_on.as_deref().map(|text| check_demand(text, term, day)).transpose()?;
+    let demanded_on = input.demanded_on.as_deref().map(|text| parse_request_date(text, term, day)).transpose()?;
     Ok((day, Plan { time: format!("{:02}:{:02}", time.hour(), time.minute()), place, agenda, demanded_on }))
 }
 
-fn check_demand(text: &str, term: &Term, meeting_day: Date) -> Result<Date> {
+fn parse_request_date(text: &str, term: &Term, meeting_day: Date) -> Result<Date> {
     text.parse().ok().filter(|day| (term.starts_on..=meeting_day).contains(day)).ok_or_else(|| {
         let messages =
             ["提议的日期要在本届任期内，不能晚于开会日期", "The demand is made within the term, and not after the meeting"];
@@ -74,17 +77,17 @@ fn check_demand(text: &str, term: &Term, meeting_day: Date) -> Result<Date> {
 }
 
 /// Creates a draft. The date may be in the past, to record a meeting that was held without this program.
-pub(crate) fn create(ctx: &mut Context<'_>, access: &CommunityAccess, input: &PlanInput) -> Result<Meeting> {
+pub(crate) fn create_meeting(ctx: &mut Context<'_>, access: &CommunityAccess, input: &PlanInput) -> Result<Meeting> {
     community::lock(ctx.conn, access.community())?;
-    let stored = committee::require_current(ctx, access.community())?;
-    let (day, plan) = check_plan(input, &stored.term)?;
-    if meeting::list_plans(ctx.conn, access.community(), &stored.id)?.len() >= MAX_MEETINGS_PER_TERM {
+    let stored_term = committee::require_current(ctx, access.community())?;
+    let (day, plan) = validate_plan(input, &stored_term.term)?;
+    if meeting::list_plans(ctx.conn, access.community(), &stored_term.id)?.len() >= MAX_MEETINGS_PER_TERM {
         return Err(Refusal::MeetingsFull.into());
     }
     let row = MeetingRow {
         id: ctx.new_id(),
         community_id: access.community().to_owned(),
-        term_id: stored.id,
+        term_id: stored_term.id,
         version: 1,
         state: MeetingState::Draft,
         day: day.to_string(),
@@ -100,27 +103,27 @@ pub(crate) fn create(ctx: &mut Context<'_>, access: &CommunityAccess, input: &Pl
     Ok(Meeting { row, day, called_on: None, plan, minutes: None })
 }
 
-pub(crate) fn update(
+pub(crate) fn update_meeting(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     id: &str,
     version: i64,
     input: &PlanInput,
 ) -> Result<Meeting> {
-    let meeting = lock(ctx, access, id, Some(version), &[MeetingState::Draft])?;
-    let stored = committee::load(ctx, access.community(), &meeting.row.term_id)?;
-    let (day, plan) = check_plan(input, &stored.term)?;
+    let meeting = lock_meeting(ctx, access, id, Some(version), &[MeetingState::Draft])?;
+    let stored_term = committee::load_term(ctx, access.community(), &meeting.row.term_id)?;
+    let (day, plan) = validate_plan(input, &stored_term.term)?;
     load_term_in_office(ctx, &meeting.row, day)?;
-    save(ctx, access, Meeting { day, plan, ..meeting }, Action::MeetingDrafted)
+    save_and_log(ctx, access, Meeting { day, plan, ..meeting }, Action::MeetingDrafted)
 }
 
 /// Deletes a meeting that has no posted notice and no signed minutes.
-pub(crate) fn discard(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<()> {
-    let meeting = lock(ctx, access, id, None, &[MeetingState::Draft, MeetingState::Held])?;
+pub(crate) fn discard_meeting(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<()> {
+    let meeting = lock_meeting(ctx, access, id, None, &[MeetingState::Draft, MeetingState::Held])?;
     if meeting.called_on.is_some() {
         return Err(Refusal::MeetingState.into());
     }
-    super::minutes::check_unsigned(ctx, &meeting)?;
+    super::minutes::check_minutes_unsigned(ctx, &meeting)?;
     meeting::remove(ctx.conn, id)?;
     audit::record_in_community(ctx, access, Action::MeetingDiscarded, id, &[])
 }
@@ -128,26 +131,27 @@ pub(crate) fn discard(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str)
 /// Posts the agenda on the board. Shorter notice than the law requires is allowed, because some meetings are urgent; the minutes
 /// then show the posting date.
 pub(crate) fn post_agenda(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, version: i64) -> Result<Meeting> {
-    let mut meeting = lock(ctx, access, id, Some(version), &[MeetingState::Draft])?;
-    let today = load_setting(ctx, access)?.today;
+    let mut meeting = lock_meeting(ctx, access, id, Some(version), &[MeetingState::Draft])?;
+    let today = load_law_and_date(ctx, access)?.today;
     if meeting.day < today {
         return Err(Refusal::MeetingPast.into());
     }
     load_term_in_office(ctx, &meeting.row, meeting.day)?;
     let (title, text) = (format!("{}通知", words::title(meeting.day)), words::announce(meeting.day, &meeting.plan));
-    let entry = board::post_by_staff(ctx, access, NewEntry::new(EntryKind::Committee, title, text))?;
+    let entry = board::post_staff_entry(ctx, access, NewEntry::new(EntryKind::Committee, title, text))?;
     (meeting.row.state, meeting.row.agenda_entry, meeting.called_on) = (MeetingState::Called, Some(entry.row.id), Some(today));
-    save(ctx, access, meeting, Action::MeetingCalled)
+    save_and_log(ctx, access, meeting, Action::MeetingCalled)
 }
 
 /// Cancels a meeting, and posts a board entry that replaces its agenda.
-pub(crate) fn cancel(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, reason: &str) -> Result<Meeting> {
-    let mut meeting = lock(ctx, access, id, None, &[MeetingState::Called])?;
+pub(crate) fn cancel_meeting(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, reason: &str) -> Result<Meeting> {
+    let mut meeting = lock_meeting(ctx, access, id, None, &[MeetingState::Called])?;
     let reason = fields::line("reason", reason, MAX_REASON_LEN)?;
     let (title, text) = (format!("{}取消", words::title(meeting.day)), words::call_off(meeting.day, &meeting.plan, &reason));
-    let agenda = meeting.row.agenda_entry.as_deref().map(|entry| board::load(ctx, access.community(), entry)).transpose()?;
+    let agenda =
+        meeting.row.agenda_entry.as_deref().map(|entry| board::load_entry(ctx, access.community(), entry)).transpose()?;
     let corrects = agenda.filter(|entry| entry.corrected_by.is_none()).map(|entry| entry.row.id);
-    let entry = board::post_by_staff(ctx, access, NewEntry { corrects, ..NewEntry::new(EntryKind::Committee, title, text) })?;
+    let entry = board::post_staff_entry(ctx, access, NewEntry { corrects, ..NewEntry::new(EntryKind::Committee, title, text) })?;
     (meeting.row.state, meeting.row.notice_entry) = (MeetingState::Cancelled, Some(entry.row.id));
-    save(ctx, access, meeting, Action::MeetingCancelled)
+    save_and_log(ctx, access, meeting, Action::MeetingCancelled)
 }

@@ -1,4 +1,5 @@
-//! A petition's own copy of the owners' phones. The staff can change the roll's, and would then get an owner's code.
+//! A petition's own copy of the owners' phone numbers. The staff can edit the numbers on the roll, and could otherwise receive an
+//! owner's SMS code.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,20 +18,20 @@ use crate::store::petition;
 const DIRECTORY_COLUMN: &str = "petitions.directory";
 
 #[derive(Serialize, Deserialize)]
-pub(super) struct Directory {
+pub(super) struct PhoneDirectory {
     roll_id: String,
-    /// As that version of the roll spells them.
+    /// The building names, spelled as in that version of the roll.
     buildings: Vec<String>,
-    /// By the right holder's lookup key.
+    /// The phone numbers, by the right holder's lookup key.
     phones: BTreeMap<String, Zeroizing<String>>,
 }
 
-impl Directory {
-    /// Copies the phones of these voters as they are now. `None` if the voters come from no roll.
+impl PhoneDirectory {
+    /// Copies the current phone numbers of these voters. Returns `None` if there is no roll.
     pub(super) fn copy(ctx: &mut Context<'_>, community: &str, electorate: &Electorate) -> Result<Option<Self>> {
         let Some(roll_id) = electorate.roll_id.clone() else { return Ok(None) };
         let holders: Vec<String> = electorate.voters.iter().flat_map(|voter| voter.holders.iter().cloned()).collect();
-        // An owner whose numbers cannot be read can still sign on paper.
+        // Skip numbers that cannot be read. Those owners can still sign on paper.
         let numbers = rolls::load_sms_numbers(ctx, community, &holders)?.into_iter();
         let phones = numbers.filter_map(|(holder, number)| Some((holder, number.ok()??))).collect();
         let buildings: BTreeSet<&String> =
@@ -42,7 +43,7 @@ impl Directory {
         Ok(ctx.vault.seal_json(ctx.rng, StorageLocation(DIRECTORY_COLUMN, petition), self)?)
     }
 
-    /// Opens the directory of a petition that has a roll.
+    /// Loads and decrypts the directory of a petition that has a roll.
     pub(super) fn open(ctx: &mut Context<'_>, petition: &Petition) -> Result<Self> {
         let sealed = petition::find_directory(ctx.conn, &petition.row.id)?.ok_or(Refusal::Erased)?;
         Ok(ctx.vault.open_json(StorageLocation(DIRECTORY_COLUMN, &petition.row.id), &sealed)?)
@@ -52,13 +53,13 @@ impl Directory {
         self.phones.get(holder).map(|phone| phone.as_str())
     }
 
-    /// Finds the one right holder with this flat and name. Unlike [`rolls::find_holder`], it asks the newest roll nothing, not even
-    /// how an address is spelled.
+    /// Finds the only right holder with this flat and name. Unlike [`rolls::find_holder`], it never reads the newest roll, not
+    /// even for the spelling of an address.
     pub(super) fn find_owner(&self, ctx: &mut Context<'_>, community: &str, identity: &ClaimedIdentity) -> Result<Option<Owner>> {
         for address in self.list_spellings(&identity.unit) {
             let Some(unit) = rolls::find_unit(ctx, community, &self.roll_id, &address)? else { continue };
-            let mut named = unit.content.owners.iter().filter(|owner| typed::name(&owner.name) == *identity.name);
-            let (Some(owner), None) = (named.next(), named.next()) else { return Ok(None) };
+            let mut matching_owners = unit.content.owners.iter().filter(|owner| typed::name(&owner.name) == *identity.name);
+            let (Some(owner), None) = (matching_owners.next(), matching_owners.next()) else { return Ok(None) };
             let holder = owner.key(ctx.vault, community, &unit.address);
             return Ok(Some(Owner { holder, unit: unit.address.clone(), name: identity.name.clone() }));
         }

@@ -1,11 +1,12 @@
-//! Petitions 联名: a named list that an owner opens, often against the committee, who are the staff.
+//! Petitions (联名). A petition is a named list that an owner opens, often against the committee, whose members are the staff.
 //!
-//! So nothing here depends on what the staff can change. A petition keeps the roll, the phones and the place of the moment at which
-//! it began; it writes no audit entry, and its messages are unlisted. Only the initiator and supervisors read names. The committee
-//! is shown a petition when it is handed in, and then only its totals.
+//! So nothing here may depend on data that the staff can change. A petition keeps the roll, the phone numbers and the local law
+//! from the moment it began. It writes no audit entries, and its SMS are hidden from the staff. Only the initiator and
+//! supervisors can read the signers' names. The committee sees a petition only after it is handed in, and then only its text and
+//! totals.
 //!
-//! An estate without a roll can have petitions too. Their totals, names and areas are as people stated them, and stay so: a roll
-//! that comes later is only compared with them ([`supervision`]), so that it cannot make signatures lapse.
+//! An estate without a roll can have petitions too. Their totals, names and areas are self-declared. A roll that is added later
+//! is only compared with them ([`supervision`]), so it cannot invalidate signatures.
 
 mod directory;
 pub(crate) mod erasure;
@@ -22,21 +23,21 @@ use crate::assembly::duties::{Law, find_law};
 use crate::election::weight::Weight;
 use crate::flows::lists::{self, NamedList};
 use crate::flows::{Context, Error, Fault, Refusal, Result, communities};
-use crate::store::named_list::StoredState;
+use crate::store::named_list::StoredListState;
 use crate::store::petition::{self, PetitionRow};
 use crate::store::{Millis, community, text_enum};
 
-/// How many of the newest petitions are shown.
-const MAX_LISTED: usize = 100;
+/// Maximum number of petitions returned. The newest are kept.
+const MAX_PETITIONS_SHOWN: usize = 100;
 
 text_enum! {
-    /// Where a petition stands.
+    /// The state of a petition.
     pub(crate) enum PetitionState {
         Open,
         HandedIn,
-        /// The initiator gave it up.
+        /// The initiator abandoned the petition.
         Abandoned,
-        /// It was not handed in in time.
+        /// The petition was not handed in before its deadline.
         Lapsed,
     }
 }
@@ -49,15 +50,15 @@ pub(crate) struct Petition {
 
 impl Petition {
     fn from_row(ctx: &mut Context<'_>, row: PetitionRow) -> Result<Self> {
-        Ok(Self { list: lists::load_any(ctx, &row.community_id, &row.id)?, row })
+        Ok(Self { list: lists::load_unchecked(ctx, &row.community_id, &row.id)?, row })
     }
 
     pub(crate) fn state(&self, now: Millis) -> PetitionState {
         match self.list.row.state {
-            StoredState::Closed => PetitionState::HandedIn,
-            StoredState::Cancelled => PetitionState::Abandoned,
-            StoredState::Draft | StoredState::Published if self.list.takes_lines(now) => PetitionState::Open,
-            StoredState::Draft | StoredState::Published => PetitionState::Lapsed,
+            StoredListState::Closed => PetitionState::HandedIn,
+            StoredListState::Cancelled => PetitionState::Abandoned,
+            StoredListState::Draft | StoredListState::Published if self.list.accepts_responses(now) => PetitionState::Open,
+            StoredListState::Draft | StoredListState::Published => PetitionState::Lapsed,
         }
     }
 
@@ -66,7 +67,7 @@ impl Petition {
         self.list.row.roll_id.is_some()
     }
 
-    /// All owners, by the roll or as the initiator stated them.
+    /// The number and area of all owners, from the roll or as declared by the initiator.
     pub(crate) fn entitled(&self) -> Weight {
         self.list.figures.entitled.unwrap_or_default()
     }
@@ -75,13 +76,13 @@ impl Petition {
         Ok(find_law(&self.row.place).ok_or(Fault::Impossible("a petition in a place without its law"))?)
     }
 
-    /// Whether `signed` is enough of `entitled`.
-    pub(crate) fn is_reached(&self, signed: Weight, entitled: Weight) -> Result<bool> {
+    /// Whether `signed` reaches the legal threshold, given that `entitled` is the total of all owners.
+    pub(crate) fn reaches_threshold(&self, signed: Weight, entitled: Weight) -> Result<bool> {
         let threshold = self.row.kind.threshold(self.law()?).value;
         Ok(threshold.is_reached((signed.people, signed.area), (entitled.people, entitled.area)))
     }
 
-    /// The last day for the answer to a petition that is handed in.
+    /// The deadline for answering the petition. `None` until it is handed in.
     pub(crate) fn find_due_day(&self, ctx: &mut Context<'_>) -> Result<Option<Date>> {
         let Some(at) = self.row.handed_in_at else { return Ok(None) };
         let community = community::by_id(ctx.conn, &self.row.community_id)?.ok_or(Error::NotFound)?;
@@ -97,23 +98,24 @@ impl Petition {
     }
 
     /// Locks the petition until the transaction ends, and refuses unless it is still open.
-    fn lock_open(&mut self, ctx: &mut Context<'_>) -> Result<()> {
-        self.list = lists::lock_any(ctx, &self.row.community_id, &self.row.id)?;
+    fn lock_if_open(&mut self, ctx: &mut Context<'_>) -> Result<()> {
+        self.list = lists::lock_unchecked(ctx, &self.row.community_id, &self.row.id)?;
         Ok(self.check_is_open(ctx.now)?)
     }
 }
 
-/// Loads a petition. Whoever has its link may see its text.
-pub(crate) fn load(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<Petition> {
+/// Loads a petition without checking any permission, because anybody who has its link may see its text.
+pub(crate) fn load_petition(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<Petition> {
     let row = petition::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?;
     Petition::from_row(ctx, row)
 }
 
 fn load_newest(ctx: &mut Context<'_>, rows: Vec<PetitionRow>) -> Result<Vec<Petition>> {
-    rows.into_iter().take(MAX_LISTED).map(|row| Petition::from_row(ctx, row)).collect()
+    rows.into_iter().take(MAX_PETITIONS_SHOWN).map(|row| Petition::from_row(ctx, row)).collect()
 }
 
-/// The petitions on the estate's page: those that were handed in. One without a roll is left out, because anybody can make it up.
+/// The petitions for the estate's public page: those that were handed in. Petitions without a roll are left out, because anybody
+/// could fake one.
 pub(crate) fn list_public(ctx: &mut Context<'_>, community: &str) -> Result<Vec<Petition>> {
     let rows = petition::list_handed_in(ctx.conn, community)?;
     Ok(load_newest(ctx, rows)?.into_iter().filter(Petition::has_roll).collect())

@@ -1,4 +1,4 @@
-//! The codes of petitions, and what people say about themselves before they have entered one.
+//! SMS codes for petitions, and the identity that a person claims before entering a code.
 
 use zeroize::Zeroizing;
 
@@ -11,12 +11,12 @@ use crate::flows::lists::voters::ListVoter;
 use crate::flows::{Context, Error, FieldFault, Refusal, Result, fields, token};
 use crate::store::code::{self, RateLimit};
 
-/// The largest area that one signer can state, in 0.01 m².
-const MAX_STATED_AREA: u64 = 1_000_000;
-/// How many codes an estate without a roll sends to numbers that visitors typed. Each costs the operator money.
-const TYPED_PHONES_LIMIT: RateLimit = RateLimit { max: 1_000, period: DAY_MS, min_interval: 0 };
+/// The largest area that one signer can declare, in 0.01 m².
+const MAX_DECLARED_AREA: u64 = 1_000_000;
+/// The daily limit on SMS codes to unverified numbers, for an estate without a roll. Each SMS costs the operator money.
+const UNVERIFIED_SMS_QUOTA: RateLimit = RateLimit { max: 1_000, period: DAY_MS, min_interval: 0 };
 
-/// Who somebody says they are. Phone and area are asked for only where there is no roll.
+/// The identity that a person claims. Phone and area are needed only if there is no roll.
 pub(crate) struct Claimant {
     pub(crate) identity: ClaimedIdentity,
     pub(crate) phone: Option<Zeroizing<String>>,
@@ -25,15 +25,15 @@ pub(crate) struct Claimant {
 }
 
 impl Claimant {
-    pub(super) fn stated_phone(&self) -> Result<Zeroizing<String>> {
+    pub(super) fn parse_declared_phone(&self) -> Result<Zeroizing<String>> {
         parse_phone(self.phone.as_deref().map_or("", String::as_str))
     }
 
-    pub(super) fn stated_area(&self) -> Result<u64> {
+    pub(super) fn validate_declared_area(&self) -> Result<u64> {
         let messages = ["请填房产证上的面积，最多 10000 平方米", "Enter the area on the title deed, at most 10,000 m²"];
         self.area
             .and_then(|area| u64::try_from(area).ok())
-            .filter(|area| (1..=MAX_STATED_AREA).contains(area))
+            .filter(|area| (1..=MAX_DECLARED_AREA).contains(area))
             .ok_or_else(|| fields::invalid_field("area", "unknown", messages))
     }
 }
@@ -43,13 +43,13 @@ pub(super) fn parse_phone(text: &str) -> Result<Zeroizing<String>> {
     Ok(phone.ok_or(Refusal::Field { field: "phone", reason: FieldFault::NoMobile })?)
 }
 
-/// The key of a signer who is on no roll. `source` is the phone that got the code, or the flat of a signature on paper. It is not the
-/// name, because then anybody could withdraw a neighbour's signature.
-pub(super) fn stated_key(ctx: &Context<'_>, petition: &str, source: &str) -> String {
+/// The voter key of a signer in a petition without a roll. `source` is the phone number that received the code, or the flat for a
+/// signature that the initiator entered. The name is not used, because anybody could then withdraw a neighbour's signature.
+pub(super) fn derive_signer_key(ctx: &Context<'_>, petition: &str, source: &str) -> String {
     ctx.vault.keyed_digest("petition_signer", &[petition, source])
 }
 
-pub(super) fn to_stated_voter(
+pub(super) fn build_declared_voter(
     ctx: &Context<'_>,
     petition: &str,
     source: &str,
@@ -57,7 +57,7 @@ pub(super) fn to_stated_voter(
     area: u64,
 ) -> ListVoter {
     ListVoter {
-        key: stated_key(ctx, petition, source),
+        key: derive_signer_key(ctx, petition, source),
         units: vec![typed::full_address(&identity.unit)],
         names: vec![identity.name.to_string()],
         masked_name: String::new(),
@@ -66,8 +66,8 @@ pub(super) fn to_stated_voter(
     }
 }
 
-/// Sends a code if there is a phone, and returns its challenge. A request beyond the limits gets a challenge too, and no code: a
-/// refusal would tell whoever names a neighbour that the neighbour has just asked for one.
+/// Sends an SMS code if there is a phone number, and returns the challenge. A request over the rate limit also gets a challenge,
+/// but no SMS. A refusal would let anybody find out that a neighbour has just requested a code.
 pub(super) fn send_code(ctx: &mut Context<'_>, community: &str, subject: &str, phone: Option<&str>) -> Result<Zeroizing<String>> {
     match codes::send(ctx, CodeScope { community, purpose: Purpose::Petition, subject }, phone) {
         Err(Error::Refused(Refusal::CodeTooSoon { .. })) => Ok(token::generate(ctx.rng)),
@@ -75,14 +75,14 @@ pub(super) fn send_code(ctx: &mut Context<'_>, community: &str, subject: &str, p
     }
 }
 
-/// Counts a code to a number that is on no roll.
-pub(super) fn count_typed_phone(ctx: &mut Context<'_>, community: &str) -> Result<()> {
+/// Counts one SMS against the estate's daily quota for numbers that are not on a roll. Refused if the quota is used up.
+pub(super) fn consume_unverified_sms_quota(ctx: &mut Context<'_>, community: &str) -> Result<()> {
     let key = ctx.vault.keyed_digest("petition_typed_phones", &[community]);
-    let until = code::consume_rate_limit(ctx.conn, &key, ctx.now, TYPED_PHONES_LIMIT)?;
+    let until = code::consume_rate_limit(ctx.conn, &key, ctx.now, UNVERIFIED_SMS_QUOTA)?;
     until.map_or(Ok(()), |until| Err(Refusal::CodeTooSoon { until }.into()))
 }
 
-/// Checks a code, and uses it up. All failures look the same, for the reason given at [`send_code`].
+/// Checks and consumes a code. All failures give the same refusal, for the reason explained at [`send_code`].
 pub(super) fn check_code(
     ctx: &mut Context<'_>,
     community: &str,

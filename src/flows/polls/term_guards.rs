@@ -11,15 +11,15 @@ use crate::flows::{Context, Error, Refusal, Result, fields};
 /// Maximum length of a public reason, in characters.
 const MAX_REASON_LEN: usize = 1_000;
 
-/// Refuses a matter about the committee, unless it is the recall of one sitting member.
+/// Refuses an agenda item about the committee, unless it is the recall of one current member.
 pub(super) fn check_recall_matters(ctx: &mut Context<'_>, community: &str, items: &[AgendaItem]) -> Result<()> {
     let recalls = list_recalls(items);
     let Some((first, _)) = recalls.first() else { return Ok(()) };
     let problem = PackageProblem::CommitteeAsMatter;
-    let Some(stored) = find_current(ctx, community)? else {
+    let Some(stored_term) = find_current(ctx, community)? else {
         return Err(Error::field(format!("/items/{first}/subject"), problem.code(), problem.words()));
     };
-    let mut titles: Vec<String> = stored.term.sitting().map(Member::recall_title).collect();
+    let mut titles: Vec<String> = stored_term.term.sitting().map(Member::recall_title).collect();
     for (index, title) in recalls {
         let Some(position) = titles.iter().position(|known| known == title) else {
             let messages = [
@@ -33,19 +33,19 @@ pub(super) fn check_recall_matters(ctx: &mut Context<'_>, community: &str, items
     Ok(())
 }
 
-/// Refuses an account whose own recall this poll asks.
+/// Refuses an account if this poll proposes to recall its owner.
 pub(super) fn check_not_recalled(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<()> {
     let recalls = list_recalls(&poll.items);
     if recalls.is_empty() {
         return Ok(());
     }
-    let Some(stored) = find_current(ctx, &poll.row.community_id)? else { return Ok(()) };
-    let mut own = stored.term.members.iter().filter(|member| member.account.as_deref() == Some(account));
+    let Some(stored_term) = find_current(ctx, &poll.row.community_id)? else { return Ok(()) };
+    let mut own = stored_term.term.members.iter().filter(|member| member.account.as_deref() == Some(account));
     let is_concerned = own.any(|member| recalls.iter().any(|(_, title)| *title == member.recall_title()));
     if is_concerned && !poll.has_ended() { Err(Refusal::OwnRecall.into()) } else { Ok(()) }
 }
 
-/// Refuses a poll that the committee would convene after its term.
+/// Refuses a poll convened by a committee whose term has ended.
 pub(super) fn check_convener(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     if poll.origin.convener != Convener::OwnersCommittee {
         return Ok(());
@@ -56,18 +56,20 @@ pub(super) fn check_convener(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     }
 }
 
-/// Where the law allows no major matters during 换届, the outgoing side needs a public reason to announce one. Returns that reason
-/// as it is published.
+/// Some local laws forbid votes on major matters while the next committee is being elected (换届). The outgoing committee or the
+/// renewal group must then give a public reason. Returns that reason in its published form.
 pub(super) fn check_renewal_pause(ctx: &mut Context<'_>, poll: &Poll, reason: Option<&str>) -> Result<Option<String>> {
     let is_outgoing_side = matches!(poll.origin.convener, Convener::OwnersCommittee | Convener::RenewalGroup);
     if !is_outgoing_side || poll.items.iter().all(|item| item.subject() == Subject::Committee) {
         return Ok(None);
     }
     let (law, today) = load_law_and_today(ctx, &poll.row.community_id)?;
-    let Some(stored) = find_current(ctx, &poll.row.community_id)?.filter(|_| law.renewal_pause.value) else { return Ok(None) };
+    let Some(stored_term) = find_current(ctx, &poll.row.community_id)?.filter(|_| law.renewal_pause.value) else {
+        return Ok(None);
+    };
     let is_electing =
-        list_running_polls(ctx, &stored)?.iter().any(|other| other.is_public && other.purpose == PollPurpose::Renewal);
-    if !is_electing && !stored.term.is_renewal_due(law, today) {
+        list_running_polls(ctx, &stored_term)?.iter().any(|other| other.is_public && other.purpose == PollPurpose::Renewal);
+    if !is_electing && !stored_term.term.is_renewal_due(law, today) {
         return Ok(None);
     }
     let Some(reason) = reason else {

@@ -1,6 +1,6 @@
-//! Applies final polls to the terms: an election begins one or fills seats, and a recall that is carried ends a seat.
+//! Applies final poll results to the terms: an election starts a term or fills seats, and a successful recall removes a member.
 //!
-//! Each poll is applied once. Those that became final before the service knew of terms are found like any other.
+//! Each poll is applied once. This includes polls that became final before the service stored terms.
 
 use jiff::civil::Date;
 use serde::Deserialize;
@@ -9,7 +9,7 @@ use crate::assembly::term::{Candidacy, Event, EventKind, Member, Standing, Term,
 use crate::election::outcome::{CommitteeVerdict, MatterVerdict};
 use crate::election::package::{AgendaItem, Scope};
 use crate::flows::audit::{self, Action};
-use crate::flows::committee::{StoredTerm, insert, list_recalls, load_law_and_day, load_law_and_today, lock_current};
+use crate::flows::committee::{StoredTerm, insert_term, list_recalls, load_law_and_day, load_law_and_today, lock_current};
 use crate::flows::polls::{self, Poll};
 use crate::flows::terms::events::{apply_event, new_event};
 use crate::flows::terms::sales;
@@ -17,7 +17,7 @@ use crate::flows::ties::{self, Tie};
 use crate::flows::{Context, Error, Fault, Result, ResultExt as _, counting, nominations};
 use crate::store::{community, poll_step, roll, term};
 
-/// An election by the rule set's reading. Candidates are positions in the published list.
+/// An election's result, as counted under the poll's rule set. Candidates are indexes into the published list.
 #[derive(Deserialize)]
 struct Ranking {
     verdict: CommitteeVerdict,
@@ -31,8 +31,8 @@ struct NamedOption {
     name: String,
 }
 
-/// The communities that have a final poll to apply.
-pub(crate) fn list_behind(ctx: &mut Context<'_>) -> Result<Vec<String>> {
+/// The communities that have a final poll whose result is not applied yet.
+pub(crate) fn list_communities_with_unapplied_polls(ctx: &mut Context<'_>) -> Result<Vec<String>> {
     let mut communities: Vec<String> =
         term::list_unapplied_polls(ctx.conn, None)?.into_iter().map(|(community, _)| community).collect();
     communities.sort();
@@ -48,7 +48,7 @@ pub(crate) fn apply_final_polls(ctx: &mut Context<'_>, community: &str) -> Resul
     community::lock(ctx.conn, community)?;
     for (_, id) in term::list_unapplied_polls(ctx.conn, Some(community))? {
         let poll = polls::load_as_system(ctx, &id)?;
-        // A re-vote can become final before the election whose tie it resolves.
+        // A re-vote can become final before the tied election does. Apply the election first.
         if let Some(tied) = &poll.revote_of
             && !term::is_applied(ctx.conn, tied)?
         {
@@ -60,22 +60,22 @@ pub(crate) fn apply_final_polls(ctx: &mut Context<'_>, community: &str) -> Resul
     Ok(())
 }
 
-/// Seats those whom a lot has chosen, if the election was applied before the lot was drawn.
-pub(crate) fn apply_lot(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
+/// Adds the winners of a draw by lot to the term, if the election was applied before the draw.
+pub(crate) fn apply_tie_draw(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
     if !term::is_applied(ctx.conn, poll)? {
         return Ok(());
     }
     let poll = polls::load_as_system(ctx, poll)?;
-    let Some(mut stored) = lock_current(ctx, &poll.row.community_id)? else { return Ok(()) };
+    let Some(mut stored_term) = lock_current(ctx, &poll.row.community_id)? else { return Ok(()) };
     let is_of_poll = |member: &Member| member.candidacy.as_ref().is_some_and(|candidacy| candidacy.poll == poll.row.id);
-    let awaits_lot = stored.term.tied_seats.as_ref().is_some_and(|tied| tied.poll == poll.row.id);
-    let (_, today) = load_law_and_today(ctx, &stored.community)?;
-    if (awaits_lot || stored.term.members.iter().any(is_of_poll))
-        && !stored.term.has_ended(today)
+    let awaits_lot = stored_term.term.tied_seats.as_ref().is_some_and(|tied| tied.poll == poll.row.id);
+    let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
+    if (awaits_lot || stored_term.term.members.iter().any(is_of_poll))
+        && !stored_term.term.has_ended(today)
         && let Some((ranking, names)) = load_ranking(ctx, &poll)?
     {
-        seat_winners(ctx, &mut stored, &poll, (&ranking, &names), Some(today))?;
-        stored.save(ctx)?;
+        seat_winners(ctx, &mut stored_term, &poll, (&ranking, &names), Some(today))?;
+        stored_term.save(ctx)?;
     }
     Ok(())
 }
@@ -85,54 +85,54 @@ fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     let final_at = poll_step::ended_at(ctx.conn, id)?.ok_or(Fault::Impossible("a final poll without its step"))?;
     let (law, day) = load_law_and_day(ctx, community, final_at)?;
     let mut current = lock_current(ctx, community)?;
-    let is_running = |stored: &&mut StoredTerm| stored.term.starts_on <= day && !stored.term.has_ended(day);
-    if let Some(stored) = current.as_mut().filter(is_running) {
-        apply_recalls(ctx, stored, poll, day)?;
+    let is_running = |stored_term: &&mut StoredTerm| stored_term.term.starts_on <= day && !stored_term.term.has_ended(day);
+    if let Some(stored_term) = current.as_mut().filter(is_running) {
+        apply_recalls(ctx, stored_term, poll, day)?;
     }
     let (Some(election), Some((ranking, names))) = (poll.election(), load_ranking(ctx, poll)?) else { return Ok(()) };
     let has_winners = !matches!(ranking.verdict, CommitteeVerdict::TooFewTookPart | CommitteeVerdict::TooFewElected);
     if election.scope == Scope::Whole && has_winners {
         let ends_on = add_years(day, law.term_years.value.max).ok_or(Fault::Impossible("a term beyond the calendar"))?;
-        let mut stored = insert(ctx, community, current, Term::new(day, ends_on, election.seats, Some(id.to_owned())))?;
-        audit::record(ctx, community, None, Action::TermBegun, &stored.id, &[("poll", id.into())])?;
-        seat_winners(ctx, &mut stored, poll, (&ranking, &names), None)?;
-        stored.save(ctx)?;
-    } else if let Some(stored) = current.as_mut().filter(is_running).filter(|_| election.scope == Scope::Vacancies) {
-        // A re-vote that fails leaves an ordinary vacancy.
-        stored.term.tied_seats = None;
+        let mut stored_term = insert_term(ctx, community, current, Term::new(day, ends_on, election.seats, Some(id.to_owned())))?;
+        audit::record(ctx, community, None, Action::TermBegun, &stored_term.id, &[("poll", id.into())])?;
+        seat_winners(ctx, &mut stored_term, poll, (&ranking, &names), None)?;
+        stored_term.save(ctx)?;
+    } else if let Some(stored_term) = current.as_mut().filter(is_running).filter(|_| election.scope == Scope::Vacancies) {
+        // If a re-vote fails, the tied seats become ordinary vacancies.
+        stored_term.term.tied_seats = None;
         if has_winners {
-            seat_winners(ctx, stored, poll, (&ranking, &names), Some(day))?;
+            seat_winners(ctx, stored_term, poll, (&ranking, &names), Some(day))?;
         }
-        stored.save(ctx)?;
+        stored_term.save(ctx)?;
     }
     Ok(())
 }
 
-fn read_result<T: serde::de::DeserializeOwned>(payload: &serde_json::Value, pointer: &str) -> Result<T> {
+fn parse_result_field<T: serde::de::DeserializeOwned>(payload: &serde_json::Value, pointer: &str) -> Result<T> {
     let value = payload.pointer(pointer).ok_or(Fault::Impossible("a certificate without one of its items"))?;
     Ok(serde_json::from_value(value.clone()).or_corrupt("results.certificate")?)
 }
 
-fn apply_recalls(ctx: &mut Context<'_>, stored: &mut StoredTerm, poll: &Poll, day: Date) -> Result<()> {
+fn apply_recalls(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, poll: &Poll, day: Date) -> Result<()> {
     for (index, title) in list_recalls(&poll.items) {
         let payload = counting::certified_result(ctx, &poll.row.id)?.payload;
-        let verdict: MatterVerdict = read_result(&payload, &format!("/items/{index}/readings/by_rule/verdict"))?;
-        let member = stored.term.sitting().find(|member| member.recall_title() == title).map(|member| member.id.clone());
+        let verdict: MatterVerdict = parse_result_field(&payload, &format!("/items/{index}/readings/by_rule/verdict"))?;
+        let member = stored_term.term.sitting().find(|member| member.recall_title() == title).map(|member| member.id.clone());
         if let Some(member) = member.filter(|_| verdict == MatterVerdict::Carried) {
             let event = Event { poll: Some(poll.row.id.clone()), ..new_event(ctx, EventKind::Recalled, &member, day) };
-            apply_event(ctx, stored, None, &event)?;
-            stored.save(ctx)?;
+            apply_event(ctx, stored_term, None, &event)?;
+            stored_term.save(ctx)?;
         }
     }
     Ok(())
 }
 
-/// The result of the poll's election with the ties that a lot has resolved, and the candidates' names as on the ballot.
+/// Returns the election's result, with any ties resolved by lot, and the candidates' names as on the ballot.
 fn load_ranking(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<(Ranking, Vec<String>)>> {
     let Some(index) = poll.items.iter().position(|item| matches!(item, AgendaItem::Committee(_))) else { return Ok(None) };
     let payload = counting::certified_result(ctx, &poll.row.id)?.payload;
-    let mut ranking: Ranking = read_result(&payload, &format!("/items/{index}/readings/by_rule"))?;
-    let options: Vec<NamedOption> = read_result(&payload, &format!("/items/{index}/options"))?;
+    let mut ranking: Ranking = parse_result_field(&payload, &format!("/items/{index}/readings/by_rule"))?;
+    let options: Vec<NamedOption> = parse_result_field(&payload, &format!("/items/{index}/options"))?;
     let names: Vec<String> = options.into_iter().map(|option| option.name).collect();
     let drawn = match ties::get_tie_draw(ctx, &poll.row.id) {
         Ok(draw) => draw.outcome,
@@ -142,69 +142,73 @@ fn load_ranking(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<(Ranking, V
     if let Some((_, results)) = drawn {
         let find = |drawn: &[String]| drawn.iter().filter_map(|name| names.iter().position(|known| known == name)).collect();
         for (tie, result) in std::mem::take(&mut ranking.ties).into_iter().zip(results) {
-            ranking.resolve(&tie, find(&result.seats), find(&result.alternates));
+            ranking.resolve_tie(&tie, find(&result.seats), find(&result.alternates));
         }
     }
     Ok(Some((ranking, names)))
 }
 
 impl Ranking {
-    fn resolve(&mut self, tie: &Tie, seated: Vec<usize>, alternates: Vec<usize>) {
-        // Who tied for a seat ranks before all other alternates. Who tied for the last places ranks behind them.
+    fn resolve_tie(&mut self, tie: &Tie, seated: Vec<usize>, alternates: Vec<usize>) {
+        // Candidates who tied for a seat rank before all other alternates. Those who tied for the last alternate places rank
+        // after them.
         let listed_at = self.alternates.iter().position(|candidate| tie.candidates.contains(candidate));
         let rank = if tie.seats > 0 { 0 } else { listed_at.unwrap_or(self.alternates.len()) };
         self.alternates.retain(|candidate| !tie.candidates.contains(candidate));
-        let behind = self.alternates.split_off(rank.min(self.alternates.len()));
-        self.alternates.extend(alternates.into_iter().chain(behind));
+        let lower_ranked = self.alternates.split_off(rank.min(self.alternates.len()));
+        self.alternates.extend(alternates.into_iter().chain(lower_ranked));
         self.elected.extend(seated);
     }
 }
 
-/// Adds the winners whom the term does not have yet. `day` is `None` for those with whom it begins, whose election is notice enough.
+/// Adds the winners who are not in the term yet. `day` is `None` for a new term's first members: they need no event or notice,
+/// because the election result is already published.
 fn seat_winners(
     ctx: &mut Context<'_>,
-    stored: &mut StoredTerm,
+    stored_term: &mut StoredTerm,
     poll: &Poll,
     (ranking, names): (&Ranking, &[String]),
     day: Option<Date>,
 ) -> Result<()> {
     let tied_count = ranking.ties.iter().map(|tie| tie.seats).fold(0, u16::saturating_add);
-    stored.term.tied_seats = (tied_count > 0).then(|| TiedSeats { poll: poll.row.id.clone(), count: tied_count });
-    let mut ranked = Vec::new();
+    stored_term.term.tied_seats = (tied_count > 0).then(|| TiedSeats { poll: poll.row.id.clone(), count: tied_count });
+    let mut ranked_members = Vec::new();
     for position in ranking.elected.iter().chain(&ranking.alternates) {
         let name = names.get(*position).ok_or(Fault::Impossible("a winner who was no candidate"))?;
-        ranked.push(take_or_build_member(ctx, stored, poll, *position, name)?);
+        ranked_members.push(take_or_build_member(ctx, stored_term, poll, *position, name)?);
     }
-    let winners: Vec<String> = ranked.iter().take(ranking.elected.len()).map(|member| member.id.clone()).collect();
-    // The alternates of a by-election come after the earlier ones. Those of a re-vote have tied for a seat, so they come before.
-    let is_by_election = poll.revote_of.is_none() && stored.term.poll.as_ref() != Some(&poll.row.id);
-    let members = &mut stored.term.members;
+    let winners: Vec<String> = ranked_members.iter().take(ranking.elected.len()).map(|member| member.id.clone()).collect();
+    // A by-election's alternates rank after the existing ones. A re-vote's alternates rank before them, because they tied for a
+    // seat.
+    let is_by_election = poll.revote_of.is_none() && stored_term.term.poll.as_ref() != Some(&poll.row.id);
+    let members = &mut stored_term.term.members;
     let first_alternate = members.iter().position(|member| member.seated_on.is_none());
-    let behind = members.split_off(first_alternate.filter(|_| !is_by_election).unwrap_or(members.len()));
-    members.extend(ranked.into_iter().chain(behind));
+    let lower_ranked = members.split_off(first_alternate.filter(|_| !is_by_election).unwrap_or(members.len()));
+    members.extend(ranked_members.into_iter().chain(lower_ranked));
     for id in winners {
         // A winner whose seat was filled in the meantime stays an alternate.
-        let has_vacancy = stored.term.count_vacancies() > 0;
-        let starts_on = stored.term.starts_on;
-        let waiting = stored.term.find_member_mut(&id).filter(|member| has_vacancy && member.standing() == Standing::Alternate);
-        match (waiting, day) {
+        let has_vacancy = stored_term.term.count_vacancies() > 0;
+        let starts_on = stored_term.term.starts_on;
+        let unseated_winner =
+            stored_term.term.find_member_mut(&id).filter(|member| has_vacancy && member.standing() == Standing::Alternate);
+        match (unseated_winner, day) {
             (None, _) => {}
             (Some(member), None) => member.seated_on = Some(starts_on),
             (Some(_), Some(day)) => {
-                let day = stored.term.events.iter().map(|event| event.day).fold(day, Date::max);
+                let day = stored_term.term.events.iter().map(|event| event.day).fold(day, Date::max);
                 let event = Event { poll: Some(poll.row.id.clone()), ..new_event(ctx, EventKind::Elected, &id, day) };
-                apply_event(ctx, stored, None, &event)?;
+                apply_event(ctx, stored_term, None, &event)?;
             }
         }
     }
-    // Somebody may have sold since the poll's roll was frozen.
-    sales::end_sold_seats(ctx, stored, None)
+    // A member may have sold their flat since the poll's roll was frozen.
+    sales::remove_members_who_sold(ctx, stored_term, None)
 }
 
-/// Removes the candidate from the term's list and returns them, or builds them if they are not there.
+/// If the candidate is already in the term, removes and returns that member. Otherwise builds a new member.
 fn take_or_build_member(
     ctx: &mut Context<'_>,
-    stored: &mut StoredTerm,
+    stored_term: &mut StoredTerm,
     poll: &Poll,
     position: usize,
     name: &str,
@@ -213,12 +217,14 @@ fn take_or_build_member(
     let photo = candidate.and_then(|candidate| candidate.photo).map(|digest| digest.to_string());
     let candidacy = Some(Candidacy { poll: poll.row.id.clone(), position, photo });
     let version = match &poll.row.roll_version_id {
-        Some(version) => roll::by_id(ctx.conn, &stored.community, version)?,
+        Some(version) => roll::by_id(ctx.conn, &stored_term.community, version)?,
         None => None,
     };
     let form = nominations::find_published_form(ctx, poll, position)?;
     let holding = match (&version, &form) {
-        (Some(version), Some(form)) => sales::find_holding(ctx, (&stored.community, version.number), &form.unit, &form.name)?,
+        (Some(version), Some(form)) => {
+            sales::find_holding(ctx, (&stored_term.community, version.number), &form.unit, &form.name)?
+        }
         _ => None,
     };
     let is_same_person = |member: &Member| match (&member.holding, &holding) {
@@ -228,11 +234,11 @@ fn take_or_build_member(
         (Some(old), Some(new)) => old.holder.name == new.holder.name && old.unit == new.unit,
         _ => member.name == name,
     };
-    if let Some(index) = stored.term.members.iter().position(is_same_person) {
-        return Ok(Member { candidacy, ..stored.term.members.remove(index) });
+    if let Some(index) = stored_term.term.members.iter().position(is_same_person) {
+        return Ok(Member { candidacy, ..stored_term.term.members.remove(index) });
     }
-    // A recall finds its member by name, so a namesake from another ballot is told apart by the flat.
-    let has_namesake = stored.term.members.iter().any(|member| member.left_on.is_none() && member.name == name);
+    // A recall identifies its member by name, so add the building to distinguish two members with the same name.
+    let has_namesake = stored_term.term.members.iter().any(|member| member.left_on.is_none() && member.name == name);
     let name = match &form {
         Some(form) if has_namesake => format!("{name}（{}）", form.unit.building),
         _ => name.to_owned(),

@@ -1,4 +1,4 @@
-//! Enters a committee that was elected elsewhere, and changes dates, offices and members' details.
+//! Enters a committee that was elected outside this service, and changes a term's dates, offices and members' details.
 
 use jiff::civil::Date;
 
@@ -6,22 +6,22 @@ use crate::assembly::duties::Law;
 use crate::assembly::term::{EventKind, Member, Office, Standing, Term, add_years, notices};
 use crate::election::roll::UnitAddress;
 use crate::flows::audit::{self, Action};
-use crate::flows::committee::{StoredTerm, guards, insert, load_law_and_today, lock_current, roles};
+use crate::flows::committee::{StoredTerm, guards, insert_term, load_law_and_today, lock_current, roles};
 use crate::flows::fields::MAX_NAME_LEN;
 use crate::flows::terms::events::convert_fault;
-use crate::flows::terms::{Announcement, announce, record_event, sales};
+use crate::flows::terms::{Announcement, post_announcement, record_event, sales};
 use crate::flows::{CommunityAccess, Context, Error, FieldFault, Refusal, Result, claims, fields};
 use crate::store::roll;
 
 /// Maximum number of seats, and of alternates.
 const MAX_SEATS: u16 = 25;
-/// Maximum number of people in one term, with those who have left.
+/// Maximum number of people in one term, including former members.
 const MAX_MEMBERS: usize = 200;
 
-/// A member or an alternate, as typed.
+/// A member or an alternate as entered, before validation.
 pub(crate) struct NewMember {
     pub(crate) name: String,
-    /// Without it, the flat is looked up by name.
+    /// The member's flat. If `None`, the flat is looked up by name.
     pub(crate) unit: Option<UnitAddress>,
     pub(crate) office: Office,
 }
@@ -31,14 +31,14 @@ pub(crate) struct NewTerm {
     pub(crate) ends_on: Date,
     pub(crate) seats: u16,
     pub(crate) members: Vec<NewMember>,
-    /// By rank.
+    /// The alternates, in the order in which they fill vacancies.
     pub(crate) alternates: Vec<NewMember>,
 }
 
 pub(crate) struct TermUpdate {
     pub(crate) starts_on: Date,
     pub(crate) ends_on: Date,
-    /// Ids of members.
+    /// The member id of the director. `deputies` holds member ids too.
     pub(crate) director: Option<String>,
     pub(crate) deputies: Vec<String>,
 }
@@ -59,7 +59,7 @@ fn check_dates(law: &Law, today: Date, starts_on: Date, ends_on: Date) -> Result
     Err(Error::field("/ends_on", "term_length", messages))
 }
 
-/// Validates a member. `pointer` is their place in the request, and `others` are the rest of the committee.
+/// Validates a member. `pointer` is the member's JSON pointer in the request, and `others` is the rest of the committee.
 fn build_member(ctx: &mut Context<'_>, community: &str, pointer: &str, new: &NewMember, others: &[Member]) -> Result<Member> {
     let name = fields::line("name", &new.name, MAX_NAME_LEN).map_err(|refusal| match refusal {
         Refusal::Field { reason, .. } => Error::field(format!("{pointer}/name"), reason.code(), reason.messages()),
@@ -88,16 +88,16 @@ fn build_member(ctx: &mut Context<'_>, community: &str, pointer: &str, new: &New
     Ok(Member { id: ctx.new_id(), name, holding, ..Member::default() })
 }
 
-/// Posts who is on the committee, in which office and for how long.
+/// Posts the committee's members, their offices and the term's dates on the board.
 fn announce_members(ctx: &mut Context<'_>, access: &CommunityAccess, term: &mut Term) -> Result<()> {
     let (law, _) = load_law_and_today(ctx, access.community())?;
     let announcement =
         Announcement { title_and_text: notices::describe_members(term), days: law.members_notice_days.value, corrects: None };
-    term.notice = Some(announce(ctx, access.community(), Some(&access.caller().account), announcement)?);
+    term.notice = Some(post_announcement(ctx, access.community(), Some(&access.caller().account), announcement)?);
     Ok(())
 }
 
-fn check_counts(new: &NewTerm) -> Result<()> {
+fn check_member_counts(new: &NewTerm) -> Result<()> {
     if !(1..=MAX_SEATS).contains(&new.seats) || new.members.len() > usize::from(new.seats) {
         let messages = [
             format!("委员名额不能少于填写的委员人数，最多 {MAX_SEATS} 名"),
@@ -115,20 +115,20 @@ fn check_counts(new: &NewTerm) -> Result<()> {
     ])
 }
 
-/// Enters a committee that was elected elsewhere. It replaces the current one.
-pub(crate) fn create(ctx: &mut Context<'_>, access: &CommunityAccess, new: &NewTerm) -> Result<StoredTerm> {
+/// Enters a committee that was elected outside this service. It replaces the current one.
+pub(crate) fn create_term(ctx: &mut Context<'_>, access: &CommunityAccess, new: &NewTerm) -> Result<StoredTerm> {
     let community = access.community();
     let previous = lock_current(ctx, community)?;
     let (law, today) = load_law_and_today(ctx, community)?;
     if let Some(previous) = &previous {
         guards::check_no_own_recall(ctx, access, previous)?;
-        // Otherwise a committee whose term is over could give itself another.
-        if previous.term.has_ended(today) && !roles::supervises(access) && !roles::is_caretaker(access, previous) {
+        // Otherwise a committee whose term has ended could give itself a new term.
+        if previous.term.has_ended(today) && !roles::is_supervisor(access) && !roles::is_caretaker(access, previous) {
             return Err(Refusal::TermEnded.into());
         }
     }
     check_dates(law, today, new.starts_on, new.ends_on)?;
-    check_counts(new)?;
+    check_member_counts(new)?;
     let mut term = Term::new(new.starts_on, new.ends_on, new.seats, None);
     for (index, entry) in new.members.iter().enumerate() {
         let member = build_member(ctx, community, &format!("/members/{index}"), entry, &term.members)?;
@@ -138,114 +138,114 @@ pub(crate) fn create(ctx: &mut Context<'_>, access: &CommunityAccess, new: &NewT
         let alternate = build_member(ctx, community, &format!("/alternates/{index}"), entry, &term.members)?;
         term.members.push(alternate);
     }
-    sales::match_by_name(ctx, community, &mut term.members)?;
+    sales::match_flats_by_name(ctx, community, &mut term.members)?;
     announce_members(ctx, access, &mut term)?;
-    let stored = insert(ctx, community, previous, term)?;
-    audit::record_in_community(ctx, access, Action::TermBegun, &stored.id, &[])?;
-    Ok(stored)
+    let stored_term = insert_term(ctx, community, previous, term)?;
+    audit::record_in_community(ctx, access, Action::TermBegun, &stored_term.id, &[])?;
+    Ok(stored_term)
 }
 
-/// Announces and saves a change of the list of members. `before` is that list as it was.
+/// Saves a changed term and updates the members' roles. Posts a new list of members if its title and text differ from `before`.
 fn save_change(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    stored: &mut StoredTerm,
+    stored_term: &mut StoredTerm,
     before: &(String, String),
 ) -> Result<()> {
-    if notices::describe_members(&stored.term) != *before {
-        announce_members(ctx, access, &mut stored.term)?;
+    if notices::describe_members(&stored_term.term) != *before {
+        announce_members(ctx, access, &mut stored_term.term)?;
     }
-    roles::match_offices(ctx, stored, Some(&access.caller().account))?;
-    audit::record_in_community(ctx, access, Action::TermChanged, &stored.id, &[])?;
-    stored.save(ctx)
+    roles::sync_roles_with_offices(ctx, stored_term, Some(&access.caller().account))?;
+    audit::record_in_community(ctx, access, Action::TermChanged, &stored_term.id, &[])?;
+    stored_term.save(ctx)
 }
 
-/// Sets the dates and the offices.
-pub(crate) fn update(
+/// Sets a term's dates, director and deputy directors.
+pub(crate) fn update_term(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    stored: &mut StoredTerm,
+    stored_term: &mut StoredTerm,
     change: &TermUpdate,
 ) -> Result<()> {
     let (law, today) = load_law_and_today(ctx, access.community())?;
-    // Otherwise a committee could prolong a term that is over.
-    if stored.term.has_ended(today) && !roles::supervises(access) {
+    // Otherwise a committee could extend a term that has already ended.
+    if stored_term.term.has_ended(today) && !roles::is_supervisor(access) {
         return Err(Refusal::TermEnded.into());
     }
-    if stored.term.director().is_some_and(|old| old.account.is_some() && change.director.as_ref() != Some(&old.id)) {
-        roles::check_may_displace(ctx, access, stored)?;
+    if stored_term.term.director().is_some_and(|old| old.account.is_some() && change.director.as_ref() != Some(&old.id)) {
+        roles::check_may_replace_account(ctx, access, stored_term)?;
     }
-    if stored.term.poll.is_some() && change.starts_on != stored.term.starts_on {
+    if stored_term.term.poll.is_some() && change.starts_on != stored_term.term.starts_on {
         let messages = ["任期从选举结果生效的那天算起，不能改", "The term begins on the day when the election became final"];
         return Err(Error::field("/starts_on", "fixed", messages));
     }
     check_dates(law, today, change.starts_on, change.ends_on)?;
     let (before, old_director) =
-        (notices::describe_members(&stored.term), stored.term.director().map(|member| member.id.clone()));
-    if stored.term.set_dates(change.starts_on, change.ends_on).is_err() {
+        (notices::describe_members(&stored_term.term), stored_term.term.director().map(|member| member.id.clone()));
+    if stored_term.term.set_dates(change.starts_on, change.ends_on).is_err() {
         let messages =
             ["已经登记的变动要在任期之内，请核对这两个日期", "The recorded changes have to be within the term; check both days"];
         return Err(Error::field("/ends_on", "outside_term", messages));
     }
-    stored.term.set_offices(change.director.as_deref(), &change.deputies).map_err(convert_fault)?;
+    stored_term.term.set_offices(change.director.as_deref(), &change.deputies).map_err(convert_fault)?;
     if old_director != change.director {
-        // Their links would grant the role of the earlier office.
+        // Cancel the invitations of the old and the new director, because they would grant the roles of their previous offices.
         for id in old_director.iter().chain(&change.director) {
-            if let Some(member) = stored.term.find_member_mut(id) {
+            if let Some(member) = stored_term.term.find_member_mut(id) {
                 roles::withdraw_invitation(ctx, access.community(), member)?;
             }
         }
     }
-    save_change(ctx, access, stored, &before)
+    save_change(ctx, access, stored_term, &before)
 }
 
-/// Corrects a member's name and flat, which also ends a doubt about their ownership. `account` is a member of the staff who is
-/// this person.
+/// Corrects a member's name and flat, which also clears any doubt about their ownership. `account` links the member to an
+/// existing staff account.
 pub(crate) fn update_member(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    stored: &mut StoredTerm,
+    stored_term: &mut StoredTerm,
     (id, account): (&str, Option<&str>),
     new: &NewMember,
 ) -> Result<()> {
-    let old = stored.term.find_member(id).cloned().ok_or(Error::NotFound)?;
+    let old = stored_term.term.find_member(id).cloned().ok_or(Error::NotFound)?;
     if old.standing() == Standing::Left {
         return Err(Refusal::NotSitting.into());
     }
-    let others: Vec<Member> = stored.term.members.iter().filter(|member| member.id != id).cloned().collect();
-    let mut corrected = build_member(ctx, access.community(), "", new, &others)?;
-    sales::match_by_name(ctx, access.community(), std::slice::from_mut(&mut corrected))?;
-    if corrected.name != old.name && guards::is_being_recalled(ctx, stored, &old)? {
+    let others: Vec<Member> = stored_term.term.members.iter().filter(|member| member.id != id).cloned().collect();
+    let mut corrected_member = build_member(ctx, access.community(), "", new, &others)?;
+    sales::match_flats_by_name(ctx, access.community(), std::slice::from_mut(&mut corrected_member))?;
+    if corrected_member.name != old.name && guards::is_being_recalled(ctx, stored_term, &old)? {
         let messages = [
             "罢免这位委员的表决还没有结束，现在不能改姓名",
             "The name cannot change while the member's recall is being voted on",
         ];
         return Err(Error::field("/name", "fixed", messages));
     }
-    let before = notices::describe_members(&stored.term);
-    if let Some(member) = stored.term.find_member_mut(id) {
-        (member.name, member.holding) = (corrected.name, corrected.holding);
+    let before = notices::describe_members(&stored_term.term);
+    if let Some(member) = stored_term.term.find_member_mut(id) {
+        (member.name, member.holding) = (corrected_member.name, corrected_member.holding);
     }
     if let Some(account) = account.filter(|account| old.account.as_deref() != Some(*account)) {
-        roles::link_staff(ctx, access, stored, id, account)?;
+        roles::link_staff_account(ctx, access, stored_term, id, account)?;
     }
-    save_change(ctx, access, stored, &before)
+    save_change(ctx, access, stored_term, &before)
 }
 
-/// Seats somebody who won a by-election that was held elsewhere.
+/// Adds the winner of a by-election that was held outside this service.
 pub(crate) fn add_member(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    stored: &mut StoredTerm,
+    stored_term: &mut StoredTerm,
     new: &NewMember,
     day: Option<Date>,
 ) -> Result<()> {
-    if stored.term.members.len() >= MAX_MEMBERS {
+    if stored_term.term.members.len() >= MAX_MEMBERS {
         return Err(Refusal::NoVacancy.into());
     }
-    let mut member = build_member(ctx, access.community(), "", new, &stored.term.members)?;
-    sales::match_by_name(ctx, access.community(), std::slice::from_mut(&mut member))?;
+    let mut member = build_member(ctx, access.community(), "", new, &stored_term.term.members)?;
+    sales::match_flats_by_name(ctx, access.community(), std::slice::from_mut(&mut member))?;
     let id = member.id.clone();
-    stored.term.members.push(member);
-    record_event(ctx, access, stored, (EventKind::Elected, &id), day)
+    stored_term.term.members.push(member);
+    record_event(ctx, access, stored_term, (EventKind::Elected, &id), day)
 }

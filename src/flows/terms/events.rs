@@ -1,11 +1,11 @@
-//! Records changes of the members, with their notice and what they mean for access.
+//! Records membership changes, posts them on the board, and updates the members' access.
 
 use jiff::civil::Date;
 
 use crate::assembly::term::{Event, EventKind, TermFault, notices};
 use crate::flows::audit::{self, Action};
 use crate::flows::committee::{StoredTerm, load_law_and_today, roles};
-use crate::flows::terms::{Announcement, announce, sales};
+use crate::flows::terms::{Announcement, post_announcement, sales};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result};
 
 pub(super) fn convert_fault(fault: TermFault) -> Error {
@@ -28,31 +28,32 @@ pub(super) fn new_event(ctx: &mut Context<'_>, kind: EventKind, member: &str, da
     Event { id: ctx.new_id(), kind, member: member.to_owned(), day, poll: None, notice: None }
 }
 
-/// Applies and announces an event, and ends the access of a member who leaves. The caller saves the term.
-pub(super) fn apply_event(ctx: &mut Context<'_>, stored: &mut StoredTerm, by: Option<&str>, event: &Event) -> Result<()> {
-    stored.term.apply(event.clone()).map_err(convert_fault)?;
-    let (law, _) = load_law_and_today(ctx, &stored.community)?;
-    let name = stored.term.find_member(&event.member).map_or("", |member| &member.name);
+/// Applies an event and posts it on the board. A member who leaves loses access. The caller saves the term.
+pub(super) fn apply_event(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, actor: Option<&str>, event: &Event) -> Result<()> {
+    stored_term.term.apply(event.clone()).map_err(convert_fault)?;
+    let (law, _) = load_law_and_today(ctx, &stored_term.community)?;
+    let name = stored_term.term.find_member(&event.member).map_or("", |member| &member.name);
     let days = if event.kind == EventKind::SteppedIn { &law.alternate_notice_days } else { &law.members_notice_days };
-    let title_and_text = notices::describe_event(&stored.term, law, name, event);
-    let notice = announce(ctx, &stored.community, by, Announcement { title_and_text, days: days.value, corrects: None })?;
-    if let Some(recorded) = stored.term.events.last_mut() {
+    let title_and_text = notices::describe_event(&stored_term.term, law, name, event);
+    let notice =
+        post_announcement(ctx, &stored_term.community, actor, Announcement { title_and_text, days: days.value, corrects: None })?;
+    if let Some(recorded) = stored_term.term.events.last_mut() {
         recorded.notice = Some(notice);
     }
     if event.kind.is_departure() {
-        roles::end_access(ctx, stored, by, &event.member)?;
+        roles::end_access(ctx, stored_term, actor, &event.member)?;
     }
     let kind: &str = event.kind.into();
-    // The log cannot be erased, so it does not say why somebody left.
+    // The audit log cannot be erased, so it must not say why a member left.
     let details = [("event", event.id.as_str().into()), ("change", if event.kind.is_departure() { "left" } else { kind }.into())];
-    audit::record(ctx, &stored.community, by, Action::TermEventRecorded, &stored.id, &details)
+    audit::record(ctx, &stored_term.community, actor, Action::TermEventRecorded, &stored_term.id, &details)
 }
 
-/// Records what has happened to a member on `day`, by default today.
+/// Records that a member left or joined on `day`, by default today.
 pub(crate) fn record_event(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    stored: &mut StoredTerm,
+    stored_term: &mut StoredTerm,
     (kind, member): (EventKind, &str),
     day: Option<Date>,
 ) -> Result<()> {
@@ -64,33 +65,38 @@ pub(crate) fn record_event(
             ["这一天还没有到；请到那天再登记", "This day has not come yet; record it then"],
         ));
     }
-    if stored.term.has_ended(today) {
+    if stored_term.term.has_ended(today) {
         return Err(Refusal::TermEnded.into());
     }
-    let event = new_event(ctx, kind, member, day.unwrap_or(today.max(stored.term.starts_on)));
-    apply_event(ctx, stored, Some(&access.caller().account), &event)?;
-    stored.save(ctx)
+    let event = new_event(ctx, kind, member, day.unwrap_or(today.max(stored_term.term.starts_on)));
+    apply_event(ctx, stored_term, Some(&access.caller().account), &event)?;
+    stored_term.save(ctx)
 }
 
-/// Takes back an event that was recorded by mistake, and posts a correction.
-pub(crate) fn withdraw_event(ctx: &mut Context<'_>, access: &CommunityAccess, stored: &mut StoredTerm, id: &str) -> Result<()> {
-    let by = Some(access.caller().account.as_str());
-    let event = stored.term.events.iter().find(|event| event.id == id).cloned().ok_or(Error::NotFound)?;
-    let name = stored.term.find_member(&event.member).map(|member| member.name.clone()).unwrap_or_default();
+/// Undoes an event that was recorded by mistake, and posts a correction.
+pub(crate) fn withdraw_event(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    stored_term: &mut StoredTerm,
+    id: &str,
+) -> Result<()> {
+    let actor = Some(access.caller().account.as_str());
+    let event = stored_term.term.events.iter().find(|event| event.id == id).cloned().ok_or(Error::NotFound)?;
+    let name = stored_term.term.find_member(&event.member).map(|member| member.name.clone()).unwrap_or_default();
     if !event.kind.is_departure() {
-        roles::end_access(ctx, stored, by, &event.member)?;
+        roles::end_access(ctx, stored_term, actor, &event.member)?;
     }
-    stored.term.withdraw(id).map_err(convert_fault)?;
+    stored_term.term.withdraw(id).map_err(convert_fault)?;
     if event.kind.is_departure() {
-        roles::restore_access(ctx, stored, by, &event.member)?;
+        roles::restore_access(ctx, stored_term, actor, &event.member)?;
     }
     if event.kind == EventKind::SoldFlat {
-        sales::look_up_again(ctx, stored, &event.member)?;
+        sales::rematch_member_to_roll(ctx, stored_term, &event.member)?;
     }
     let (law, _) = load_law_and_today(ctx, access.community())?;
-    let title_and_text = notices::describe_withdrawal(&stored.term, &name, &event);
+    let title_and_text = notices::describe_withdrawal(&stored_term.term, &name, &event);
     let correction = Announcement { title_and_text, days: law.members_notice_days.value, corrects: event.notice };
-    announce(ctx, access.community(), by, correction)?;
-    audit::record_in_community(ctx, access, Action::TermEventWithdrawn, &stored.id, &[("event", id.into())])?;
-    stored.save(ctx)
+    post_announcement(ctx, access.community(), actor, correction)?;
+    audit::record_in_community(ctx, access, Action::TermEventWithdrawn, &stored_term.id, &[("event", id.into())])?;
+    stored_term.save(ctx)
 }

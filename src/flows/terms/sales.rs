@@ -1,4 +1,4 @@
-//! Finds members on the roll, and notices when a new version leaves one without a flat.
+//! Matches members to flats on the roll, and detects when a new roll version shows that a member has sold their flat.
 
 use crate::assembly::roll_import::typed;
 use crate::assembly::term::ownership::{Holder, Holding, Ownership, find_only_holding};
@@ -10,7 +10,7 @@ use crate::flows::terms::events::{apply_event, new_event};
 use crate::flows::{Context, Result};
 use crate::store::roll;
 
-/// Finds the person of this name on a flat of the roll's version `number`. `unit` may be spelled as somebody typed it.
+/// Finds the owner with this name in a flat, in version `number` of the roll. `unit` may be spelled as the user typed it.
 pub(super) fn find_holding(
     ctx: &mut Context<'_>,
     (community, number): (&str, i64),
@@ -21,8 +21,8 @@ pub(super) fn find_holding(
     Ok(holders::find_unit(ctx, community, number, &address)?.and_then(|unit| unit.find_holding(name)))
 }
 
-/// Gives each of these members who has no flat yet the one that the newest roll has for their name.
-pub(super) fn match_by_name(ctx: &mut Context<'_>, community: &str, members: &mut [Member]) -> Result<()> {
+/// Looks up a flat by name in the newest roll for each member who has no flat yet.
+pub(super) fn match_flats_by_name(ctx: &mut Context<'_>, community: &str, members: &mut [Member]) -> Result<()> {
     let names: Vec<String> =
         members.iter().filter(|member| member.holding.is_none()).map(|member| typed::name(&member.name)).collect();
     if names.is_empty() {
@@ -36,43 +36,43 @@ pub(super) fn match_by_name(ctx: &mut Context<'_>, community: &str, members: &mu
     Ok(())
 }
 
-/// After a sale was taken back: keeps following the member only if the roll has them, so that its next version does not end the
-/// seat again.
-pub(super) fn look_up_again(ctx: &mut Context<'_>, stored: &mut StoredTerm, id: &str) -> Result<()> {
-    let Some(member) = stored.term.find_member_mut(id) else { return Ok(()) };
-    let number = roll::latest_version_number(ctx.conn, &stored.community)?;
+/// Matches a member to the newest roll again after a recorded sale was undone. If the roll does not list the member, their flat
+/// is cleared, so that the next roll version does not remove them again.
+pub(super) fn rematch_member_to_roll(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, id: &str) -> Result<()> {
+    let Some(member) = stored_term.term.find_member_mut(id) else { return Ok(()) };
+    let number = roll::latest_version_number(ctx.conn, &stored_term.community)?;
     if let Some(old) = member.holding.take() {
-        member.holding = holders::find_unit(ctx, &stored.community, number, &old.unit)?.and_then(|unit| old.renew(&unit));
+        member.holding = holders::find_unit(ctx, &stored_term.community, number, &old.unit)?.and_then(|unit| old.renew(&unit));
     }
-    match_by_name(ctx, &stored.community, std::slice::from_mut(member))
+    match_flats_by_name(ctx, &stored_term.community, std::slice::from_mut(member))
 }
 
-/// Compares the committee with the newest roll. Called whenever a version is added; `by` is the account that made it.
-pub(crate) fn compare_with_roll(ctx: &mut Context<'_>, community: &str, by: &str) -> Result<()> {
+/// Compares the committee with the newest roll. Called whenever a version is added; `actor` is the account that made it.
+pub(crate) fn compare_with_roll(ctx: &mut Context<'_>, community: &str, actor: &str) -> Result<()> {
     if find_current(ctx, community)?.is_none() {
         return Ok(());
     }
-    let Some(mut stored) = lock_current(ctx, community)? else { return Ok(()) };
-    let before = stored.term.members.clone();
+    let Some(mut stored_term) = lock_current(ctx, community)? else { return Ok(()) };
+    let before = stored_term.term.members.clone();
     if roll::latest_version_number(ctx.conn, community)? == 1 {
-        match_by_name(ctx, community, &mut stored.term.members)?;
+        match_flats_by_name(ctx, community, &mut stored_term.term.members)?;
     }
-    end_sold_seats(ctx, &mut stored, Some(by))?;
-    if stored.term.members == before { Ok(()) } else { stored.save(ctx) }
+    remove_members_who_sold(ctx, &mut stored_term, Some(actor))?;
+    if stored_term.term.members == before { Ok(()) } else { stored_term.save(ctx) }
 }
 
-/// Ends the seat of a member who has sold, and marks those about whom the roll leaves doubt. The caller saves the term.
-pub(super) fn end_sold_seats(ctx: &mut Context<'_>, stored: &mut StoredTerm, by: Option<&str>) -> Result<()> {
-    let (_, today) = load_law_and_today(ctx, &stored.community)?;
-    if stored.term.has_ended(today) {
+/// Removes a member who has sold their flat, and flags members whose ownership is unclear. The caller saves the term.
+pub(super) fn remove_members_who_sold(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, actor: Option<&str>) -> Result<()> {
+    let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
+    if stored_term.term.has_ended(today) {
         return Ok(());
     }
     let mut sellers = Vec::new();
-    for (id, ownership) in compare_holdings(ctx, stored)? {
-        let Some(holding) = stored.term.find_member_mut(&id).and_then(|member| member.holding.as_mut()) else { continue };
+    for (id, ownership) in compare_holdings(ctx, stored_term)? {
+        let Some(holding) = stored_term.term.find_member_mut(&id).and_then(|member| member.holding.as_mut()) else { continue };
         match ownership {
             Ownership::Kept(renewed) => *holding = renewed,
-            // A doubt stays until a person resolves it.
+            // Only a person can clear the flag, so a member who is already flagged is not removed automatically.
             Ownership::Sold if !holding.is_in_doubt => {
                 holding.is_in_doubt = true;
                 sellers.push(id);
@@ -80,41 +80,46 @@ pub(super) fn end_sold_seats(ctx: &mut Context<'_>, stored: &mut StoredTerm, by:
             Ownership::Sold | Ownership::Unclear => holding.is_in_doubt = true,
         }
     }
-    // Several sales at once are more likely a wrong file, so they stay doubts.
+    // Several sales at once more likely mean that the imported file is wrong, so those members are only flagged.
     if let [seller] = sellers.as_slice()
-        && may_unseat(ctx, stored, by, seller)?
+        && may_remove_automatically(ctx, stored_term, actor, seller)?
     {
-        let event = new_event(ctx, EventKind::SoldFlat, seller, today.max(stored.term.starts_on));
-        apply_event(ctx, stored, None, &event)?;
+        let event = new_event(ctx, EventKind::SoldFlat, seller, today.max(stored_term.term.starts_on));
+        apply_event(ctx, stored_term, None, &event)?;
     }
     Ok(())
 }
 
-/// Whether a roll that `by` has made ends this member's seat by itself. Otherwise a member could unseat the chair by correcting
-/// a flat, and a member under recall those who run it.
-fn may_unseat(ctx: &mut Context<'_>, stored: &StoredTerm, by: Option<&str>, seller: &str) -> Result<bool> {
-    let Some(by) = by else { return Ok(true) };
-    if guards::is_account_being_recalled(ctx, stored, by)? {
+/// Whether a roll version made by the account `actor` may remove this member automatically. Without this check, a member could
+/// remove the chair by editing a flat, and a member facing recall could remove the people who run the recall.
+fn may_remove_automatically(ctx: &mut Context<'_>, stored_term: &StoredTerm, actor: Option<&str>, seller: &str) -> Result<bool> {
+    let Some(actor) = actor else { return Ok(true) };
+    if guards::is_account_being_recalled(ctx, stored_term, actor)? {
         return Ok(false);
     }
-    let Some(account) = stored.term.find_member(seller).and_then(|member| member.account.as_deref()) else { return Ok(true) };
-    Ok(!roles::is_chair(ctx, &stored.community, account)? || roles::is_chair(ctx, &stored.community, by)?)
+    let Some(account) = stored_term.term.find_member(seller).and_then(|member| member.account.as_deref()) else {
+        return Ok(true);
+    };
+    Ok(!roles::is_chair(ctx, &stored_term.community, account)? || roles::is_chair(ctx, &stored_term.community, actor)?)
 }
 
-/// What the newest roll says about each member who has not left, by id.
-fn compare_holdings(ctx: &mut Context<'_>, stored: &StoredTerm) -> Result<Vec<(String, Ownership)>> {
-    let community = stored.community.as_str();
+/// The ownership status of each current member and alternate according to the newest roll, with the member's id.
+fn compare_holdings(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<Vec<(String, Ownership)>> {
+    let community = stored_term.community.as_str();
     let number = roll::latest_version_number(ctx.conn, community)?;
-    let (mut followed, mut missing) = (Vec::new(), Vec::new());
-    for member in stored.term.members.iter().filter(|member| member.left_on.is_none()) {
+    let (mut tracked_members, mut missing) = (Vec::new(), Vec::new());
+    for member in stored_term.term.members.iter().filter(|member| member.left_on.is_none()) {
         let Some(holding) = &member.holding else { continue };
-        let own = holders::find_unit(ctx, community, number, &holding.unit)?;
-        if own.as_ref().is_none_or(|unit| holding.renew(unit).is_none()) {
+        let current_unit = holders::find_unit(ctx, community, number, &holding.unit)?;
+        if current_unit.as_ref().is_none_or(|unit| holding.renew(unit).is_none()) {
             missing.push(&holding.holder);
         }
-        followed.push((member.id.clone(), holding, own));
+        tracked_members.push((member.id.clone(), holding, current_unit));
     }
     let is_missing = |holder: &Holder| missing.iter().any(|member| holder.resembles(member));
     let others = if missing.is_empty() { Vec::new() } else { holders::list_units(ctx, community, number, is_missing)? };
-    Ok(followed.into_iter().map(|(id, holding, own)| (id, holding.compare(own.as_ref(), &others))).collect())
+    Ok(tracked_members
+        .into_iter()
+        .map(|(id, holding, current_unit)| (id, holding.compare(current_unit.as_ref(), &others)))
+        .collect())
 }

@@ -51,7 +51,7 @@ impl<'l> ListSheets<'l> {
             title: service.title_for_print(&add_to_title(&list.content.title, &list.content.extent)),
             link: format!("{}/e/{}#/lists/{}", service.web_origin(), community.id, list.row.id),
             calendar: Calendar { utc_offset_minutes, years: Vec::new(), holidays: Vec::new(), working_weekends: Vec::new() },
-            objections: issues::count(ctx, &community.id, Some(&list.row.id))?,
+            objections: issues::count_issues(ctx, &community.id, Some(&list.row.id))?,
             community: community.name,
             now: ctx.now,
         })

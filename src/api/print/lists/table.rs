@@ -41,8 +41,15 @@ impl TableData {
     pub(in crate::api) fn load(ctx: &mut Context<'_>, list: &NamedList, rows: Vec<TableRow>) -> Result<Self, Error> {
         let (received_comments, answered_comments) = comments::list_published(ctx, list)?;
         let silent = if list.row.purpose == Purpose::SignedVote { list_silent(ctx, list, &rows)? } else { Vec::new() };
-        let objections = issues::page(ctx, &list.row.community_id, Some(&list.row.id), i64::MAX, i64::MAX)?;
-        Ok(Self { rows, silent, objections, shares: shares::list_agreed(ctx, list)?, received_comments, answered_comments })
+        let objections = issues::list_public_page(ctx, &list.row.community_id, Some(&list.row.id), i64::MAX, i64::MAX)?;
+        Ok(Self {
+            rows,
+            silent,
+            objections,
+            shares: shares::list_agreed_shares(ctx, list)?,
+            received_comments,
+            answered_comments,
+        })
     }
 }
 

@@ -1,11 +1,11 @@
-//! The estate's page and its board, for everybody. Every estate has one; a rehearsal has none.
+//! Public routes for an estate's page and notice board. Every estate has a public page, except rehearsal estates.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::api::download::send_annex;
 use crate::api::print::board::render_entry;
-use crate::api::routes::board::views::{BoardEntry, BoardLine, BoardQuery, EntryPath, LastAccounts};
+use crate::api::routes::board::views::{BoardEntry, BoardFeedItem, BoardQuery, EntryPath, LastAccounts};
 use crate::api::views::rolls::{VotersFilter, VotersQuery};
 use crate::api::views::shares::Shares;
 use crate::api::{
@@ -32,7 +32,7 @@ struct EntryAnnexPath {
     sha256: String,
 }
 
-/// An estate in the list of all.
+/// An estate in the public list of estates.
 #[derive(Serialize, ToSchema)]
 struct EstateInList {
     id: String,
@@ -40,7 +40,7 @@ struct EstateInList {
     address: String,
 }
 
-/// What the first screen of an estate's page says.
+/// The overview at the top of an estate's public page.
 #[derive(Serialize, ToSchema)]
 struct PublicEstate {
     id: String,
@@ -52,7 +52,7 @@ struct PublicEstate {
     /// The number of buildings on the newest roll. Missing without a roll.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     buildings: Option<usize>,
-    /// Its public polls, newest first.
+    /// The estate's public polls, newest first.
     polls: Vec<EstatePoll>,
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     last_accounts: Option<LastAccounts>,
@@ -62,17 +62,17 @@ struct PublicEstate {
 #[derive(Serialize, ToSchema)]
 struct EstatePoll {
     id: String,
-    /// The title, followed by the extent if the poll has one.
+    /// The poll's title. If only some buildings or stairs vote, their names follow.
     title: String,
     state: Phase,
-    /// The end of the voting, once it is announced.
+    /// When the voting ends. Missing until the date is announced.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
     closes: Option<String>,
 }
 
 /// List the estates of this service.
 ///
-/// An owner finds the estate's page here even if its committee has published nothing. `q` is searched for in name and address.
+/// Owners can find their estate here even if its committee has published nothing. `q` searches names and addresses.
 #[utoipa::path(get, path = "/api/v1/public/communities",
     tag = "public", security(()), params(SearchQuery),
     responses((status = 200, description = "A page, oldest first", body = inline(Page<EstateInList>))))]
@@ -87,7 +87,7 @@ fn list_estates(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer {
     })
 }
 
-/// Get an estate with its public polls and its last accounts.
+/// Get an estate with its public polls and its latest accounts.
 #[utoipa::path(get, path = "/api/v1/public/communities/{community}",
     tag = "public", security(()), params(CommunityPath),
     responses((status = 200, description = "The estate", body = PublicEstate)))]
@@ -107,10 +107,10 @@ fn show_estate(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     })
 }
 
-/// List what hangs on an estate's board, with the frozen notices of its polls.
+/// List the entries of an estate's notice board, including the notices of its polls.
 #[utoipa::path(get, path = "/api/v1/public/communities/{community}/board",
     tag = "public", security(()), params(CommunityPath, BoardQuery),
-    responses((status = 200, description = "A page, newest first", body = inline(Page<BoardLine>))))]
+    responses((status = 200, description = "A page, newest first", body = inline(Page<BoardFeedItem>))))]
 fn list_public_board(call: Call, path: PathParams<CommunityPath>, query: QueryParams<BoardQuery>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let community = communities::load_public(ctx, &path.community)?;
@@ -125,25 +125,25 @@ fn list_public_board(call: Call, path: PathParams<CommunityPath>, query: QueryPa
 fn show_public_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let community = communities::load_public(ctx, &path.community)?;
-        let entry = board::load(ctx, &community.id, &path.entry)?;
+        let entry = board::load_entry(ctx, &community.id, &path.entry)?;
         reply::json(200, &BoardEntry::new(ctx, entry)?)
     })
 }
 
 /// Download the exact bytes of an entry.
 ///
-/// Its digest is computed from these bytes.
+/// The entry's `digest` is the SHA-256 of these bytes.
 #[utoipa::path(get, path = "/api/v1/public/communities/{community}/board/{entry}/frozen",
     tag = "public", security(()), params(EntryPath),
     responses((status = 200, description = "Canonical JSON (RFC 8785)", body = Object)))]
 fn download_frozen_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let community = communities::load_public(ctx, &path.community)?;
-        Ok(reply::raw(board::load_frozen(ctx, &community.id, &path.entry)?))
+        Ok(reply::raw(board::load_entry_json(ctx, &community.id, &path.entry)?))
     })
 }
 
-/// Get an entry as A4 pages to print, with the shares of a final sum.
+/// Get an entry as printable A4 pages, including each unit's share if it reports a final cost.
 #[utoipa::path(get, path = "/api/v1/public/communities/{community}/board/{entry}/print",
     tag = "public", security(()), params(EntryPath),
     responses((status = 200, description = "An HTML page with a print button", body = String, content_type = "text/html")))]
@@ -151,15 +151,15 @@ fn print_public_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer 
     let service = call.shared_service();
     call.query_anonymous(move |ctx| {
         let community = communities::load_public(ctx, &path.community)?;
-        let entry = board::load(ctx, &community.id, &path.entry)?;
+        let entry = board::load_entry(ctx, &community.id, &path.entry)?;
         let (html, policy) = render_entry(ctx, &service, &community, &entry)?.to_html_with_policy();
         Ok(reply::with_header(reply::with_html_headers(reply::raw(html), policy), "X-Robots-Tag", "noindex".into()))
     })
 }
 
-/// List each unit's share of the final sum that an entry posts.
+/// List each unit's share of the final cost that an entry reports.
 ///
-/// The list has no names. Once the poll is erased, the answer is `410`.
+/// The list contains no names. After the poll's data are erased, the status is `410`.
 #[utoipa::path(get, path = "/api/v1/public/communities/{community}/board/{entry}/shares",
     tag = "public", security(()), params(EntryPath, VotersQuery),
     responses((status = 200, description = "A page, by building, stair and room", body = Shares)))]
@@ -167,7 +167,7 @@ fn list_final_shares(call: Call, path: PathParams<EntryPath>, query: QueryParams
     call.query_anonymous(move |ctx| {
         let VotersFilter { limit, after_number, unit } = query.parse()?;
         let community = communities::load_public(ctx, &path.community)?;
-        let content = board::load(ctx, &community.id, &path.entry)?.content;
+        let content = board::load_entry(ctx, &community.id, &path.entry)?.content;
         let (_, table) = board::load_shares(ctx, &content.and_then(|content| content.settlement).ok_or(Error::NotFound)?)?;
         let unit = unit.map(|unit| rolls::normalize_address(ctx, &community.id, &unit)).transpose()?;
         let view = Shares::new(&table, unit.as_ref(), usize::try_from(after_number).unwrap_or(usize::MAX), limit);
@@ -175,7 +175,7 @@ fn list_final_shares(call: Call, path: PathParams<EntryPath>, query: QueryParams
     })
 }
 
-/// Open an annex of an entry.
+/// Download an annex of an entry.
 #[utoipa::path(get, path = "/api/v1/public/communities/{community}/board/{entry}/annexes/{sha256}",
     tag = "public", security(()),
     params(EntryAnnexPath, ("Range" = Option<String>, Header, description = "A single range of bytes")),

@@ -1,4 +1,4 @@
-//! The JSON forms of the board.
+//! The JSON types of the notice board.
 
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
@@ -8,8 +8,8 @@ use crate::api::views::agenda::{Annex, convert_all};
 use crate::api::{Page, PageQuery, Result, parse_cursor_key, to_rfc3339};
 use crate::assembly::board::{Accounts, Content, EntryKind, Settlement};
 use crate::assembly::notice::Window;
-use crate::flows::board::feed::{self, Line, Source};
-use crate::flows::board::{self, Entry};
+use crate::flows::board::feed::{self, FeedItem, FeedSource};
+use crate::flows::board::{self, PostedEntry};
 use crate::flows::{Context, Error, fields};
 use crate::store::Millis;
 use crate::store::board::EntryState;
@@ -23,7 +23,7 @@ pub(super) struct EntryPath {
     pub(super) entry: String,
 }
 
-/// Which lines of the board are wanted.
+/// Query parameters for listing the notice board.
 #[derive(Deserialize, utoipa::IntoParams)]
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
@@ -39,23 +39,24 @@ pub(super) struct BoardQuery {
 }
 
 impl BoardQuery {
-    pub(super) fn load_page(&self, ctx: &mut Context<'_>, community: &str) -> Result<Page<BoardLine>> {
+    pub(super) fn load_page(&self, ctx: &mut Context<'_>, community: &str) -> Result<Page<BoardFeedItem>> {
         let page = PageQuery::new(self.cursor.clone(), self.limit.clone());
-        let (limit, [at, tie]) = (page.fetch_limit()?, page.after_key()?);
+        let (limit, [at, tie_breaker]) = (page.fetch_limit()?, page.after_key()?);
         let kind = self.kind.as_deref().map(|word| fields::parse_enum("kind", word)).transpose().map_err(Error::from)?;
-        let before = (parse_cursor_key(&at, Millis::MAX)?, tie);
-        let lines = feed::page(ctx, community, kind, &before, usize::try_from(limit).unwrap_or(0))?;
-        Ok(Page::new(lines, limit, |line| [line.key.0.to_string(), line.key.1.clone()], BoardLine::from))
+        let before = (parse_cursor_key(&at, Millis::MAX)?, tie_breaker);
+        let items = feed::list_feed_page(ctx, community, kind, &before, usize::try_from(limit).unwrap_or(0))?;
+        Ok(Page::new(items, limit, |line| [line.key.0.to_string(), line.key.1.clone()], BoardFeedItem::from))
     }
 }
 
-/// An entry of the board, or a frozen notice of one of the estate's polls.
+/// An item on the notice board: either a board entry or a notice of one of the estate's polls.
 #[derive(Serialize, ToSchema)]
-pub(super) struct BoardLine {
+#[schema(as = BoardLine)]
+pub(super) struct BoardFeedItem {
     /// The entry's id. Missing for a poll's notice.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     id: Option<String>,
-    /// The poll of a notice, once it has a public page.
+    /// For a poll's notice, the poll's id. Missing until the poll has a public page.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     poll: Option<String>,
     kind: EntryKind,
@@ -65,21 +66,21 @@ pub(super) struct BoardLine {
     digest: String,
     #[schema(format = DateTime)]
     posted_at: String,
-    /// Whether a later one replaces it.
+    /// Whether a later correction replaces this item.
     corrected: bool,
 }
 
-impl From<Line> for BoardLine {
-    fn from(Line { key: (at, _), title, is_corrected, source }: Line) -> Self {
+impl From<FeedItem> for BoardFeedItem {
+    fn from(FeedItem { key: (at, _), title, is_corrected, source }: FeedItem) -> Self {
         let (id, poll, kind, state, digest) = match source {
-            Source::Entry(row) => (Some(row.id), None, row.kind, row.state, row.digest),
-            Source::Notice { digest, poll } => (None, poll, EntryKind::Notice, EntryState::Posted, digest),
+            FeedSource::Entry(row) => (Some(row.id), None, row.kind, row.state, row.digest),
+            FeedSource::Notice { digest, poll } => (None, poll, EntryKind::Notice, EntryState::Posted, digest),
         };
         Self { id, poll, kind, state, title, digest, posted_at: to_rfc3339(at), corrected: is_corrected }
     }
 }
 
-/// Local days, both counted in.
+/// A range of dates in the estate's time zone. Both ends are included.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(super) struct BoardPeriod {
@@ -107,7 +108,7 @@ impl BoardPeriod {
     }
 }
 
-/// The accounts of 公共收益 for one period, in fen: `opening` + `income` − `spent` = `closing`.
+/// The accounts of the common income (公共收益) for one period, in fen (0.01 yuan): `opening` + `income` − `spent` = `closing`.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(super) struct BoardAccounts {
@@ -129,10 +130,10 @@ impl From<BoardAccounts> for Accounts {
     }
 }
 
-/// The accounts of the latest period.
+/// The financial accounts of the latest period.
 #[derive(Serialize, ToSchema)]
 pub(super) struct LastAccounts {
-    /// The id of their entry.
+    /// The id of the board entry that published these accounts.
     entry: String,
     period: BoardPeriod,
     accounts: BoardAccounts,
@@ -145,13 +146,13 @@ impl LastAccounts {
     }
 }
 
-/// What a work that the owners voted for finally cost. Amounts are in fen.
+/// The final cost of a project that the owners approved. Amounts are in fen (0.01 yuan).
 #[derive(Serialize, ToSchema)]
 struct BoardSettlement {
     poll: String,
-    /// The position of the question, from 0.
+    /// The index of the item on the poll's agenda, from 0.
     item: u16,
-    /// The matter's title or the offer's name.
+    /// The title of the agenda item, or the name of the winning offer.
     name: String,
     voted_sum: u64,
     final_sum: u64,
@@ -163,27 +164,28 @@ impl From<Settlement> for BoardSettlement {
     }
 }
 
-/// What an entry says.
+/// The content of a board entry.
 #[derive(Serialize, ToSchema)]
 struct BoardContent {
     title: String,
-    /// A paragraph on each line.
+    /// The text, with one paragraph per line.
     text: String,
     signature: String,
-    /// The day of posting as it is printed.
+    /// The posting date, formatted for printing.
     date: String,
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     period: Option<BoardPeriod>,
     /// Empty once the files are taken down.
     annexes: Vec<Annex>,
-    /// Digests of what the entry reports on.
+    /// The digests of the documents that the entry refers to.
     names: Vec<String>,
-    /// Where the estate's page shows more, without `#/`.
+    /// A route on the estate's page that shows more details, without the leading `#/`.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     link: Option<String>,
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     accounts: Option<BoardAccounts>,
-    /// The closing balance of the period before, if that was corrected or posted later and differs from `opening`.
+    /// The closing balance of the previous period. Present only if it differs from `opening`, because that period was corrected
+    /// or posted later.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     previous_closing: Option<u64>,
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
@@ -193,7 +195,7 @@ struct BoardContent {
 impl BoardContent {
     fn new(ctx: &mut Context<'_>, content: Content, state: EntryState) -> Result<Self, Error> {
         Ok(Self {
-            previous_closing: board::find_other_opening(ctx, &content)?,
+            previous_closing: board::find_mismatched_closing_balance(ctx, &content)?,
             annexes: if state == EntryState::Posted { convert_all(&content.annexes) } else { Vec::new() },
             names: content.names.iter().map(ToString::to_string).collect(),
             title: content.title,
@@ -212,11 +214,11 @@ impl BoardContent {
 #[derive(Serialize, ToSchema)]
 pub(super) struct BoardEntry {
     id: String,
-    /// From 1 in each estate, without gaps.
+    /// The entry's number. Each estate counts from 1, without gaps.
     number: i64,
     kind: EntryKind,
     state: EntryState,
-    /// SHA-256 of the frozen entry.
+    /// SHA-256 of the entry's content as it was posted.
     digest: String,
     #[schema(format = DateTime)]
     posted_at: String,
@@ -234,7 +236,7 @@ pub(super) struct BoardEntry {
 }
 
 impl BoardEntry {
-    pub(super) fn new(ctx: &mut Context<'_>, Entry { row, content, corrected_by }: Entry) -> Result<Self, Error> {
+    pub(super) fn new(ctx: &mut Context<'_>, PostedEntry { row, content, corrected_by }: PostedEntry) -> Result<Self, Error> {
         Ok(Self {
             content: content.map(|content| BoardContent::new(ctx, content, row.state)).transpose()?,
             id: row.id,

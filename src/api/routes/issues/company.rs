@@ -19,7 +19,7 @@ struct CompanyAccountPath {
     account: String,
 }
 
-/// An account that answers for the property company.
+/// An account of an employee of the property company.
 #[derive(Serialize, ToSchema)]
 struct CompanyStaffMember {
     /// The account's id.
@@ -42,7 +42,7 @@ fn list_company_staff(call: Call, path: PathParams<CommunityPath>, page: QueryPa
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeStaff)?;
         let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
-        let rows = company::page(ctx, &access, &after, limit)?;
+        let rows = company::list_accounts(ctx, &access, &after, limit)?;
         let to_item = |CompanyAccount { id, login, name }: CompanyAccount| CompanyStaffMember { account: id, login, name };
         reply::json(200, &Page::new(rows, limit, |row| [row.id.clone()], to_item))
     })
@@ -56,7 +56,7 @@ fn list_company_staff(call: Call, path: PathParams<CommunityPath>, page: QueryPa
 fn remove_company_staff(call: Call, path: PathParams<CompanyAccountPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Staff)?;
-        company::remove(ctx, &access, &path.account)?;
+        company::remove_account(ctx, &access, &path.account)?;
         Ok(reply::no_content())
     })
 }

@@ -30,76 +30,77 @@ struct IssuePath {
     issue: String,
 }
 
-/// Parses a number in a path. What is no number does not exist.
+/// Parses a number in a path. Any other text gives [`Error::NotFound`].
 fn parse_number<T: std::str::FromStr>(text: &str) -> Result<T, Error> {
     text.parse().ok().ok_or(Error::NotFound)
 }
 
-/// An issue as everybody sees it.
+/// The public view of an issue.
 #[derive(Serialize, ToSchema)]
 struct PublicIssue {
     number: i64,
-    /// The id of the named list that this objects to.
+    /// The id of the named list, if the issue is an objection to one.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     list: Option<String>,
     #[schema(format = DateTime)]
     at: String,
-    /// `new` until the staff take it up. An objection to a list is unresolved until it is `closed`.
+    /// `new` until the staff accept the issue. An objection to a list is unresolved until it is `closed`.
     state: IssueState,
-    /// Written by the staff. Missing while the issue is `new`.
+    /// A summary written by the staff. Missing while the issue is `new`.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     summary: Option<String>,
-    /// Who is responsible. Missing while the issue is `new`.
+    /// The responsible party. Missing while the issue is `new`.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     party: Option<Party>,
-    /// The last day for the answer.
+    /// The deadline for the answer.
     #[schema(format = Date)]
     due: String,
     overdue: bool,
-    /// Progress and answer, oldest first.
+    /// Progress reports and answers, oldest first.
     replies: Vec<IssueReply>,
-    /// What the issue led to.
+    /// The meetings, named lists and polls that resulted from the issue.
     links: Vec<IssueLink>,
 }
 
-/// A public report of progress, or the answer.
+/// A public progress report or the final answer.
 #[derive(Serialize, ToSchema)]
 struct IssueReply {
     #[schema(format = DateTime)]
     at: String,
     party: Party,
-    /// Whether the staff entered it for the property company.
+    /// Whether the staff entered the reply on behalf of the property company.
     relayed: bool,
-    /// Missing if the staff took it down.
+    /// Missing if the staff took the text down.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     text: Option<String>,
-    /// Whether it closed the issue.
+    /// Whether this reply closed the issue.
     closes: bool,
 }
 
-/// A meeting, named list or poll that an issue led to.
+/// A meeting, named list or poll that resulted from an issue.
 #[derive(Serialize, ToSchema)]
 struct IssueLink {
     kind: LinkKind,
     id: String,
-    /// While it is `preparing`, only the staff can open it.
+    /// The stage of the linked item. In the stage `preparing`, only the staff can see the item.
     stage: LinkStage,
-    /// For a meeting, its newest entry on the board: the agenda, the resolutions or the cancellation.
+    /// For a meeting, the id of its newest board entry: the agenda, the resolutions or the cancellation.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     entry: Option<String>,
 }
 
-/// How many issues there are, on all pages.
+/// The number of issues across all pages.
 #[derive(Serialize, ToSchema)]
-struct IssueFigures {
-    /// Those that are not closed.
+#[schema(as = IssueFigures)]
+struct IssueCounts {
+    /// The number of issues that are not closed.
     open: i64,
-    /// Those of the open ones that are not taken up yet.
+    /// The number of issues that the staff have not accepted yet. `open` includes them.
     waiting: i64,
     closed: i64,
 }
 
-impl From<IssueCount> for IssueFigures {
+impl From<IssueCount> for IssueCounts {
     fn from(IssueCount { open, waiting, closed }: IssueCount) -> Self {
         Self { open, waiting, closed }
     }
@@ -107,7 +108,7 @@ impl From<IssueCount> for IssueFigures {
 
 impl From<IssueProgress> for PublicIssue {
     fn from(IssueProgress { row, is_overdue, replies, links }: IssueProgress) -> Self {
-        let to_reply = |issues::Reply { at, party, is_relayed, text, closes }: issues::Reply| IssueReply {
+        let to_reply = |issues::PublishedReply { at, party, is_relayed, text, closes }: issues::PublishedReply| IssueReply {
             at: to_rfc3339(at),
             party,
             relayed: is_relayed,
@@ -132,7 +133,7 @@ impl From<IssueProgress> for PublicIssue {
     }
 }
 
-fn to_page<T>(
+fn build_issue_page<T>(
     ctx: &mut Context<'_>,
     rows: Vec<Issue>,
     fetch_limit: i64,

@@ -1,4 +1,4 @@
-//! Comments on a draft, and their answers.
+//! Owners' comments on a draft document, and the staff's answers.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -12,12 +12,12 @@ use crate::flows::{Right, access, lists};
 /// A comment on a draft, without the owner's name.
 #[derive(Serialize, ToSchema)]
 pub(super) struct ListComment {
-    /// From 1, in the order of arrival.
+    /// The comment's number, from 1, in order of arrival.
     number: i64,
-    /// The paragraph, from 1. Missing if the comment is on the whole draft.
+    /// The number of the paragraph, from 1. Missing if the comment is about the whole draft.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     paragraph: Option<i64>,
-    /// For the staff and the author: the owner's words. For the public: the published text.
+    /// The staff and the author get the original text. Everybody else gets the published text.
     text: String,
     #[schema(format = DateTime)]
     at: String,
@@ -28,11 +28,11 @@ pub(super) struct ListComment {
 /// The public answer to a comment.
 #[derive(Serialize, ToSchema)]
 struct ListCommentAnswer {
-    /// 采纳.
+    /// Whether the comment was adopted (采纳).
     adopted: bool,
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     reason: Option<String>,
-    /// The comment as it is published.
+    /// The published text of the comment.
     text: String,
     #[schema(format = DateTime)]
     at: String,
@@ -40,7 +40,7 @@ struct ListCommentAnswer {
 
 impl From<Comment> for ListComment {
     fn from(Comment { row, text, answer }: Comment) -> Self {
-        let answer = answer.map(|comments::Answer { is_adopted, reason, text, at }| ListCommentAnswer {
+        let answer = answer.map(|comments::CommentAnswer { is_adopted, reason, text, at }| ListCommentAnswer {
             adopted: is_adopted,
             reason,
             text,
@@ -53,22 +53,22 @@ impl From<Comment> for ListComment {
 /// Comments in the order of arrival.
 #[derive(Serialize, ToSchema)]
 struct ListComments {
-    /// How many were received, answered or not.
+    /// The number of comments received, including unanswered ones.
     received: usize,
     items: Vec<ListComment>,
 }
 
-/// The answer to a comment, as entered.
+/// The staff's answer to a comment.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewListCommentAnswer {
-    /// 采纳.
+    /// Whether the comment was adopted (采纳).
     adopted: bool,
-    /// Needed unless the comment is adopted.
+    /// The reason for the decision. Required unless the comment is adopted.
     #[serde(default)]
     #[schema(max_length = 1000)]
     reason: String,
-    /// Published in the place of the owner's words. Use it if they say who wrote them, or name somebody.
+    /// A summary that is published instead of the original text. Use it if the text reveals its author or names a person.
     #[serde(default)]
     #[schema(max_length = 1000)]
     summary: String,
@@ -91,32 +91,32 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Read all comments on a draft.
 ///
-/// It is recorded in the audit log.
+/// The access is recorded in the audit log.
 #[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/comments",
     tag = "lists", params(ListPath), responses((status = 200, description = "The comments", body = ListComments)))]
 async fn list_comments(call: Call, path: PathParams<ListPath>) -> Answer {
     let pending = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
-        let list = lists::load(ctx, &access, &path.list)?;
-        let comments = comments::read(ctx, &access, &list)?;
+        let list = lists::load_for_staff(ctx, &access, &path.list)?;
+        let comments = comments::load_and_log_access(ctx, &access, &list)?;
         reply::json(200, &ListComments { received: comments.len(), items: convert_all(comments) })
     });
     Ok(reply::send(pending.await?))
 }
 
-/// Answer a comment, and publish both.
+/// Answer a comment, and publish the comment with its answer.
 ///
-/// This is possible after the list is closed too. A second answer replaces the first.
+/// This also works after the list is closed. A second answer replaces the first.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/lists/{list}/comments/{comment}/answer",
     tag = "lists", params(CommentPath), request_body = NewListCommentAnswer,
     responses((status = 200, description = "Answered", body = ListComment)))]
 fn answer_comment(call: Call, path: PathParams<CommentPath>, body: Body<NewListCommentAnswer>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::AnswerObjections)?;
-        let list = lists::lock(ctx, &access, &path.list)?;
+        let list = lists::lock_for_staff(ctx, &access, &path.list)?;
         let NewListCommentAnswer { adopted, reason, summary } = body.read()?;
         let input = AnswerInput { is_adopted: adopted, reason, summary };
-        reply::json(200, &ListComment::from(comments::answer(ctx, &access, &list, path.comment, &input)?))
+        reply::json(200, &ListComment::from(comments::answer_comment(ctx, &access, &list, path.comment, &input)?))
     })
 }
 

@@ -1,4 +1,4 @@
-//! The lines of a list as the staff enter and read them, and the scans that belong to them.
+//! Staff routes for entering and reading a list's lines (the voters' responses), and for scans of signed papers.
 
 use actix_web::web::{Bytes, Payload};
 use serde::{Deserialize, Serialize};
@@ -11,37 +11,37 @@ use crate::api::views::lists::ListPath;
 use crate::api::views::rolls::Address;
 use crate::api::{Answer, Body, Call, PathParams, PendingAnswer, Router, add_routes, reply, to_rfc3339};
 use crate::assembly::list::{Status, Way};
-use crate::flows::lists::entry::{self, Entered, Household};
-use crate::flows::lists::lines::{self, Evidence, LineContent, LineDetails, NewLine, Remark, ReviewedLine, Statement};
+use crate::flows::lists::entry::{self, Household, LineEntryOutcome};
+use crate::flows::lists::lines::{self, Evidence, LineContent, LineDetails, NewLine, OwnerComment, RankedLine, Response};
 use crate::flows::lists::{self, scans};
 use crate::flows::{Refusal, Right, access, files};
 use crate::store::Millis;
 use crate::store::file::{File, StoredMediaType};
 
-/// An owner's own words.
+/// A free-text comment by an owner.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(super) struct ListRemark {
-    /// The paragraph of a draft, from 1. Missing for the whole text.
+    /// The number of the draft's paragraph, from 1. Missing if the comment is about the whole text.
     #[cfg_attr(true, serde(default, skip_serializing_if = "Option::is_none"), schema(nullable = false, minimum = 1))]
     paragraph: Option<u32>,
     #[schema(max_length = 1000)]
     text: String,
 }
 
-impl From<ListRemark> for Remark {
+impl From<ListRemark> for OwnerComment {
     fn from(ListRemark { paragraph, text }: ListRemark) -> Self {
         Self { paragraph, text }
     }
 }
 
-impl From<Remark> for ListRemark {
-    fn from(Remark { paragraph, text }: Remark) -> Self {
+impl From<OwnerComment> for ListRemark {
+    fn from(OwnerComment { paragraph, text }: OwnerComment) -> Self {
         Self { paragraph, text }
     }
 }
 
-/// A line that the staff enter for an owner.
+/// A response (line) that the staff enter on behalf of an owner.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewListLine {
@@ -51,29 +51,30 @@ struct NewListLine {
     /// The voter's key, from the list of households.
     #[schema(max_length = 100)]
     voter: String,
-    /// Anything but `phone`.
+    /// How the response was collected. `phone` is not allowed here.
     way: Way,
-    /// For each question the position of the chosen option, from 0, or `null`.
+    /// For each question, the index of the chosen option (from 0), or `null` for no answer.
     #[serde(default)]
     answers: Vec<Option<usize>>,
     comment: Option<ListRemark>,
-    /// The owner takes back what they said.
+    /// Set to true if the owner withdraws their earlier response.
     #[serde(default)]
     withdraw: bool,
-    /// The voter's last line was mistyped, and no longer counts whatever its time. It has no effect on a line by `phone` or at the
-    /// `door`, nor on comments on a draft.
+    /// Set to true if the voter's latest line was entered wrongly. That line then stops counting, even if it was signed later
+    /// than this one. Only `paper` and `mandate` lines can be corrected, and comments on a draft cannot.
     #[serde(default)]
     corrects: bool,
-    /// When the owner signed. It decides which of a voter's lines is the last. The default, and the latest time, is now.
+    /// When the owner signed. Of a voter's lines, the one signed last counts. The default is now; a future time is treated as
+    /// now.
     #[schema(format = DateTime, max_length = 40)]
     at: Option<String>,
-    /// Needed at the `door`: the signature from the touch screen, as an SVG path in a 600 × 300 box.
+    /// Required for `door`: the signature from the touch screen, as an SVG path in a 600 × 300 box.
     #[schema(max_length = 16000, pattern = "^M[ML0-9 ]*$", example = "M20 150L580 160")]
     signature: Option<String>,
-    /// Needed for `paper` and `mandate`: the id of the scan.
+    /// Required for `paper` and `mandate`: the id of the scan.
     #[schema(max_length = 64)]
     scan: Option<String>,
-    /// Needed for `mandate`: the name of who signed for the owner.
+    /// Required for `mandate`: the name of the proxy who signed for the owner.
     #[schema(max_length = 40)]
     agent: Option<String>,
 }
@@ -83,7 +84,7 @@ impl NewListLine {
     fn parse(self, now: Millis) -> Result<(String, NewLine), Refusal> {
         let Self { id, voter, way, answers, comment, withdraw, at, signature, scan, agent, corrects: _ } = self;
         let at = at.map_or(Ok(now), |at| parse_time_field("at", &at))?;
-        let statement = Statement { answers, comment: comment.map(Remark::from), is_withdrawal: withdraw };
+        let statement = Response { answers, comment: comment.map(OwnerComment::from), is_withdrawal: withdraw };
         Ok((
             voter,
             NewLine { id, way, at, statement, evidence: Evidence { signature, scan, agent }, entered_by: None, corrects: None },
@@ -91,28 +92,28 @@ impl NewListLine {
     }
 }
 
-/// A voter of a list. It says whether they answered, but not what.
+/// A voter of a list. Shows whether the voter has responded, but not the answers.
 #[derive(Serialize, ToSchema)]
 struct ListHousehold {
     /// The voter's key. It stays the same when other flats of the roll change.
     voter: String,
-    /// The building of the first of `units`.
+    /// The building of the first flat in `units`.
     building: String,
     stair: String,
     room: String,
-    /// The voter's flats inside the extent. A canvasser gets only those in their buildings.
+    /// The voter's flats in the buildings that the list covers. Canvassers get only the flats in their own buildings.
     units: Vec<Address>,
-    /// Masked name.
+    /// The owner's masked name, such as `王**`.
     name: String,
-    /// In 0.01 m².
+    /// The area in 0.01 m².
     area: u64,
     /// Whether the roll has a mobile number of the voter.
     has_phone: bool,
     answered: bool,
-    /// How the line that counts came.
+    /// How the voter's valid response was collected.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     way: Option<Way>,
-    /// When it was signed.
+    /// When the voter's valid response was signed.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
     at: Option<String>,
 }
@@ -130,36 +131,37 @@ impl From<Household> for ListHousehold {
 /// The voters of a list, in the order of the roll.
 #[derive(Serialize, ToSchema)]
 struct ListHouseholds {
-    /// The service's time, by which a phone can correct its clock.
+    /// The server's current time, so that a phone can correct for a wrong clock.
     #[schema(format = DateTime)]
     now: String,
     items: Vec<ListHousehold>,
 }
 
-/// What became of a line that was entered.
+/// The result of entering a line.
 #[derive(Serialize, ToSchema)]
-struct EnteredListLine {
+#[schema(as = EnteredListLine)]
+struct LineEntryResult {
     /// The id that the client sent.
     id: String,
-    /// False if the owner has a later line, which stands.
+    /// Whether this line counts. False if the owner has a line that was signed later.
     counts: bool,
     /// Whether this request queued an SMS to the owner.
     told: bool,
     household: ListHousehold,
 }
 
-/// A line with the owner's name.
+/// One response (line) of a voter, with the owner's name.
 #[derive(Serialize, ToSchema)]
 struct ListLine {
     id: String,
     /// The voter's key.
     voter: String,
-    /// The voter's flats when the line arrived.
+    /// The voter's flats at the time when the service received the line.
     units: Vec<Address>,
     name: String,
-    /// In 0.01 m².
+    /// The area in 0.01 m².
     area: u64,
-    /// For each question the position of the chosen option, or `null`. Empty in a withdrawal.
+    /// For each question, the index of the chosen option, or `null` for no answer. Empty for a withdrawal.
     answers: Vec<Option<usize>>,
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     comment: Option<ListRemark>,
@@ -167,10 +169,10 @@ struct ListLine {
     /// When the owner signed.
     #[schema(format = DateTime)]
     at: String,
-    /// When the line arrived.
+    /// When the service received the line.
     #[schema(format = DateTime)]
     recorded_at: String,
-    /// `replaced`: the voter has a later line. `lapsed`: the signer is no longer on the roll.
+    /// Whether the line counts. `replaced`: the voter has a later line. `lapsed`: the signer is no longer on the roll.
     status: Status,
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     signature: Option<String>,
@@ -179,14 +181,14 @@ struct ListLine {
     scan: Option<String>,
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     agent: Option<String>,
-    /// The name of the member of the staff who entered it.
+    /// The name of the staff member who entered the line.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     entered_by: Option<String>,
 }
 
 impl From<LineDetails> for ListLine {
-    fn from(LineDetails { line, voter_key, evidence, enterer }: LineDetails) -> Self {
-        let ReviewedLine { row, content: LineContent { units, names, area, way, statement, .. }, status, .. } = line;
+    fn from(LineDetails { line, voter_key, evidence, entered_by_name }: LineDetails) -> Self {
+        let RankedLine { row, content: LineContent { units, names, area, way, statement, .. }, status, .. } = line;
         let Evidence { signature, scan, agent } = evidence;
         Self {
             id: row.id,
@@ -203,7 +205,7 @@ impl From<LineDetails> for ListLine {
             signature,
             scan,
             agent,
-            entered_by: enterer,
+            entered_by: entered_by_name,
         }
     }
 }
@@ -214,7 +216,7 @@ struct ListLines {
     items: Vec<ListLine>,
 }
 
-/// A scan of a signed sheet or of a mandate.
+/// A scan of a signed sheet or of a proxy's mandate.
 #[derive(Serialize, ToSchema)]
 struct ListScan {
     id: String,
@@ -253,13 +255,13 @@ pub(super) fn routes(router: &mut Router) {
 
 /// List the voters of a named list.
 ///
-/// All come at once, so that a phone can keep them for doors without a signal. Canvassers get only their own buildings.
+/// The result is not paged, so that a phone can store it for visits without a network. Canvassers get only their own buildings.
 #[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/households",
     tag = "lists", params(ListPath), responses((status = 200, description = "The voters", body = ListHouseholds)))]
 fn list_households(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::LookAtOwners)?;
-        let list = lists::load(ctx, &access, &path.list)?;
+        let list = lists::load_for_staff(ctx, &access, &path.list)?;
         reply::json(
             200,
             &ListHouseholds { now: to_rfc3339(ctx.now), items: convert_all(entry::list_households(ctx, &access, &list)?) },
@@ -267,59 +269,61 @@ fn list_households(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     })
 }
 
-/// Enter a line for an owner.
+/// Enter a response (line) on behalf of an owner.
 ///
-/// Sending the same `id` again has no effect. What was signed before `closes_at` is taken until the list is closed, and replaces
-/// a line that was signed later only with `corrects`. Canvassers may do this only in their own buildings.
+/// Sending the same `id` again has no effect. A response signed before `closes_at` is accepted until the list is closed. It
+/// replaces a response that was signed later only if `corrects` is set. Canvassers may enter responses only for their own
+/// buildings.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/lists/{list}/lines",
     tag = "lists", params(ListPath), request_body = NewListLine,
-    responses((status = 200, description = "The line is stored", body = EnteredListLine)))]
+    responses((status = 200, description = "The line is stored", body = LineEntryResult)))]
 fn enter_line(call: Call, path: PathParams<ListPath>, body: Body<NewListLine>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::EnterLines)?;
-        let list = lists::lock(ctx, &access, &path.list)?;
+        let list = lists::lock_for_staff(ctx, &access, &path.list)?;
         let line = body.read()?;
         let is_correction = line.corrects;
         let (voter, new) = line.parse(ctx.now)?;
         let id = new.id.clone();
-        let Entered { counts, is_told, household } = entry::enter(ctx, &access, &list, &voter, new, is_correction)?;
-        reply::json(200, &EnteredListLine { id, counts, told: is_told, household: household.into() })
+        let LineEntryOutcome { counts, is_owner_notified, household } =
+            entry::enter_line(ctx, &access, &list, &voter, new, is_correction)?;
+        reply::json(200, &LineEntryResult { id, counts, told: is_owner_notified, household: household.into() })
     })
 }
 
-/// Read the lines of a list, with names and signatures.
+/// List the responses (lines) to a list, with names and signatures.
 ///
-/// It is recorded in the audit log.
+/// The access is recorded in the audit log.
 #[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/lines",
     tag = "lists", params(ListPath), responses((status = 200, description = "The lines", body = ListLines)))]
 async fn list_lines(call: Call, path: PathParams<ListPath>) -> Answer {
     let pending = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
-        let list = lists::load(ctx, &access, &path.list)?;
-        reply::json(200, &ListLines { items: convert_all(lines::read(ctx, &access, &list)?) })
+        let list = lists::load_for_staff(ctx, &access, &path.list)?;
+        reply::json(200, &ListLines { items: convert_all(lines::load_and_log_access(ctx, &access, &list)?) })
     });
     Ok(reply::send(pending.await?))
 }
 
-/// Upload the scan of a signed sheet or of a mandate.
+/// Upload a scan of a signed sheet or of a proxy's mandate.
 ///
-/// Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. Lines then name it by its id. A list can have 500.
+/// Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. Lines refer to the scan by its id. A list can have up to 500 scans.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/lists/{list}/scans",
     tag = "lists", params(ListPath),
     request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The PDF or picture"),
     responses((status = 201, description = "Stored", body = ListScan)))]
 async fn upload_scan(call: Call, path: PathParams<ListPath>, payload: Payload) -> Answer {
     let (community, id) = (path.community.clone(), path.list.clone());
-    let checked = call.query_signed_in_value(move |ctx, caller| {
+    let access_check = call.query_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &community, Right::EnterLines)?;
-        Ok(lists::load(ctx, &access, &id).map(drop)?)
+        Ok(lists::load_for_staff(ctx, &access, &id).map(drop)?)
     });
-    checked.await?;
+    access_check.await?;
     let upload = call.receive_upload(payload, files::Kind::ListScan, Uploader::Staff).await?;
     call.write_signed_in(Bytes::from(upload.digest()), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::EnterLines)?;
-        let list = lists::lock(ctx, &access, &path.list)?;
-        reply::json(201, &ListScan::from(scans::upload(ctx, &access, &list, &upload)?))
+        let list = lists::lock_for_staff(ctx, &access, &path.list)?;
+        reply::json(201, &ListScan::from(scans::upload_scan(ctx, &access, &list, &upload)?))
     })
     .await
 }
@@ -330,22 +334,22 @@ async fn upload_scan(call: Call, path: PathParams<ListPath>, payload: Payload) -
 fn list_scans(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
-        let list = lists::load(ctx, &access, &path.list)?;
-        reply::json(200, &ListScans { items: convert_all(scans::list(ctx, &list)?) })
+        let list = lists::load_for_staff(ctx, &access, &path.list)?;
+        reply::json(200, &ListScans { items: convert_all(scans::list_scans(ctx, &list)?) })
     })
 }
 
 /// Download a scan.
 ///
-/// It is recorded in the audit log.
+/// The access is recorded in the audit log.
 #[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/scans/{scan}",
     tag = "lists", params(ScanPath),
     responses((status = 200, description = "The file", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")))))]
 async fn download_scan(call: Call, path: PathParams<ScanPath>) -> Answer {
     let pending = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
-        let list = lists::load(ctx, &access, &path.list)?;
-        Ok(scans::read(ctx, &access, &list, &path.scan)?)
+        let list = lists::load_for_staff(ctx, &access, &path.list)?;
+        Ok(scans::load_and_log_access(ctx, &access, &list, &path.scan)?)
     });
     let (file, bytes) = pending.await?;
     Ok(reply::file(file.media.as_str(), &format!("scan.{}", file.media.extension()), &bytes))

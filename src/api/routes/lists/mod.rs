@@ -1,4 +1,4 @@
-//! Named lists 签名册: the staff write, publish and close them. None of these routes finds a petition.
+//! Named lists (签名册): the staff write, publish and close them. These routes treat petitions as not found.
 
 mod comments;
 mod lines;
@@ -23,15 +23,15 @@ use crate::flows::{Context, Refusal, Right, access};
 
 const DEFAULT_DAYS: u16 = 7;
 
-/// A list, as entered.
+/// The content of a new or changed named list.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewNamedList {
-    /// The staff cannot open a `petition`.
+    /// The kind of list. `petition` is not allowed, because only owners can open one.
     purpose: Purpose,
     #[schema(min_length = 1, max_length = 100, example = "3栋1单元加装电梯")]
     title: String,
-    /// The draft to comment on, or the matter of a signed vote. Only a survey of opinions may have none.
+    /// The draft to comment on, or the proposal of a signed vote. May be empty only for an opinion survey.
     #[serde(default)]
     #[schema(max_length = 30000)]
     text: String,
@@ -40,15 +40,16 @@ struct NewNamedList {
     extent: Vec<ExtentPart>,
     #[serde(default)]
     annexes: Vec<Annex>,
-    /// The questions of a survey of opinions. A signed vote gets one by itself, with the options 同意, 反对 and 弃权.
+    /// The questions of an opinion survey. A signed vote automatically gets one question, with the options 同意 (for), 反对
+    /// (against) and 弃权 (abstain).
     #[serde(default)]
     #[schema(max_items = 10)]
     questions: Vec<ListQuestion>,
-    /// What a signed vote decides. The default is `rebuilding`, as for a lift.
+    /// The legal category of a signed vote's proposal. The default is `rebuilding`, which covers adding a lift.
     subject: Option<Subject>,
-    /// Who asks. The default is `preparatory_group`.
+    /// The body that asks the owners. The default is `preparatory_group`.
     convener: Option<Convener>,
-    /// For how many whole days owners can answer. The default is 7.
+    /// The number of full days during which owners can respond. The default is 7.
     #[schema(minimum = 1, maximum = 90)]
     days: Option<u16>,
 }
@@ -68,11 +69,11 @@ struct NamedLists {
     items: Vec<ListView>,
 }
 
-/// Why a list is cancelled.
+/// A request to cancel a list.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct ListCancellation {
-    /// It is published.
+    /// The reason for the cancellation. It is published.
     #[schema(min_length = 1, max_length = 500)]
     reason: String,
 }
@@ -88,11 +89,11 @@ pub(super) fn routes(router: &mut Router) {
     public::routes(router);
 }
 
-fn list_reply(ctx: &mut Context<'_>, status: u16, list: &NamedList) -> Result<Reply> {
+fn respond_with_list(ctx: &mut Context<'_>, status: u16, list: &NamedList) -> Result<Reply> {
     Ok(reply::with_version(reply::json(status, &ListView::new(ctx, list)?)?, list.row.version))
 }
 
-fn lists_reply(ctx: &mut Context<'_>, lists: &[NamedList]) -> Result<Reply> {
+fn respond_with_lists(ctx: &mut Context<'_>, lists: &[NamedList]) -> Result<Reply> {
     let items = lists.iter().map(|list| ListView::new(ctx, list)).collect::<Result<_, _>>()?;
     reply::json(200, &NamedLists { items })
 }
@@ -103,14 +104,14 @@ fn lists_reply(ctx: &mut Context<'_>, lists: &[NamedList]) -> Result<Reply> {
 fn list_lists(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
-        let lists = lists::list(ctx, &access)?;
-        lists_reply(ctx, &lists)
+        let lists = lists::list_for_staff(ctx, &access)?;
+        respond_with_lists(ctx, &lists)
     })
 }
 
 /// Create the draft of a named list.
 ///
-/// It needs no poll. A community can have 30 lists that are drafts or running.
+/// A list is independent of any poll. A community can have at most 30 lists that are drafts or running.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/lists",
     tag = "lists", params(CommunityPath), request_body = NewNamedList,
     responses((status = 201, description = "The draft", body = ListView, headers(("ETag" = String)))))]
@@ -118,8 +119,8 @@ fn create_list(call: Call, path: PathParams<CommunityPath>, body: Body<NewNamedL
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
         let (purpose, content) = body.read()?.into_parts();
-        let list = draft::create(ctx, &access, purpose, content)?;
-        list_reply(ctx, 201, &list)
+        let list = draft::create_draft(ctx, &access, purpose, content)?;
+        respond_with_list(ctx, 201, &list)
     })
 }
 
@@ -130,26 +131,26 @@ fn create_list(call: Call, path: PathParams<CommunityPath>, body: Body<NewNamedL
 fn show_list(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
-        let list = lists::load(ctx, &access, &path.list)?;
-        list_reply(ctx, 200, &list)
+        let list = lists::load_for_staff(ctx, &access, &path.list)?;
+        respond_with_list(ctx, 200, &list)
     })
 }
 
 /// Change the draft of a named list.
 #[utoipa::path(put, path = "/api/v1/communities/{community}/lists/{list}",
-    tag = "lists", params(ListPath, ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
+    tag = "lists", params(ListPath, ("If-Match" = String, Header, description = "The list's version, in quotation marks")),
     request_body = NewNamedList, responses((status = 200, description = "Changed", body = ListView, headers(("ETag" = String)))))]
 fn update_list(call: Call, path: PathParams<ListPath>, body: Body<NewNamedList, LARGE_BODY_LIMIT>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
-        let mut list = lists::lock(ctx, &access, &path.list)?;
+        let mut list = lists::lock_for_staff(ctx, &access, &path.list)?;
         if version? != list.row.version {
             return Err(Refusal::Stale.into());
         }
         let (purpose, content) = body.read()?.into_parts();
-        draft::update(ctx, &access, &mut list, purpose, content)?;
-        list_reply(ctx, 200, &list)
+        draft::update_draft(ctx, &access, &mut list, purpose, content)?;
+        respond_with_list(ctx, 200, &list)
     })
 }
 
@@ -159,67 +160,69 @@ fn update_list(call: Call, path: PathParams<ListPath>, body: Body<NewNamedList, 
 fn delete_list(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
-        let list = lists::lock(ctx, &access, &path.list)?;
-        draft::delete(ctx, &access, &list)?;
+        let list = lists::lock_for_staff(ctx, &access, &path.list)?;
+        draft::delete_draft(ctx, &access, &list)?;
         Ok(reply::no_content())
     })
 }
 
 /// Publish a named list.
 ///
-/// Its content can no longer be changed. It opens at once; a signed vote opens by itself when the rules' notice period is over.
+/// After this, the content cannot be changed. A signed vote opens automatically after the notice period in the estate's rules.
+/// Other lists open at once.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/lists/{list}/publish",
     tag = "lists", params(ListPath),
     responses((status = 200, description = "Published", body = ListView, headers(("ETag" = String)))))]
 fn publish_list(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
-        let mut list = lists::lock(ctx, &access, &path.list)?;
-        steps::publish(ctx, &access, &mut list)?;
-        list_reply(ctx, 200, &list)
+        let mut list = lists::lock_for_staff(ctx, &access, &path.list)?;
+        steps::publish_list(ctx, &access, &mut list)?;
+        respond_with_list(ctx, 200, &list)
     })
 }
 
 /// Close a named list and publish its totals.
 ///
-/// The lines are checked against the newest roll, and totals and table are frozen. Before `closes_at`, only a survey of opinions
-/// can be closed, or a list that everybody has answered.
+/// The responses are checked against the newest roll, and the totals and the table become final. A list can be closed before
+/// `closes_at` only if it is an opinion survey or if every voter has responded.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/lists/{list}/close",
     tag = "lists", params(ListPath),
     responses((status = 200, description = "Closed", body = ListView, headers(("ETag" = String)))))]
 fn close_list(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
-        let mut list = lists::lock(ctx, &access, &path.list)?;
-        steps::close(ctx, &access, &mut list)?;
-        list_reply(ctx, 200, &list)
+        let mut list = lists::lock_for_staff(ctx, &access, &path.list)?;
+        steps::close_list(ctx, &access, &mut list)?;
+        respond_with_list(ctx, 200, &list)
     })
 }
 
 /// Cancel a published list.
 ///
-/// It stays public with the reason, and gets no totals. A signed vote whose time is up can only be closed.
+/// The list stays public with the reason, and no totals are published. A signed vote cannot be cancelled after `closes_at`; it
+/// must be closed.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/lists/{list}/cancel",
     tag = "lists", params(ListPath), request_body = ListCancellation,
     responses((status = 200, description = "Cancelled", body = ListView, headers(("ETag" = String)))))]
 fn cancel_list(call: Call, path: PathParams<ListPath>, body: Body<ListCancellation>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
-        let mut list = lists::lock(ctx, &access, &path.list)?;
-        steps::cancel(ctx, &access, &mut list, &body.read()?.reason)?;
-        list_reply(ctx, 200, &list)
+        let mut list = lists::lock_for_staff(ctx, &access, &path.list)?;
+        steps::cancel_list(ctx, &access, &mut list, &body.read()?.reason)?;
+        respond_with_list(ctx, 200, &list)
     })
 }
 
-/// Get the totals of a list as they stand.
+/// Get the current totals of a list.
 ///
-/// They have no verdict. Only those who may read the names see them before the list is closed.
+/// The totals include no verdict. Only the chair, members and supervisors may use this endpoint.
 #[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/progress",
     tag = "lists", params(ListPath), responses((status = 200, description = "The totals", body = TotalsView)))]
 fn show_progress(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
-        let list = lists::load(ctx, &access, &path.list)?;
-        reply::json(200, &TotalsView::new(&list, lists::lines::count_progress(ctx, &list)?))
+        let list = lists::load_for_staff(ctx, &access, &path.list)?;
+        reply::json(200, &TotalsView::new(&list, lists::lines::load_current_totals(ctx, &list)?))
     })
 }

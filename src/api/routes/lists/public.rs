@@ -1,4 +1,4 @@
-//! Lists as everybody sees them, and an owner's own line.
+//! Public routes for named lists, and the routes with which an owner responds.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -6,14 +6,14 @@ use utoipa::ToSchema;
 use crate::api::download::send_annex;
 use crate::api::routes::lists::comments::ListComment;
 use crate::api::routes::lists::lines::ListRemark;
-use crate::api::routes::lists::{NamedLists, lists_reply};
+use crate::api::routes::lists::{NamedLists, respond_with_lists};
 use crate::api::views::agenda::convert_all;
 use crate::api::views::lists::{ListPath, ListView};
 use crate::api::views::rolls::Address;
 use crate::api::{Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, reply, to_rfc3339};
 use crate::assembly::list::Way;
-use crate::flows::lists::lines::{Remark, ReviewedLine, Statement};
-use crate::flows::lists::own::{self, OwnLines};
+use crate::flows::lists::lines::{OwnerComment, RankedLine, Response};
+use crate::flows::lists::own::{self, Participation};
 use crate::flows::{lists, owners};
 
 /// Path parameters of an annex of a list.
@@ -27,39 +27,42 @@ struct ListAnnexPath {
     sha256: String,
 }
 
-/// An owner's answer.
+/// An owner's response to a list.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-struct NewOwnLine {
-    /// A random id that the client generates. Sending it again has no effect.
+#[schema(as = NewOwnLine)]
+struct NewResponse {
+    /// A random id that the client generates. Sending the same id again has no effect.
     #[schema(pattern = "^[0-9a-f]{32}$")]
     id: String,
-    /// For each question the position of the chosen option, from 0, or `null`.
+    /// For each question, the index of the chosen option (from 0), or `null` for no answer.
     #[serde(default)]
     answers: Vec<Option<usize>>,
     comment: Option<ListRemark>,
-    /// Takes back the earlier answer. Comments on a draft cannot be withdrawn.
+    /// Set to true to withdraw the earlier response. Comments on a draft cannot be withdrawn.
     #[serde(default)]
     withdraw: bool,
 }
 
-/// What a list has about the owner.
+/// The owner's flats, latest response and comments in a list.
 #[derive(Serialize, ToSchema)]
-struct OwnList {
+#[schema(as = OwnList)]
+struct MyParticipation {
     /// The flats for which the owner answers.
     units: Vec<Address>,
-    /// In 0.01 m².
+    /// The area in 0.01 m².
     area: u64,
-    /// The last line, also if a co-owner or the staff entered it.
+    /// The latest response, even if a co-owner or the staff entered it.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
-    line: Option<OwnLine>,
+    line: Option<MyResponse>,
     /// The owner's comments on a draft.
     comments: Vec<ListComment>,
 }
 
-/// The last line of a voter.
+/// A voter's latest response.
 #[derive(Serialize, ToSchema)]
-struct OwnLine {
+#[schema(as = OwnLine)]
+struct MyResponse {
     answers: Vec<Option<usize>>,
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     comment: Option<ListRemark>,
@@ -69,17 +72,17 @@ struct OwnLine {
     withdrawn: bool,
 }
 
-impl From<ReviewedLine> for OwnLine {
-    fn from(ReviewedLine { row, content, .. }: ReviewedLine) -> Self {
-        let Statement { answers, comment, is_withdrawal } = content.statement;
+impl From<RankedLine> for MyResponse {
+    fn from(RankedLine { row, content, .. }: RankedLine) -> Self {
+        let Response { answers, comment, is_withdrawal } = content.statement;
         let (comment, at) = (comment.map(ListRemark::from), to_rfc3339(row.signed_at));
         Self { answers, comment, way: content.way, at, withdrawn: is_withdrawal }
     }
 }
 
-impl From<OwnLines> for OwnList {
-    fn from(OwnLines { units, area, last, comments }: OwnLines) -> Self {
-        Self { units: convert_all(units), area, line: last.map(OwnLine::from), comments: convert_all(comments) }
+impl From<Participation> for MyParticipation {
+    fn from(Participation { units, area, last, comments }: Participation) -> Self {
+        Self { units: convert_all(units), area, line: last.map(MyResponse::from), comments: convert_all(comments) }
     }
 }
 
@@ -93,7 +96,7 @@ pub(super) fn routes(router: &mut Router) {
 fn list_public_lists(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let lists = lists::list_public(ctx, &path.community)?;
-        lists_reply(ctx, &lists)
+        respond_with_lists(ctx, &lists)
     })
 }
 
@@ -107,7 +110,7 @@ fn show_public_list(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     })
 }
 
-/// Open an annex of a published list.
+/// Download an annex of a published list.
 #[utoipa::path(get, path = "/api/v1/public/communities/{community}/lists/{list}/annexes/{sha256}",
     tag = "lists", security(()),
     params(ListAnnexPath, ("Range" = Option<String>, Header, description = "A single range of bytes")),
@@ -122,34 +125,34 @@ async fn download_list_annex(call: Call, path: PathParams<ListAnnexPath>) -> Ans
     send_annex(&call, &title, file).await
 }
 
-/// Get one's own line, as an owner.
+/// Get your own response to a list, as an owner.
 #[utoipa::path(get, path = "/api/v1/public/communities/{community}/lists/{list}/own",
     tag = "lists", security(()), params(ListPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
-    responses((status = 200, description = "What the list has about the owner", body = OwnList)))]
+    responses((status = 200, description = "The owner's flats, latest response and comments", body = MyParticipation)))]
 fn show_own_line(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     let pass = call.secret();
     call.query_anonymous(move |ctx| {
         let list = lists::load_public(ctx, &path.community, &path.list)?;
         let owner = owners::authenticate(ctx, &path.community, &pass)?;
-        reply::json(200, &OwnList::from(own::show(ctx, &list, &owner)?))
+        reply::json(200, &MyParticipation::from(own::load_participation(ctx, &list, &owner)?))
     })
 }
 
-/// Answer a list, as an owner.
+/// Respond to a list, as an owner.
 ///
-/// The answer is not secret: the chair, the members and the supervisors can read it with the name. It replaces the voter's earlier
-/// answer. On a draft, each request adds a comment. A voter can send 30.
+/// The response is not secret: the chair, the members and the supervisors can read it with the owner's name. It replaces the
+/// voter's earlier response, except that comments on a draft accumulate. A voter can send at most 30 responses to one list.
 #[utoipa::path(post, path = "/api/v1/public/communities/{community}/lists/{list}/own",
     tag = "lists", security(()), params(ListPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
-    request_body = NewOwnLine, responses((status = 200, description = "What the list has about the owner", body = OwnList)))]
-async fn add_own_line(call: Call, path: PathParams<ListPath>, body: Body<NewOwnLine>) -> Answer {
+    request_body = NewResponse, responses((status = 200, description = "The owner's flats, latest response and comments", body = MyParticipation)))]
+async fn add_own_line(call: Call, path: PathParams<ListPath>, body: Body<NewResponse>) -> Answer {
     let pass = call.secret();
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let list = lists::load_public(ctx, &path.community, &path.list)?;
-        let NewOwnLine { id, answers, comment, withdraw } = body.read()?;
+        let NewResponse { id, answers, comment, withdraw } = body.read()?;
         let owner = owners::authenticate(ctx, &path.community, &pass)?;
-        let statement = Statement { answers, comment: comment.map(Remark::from), is_withdrawal: withdraw };
-        Ok(Ok(reply::json(200, &OwnList::from(own::answer(ctx, &list, &owner, id, statement)?))?))
+        let statement = Response { answers, comment: comment.map(OwnerComment::from), is_withdrawal: withdraw };
+        Ok(Ok(reply::json(200, &MyParticipation::from(own::submit_response(ctx, &list, &owner, id, statement)?))?))
     })
     .await
 }

@@ -1,4 +1,4 @@
-//! What is printed of a named list, and its table as a spreadsheet.
+//! Printable sheets of a named list, and its table as a spreadsheet.
 
 use serde::Deserialize;
 use utoipa::ToSchema;
@@ -23,7 +23,7 @@ struct ListSheetPath {
     sheet: ListSheetName,
 }
 
-/// The notice with its QR code, the form for one home, or the table to hand in.
+/// A printable sheet: the notice with its QR code, the response form for one household, or the final table.
 #[derive(Clone, Copy, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 enum ListSheetName {
@@ -36,26 +36,26 @@ pub(super) fn routes(router: &mut Router) {
     add_routes!(router, print_list_sheet, export_list_table);
 }
 
-fn read_table(ctx: &mut Context<'_>, access: &CommunityAccess, list: &NamedList) -> Result<TableData> {
-    let rows = table::read(ctx, access, list)?.rows;
+fn load_table_and_log_access(ctx: &mut Context<'_>, access: &CommunityAccess, list: &NamedList) -> Result<TableData> {
+    let rows = table::load_and_log_access(ctx, access, list)?.rows;
     Ok(TableData::load(ctx, list, rows)?)
 }
 
-fn render(ctx: &mut Context<'_>, service: &Service, access: &CommunityAccess, path: &ListSheetPath) -> Result<String> {
-    let list = lists::load(ctx, access, &path.list)?;
+fn render_sheet(ctx: &mut Context<'_>, service: &Service, access: &CommunityAccess, path: &ListSheetPath) -> Result<String> {
+    let list = lists::load_for_staff(ctx, access, &path.list)?;
     let sheets = ListSheets::new(ctx, service, &list)?;
     let document = match path.sheet {
         ListSheetName::Notice => sheets.render_notice(),
         ListSheetName::Form => sheets.render_form()?,
-        ListSheetName::Table => sheets.render_table(&read_table(ctx, access, &list)?),
+        ListSheetName::Table => sheets.render_table(&load_table_and_log_access(ctx, access, &list)?),
     };
     Ok(document.to_html())
 }
 
 /// Get a sheet of a published list as a printable page.
 ///
-/// The `notice` of a closed list has its totals. The `form` exists until the list is closed, the `table` from then on. The table
-/// has names, so the audit log records each access.
+/// After the list is closed, the `notice` includes the totals. The `form` is available until the list is closed, and the `table`
+/// afterwards. The table contains names, so each access to it is recorded in the audit log.
 #[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/sheets/{sheet}",
     tag = "lists", params(ListSheetPath),
     responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
@@ -64,7 +64,7 @@ async fn print_list_sheet(call: Call, path: PathParams<ListSheetPath>) -> Answer
     let service = call.shared_service();
     let pending = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, right)?;
-        render(ctx, &service, &access, &path)
+        render_sheet(ctx, &service, &access, &path)
     });
     let html = pending.await?;
     call.to_response(Ok(reply::page(&html)))
@@ -72,7 +72,7 @@ async fn print_list_sheet(call: Call, path: PathParams<ListSheetPath>) -> Answer
 
 /// Download the table of a closed list as `.xlsx`.
 ///
-/// It is recorded in the audit log.
+/// The access is recorded in the audit log.
 #[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/table.xlsx",
     tag = "lists", params(ListPath),
     responses((status = 200, description = "A spreadsheet", body = Vec<u8>,
@@ -81,8 +81,8 @@ async fn export_list_table(call: Call, path: PathParams<ListPath>) -> Answer {
     let service = call.shared_service();
     let pending = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
-        let list = lists::load(ctx, &access, &path.list)?;
-        let data = read_table(ctx, &access, &list)?;
+        let list = lists::load_for_staff(ctx, &access, &path.list)?;
+        let data = load_table_and_log_access(ctx, &access, &list)?;
         Ok(ListSheets::new(ctx, &service, &list)?.build_workbook(&data).map_err(write_error)?)
     });
     Ok(reply::file(XLSX_MEDIA_TYPE, "table.xlsx", &pending.await?))

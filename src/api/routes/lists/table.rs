@@ -1,4 +1,4 @@
-//! The table of a closed list, which is handed in.
+//! The final table of a closed list: every valid response with the voter's name, to be handed to the authorities.
 
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -10,10 +10,10 @@ use crate::api::views::rolls::Address;
 use crate::api::{Answer, Call, PathParams, Router, add_routes, reply, to_rfc3339};
 use crate::assembly::list::Way;
 use crate::assembly::list::table::TableRow;
-use crate::flows::lists::table::{self, Table};
+use crate::flows::lists::table::{self, FinalTable};
 use crate::flows::{Right, access, lists};
 
-/// The voters whose lines count, in the order of the roll.
+/// The voters with a valid response, in the order of the roll.
 #[derive(Serialize, ToSchema)]
 struct ListTable {
     /// SHA-256 of `table.csv`.
@@ -21,14 +21,14 @@ struct ListTable {
     rows: Vec<ListTableRow>,
 }
 
-/// A voter whose line counts.
+/// A voter with a valid response.
 #[derive(Serialize, ToSchema)]
 struct ListTableRow {
     units: Vec<Address>,
     name: String,
-    /// In 0.01 m².
+    /// The area in 0.01 m².
     area: u64,
-    /// For each question the position of the chosen option, or `null`.
+    /// For each question, the index of the chosen option, or `null` for no answer.
     answers: Vec<Option<usize>>,
     /// When the owner signed.
     #[schema(format = DateTime)]
@@ -46,23 +46,26 @@ pub(super) fn routes(router: &mut Router) {
     add_routes!(router, show_table, download_table);
 }
 
-/// Returns the table with its digest.
-async fn read_table(call: &Call, path: PathParams<ListPath>) -> Result<(Table, String), Problem> {
+/// Returns the table and its digest, and records the access in the audit log.
+async fn load_table_and_log_access(call: &Call, path: PathParams<ListPath>) -> Result<(FinalTable, String), Problem> {
     let pending = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
-        let list = lists::load(ctx, &access, &path.list)?;
-        Ok((table::read(ctx, &access, &list)?, list.figures.digest.map(|digest| digest.to_string()).unwrap_or_default()))
+        let list = lists::load_for_staff(ctx, &access, &path.list)?;
+        Ok((
+            table::load_and_log_access(ctx, &access, &list)?,
+            list.figures.digest.map(|digest| digest.to_string()).unwrap_or_default(),
+        ))
     });
     pending.await
 }
 
 /// Read the table of a closed list.
 ///
-/// It is recorded in the audit log.
+/// The access is recorded in the audit log.
 #[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/table",
     tag = "lists", params(ListPath), responses((status = 200, description = "The table", body = ListTable)))]
 async fn show_table(call: Call, path: PathParams<ListPath>) -> Answer {
-    let (table, digest) = read_table(&call, path).await?;
+    let (table, digest) = load_table_and_log_access(&call, path).await?;
     call.to_response(reply::json(200, &ListTable { digest, rows: convert_all(table.rows) }))
 }
 
@@ -72,6 +75,6 @@ async fn show_table(call: Call, path: PathParams<ListPath>) -> Answer {
 #[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/table.csv",
     tag = "lists", params(ListPath), responses((status = 200, description = "The file", body = String, content_type = "text/csv")))]
 async fn download_table(call: Call, path: PathParams<ListPath>) -> Answer {
-    let (table, _) = read_table(&call, path).await?;
+    let (table, _) = load_table_and_log_access(&call, path).await?;
     Ok(reply::file("text/csv; charset=utf-8", "table.csv", table.csv.as_bytes()))
 }

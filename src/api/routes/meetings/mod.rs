@@ -5,7 +5,7 @@ mod views;
 use actix_web::web::{Bytes, Payload};
 use serde::Deserialize;
 use utoipa::ToSchema;
-use views::{CommitteeMeeting, MeetingAttendance, MeetingSummary, reply_with_meeting};
+use views::{CommitteeMeeting, MeetingAttendance, MeetingSummary, respond_with_meeting};
 
 use crate::api::print::minutes::render_minutes;
 use crate::api::uploads::Uploader;
@@ -45,14 +45,14 @@ struct MeetingScanPath {
     file: String,
 }
 
-/// When and where the committee meets, and about what.
+/// The date, time, place and agenda of a committee meeting.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct MeetingPlan {
-    /// Within the committee's term.
+    /// The date of the meeting. It must be within the committee's term.
     #[schema(format = Date)]
     day: String,
-    /// In the estate's time zone.
+    /// The start time, in the estate's time zone.
     #[schema(example = "19:00")]
     time: String,
     #[schema(min_length = 1, max_length = 100)]
@@ -60,7 +60,7 @@ struct MeetingPlan {
     /// Each item is one line of at most 200 characters.
     #[schema(min_items = 1, max_items = 20)]
     agenda: Vec<String>,
-    /// The day on which members demanded this meeting. It brings the duty `demanded_meeting`.
+    /// The date on which members requested this meeting. Setting it creates the duty `demanded_meeting`.
     #[schema(format = Date)]
     demanded_on: Option<String>,
 }
@@ -71,13 +71,13 @@ impl From<MeetingPlan> for PlanInput {
     }
 }
 
-/// Who came to a meeting, and who agreed to what.
+/// The attendance and the votes of a meeting.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct MeetingMinutes {
-    /// Ids of the members who came in person.
+    /// The ids of the members who attended in person.
     present: Vec<String>,
-    /// Who else came 列席.
+    /// Other people who attended without a vote (列席).
     #[serde(default)]
     #[schema(max_length = 200)]
     guests: String,
@@ -90,7 +90,7 @@ struct MeetingMinutes {
 struct NewResolution {
     #[schema(min_length = 1, max_length = 500)]
     text: String,
-    /// Ids of members who came.
+    /// The ids of the members who voted yes. They must have attended.
     agreed: Vec<String>,
 }
 
@@ -104,7 +104,7 @@ impl From<MeetingMinutes> for MinutesInput {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct MeetingCancellation {
-    /// It is published.
+    /// The reason for the cancellation. It is published.
     #[schema(min_length = 1, max_length = 200)]
     reason: String,
 }
@@ -112,12 +112,12 @@ struct MeetingCancellation {
 /// List the committee's meetings.
 #[utoipa::path(get, path = "/api/v1/communities/{community}/meetings",
     tag = "meetings", params(CommunityPath, PageQuery),
-    responses((status = 200, description = "A page, the latest day first", body = inline(Page<MeetingSummary>))))]
+    responses((status = 200, description = "A page, latest date first", body = inline(Page<MeetingSummary>))))]
 fn list_meetings(call: Call, path: PathParams<CommunityPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
         let (limit, [day, id]) = (page.fetch_limit()?, page.after_key()?);
-        let rows = meetings::page(ctx, &access, (&day, &id), limit)?;
+        let rows = meetings::list_meetings(ctx, &access, (&day, &id), limit)?;
         let key = |meeting: &Meeting| [meeting.row.day.clone(), meeting.row.id.clone()];
         reply::json(200, &Page::new(rows, limit, key, |meeting| MeetingSummary::from(&meeting)))
     })
@@ -125,7 +125,7 @@ fn list_meetings(call: Call, path: PathParams<CommunityPath>, page: QueryParams<
 
 /// Draft a meeting of the committee.
 ///
-/// The estate needs a committee whose term has not ended. A day in the past is for a meeting that was held already.
+/// The estate must have a committee whose term has not ended. Use a past date to record a meeting that has already taken place.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/meetings",
     tag = "meetings", params(CommunityPath),
     request_body = MeetingPlan,
@@ -133,22 +133,26 @@ fn list_meetings(call: Call, path: PathParams<CommunityPath>, page: QueryParams<
 fn create_meeting(call: Call, path: PathParams<CommunityPath>, body: Body<MeetingPlan>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
-        let meeting = plan::create(ctx, &access, &body.read()?.into())?;
-        reply_with_meeting(ctx, &access, 201, &meeting)
+        let meeting = plan::create_meeting(ctx, &access, &body.read()?.into())?;
+        respond_with_meeting(ctx, &access, 201, &meeting)
     })
 }
 
-/// Count how often each member has stayed away in the last twelve months.
+/// Count the meetings that each member missed in the last twelve months.
 #[utoipa::path(get, path = "/api/v1/communities/{community}/meetings/attendance",
     tag = "meetings", params(CommunityPath),
-    responses((status = 200, description = "By member", body = MeetingAttendance)))]
+    responses((status = 200, description = "The attendance of each member", body = MeetingAttendance)))]
 fn show_meeting_attendance(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
-        let (setting, stored) = (meetings::load_setting(ctx, &access)?, committee::find_current(ctx, access.community())?);
-        let absences = stored.as_ref().map(|stored| minutes::count_absences(ctx, &access, stored, &setting)).transpose()?;
-        let has_ended = stored.map(|stored| stored.term.has_ended(setting.today));
-        reply::json(200, &MeetingAttendance::new(&setting, has_ended, absences.unwrap_or_default()))
+        let (law_and_date, stored_term) =
+            (meetings::load_law_and_date(ctx, &access)?, committee::find_current(ctx, access.community())?);
+        let absences = stored_term
+            .as_ref()
+            .map(|stored_term| minutes::count_absences(ctx, &access, stored_term, &law_and_date))
+            .transpose()?;
+        let has_ended = stored_term.map(|stored_term| stored_term.term.has_ended(law_and_date.today));
+        reply::json(200, &MeetingAttendance::new(&law_and_date, has_ended, absences.unwrap_or_default()))
     })
 }
 
@@ -159,53 +163,53 @@ fn show_meeting_attendance(call: Call, path: PathParams<CommunityPath>) -> Pendi
 fn show_meeting(call: Call, path: PathParams<MeetingPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
-        let meeting = meetings::load(ctx, &access, &path.meeting)?;
-        reply_with_meeting(ctx, &access, 200, &meeting)
+        let meeting = meetings::load_meeting(ctx, &access, &path.meeting)?;
+        respond_with_meeting(ctx, &access, 200, &meeting)
     })
 }
 
 /// Change the draft of a meeting.
 #[utoipa::path(put, path = "/api/v1/communities/{community}/meetings/{meeting}",
-    tag = "meetings", params(MeetingPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    tag = "meetings", params(MeetingPath, ("If-Match" = String, Header, description = "The meeting's latest ETag")),
     request_body = MeetingPlan,
     responses((status = 200, description = "Changed", body = CommitteeMeeting, headers(("ETag" = String)))))]
 fn update_meeting(call: Call, path: PathParams<MeetingPath>, body: Body<MeetingPlan>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
-        let meeting = plan::update(ctx, &access, &path.meeting, version?, &body.read()?.into())?;
-        reply_with_meeting(ctx, &access, 200, &meeting)
+        let meeting = plan::update_meeting(ctx, &access, &path.meeting, version?, &body.read()?.into())?;
+        respond_with_meeting(ctx, &access, 200, &meeting)
     })
 }
 
-/// Delete a meeting of which nothing was posted or signed.
+/// Delete a meeting that has no posted notice and no signed minutes.
 #[utoipa::path(delete, path = "/api/v1/communities/{community}/meetings/{meeting}",
     tag = "meetings", params(MeetingPath),
     responses((status = 204, description = "Deleted")))]
 fn discard_meeting(call: Call, path: PathParams<MeetingPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
-        plan::discard(ctx, &access, &path.meeting)?;
+        plan::discard_meeting(ctx, &access, &path.meeting)?;
         Ok(reply::no_content())
     })
 }
 
 /// Post the agenda of a meeting on the estate's board.
 ///
-/// Its day, place and agenda cannot be changed afterwards.
+/// The meeting's date, time, place and agenda cannot be changed afterwards.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/meetings/{meeting}/agenda",
-    tag = "meetings", params(MeetingPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    tag = "meetings", params(MeetingPath, ("If-Match" = String, Header, description = "The meeting's latest ETag")),
     responses((status = 200, description = "Posted", body = CommitteeMeeting, headers(("ETag" = String)))))]
 fn post_meeting_agenda(call: Call, path: PathParams<MeetingPath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
         let meeting = plan::post_agenda(ctx, &access, &path.meeting, version?)?;
-        reply_with_meeting(ctx, &access, 200, &meeting)
+        respond_with_meeting(ctx, &access, 200, &meeting)
     })
 }
 
-/// Call a meeting off whose agenda is posted.
+/// Cancel a meeting whose agenda is already posted.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/meetings/{meeting}/cancel",
     tag = "meetings", params(MeetingPath),
     request_body = MeetingCancellation,
@@ -213,35 +217,36 @@ fn post_meeting_agenda(call: Call, path: PathParams<MeetingPath>) -> PendingAnsw
 fn cancel_meeting(call: Call, path: PathParams<MeetingPath>, body: Body<MeetingCancellation>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
-        let meeting = plan::cancel(ctx, &access, &path.meeting, &body.read()?.reason)?;
-        reply_with_meeting(ctx, &access, 200, &meeting)
+        let meeting = plan::cancel_meeting(ctx, &access, &path.meeting, &body.read()?.reason)?;
+        respond_with_meeting(ctx, &access, 200, &meeting)
     })
 }
 
 /// Enter or correct the minutes of a meeting.
 ///
-/// Possible from the day of the meeting until a scan is added. Resolutions are counted against all members of that day.
+/// This is possible from the day of the meeting until a scan of the signed minutes is added. The majority for a resolution is
+/// based on all members in office on that day, including absent ones.
 #[utoipa::path(put, path = "/api/v1/communities/{community}/meetings/{meeting}/minutes",
-    tag = "meetings", params(MeetingPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    tag = "meetings", params(MeetingPath, ("If-Match" = String, Header, description = "The meeting's latest ETag")),
     request_body = MeetingMinutes,
     responses((status = 200, description = "Entered", body = CommitteeMeeting, headers(("ETag" = String)))))]
 fn record_meeting(call: Call, path: PathParams<MeetingPath>, body: Body<MeetingMinutes>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
-        let meeting = minutes::record(ctx, &access, &path.meeting, version?, &body.read()?.into())?;
-        reply_with_meeting(ctx, &access, 200, &meeting)
+        let meeting = minutes::record_minutes(ctx, &access, &path.meeting, version?, &body.read()?.into())?;
+        respond_with_meeting(ctx, &access, 200, &meeting)
     })
 }
 
-/// Print the minutes of a meeting, for those present to sign.
+/// Get the minutes of a meeting as printable pages, for the attendees to sign.
 #[utoipa::path(get, path = "/api/v1/communities/{community}/meetings/{meeting}/minutes",
     tag = "meetings", params(MeetingPath),
     responses((status = 200, description = "A4 pages", body = String, content_type = "text/html")))]
 fn print_meeting_minutes(call: Call, path: PathParams<MeetingPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
-        let (estate, meeting) = (communities::get(ctx, &access)?, meetings::load(ctx, &access, &path.meeting)?);
+        let (estate, meeting) = (communities::get(ctx, &access)?, meetings::load_meeting(ctx, &access, &path.meeting)?);
         let minutes = meeting.minutes.as_ref().ok_or(Error::Refused(Refusal::MeetingState))?;
         Ok(reply::page(&render_minutes(&estate.name, &meeting, minutes).to_html()))
     })
@@ -249,38 +254,38 @@ fn print_meeting_minutes(call: Call, path: PathParams<MeetingPath>) -> PendingAn
 
 /// Post the resolutions of a meeting on the estate's board.
 ///
-/// If one has passed, this needs a scan of the signed minutes. Nothing can be changed afterwards.
+/// If any resolution has passed, a scan of the signed minutes is required. The minutes cannot be changed afterwards.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/meetings/{meeting}/notice",
-    tag = "meetings", params(MeetingPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    tag = "meetings", params(MeetingPath, ("If-Match" = String, Header, description = "The meeting's latest ETag")),
     responses((status = 200, description = "Posted", body = CommitteeMeeting, headers(("ETag" = String)))))]
 fn post_meeting_resolutions(call: Call, path: PathParams<MeetingPath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
         let meeting = minutes::post_resolutions(ctx, &access, &path.meeting, version?)?;
-        reply_with_meeting(ctx, &access, 200, &meeting)
+        respond_with_meeting(ctx, &access, 200, &meeting)
     })
 }
 
 /// Add a scan of the signed minutes.
 ///
-/// Accepts JPEG, PNG, WebP or PDF of at most 10 MiB, and 40 files for a meeting. Scans are not published.
+/// Accepts JPEG, PNG, WebP or PDF of at most 10 MiB. A meeting can have up to 40 scans. Scans are not published.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/meetings/{meeting}/scans",
     tag = "meetings", params(MeetingPath),
     request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The scan or photo"),
-    responses((status = 201, description = "Kept", body = CommitteeMeeting, headers(("ETag" = String)))))]
+    responses((status = 201, description = "Stored", body = CommitteeMeeting, headers(("ETag" = String)))))]
 async fn add_meeting_scan(call: Call, path: PathParams<MeetingPath>, payload: Payload) -> Answer {
     let (community, meeting) = (path.community.clone(), path.meeting.clone());
     call.query_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &community, Right::Prepare)?;
-        Ok(meetings::load(ctx, &access, &meeting).map(drop)?)
+        Ok(meetings::load_meeting(ctx, &access, &meeting).map(drop)?)
     })
     .await?;
     let upload = call.receive_upload(payload, files::Kind::Document, Uploader::Staff).await?;
     call.write_signed_in(Bytes::from(upload.digest()), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
         let meeting = minutes::add_scan(ctx, &access, &path.meeting, &upload)?;
-        reply_with_meeting(ctx, &access, 201, &meeting)
+        respond_with_meeting(ctx, &access, 201, &meeting)
     })
     .await
 }
@@ -294,7 +299,7 @@ async fn add_meeting_scan(call: Call, path: PathParams<MeetingPath>, payload: Pa
 async fn download_meeting_scan(call: Call, path: PathParams<MeetingScanPath>) -> Answer {
     let pending = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
-        Ok(minutes::open_scan(ctx, &access, &path.meeting, &path.file)?)
+        Ok(minutes::load_scan_and_log_access(ctx, &access, &path.meeting, &path.file)?)
     });
     let (file, bytes) = pending.await?;
     Ok(reply::file(file.media.as_str(), &format!("minutes.{}", file.media.extension()), &bytes))

@@ -1,4 +1,4 @@
-//! A meeting of the committee as JSON.
+//! The JSON types of committee meetings.
 
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -8,12 +8,12 @@ use crate::api::{Failure, reply};
 use crate::assembly::duties::{Duty, Event, Law};
 use crate::assembly::meeting::{Absence, Attendee, Minutes, Needed, Resolution, Verdict, words};
 use crate::flows::idempotency::Reply;
-use crate::flows::meetings::{self, Meeting, Setting, minutes};
+use crate::flows::meetings::{self, LawAndDate, Meeting, minutes};
 use crate::flows::{CommunityAccess, Context, committee};
 use crate::store::file::StoredMediaType;
 use crate::store::meeting::MeetingState;
 
-/// A meeting of the owners' committee, as lists have it.
+/// The summary of a meeting of the owners' committee.
 #[derive(Serialize, ToSchema)]
 pub(super) struct MeetingSummary {
     id: String,
@@ -22,7 +22,7 @@ pub(super) struct MeetingSummary {
     state: MeetingState,
     #[schema(format = Date)]
     day: String,
-    /// In the estate's time zone.
+    /// The start time, in the estate's time zone.
     #[schema(example = "19:00")]
     time: String,
     place: String,
@@ -48,28 +48,28 @@ impl From<&Meeting> for MeetingSummary {
 pub(super) struct CommitteeMeeting {
     #[serde(flatten)]
     summary: MeetingSummary,
-    /// The same as the `ETag`.
+    /// The current version. It is the same as the `ETag`.
     version: i64,
     /// Today in the estate's time zone.
     #[schema(format = Date)]
     today: String,
     seats: usize,
-    /// Who has a seat on the day of the meeting.
+    /// The members in office on the day of the meeting.
     members: Vec<MeetingMember>,
-    /// Whether so few are left that a new committee has to be elected.
+    /// Whether so few members remain that a new committee must be elected.
     has_too_few: bool,
-    needed: MeetingNumbers,
-    /// Who else came 列席.
+    needed: QuorumAndMajority,
+    /// Other people who attended without a vote (列席).
     guests: String,
     resolutions: Vec<MeetingResolution>,
-    /// Of the signed minutes.
+    /// Scans of the signed minutes.
     scans: Vec<MeetingScan>,
-    /// What has to be done before and after it, whether it is done or not.
+    /// The legal deadlines before and after the meeting, including those already met.
     deadlines: Vec<MeetingDeadline>,
-    /// The text that the next step puts on the board: the agenda of a draft, the resolutions of a meeting that was held.
+    /// A preview of the next board entry: the agenda if the meeting is a `draft`, or the resolutions if it is `held`.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     next_notice: Option<String>,
-    /// When members demanded it.
+    /// The date on which members requested the meeting.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = Date, nullable = false))]
     demanded_on: Option<String>,
     /// When the agenda was posted.
@@ -87,18 +87,19 @@ pub(super) struct CommitteeMeeting {
 struct MeetingMember {
     id: String,
     name: String,
-    /// In Chinese.
+    /// The title of the member's office, in Chinese.
     office: String,
-    /// `false` until the minutes are entered.
+    /// Whether the member attended. `false` until the minutes are entered.
     present: bool,
 }
 
-/// How many members have to come, and how many have to agree.
+/// The number of members who must attend (the quorum), and the number who must vote yes.
 #[derive(Serialize, ToSchema)]
-struct MeetingNumbers {
+#[schema(as = MeetingNumbers)]
+struct QuorumAndMajority {
     present: usize,
     agreed: usize,
-    /// How many would have to agree if empty seats counted.
+    /// The number of yes votes that would be needed if vacant seats were counted as members.
     agreed_of_seats: usize,
     quorum_law: Citation,
     majority_law: Citation,
@@ -107,9 +108,10 @@ struct MeetingNumbers {
 #[derive(Serialize, ToSchema)]
 struct MeetingResolution {
     text: String,
-    /// Ids of members.
+    /// The ids of the members who voted yes.
     agreed: Vec<String>,
-    /// `passed_with_seats_empty`: passed by the members who are left, but not if empty seats count.
+    /// The result. `passed_with_seats_empty` means that the resolution has a majority of the current members, but not of all
+    /// seats.
     verdict: Verdict,
 }
 
@@ -122,24 +124,24 @@ struct MeetingScan {
 #[derive(Serialize, ToSchema)]
 struct MeetingDeadline {
     duty: Duty,
-    /// The last day.
+    /// The last day of the deadline.
     #[schema(format = Date)]
     due: String,
     law: Citation,
 }
 
-/// How the members of the newest committee have attended its meetings in the last twelve months.
+/// The attendance of the newest committee's members in the last twelve months.
 #[derive(Serialize, ToSchema)]
 pub(super) struct MeetingAttendance {
-    /// Missing if the estate has no committee.
+    /// Whether the committee's term has ended. Missing if the estate has no committee.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     term_has_ended: Option<bool>,
     members: Vec<MemberAbsence>,
-    /// Where the limit of absences comes from.
+    /// The legal source of the limit on absences.
     law: Citation,
-    /// How many days before a meeting its agenda is posted.
+    /// The agenda must be posted this many days before a meeting.
     notice_days: i32,
-    /// Within how many days a meeting is held that members have demanded.
+    /// A meeting that members have requested must be held within this many days.
     demand_days: i32,
 }
 
@@ -147,16 +149,16 @@ pub(super) struct MeetingAttendance {
 struct MemberAbsence {
     id: String,
     name: String,
-    /// Those held while the member had a seat.
+    /// The number of meetings held while the member was in office.
     meetings: usize,
     missed: usize,
-    /// Whether that is as many as the law names as a ground for a recall.
+    /// Whether the member has missed so many meetings that the law allows a recall.
     reaches_limit: bool,
 }
 
 impl MeetingAttendance {
-    pub(super) fn new(setting: &Setting, term_has_ended: Option<bool>, absences: Vec<(Attendee, Absence)>) -> Self {
-        let limit = &setting.law.absence;
+    pub(super) fn new(law_and_date: &LawAndDate, term_has_ended: Option<bool>, absences: Vec<(Attendee, Absence)>) -> Self {
+        let limit = &law_and_date.law.absence;
         let to_view = |(Attendee { id, name, .. }, absence): (Attendee, Absence)| MemberAbsence {
             id,
             name,
@@ -165,8 +167,8 @@ impl MeetingAttendance {
             reaches_limit: absence.reaches(limit.value),
         };
         let [notice_days, demand_days] = [Duty::PostAgenda, Duty::DemandedMeeting].map(|duty| {
-            let due = setting.law.due(duty, setting.today);
-            due.and_then(|due| due.until(setting.today).ok()).map_or(0, |span| span.abs().get_days())
+            let due = law_and_date.law.due(duty, law_and_date.today);
+            due.and_then(|due| due.until(law_and_date.today).ok()).map_or(0, |span| span.abs().get_days())
         });
         Self {
             term_has_ended,
@@ -188,17 +190,17 @@ fn list_deadlines(law: &Law, meeting: &Meeting) -> Vec<MeetingDeadline> {
     .collect()
 }
 
-pub(super) fn reply_with_meeting(
+pub(super) fn respond_with_meeting(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     status: u16,
     meeting: &Meeting,
 ) -> Result<Reply, Failure> {
-    let Setting { today, law } = meetings::load_setting(ctx, access)?;
+    let LawAndDate { today, law } = meetings::load_law_and_date(ctx, access)?;
     let minutes = match &meeting.minutes {
         Some(minutes) => minutes.clone(),
         None => {
-            let term = committee::load(ctx, access.community(), &meeting.row.term_id)?.term;
+            let term = committee::load_term(ctx, access.community(), &meeting.row.term_id)?.term;
             let (members, seats) = (meetings::list_members(&term, meeting.day), usize::from(term.seats));
             Minutes {
                 seats,
@@ -229,7 +231,7 @@ pub(super) fn reply_with_meeting(
         seats: minutes.seats,
         members: minutes.members.iter().map(to_member).collect(),
         has_too_few: law.has_too_few(minutes.members.len(), minutes.seats),
-        needed: MeetingNumbers { present, agreed, agreed_of_seats, quorum_law, majority_law },
+        needed: QuorumAndMajority { present, agreed, agreed_of_seats, quorum_law, majority_law },
         guests: minutes.guests.clone(),
         resolutions: minutes.resolutions.iter().map(to_resolution).collect(),
         scans: minutes::list_scans(ctx, meeting)?

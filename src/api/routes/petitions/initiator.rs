@@ -1,4 +1,4 @@
-//! The initiator of a petition comes back to it, enters signatures, and hands it in.
+//! Routes for a petition's initiator: sign in again, enter collected signatures, and hand the petition in.
 
 use actix_web::web::Bytes;
 use serde::{Deserialize, Serialize};
@@ -7,7 +7,7 @@ use zeroize::Zeroizing;
 
 use crate::api::print::petitions::render_table;
 use crate::api::routes::petitions::PetitionPath;
-use crate::api::routes::petitions::views::{PetitionChallenge, PetitionDetails, PetitionPass, PetitionView, Reader};
+use crate::api::routes::petitions::views::{PetitionChallenge, PetitionDetails, PetitionPass, PetitionView, ViewerRole};
 use crate::api::views::rolls::Unit;
 use crate::api::{Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, reply};
 use crate::flows::claimed_identity::ClaimedIdentity;
@@ -26,7 +26,7 @@ struct SignaturePath {
     signature: String,
 }
 
-/// The phone with which a petition was opened.
+/// The phone number that was used to open a petition.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct InitiatorPhone {
@@ -34,7 +34,7 @@ struct InitiatorPhone {
     phone: Zeroizing<String>,
 }
 
-/// That phone, with the code that it received.
+/// The initiator's phone number, with the SMS code that it received.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct InitiatorProof {
@@ -62,16 +62,18 @@ struct CollectedSignature {
     /// The name as written on the roll.
     #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
     name: Zeroizing<String>,
-    /// Where there is no roll: the area that the person owns, in 0.01 m².
+    /// Only if the estate has no roll: the area that the person owns, in 0.01 m².
     area: Option<i64>,
-    /// As drawn on the screen: an SVG path of `M` and `L` in a 600 × 300 box. Absent for a signature on paper.
+    /// The signature drawn on the screen, as an SVG path of `M` and `L` commands in a 600 × 300 box. Omit it for a signature on
+    /// paper.
     #[schema(max_length = 16000)]
     signature: Option<String>,
 }
 
-/// What became of a collected signature.
+/// The result of entering a collected signature.
 #[derive(Serialize, ToSchema)]
-struct EnteredSignature {
+#[schema(as = EnteredSignature)]
+struct SignatureEntryResult {
     /// False if the owner had signed already.
     is_new: bool,
 }
@@ -91,9 +93,9 @@ pub(super) fn routes(router: &mut Router) {
     );
 }
 
-/// Request an SMS code, to come back to one's petitions.
+/// Request an SMS code to sign in again as an initiator.
 ///
-/// A code is sent only to a phone that has opened a petition here. The reply does not reveal whether this one has.
+/// A code is sent only if this phone number has opened a petition in the estate. The reply does not reveal whether it has.
 #[utoipa::path(post, path = "/api/v1/public/communities/{community}/initiator/code",
     tag = "petitions", security(()), params(CommunityPath), request_body = InitiatorPhone,
     responses((status = 202, description = "The code's challenge", body = PetitionChallenge)))]
@@ -116,7 +118,7 @@ async fn create_initiator_pass(call: Call, path: PathParams<CommunityPath>, body
     call.check_attempt_limit()?;
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let InitiatorProof { phone, challenge, code } = body.read()?;
-        match initiator::prove(ctx, &path.community, &phone, (&challenge, &code))? {
+        match initiator::verify_phone(ctx, &path.community, &phone, (&challenge, &code))? {
             Ok(proven) => Ok(Ok(reply::json(201, &PetitionPass::from(proven.write_pass(ctx, &path.community)?))?)),
             Err(refusal) => Ok(Err(refusal)),
         }
@@ -124,72 +126,75 @@ async fn create_initiator_pass(call: Call, path: PathParams<CommunityPath>, body
     .await
 }
 
-/// List the petitions that one has opened.
+/// List the petitions that you have opened.
 #[utoipa::path(get, path = "/api/v1/public/communities/{community}/initiator/petitions",
     tag = "petitions", security(()), params(CommunityPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
     responses((status = 200, description = "The petitions", body = OwnPetitions)))]
 fn list_own_petitions(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     let pass = call.secret();
     call.query_anonymous(move |ctx| {
-        let petitions = initiator::list(ctx, &path.community, &pass)?;
-        reply::json(200, &OwnPetitions { items: PetitionView::list(ctx, &petitions, Reader::Initiator)? })
+        let petitions = initiator::list_own_petitions(ctx, &path.community, &pass)?;
+        reply::json(200, &OwnPetitions { items: PetitionView::list(ctx, &petitions, ViewerRole::Initiator)? })
     })
 }
 
-/// Get one's own petition with its names.
+/// Get your own petition with the signers' names.
 #[utoipa::path(get, path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}",
     tag = "petitions", security(()), params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
     responses((status = 200, description = "The petition", body = PetitionDetails)))]
 fn show_own_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
     let pass = call.secret();
     call.query_anonymous(move |ctx| {
-        let petition = initiator::load(ctx, &path.community, &path.petition, &pass)?;
-        reply::json(200, &PetitionDetails::new(ctx, &petition, Reader::Initiator)?)
+        let petition = initiator::load_own_petition(ctx, &path.community, &path.petition, &pass)?;
+        reply::json(200, &PetitionDetails::new(ctx, &petition, ViewerRole::Initiator)?)
     })
 }
 
-/// Get the signatures of one's own petition as a printable page.
+/// Get the signatures of your own petition as a printable page.
 #[utoipa::path(get, path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/table",
     tag = "petitions", security(()), params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
     responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
 fn print_own_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
     let pass = call.secret();
     call.query_anonymous(move |ctx| {
-        let petition = initiator::load(ctx, &path.community, &path.petition, &pass)?;
+        let petition = initiator::load_own_petition(ctx, &path.community, &path.petition, &pass)?;
         Ok(reply::page(&render_table(ctx, &petition, false)?.to_html()))
     })
 }
 
-/// Enter a signature from paper or from the door, as the initiator.
+/// Enter a signature collected on paper or at the door, as the initiator.
 ///
-/// The initiator keeps the signed sheets, and hands them to the 街道.
+/// The initiator keeps the signed sheets and gives them to the street office (街道).
 #[utoipa::path(post, path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/signatures",
     tag = "petitions", security(()), params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
-    request_body = CollectedSignature, responses((status = 200, description = "Whether it is new", body = EnteredSignature)))]
+    request_body = CollectedSignature, responses((status = 200, description = "Whether the signature is new", body = SignatureEntryResult)))]
 async fn enter_signature(call: Call, path: PathParams<PetitionPath>, body: Body<CollectedSignature>) -> Answer {
-    // Each request tells whether a name is on the roll.
+    // Limit the attempts, because each response reveals whether a name is on the roll.
     call.check_attempt_limit()?;
     let pass = call.secret();
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let CollectedSignature { unit, name, area, signature } = body.read()?;
-        let mut petition = initiator::load(ctx, &path.community, &path.petition, &pass)?;
+        let mut petition = initiator::load_own_petition(ctx, &path.community, &path.petition, &pass)?;
         let claimant = Claimant { identity: ClaimedIdentity { unit: unit.into(), name }, phone: None, area };
-        Ok(Ok(reply::json(200, &EnteredSignature { is_new: initiator::enter(ctx, &mut petition, &claimant, signature)? })?))
+        Ok(Ok(reply::json(
+            200,
+            &SignatureEntryResult { is_new: initiator::enter_signature(ctx, &mut petition, &claimant, signature)? },
+        )?))
     })
     .await
 }
 
-/// Take a signature out, as the initiator.
+/// Remove a signature, as the initiator.
 ///
-/// If the petition has a roll, only the owner can take back what they signed by phone.
+/// If the petition has a roll, a signature made by phone can be withdrawn only by the owner who made it.
 #[utoipa::path(delete, path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/signatures/{signature}",
     tag = "petitions", security(()), params(SignaturePath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
-    responses((status = 204, description = "It no longer counts")))]
+    responses((status = 204, description = "The signature no longer counts")))]
 async fn strike_signature(call: Call, path: PathParams<SignaturePath>) -> Answer {
     let pass = call.secret();
     call.write_anonymous_value(move |ctx| {
-        let mut petition = initiator::load(ctx, &path.community, &path.petition, &pass)?;
-        Ok(initiator::strike(ctx, &mut petition, &path.signature)?)
+        let mut petition = initiator::load_own_petition(ctx, &path.community, &path.petition, &pass)?;
+        Ok(initiator::remove_signature(ctx, &mut petition, &path.signature)?)
     })
     .await?;
     Ok(reply::send(reply::no_content()))
@@ -202,28 +207,28 @@ async fn end_petition(
 ) -> Answer {
     let pass = call.secret();
     call.write_anonymous(Bytes::new(), move |ctx| {
-        let mut petition = initiator::load(ctx, &path.community, &path.petition, &pass)?;
+        let mut petition = initiator::load_own_petition(ctx, &path.community, &path.petition, &pass)?;
         end(ctx, &mut petition)?;
         Ok(Ok(reply::no_content()))
     })
     .await
 }
 
-/// Hand a petition in, as the initiator.
+/// Hand in a petition, as the initiator.
 ///
-/// It must have reached its threshold. Then nobody can sign or withdraw, the committee and the public see its text and totals, and
-/// the period for the answer begins.
+/// The petition must have reached its threshold. Afterwards nobody can sign or withdraw, the committee and the public can see the
+/// text and the totals, and the period for the official answer begins.
 #[utoipa::path(post, path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/hand-in",
     tag = "petitions", security(()), params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
     responses((status = 204, description = "Handed in")))]
 async fn hand_in_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
-    end_petition(call, path, initiator::hand_in).await
+    end_petition(call, path, initiator::hand_in_petition).await
 }
 
-/// Give a petition up, as the initiator.
+/// Abandon a petition, as the initiator.
 #[utoipa::path(post, path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/abandon",
     tag = "petitions", security(()), params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
-    responses((status = 204, description = "Given up")))]
+    responses((status = 204, description = "Abandoned")))]
 async fn abandon_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
-    end_petition(call, path, initiator::abandon).await
+    end_petition(call, path, initiator::abandon_petition).await
 }

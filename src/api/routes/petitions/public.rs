@@ -1,4 +1,4 @@
-//! Owners open a petition, sign it and withdraw.
+//! Public routes with which owners open a petition, sign it and withdraw their signatures.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -7,7 +7,7 @@ use zeroize::Zeroizing;
 use crate::api::limits::Submission;
 use crate::api::print::petitions::render_form;
 use crate::api::routes::petitions::PetitionPath;
-use crate::api::routes::petitions::views::{PetitionChallenge, PetitionPass, PetitionThreshold, PetitionView, Reader};
+use crate::api::routes::petitions::views::{PetitionChallenge, PetitionPass, PetitionThreshold, PetitionView, ViewerRole};
 use crate::api::views::agenda::convert_all;
 use crate::api::views::rolls::{Address, Unit};
 use crate::api::{Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, reply, to_rfc3339};
@@ -22,7 +22,7 @@ use crate::flows::petitions::{self, Petition, signatures};
 use crate::flows::{Context, Result, communities, fields, law, rolls};
 use crate::store::TextEnum as _;
 
-/// Who somebody says they are.
+/// The identity that a person claims. It is not verified yet.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct Petitioner {
@@ -30,10 +30,10 @@ struct Petitioner {
     /// The name as written on the roll.
     #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
     name: Zeroizing<String>,
-    /// Where there is no roll: the mobile number to which the code goes. Otherwise it is ignored.
+    /// Only if the estate has no roll: the mobile number that receives the code. Otherwise it is ignored.
     #[schema(value_type = Option<String>)]
     phone: Option<Zeroizing<String>>,
-    /// Where there is no roll: the area that the person owns, in 0.01 m².
+    /// Only if the estate has no roll: the area that the person owns, in 0.01 m².
     area: Option<i64>,
 }
 
@@ -43,7 +43,7 @@ impl From<Petitioner> for Claimant {
     }
 }
 
-/// An owner with the code that they received.
+/// An owner's claimed identity, with the SMS code that they received.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct PetitionerProof {
@@ -55,28 +55,30 @@ struct PetitionerProof {
     code: Zeroizing<String>,
 }
 
-/// All owners of an estate without a roll, as the initiator knows them.
+/// The number and total area of all owners, as declared by the initiator. Only for an estate without a roll.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-struct StatedOwners {
+#[schema(as = StatedOwners)]
+struct DeclaredOwnerTotals {
     people: u64,
-    /// In 0.01 m².
+    /// The area in 0.01 m².
     area: u64,
 }
 
-/// A new petition, and who opens it.
+/// A new petition and its initiator.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = NewPetition)]
 struct PetitionRequest {
-    /// `meeting` 临时会议, `recall` 罢免 or `first_meeting` 首次业主大会.
+    /// `meeting` asks for an extraordinary assembly (临时会议), `recall` for a recall (罢免), and `first_meeting` for the first
+    /// assembly (首次业主大会).
     #[schema(example = "meeting")]
     kind: String,
-    /// What the assembly is to decide, and why. Only a first assembly needs none.
+    /// The proposal for the assembly, with its reasons. May be empty only for `first_meeting`.
     #[serde(default)]
     #[schema(max_length = 1000)]
     text: String,
-    entitled: Option<StatedOwners>,
+    entitled: Option<DeclaredOwnerTotals>,
     owner: Petitioner,
     #[schema(value_type = String, max_length = 100)]
     challenge: Zeroizing<String>,
@@ -93,51 +95,55 @@ struct OpenedPetition {
     pass: PetitionPass,
 }
 
-/// What a kind of petition needs in this estate now.
+/// The current threshold for one kind of petition in this estate.
 #[derive(Serialize, ToSchema)]
-struct PetitionTerms {
+#[schema(as = PetitionTerms)]
+struct PetitionRequirement {
     kind: PetitionKind,
     threshold: PetitionThreshold,
 }
 
-/// The petitions of an estate, as everybody sees them.
+/// The public view of an estate's petitions.
 #[derive(Serialize, ToSchema)]
 struct PublicPetitions {
-    /// Those that were handed in and rest on a roll, newest first.
+    /// The petitions that were handed in, newest first. Petitions without a roll are not listed.
     items: Vec<PetitionView>,
-    kinds: Vec<PetitionTerms>,
-    /// Whether the estate has a roll. If not, an initiator states the totals, and signers their phones and areas.
+    kinds: Vec<PetitionRequirement>,
+    /// Whether the estate has a roll. If not, the initiator declares the estate's totals, and each signer declares a phone number
+    /// and an area.
     has_roll: bool,
-    /// For how many days a petition can be signed and handed in.
+    /// The number of days during which a petition can be signed and handed in.
     open_days: u16,
 }
 
-/// What a petition has about one owner.
+/// The status of one owner's signature on a petition.
 #[derive(Serialize, ToSchema)]
-struct OwnSignature {
+#[schema(as = OwnSignature)]
+struct SignatureStatus {
     signed: bool,
-    /// The last signature or withdrawal.
+    /// The owner's latest signature or withdrawal.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
-    line: Option<OwnSignatureLine>,
+    line: Option<LatestSignatureAction>,
 }
 
-/// An owner's last line in a petition.
+/// An owner's latest signature or withdrawal.
 #[derive(Serialize, ToSchema)]
-struct OwnSignatureLine {
+#[schema(as = OwnSignatureLine)]
+struct LatestSignatureAction {
     units: Vec<Address>,
-    /// In 0.01 m².
+    /// The area in 0.01 m².
     area: u64,
-    /// Anything but `phone` was entered by the initiator.
+    /// How it was collected. `phone` means that the owner sent it; otherwise the initiator entered it.
     way: Way,
     #[schema(format = DateTime)]
     at: String,
 }
 
-impl OwnSignature {
+impl SignatureStatus {
     fn load(ctx: &mut Context<'_>, petition: &Petition, signer: &Signer) -> Result<Self> {
         let last = signing::find_own_line(ctx, petition, signer)?;
         let signed = last.as_ref().is_some_and(signatures::is_signature);
-        let line = last.map(|line| OwnSignatureLine {
+        let line = last.map(|line| LatestSignatureAction {
             units: convert_all(line.content.units),
             area: line.content.area,
             way: line.content.way,
@@ -163,7 +169,7 @@ pub(super) fn routes(router: &mut Router) {
     );
 }
 
-/// List the petitions that were handed in, and what a new one needs.
+/// List the petitions that were handed in, and the thresholds for new petitions.
 #[utoipa::path(get, path = "/api/v1/public/communities/{community}/petitions",
     tag = "petitions", security(()), params(CommunityPath),
     responses((status = 200, description = "Petitions and thresholds", body = PublicPetitions)))]
@@ -171,16 +177,16 @@ fn list_public_petitions(call: Call, path: PathParams<CommunityPath>) -> Pending
     call.query_anonymous(move |ctx| {
         let law = law::of_community(&communities::load_public(ctx, &path.community)?)?;
         let entitled = rolls::latest(ctx, &path.community)?.map(|version| version.total()).transpose()?;
-        let to_terms =
-            |&kind: &PetitionKind| PetitionTerms { kind, threshold: PetitionThreshold::new(kind.threshold(law), entitled) };
-        let kinds = PetitionKind::ALL.iter().map(to_terms).collect();
-        let listed = petitions::list_public(ctx, &path.community)?;
-        let items = PetitionView::list(ctx, &listed, Reader::Anybody)?;
+        let to_requirement =
+            |&kind: &PetitionKind| PetitionRequirement { kind, threshold: PetitionThreshold::new(kind.threshold(law), entitled) };
+        let kinds = PetitionKind::ALL.iter().map(to_requirement).collect();
+        let public_petitions = petitions::list_public(ctx, &path.community)?;
+        let items = PetitionView::list(ctx, &public_petitions, ViewerRole::Anybody)?;
         reply::json(200, &PublicPetitions { items, kinds, has_roll: entitled.is_some(), open_days: opening::OPEN_DAYS })
     })
 }
 
-/// Request the SMS code with which a petition is opened.
+/// Request an SMS code to open a petition.
 ///
 /// The reply does not reveal whether a code was sent, and the staff do not see the message.
 #[utoipa::path(post, path = "/api/v1/public/communities/{community}/petition-code",
@@ -197,7 +203,8 @@ async fn request_opening_code(call: Call, path: PathParams<CommunityPath>, body:
 
 /// Open a petition, as an owner.
 ///
-/// It needs nobody's consent, and the initiator is its first signer. It keeps the roll, the phones and the threshold of this moment.
+/// No approval is needed, and the initiator becomes the first signer. The petition keeps the current roll, phone numbers and
+/// threshold, even if they change later.
 #[utoipa::path(post, path = "/api/v1/public/communities/{community}/petitions",
     tag = "petitions", security(()), params(CommunityPath), request_body = PetitionRequest,
     responses((status = 201, description = "The petition's id and the initiator's pass", body = OpenedPetition)))]
@@ -206,11 +213,11 @@ async fn open_petition(call: Call, path: PathParams<CommunityPath>, body: Body<P
     let submitter = call.count_submission(Submission::Petition);
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let PetitionRequest { kind, text, entitled, owner, challenge, code } = body.read()?;
-        let entitled = entitled.map(|StatedOwners { people, area }| Weight { people, area });
+        let entitled = entitled.map(|DeclaredOwnerTotals { people, area }| Weight { people, area });
         let new = NewPetition { kind: fields::parse_enum("kind", &kind)?, text, entitled };
-        match opening::open(ctx, &path.community, (&owner.into(), submitter), (&challenge, &code), &new)? {
+        match opening::open_petition(ctx, &path.community, (&owner.into(), submitter), (&challenge, &code), &new)? {
             Ok((petition, initiator)) => {
-                let pass = initiator.write_opening_pass(ctx, &path.community)?.into();
+                let pass = initiator.write_long_lived_pass(ctx, &path.community)?.into();
                 Ok(Ok(reply::json(201, &OpenedPetition { id: petition.row.id, pass })?))
             }
             Err(refusal) => Ok(Err(refusal)),
@@ -221,13 +228,13 @@ async fn open_petition(call: Call, path: PathParams<CommunityPath>, body: Body<P
 
 /// Get a petition.
 ///
-/// Until it is handed in, it is listed nowhere, so only those who were given its link find it.
+/// A petition is not publicly listed until it is handed in. Before that, visitors need its link.
 #[utoipa::path(get, path = "/api/v1/public/communities/{community}/petitions/{petition}",
     tag = "petitions", security(()), params(PetitionPath), responses((status = 200, description = "The petition", body = PetitionView)))]
 fn show_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
-        let petition = petitions::load(ctx, &path.community, &path.petition)?;
-        reply::json(200, &PetitionView::new(ctx, &petition, Reader::Anybody)?)
+        let petition = petitions::load_petition(ctx, &path.community, &path.petition)?;
+        reply::json(200, &PetitionView::new(ctx, &petition, ViewerRole::Anybody)?)
     })
 }
 
@@ -238,13 +245,13 @@ fn show_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
 fn print_petition_form(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.query_anonymous(move |ctx| {
-        let petition = petitions::load(ctx, &path.community, &path.petition)?;
+        let petition = petitions::load_petition(ctx, &path.community, &path.petition)?;
         let (html, policy) = render_form(ctx, service.web_origin(), &petition)?.to_html_with_policy();
         Ok(reply::with_header(reply::with_html_headers(reply::raw(html), policy), "X-Robots-Tag", "noindex".into()))
     })
 }
 
-/// Request an SMS code, to sign a petition or to look at one's signature.
+/// Request an SMS code to sign a petition or to check your signature.
 ///
 /// The code goes to the phone that the roll had when the petition began. The reply does not reveal whether a code was sent, and the
 /// staff do not see the message.
@@ -255,7 +262,7 @@ async fn request_signer_code(call: Call, path: PathParams<PetitionPath>, body: B
     call.check_attempt_limit()?;
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let claimant = Claimant::from(body.read()?);
-        let petition = petitions::load(ctx, &path.community, &path.petition)?;
+        let petition = petitions::load_petition(ctx, &path.community, &path.petition)?;
         let challenge = signing::send_code(ctx, &petition, &claimant)?;
         Ok(Ok(reply::json(202, &PetitionChallenge { challenge })?))
     })
@@ -264,7 +271,7 @@ async fn request_signer_code(call: Call, path: PathParams<PetitionPath>, body: B
 
 /// Exchange the SMS code for a signer's pass.
 ///
-/// The pass is valid for an hour, for this petition alone.
+/// The pass is valid for one hour, and only for this petition.
 #[utoipa::path(post, path = "/api/v1/public/communities/{community}/petitions/{petition}/pass",
     tag = "petitions", security(()), params(PetitionPath), request_body = PetitionerProof,
     responses((status = 201, description = "The pass", body = PetitionPass)))]
@@ -272,7 +279,7 @@ async fn create_signer_pass(call: Call, path: PathParams<PetitionPath>, body: Bo
     call.check_attempt_limit()?;
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let PetitionerProof { owner, challenge, code } = body.read()?;
-        let petition = petitions::load(ctx, &path.community, &path.petition)?;
+        let petition = petitions::load_petition(ctx, &path.community, &path.petition)?;
         match signing::issue_pass(ctx, &petition, &owner.into(), (&challenge, &code))? {
             Ok(pass) => Ok(Ok(reply::json(201, &PetitionPass::from(pass))?)),
             Err(refusal) => Ok(Err(refusal)),
@@ -282,51 +289,51 @@ async fn create_signer_pass(call: Call, path: PathParams<PetitionPath>, body: Bo
 }
 
 fn load_for_signer(ctx: &mut Context<'_>, path: &PetitionPath, pass: &str) -> Result<(Petition, Signer)> {
-    let petition = petitions::load(ctx, &path.community, &path.petition)?;
-    let signer = signing::authenticate(ctx, &petition, pass)?;
+    let petition = petitions::load_petition(ctx, &path.community, &path.petition)?;
+    let signer = signing::authenticate_signer(ctx, &petition, pass)?;
     Ok((petition, signer))
 }
 
-/// Get one's own signature.
+/// Get the status of your own signature.
 #[utoipa::path(get, path = "/api/v1/public/communities/{community}/petitions/{petition}/signature",
     tag = "petitions", security(()), params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The signer's pass")),
-    responses((status = 200, description = "What the petition has about the owner", body = OwnSignature)))]
+    responses((status = 200, description = "The status of the owner's signature", body = SignatureStatus)))]
 fn show_own_signature(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
     let pass = call.secret();
     call.query_anonymous(move |ctx| {
         let (petition, signer) = load_for_signer(ctx, &path, &pass)?;
-        reply::json(200, &OwnSignature::load(ctx, &petition, &signer)?)
+        reply::json(200, &SignatureStatus::load(ctx, &petition, &signer)?)
     })
 }
 
 /// Sign a petition.
 ///
-/// The initiator and the supervisors can read the signature with flat and name. Signing again changes nothing.
+/// The initiator and the supervisors can see the signer's flat and name. Signing again changes nothing.
 #[utoipa::path(put, path = "/api/v1/public/communities/{community}/petitions/{petition}/signature",
     tag = "petitions", security(()), params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The signer's pass")),
-    responses((status = 200, description = "What the petition has about the owner", body = OwnSignature)))]
+    responses((status = 200, description = "The status of the owner's signature", body = SignatureStatus)))]
 async fn sign_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
     let pass = call.secret();
     let signed = call.write_anonymous_value(move |ctx| {
         let (mut petition, signer) = load_for_signer(ctx, &path, &pass)?;
-        signing::sign(ctx, &mut petition, &signer)?;
-        reply::json(200, &OwnSignature::load(ctx, &petition, &signer)?)
+        signing::sign_petition(ctx, &mut petition, &signer)?;
+        reply::json(200, &SignatureStatus::load(ctx, &petition, &signer)?)
     });
     Ok(reply::send(signed.await?))
 }
 
-/// Withdraw one's signature.
+/// Withdraw your signature.
 ///
-/// This is possible until the petition is handed in, also for a signature that the initiator entered.
+/// This is possible until the petition is handed in, even if the initiator entered the signature.
 #[utoipa::path(delete, path = "/api/v1/public/communities/{community}/petitions/{petition}/signature",
     tag = "petitions", security(()), params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The signer's pass")),
-    responses((status = 200, description = "What the petition has about the owner", body = OwnSignature)))]
+    responses((status = 200, description = "The status of the owner's signature", body = SignatureStatus)))]
 async fn withdraw_signature(call: Call, path: PathParams<PetitionPath>) -> Answer {
     let pass = call.secret();
     let withdrawn = call.write_anonymous_value(move |ctx| {
         let (mut petition, signer) = load_for_signer(ctx, &path, &pass)?;
-        signing::withdraw(ctx, &mut petition, &signer)?;
-        reply::json(200, &OwnSignature::load(ctx, &petition, &signer)?)
+        signing::withdraw_signature(ctx, &mut petition, &signer)?;
+        reply::json(200, &SignatureStatus::load(ctx, &petition, &signer)?)
     });
     Ok(reply::send(withdrawn.await?))
 }

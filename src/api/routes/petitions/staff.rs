@@ -1,21 +1,21 @@
-//! Petitions at the desk. There is no route with which the staff change one.
+//! Staff routes for petitions. They are read-only: the staff cannot change a petition.
 
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::api::print::petitions::render_table;
 use crate::api::routes::petitions::PetitionPath;
-use crate::api::routes::petitions::views::{PetitionDetails, PetitionView, Reader};
+use crate::api::routes::petitions::views::{PetitionDetails, PetitionView, ViewerRole};
 use crate::api::{Answer, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, reply};
 use crate::flows::petitions::supervision;
 use crate::flows::{Right, access};
 
-/// The petitions that the caller may know of.
+/// The petitions that the caller may see.
 #[derive(Serialize, ToSchema)]
 struct StaffPetitions {
     /// Newest first.
     items: Vec<PetitionView>,
-    /// Whether the caller is a supervisor who is not on the committee.
+    /// Whether the caller may read the signers' names. Only supervisors who are not on the committee may.
     may_read_names: bool,
 }
 
@@ -25,28 +25,29 @@ pub(super) fn routes(router: &mut Router) {
 
 /// List petitions.
 ///
-/// Supervisors get all. The chair and the members get only those that were handed in.
+/// Supervisors get all petitions. The chair and the members get only those that were handed in.
 #[utoipa::path(get, path = "/api/v1/communities/{community}/petitions",
     tag = "petitions", params(CommunityPath), responses((status = 200, description = "The petitions", body = StaffPetitions)))]
 fn list_petitions(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeePetitions)?;
-        let (petitions, may_read_names) = (supervision::list(ctx, &access)?, supervision::may_read_names(&access));
-        let reader = if may_read_names { Reader::Supervisor } else { Reader::Anybody };
-        reply::json(200, &StaffPetitions { items: PetitionView::list(ctx, &petitions, reader)?, may_read_names })
+        let (petitions, may_read_names) =
+            (supervision::list_visible_petitions(ctx, &access)?, supervision::may_read_names(&access));
+        let viewer = if may_read_names { ViewerRole::Supervisor } else { ViewerRole::Anybody };
+        reply::json(200, &StaffPetitions { items: PetitionView::list(ctx, &petitions, viewer)?, may_read_names })
     })
 }
 
-/// Get a petition with its names, as a supervisor.
+/// Get a petition with the signers' names, as a supervisor.
 ///
-/// The initiator is shown who read them. The audit log has no entry, because the chair reads it.
+/// The initiator can see who has read the names. No audit entry is written, because the chair can read the audit log.
 #[utoipa::path(get, path = "/api/v1/communities/{community}/petitions/{petition}",
     tag = "petitions", params(PetitionPath), responses((status = 200, description = "The petition", body = PetitionDetails)))]
 async fn read_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
     let details = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeePetitioners)?;
-        let petition = supervision::load_for_reading(ctx, &access, &path.petition)?;
-        reply::json(200, &PetitionDetails::new(ctx, &petition, Reader::Supervisor)?)
+        let petition = supervision::load_and_record_access(ctx, &access, &path.petition)?;
+        reply::json(200, &PetitionDetails::new(ctx, &petition, ViewerRole::Supervisor)?)
     });
     Ok(reply::send(details.await?))
 }
@@ -58,7 +59,7 @@ async fn read_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
 async fn print_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
     let page = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeePetitioners)?;
-        let petition = supervision::load_for_reading(ctx, &access, &path.petition)?;
+        let petition = supervision::load_and_record_access(ctx, &access, &path.petition)?;
         Ok(reply::page(&render_table(ctx, &petition, true)?.to_html()))
     });
     Ok(reply::send(page.await?))

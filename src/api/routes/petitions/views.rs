@@ -22,7 +22,7 @@ use crate::store::Millis;
 /// The reply to a request for a code. It does not reveal whether a code was sent.
 #[derive(Serialize, ToSchema)]
 pub(super) struct PetitionChallenge {
-    /// Send it back together with the code.
+    /// Send this value back together with the SMS code.
     #[schema(value_type = String)]
     pub(super) challenge: Zeroizing<String>,
 }
@@ -43,18 +43,18 @@ impl From<(Zeroizing<String>, Millis)> for PetitionPass {
     }
 }
 
-/// How many have to sign.
+/// The support that a petition needs.
 #[derive(Serialize, ToSchema)]
 pub(super) struct PetitionThreshold {
-    /// Absent if the law names a number of owners.
+    /// The required percentage. Missing if the law requires a fixed number of owners instead.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     percent: Option<u8>,
-    /// Whether people alone count, people and area, or either of them.
+    /// The measure that must reach the threshold: people only, both people and area, or either one.
     of: Measure,
-    /// The least number of people. Absent as long as the number of all owners is unknown.
+    /// The minimum number of signers. Missing while the total number of owners is unknown.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     people: Option<u64>,
-    /// The least area in 0.01 m², if area counts.
+    /// The minimum area in 0.01 m². Missing if area does not count.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     area: Option<u64>,
     citation: Citation,
@@ -75,42 +75,45 @@ impl PetitionThreshold {
     }
 }
 
-/// Who looks at a petition.
+/// The role of the person who views a petition. It decides which totals are shown.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Reader {
+pub(super) enum ViewerRole {
     Anybody,
     Initiator,
     Supervisor,
 }
 
-/// A petition (联名), without names.
+/// A petition (联名), without the signers' names.
 #[derive(Serialize, ToSchema)]
 #[schema(as = Petition)]
 pub(super) struct PetitionView {
     id: String,
     kind: PetitionKind,
-    /// The initiator's words.
+    /// The text that the initiator wrote.
     text: String,
     state: PetitionState,
     #[schema(format = DateTime)]
     opened_at: String,
-    /// When it lapses, unless it is handed in before.
+    /// When the petition expires, unless it is handed in earlier.
     #[schema(format = DateTime)]
     closes_at: String,
-    /// False if the estate had no roll when the petition began. Then all figures are as people stated them (未核对).
+    /// False if the estate had no roll when the petition began. All figures are then self-declared and unverified (未核对).
     has_roll: bool,
-    /// All owners when the petition began.
+    /// The number and area of all owners when the petition began.
     entitled: PeopleAndArea,
     threshold: PetitionThreshold,
-    /// How many have signed. Without a roll it is as private as `signed`, because signing for a flat would show whether it had signed.
+    /// The number of signers. For a petition without a roll, it is present only together with `signed`. Otherwise anybody could
+    /// sign for a flat and see from the count whether that flat had already signed.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     signers: Option<u64>,
-    /// Until the petition is handed in, only for the initiator and supervisors: a running total of area would show who signed.
+    /// The number and area of the signers. Until the petition is handed in, only the initiator and supervisors get it, because
+    /// changes in the total area would reveal who signed.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     signed: Option<PeopleAndArea>,
-    /// Whether the area in `signed` is rounded down to a whole per cent. Only the initiator and supervisors get it exact.
+    /// Whether the area in `signed` is rounded down to a whole percent of the total. Only the initiator and supervisors get the
+    /// exact area.
     area_is_rounded: bool,
-    /// Whether enough have signed. Present with `signed`.
+    /// Whether the threshold is reached. Present only together with `signed`.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     reached: Option<bool>,
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
@@ -120,16 +123,16 @@ pub(super) struct PetitionView {
     /// SHA-256 of the table that was handed in.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     digest: Option<String>,
-    /// Whether an owner with a phone hears by SMS of a signature that the initiator enters.
+    /// Whether owners get an SMS when the initiator enters a signature for them.
     tells_owner: bool,
 }
 
 impl PetitionView {
-    pub(super) fn new(ctx: &mut Context<'_>, petition: &Petition, reader: Reader) -> Result<Self> {
+    pub(super) fn new(ctx: &mut Context<'_>, petition: &Petition, viewer: ViewerRole) -> Result<Self> {
         let (Petition { row, list }, law, entitled) = (petition, petition.law()?, petition.entitled());
-        let sum = signatures::count(ctx, petition)?;
-        let signed = (reader != Reader::Anybody || row.handed_in_at.is_some()).then_some(sum);
-        let area_is_rounded = reader == Reader::Anybody;
+        let sum = signatures::count_signers(ctx, petition)?;
+        let signed = (viewer != ViewerRole::Anybody || row.handed_in_at.is_some()).then_some(sum);
+        let area_is_rounded = viewer == ViewerRole::Anybody;
         let area = if area_is_rounded { round_area(sum.area, entitled.area) } else { sum.area };
         let due = petition.find_due_day(ctx)?.zip(law.duty(row.kind.duty()));
         Ok(Self {
@@ -145,101 +148,103 @@ impl PetitionView {
             signers: (petition.has_roll() || signed.is_some()).then_some(sum.people),
             signed: signed.map(|signed| Weight { area, ..signed }.into()),
             area_is_rounded,
-            reached: signed.map(|signed| petition.is_reached(signed, entitled)).transpose()?,
+            reached: signed.map(|signed| petition.reaches_threshold(signed, entitled)).transpose()?,
             handed_in_at: row.handed_in_at.map(to_rfc3339),
             due: due.map(|(day, rule)| DueDay::new(day, rule)),
             digest: list.figures.digest.map(|digest| digest.to_string()),
-            tells_owner: initiator::tells_owner(ctx, petition)?,
+            tells_owner: initiator::can_notify_owners(ctx, petition)?,
         })
     }
 
-    pub(super) fn list(ctx: &mut Context<'_>, petitions: &[Petition], reader: Reader) -> Result<Vec<Self>> {
-        petitions.iter().map(|petition| Self::new(ctx, petition, reader)).collect()
+    pub(super) fn list(ctx: &mut Context<'_>, petitions: &[Petition], viewer: ViewerRole) -> Result<Vec<Self>> {
+        petitions.iter().map(|petition| Self::new(ctx, petition, viewer)).collect()
     }
 }
 
-/// A signature that counts.
+/// A valid signature.
 #[derive(Serialize, ToSchema)]
 struct PetitionSignature {
     id: String,
     units: Vec<Address>,
     /// The names of all right holders.
     name: String,
-    /// In 0.01 m².
+    /// The area in 0.01 m².
     area: u64,
     way: Way,
     #[schema(format = DateTime)]
     at: String,
-    /// Whether the initiator may take it out.
+    /// Whether the initiator may remove this signature.
     may_strike: bool,
-    /// Whether the newest roll has this name in this flat. Only for supervisors, and only with `check`.
+    /// Whether the newest roll lists this name for this flat. Only supervisors get it, and only when `check` is present.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     on_roll: Option<bool>,
 }
 
-/// A petition that began without a roll, counted by the newest one.
+/// A recount against the newest roll, for a petition that began without a roll.
 #[derive(Serialize, ToSchema)]
-struct PetitionCheck {
+#[schema(as = PetitionCheck)]
+struct PetitionRecount {
     signed: PeopleAndArea,
     entitled: PeopleAndArea,
     reached: bool,
 }
 
-/// A supervisor who has read the names.
+/// A supervisor who has read the signers' names.
 #[derive(Serialize, ToSchema)]
 struct PetitionReader {
     name: String,
-    /// The last time.
+    /// When the supervisor last read the names.
     #[schema(format = DateTime)]
     at: String,
 }
 
-/// A petition with its names.
+/// A petition with the signers' names.
 #[derive(Serialize, ToSchema)]
 pub(super) struct PetitionDetails {
     petition: PetitionView,
-    /// In the order of arrival.
+    /// The valid signatures, in order of arrival.
     signatures: Vec<PetitionSignature>,
-    /// The initiator gets it only after handing in: before, they could use it to find out who is on the roll.
+    /// The recount against the newest roll. The initiator gets it only after handing in the petition, because it could otherwise
+    /// be used to find out who is on the roll.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
-    check: Option<PetitionCheck>,
+    check: Option<PetitionRecount>,
     readers: Vec<PetitionReader>,
-    /// Whether the estate has a supervisor, who would see the petition at the desk.
+    /// Whether the estate has a supervisor, who can see the petition in the staff pages.
     has_supervisor: bool,
-    /// The table that was handed in. Its SHA-256 in UTF-8 is the petition's `digest`.
+    /// The table that was handed in, as CSV. The petition's `digest` is the SHA-256 of its UTF-8 bytes.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     csv: Option<String>,
 }
 
 impl PetitionDetails {
-    pub(super) fn new(ctx: &mut Context<'_>, petition: &Petition, reader: Reader) -> Result<Self> {
-        let (lines, is_handed_in) = (signatures::list(ctx, petition)?, petition.row.handed_in_at.is_some());
-        let is_supervisor = reader == Reader::Supervisor;
+    pub(super) fn new(ctx: &mut Context<'_>, petition: &Petition, viewer: ViewerRole) -> Result<Self> {
+        let (lines, is_handed_in) = (signatures::list_valid_signatures(ctx, petition)?, petition.row.handed_in_at.is_some());
+        let is_supervisor = viewer == ViewerRole::Supervisor;
         let check = if is_supervisor || is_handed_in { supervision::check_against_roll(ctx, petition, &lines)? } else { None };
-        let marks = check.as_ref().filter(|_| is_supervisor).map(|check| &check.is_on_roll);
+        let on_roll_flags = check.as_ref().filter(|_| is_supervisor).map(|check| &check.is_on_roll);
         let signatures = lines.into_iter().enumerate().map(|(position, line)| PetitionSignature {
-            may_strike: initiator::may_strike(petition, &line),
+            may_strike: initiator::may_remove_signature(petition, &line),
             id: line.row.id,
             units: convert_all(line.content.units),
             name: line.content.names.join("、"),
             area: line.content.area,
             way: line.content.way,
             at: to_rfc3339(line.row.signed_at),
-            on_roll: marks.and_then(|marks| marks.get(position)).copied(),
+            on_roll: on_roll_flags.and_then(|on_roll_flags| on_roll_flags.get(position)).copied(),
         });
         let signatures = signatures.collect();
-        let to_view = |check: supervision::RollCheck| {
-            let reached = petition.is_reached(check.signed, check.entitled);
-            reached.map(|reached| PetitionCheck { signed: check.signed.into(), entitled: check.entitled.into(), reached })
+        let to_view = |check: supervision::RollComparison| {
+            let reached = petition.reaches_threshold(check.signed, check.entitled);
+            reached.map(|reached| PetitionRecount { signed: check.signed.into(), entitled: check.entitled.into(), reached })
         };
         let readers = initiator::list_readers(ctx, petition)?.into_iter();
         Ok(Self {
-            petition: PetitionView::new(ctx, petition, reader)?,
+            petition: PetitionView::new(ctx, petition, viewer)?,
             signatures,
             check: check.map(to_view).transpose()?,
             readers: readers.map(|(name, at)| PetitionReader { name, at: to_rfc3339(at) }).collect(),
             has_supervisor: supervision::has_supervisor(ctx, petition)?,
-            csv: if is_handed_in { Some(table::open(ctx, &petition.list)?.csv) } else { None },
+            csv: if is_handed_in { Some(table::load_table(ctx, &petition.list)?.csv) } else { None },
         })
     }
 }

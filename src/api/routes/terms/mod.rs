@@ -1,4 +1,5 @@
-//! The committee's term (任期): its members and offices, their changes, the hand-over, and the polls that follow.
+//! Staff routes for the committee's term (任期): members, offices, membership changes, the hand-over, and polls about the
+//! committee.
 
 mod public;
 mod views;
@@ -20,7 +21,7 @@ use crate::assembly::term::{EventKind, Office};
 use crate::flows::access::{self, Caller, CommunityAccess};
 use crate::flows::committee::{self, PollPurpose, StoredTerm};
 use crate::flows::idempotency::Reply;
-use crate::flows::terms::{self, NewMember, NextPoll};
+use crate::flows::terms::{self, CommitteePollRequest, NewMember};
 use crate::flows::{Context, Error, Refusal, Right};
 
 /// Path parameters of a term.
@@ -54,20 +55,20 @@ struct EventPath {
     event: String,
 }
 
-/// A committee that was elected elsewhere.
+/// A committee that was elected outside this service.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewTerm {
     #[schema(format = Date, example = "2025-05-31")]
     starts_on: String,
-    /// The last day.
+    /// The last day of the term.
     #[schema(format = Date, example = "2030-05-31")]
     ends_on: String,
     #[schema(minimum = 1, maximum = 25)]
     seats: u16,
     #[schema(min_items = 1, max_items = 25)]
     members: Vec<NewTermMember>,
-    /// By rank.
+    /// The alternate members, in the order in which they fill vacancies.
     #[serde(default)]
     #[schema(max_items = 25)]
     alternates: Vec<NewTermMember>,
@@ -78,9 +79,9 @@ struct NewTerm {
 struct NewTermMember {
     #[schema(min_length = 1, max_length = 40)]
     name: String,
-    /// A flat of this person on the roll. Without it, the flat is looked up by name.
+    /// A flat that this person owns according to the roll. If omitted, the flat is looked up by name.
     unit: Option<Unit>,
-    /// An alternate has none.
+    /// The member's office. Omit it for an alternate.
     office: Option<Office>,
 }
 
@@ -88,14 +89,14 @@ struct NewTermMember {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct TermUpdate {
-    /// It cannot be changed for a committee that was elected here.
+    /// The first day of the term. It cannot be changed if the committee was elected through this service.
     #[schema(format = Date)]
     starts_on: String,
     #[schema(format = Date)]
     ends_on: String,
-    /// The id of the member who is 主任.
+    /// The id of the member who is the director (主任).
     director: Option<String>,
-    /// The ids of the members who are 副主任.
+    /// The ids of the members who are deputy directors (副主任).
     #[serde(default)]
     deputies: Vec<String>,
 }
@@ -105,21 +106,22 @@ struct TermUpdate {
 struct TermMemberUpdate {
     #[schema(min_length = 1, max_length = 40)]
     name: String,
-    /// A flat of this person on the roll. Without it, the flat is looked up by name.
+    /// A flat that this person owns according to the roll. If omitted, the flat is looked up by name.
     unit: Option<Unit>,
-    /// The id of the person's account, if they are a chair or a member already. If omitted, it is not changed.
+    /// The id of the person's account, which must already have the role `chair` or `member`. If omitted, the linked account stays
+    /// the same.
     account: Option<String>,
 }
 
-/// The winner of a by-election that was held elsewhere.
+/// The winner of a by-election that was held outside this service.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct ElectedMember {
     #[schema(min_length = 1, max_length = 40)]
     name: String,
-    /// A flat of this person on the roll. Without it, the flat is looked up by name.
+    /// A flat that this person owns according to the roll. If omitted, the flat is looked up by name.
     unit: Option<Unit>,
-    /// By default today.
+    /// The date on which the change took effect. The default is today.
     #[schema(format = Date)]
     day: Option<String>,
 }
@@ -127,11 +129,11 @@ struct ElectedMember {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewTermEvent {
-    /// `recalled` and `elected` are for decisions that the assembly took elsewhere.
+    /// The kind of change. Use `recalled` and `elected` only for decisions that the assembly took outside this service.
     kind: EventKind,
     /// The id of a member or an alternate.
     member: String,
-    /// By default today.
+    /// The date on which the change took effect. The default is today.
     #[schema(format = Date)]
     day: Option<String>,
 }
@@ -139,14 +141,14 @@ struct NewTermEvent {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewTermInvitation {
-    /// The id of a sitting member. Without it, the supervisor invites a caretaker.
+    /// The id of a current member. A supervisor omits it to invite a caretaker (a temporary chair).
     member: Option<String>,
 }
 
-/// A one-time link. It cannot be shown again.
+/// A single-use invitation link. It cannot be shown again.
 #[derive(Serialize, ToSchema)]
 struct TermInvitation {
-    /// Send it to the person privately, so that nobody else can read it.
+    /// Send the link privately, so that only the invited person can read it.
     link: String,
     #[schema(format = DateTime)]
     expires_at: String,
@@ -156,7 +158,7 @@ struct TermInvitation {
 #[serde(deny_unknown_fields)]
 struct NewTermPoll {
     purpose: PollPurpose,
-    /// For a recall: one entry for each member.
+    /// For a recall: one item for each member to be recalled.
     #[serde(default)]
     #[schema(max_items = 25)]
     recalls: Vec<NewRecall>,
@@ -165,9 +167,9 @@ struct NewTermPoll {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewRecall {
-    /// The id of a sitting member.
+    /// The id of a current member.
     member: String,
-    /// The text of the matter. It can be written in the draft.
+    /// The grounds for the recall. They can also be added later, in the poll's draft.
     #[serde(default)]
     #[schema(max_length = 200_000)]
     grounds: String,
@@ -194,14 +196,14 @@ fn parse_day(field: &str, text: &str) -> Result<Date, Error> {
     day.ok_or_else(|| Error::field(format!("/{field}"), "not_a_date", messages))
 }
 
-fn term_reply(ctx: &mut Context<'_>, status: u16, stored: &StoredTerm) -> Result<Reply> {
-    Ok(reply::with_version(reply::json(status, &Term::load(ctx, stored, true)?)?, stored.version))
+fn respond_with_term(ctx: &mut Context<'_>, status: u16, stored_term: &StoredTerm) -> Result<Reply> {
+    Ok(reply::with_version(reply::json(status, &Term::load(ctx, stored_term, true)?)?, stored_term.version))
 }
 
 fn lock_term(ctx: &mut Context<'_>, caller: &Caller, community: &str, id: &str) -> Result<(CommunityAccess, StoredTerm)> {
     let access = access::authorize(ctx, caller, community, Right::KeepTerm)?;
-    let stored = committee::lock(ctx, &access, id)?;
-    Ok((access, stored))
+    let stored_term = committee::lock_term(ctx, &access, id)?;
+    Ok((access, stored_term))
 }
 
 pub(super) fn routes(router: &mut Router) {
@@ -229,19 +231,19 @@ fn list_terms(call: Call, path: PathParams<CommunityPath>, page: QueryParams<Pag
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeTerm)?;
         let (limit, [before]) = (page.fetch_limit()?, page.after_key()?);
-        let current = committee::find_current(ctx, access.community())?.map(|stored| stored.number);
+        let current = committee::find_current(ctx, access.community())?.map(|stored_term| stored_term.number);
         let mut views = Vec::new();
-        for stored in committee::page(ctx, access.community(), parse_cursor_key(&before, i64::MAX)?, limit)? {
-            views.push(Term::load(ctx, &stored, current == Some(stored.number))?);
+        for stored_term in committee::list_terms(ctx, access.community(), parse_cursor_key(&before, i64::MAX)?, limit)? {
+            views.push(Term::load(ctx, &stored_term, current == Some(stored_term.number))?);
         }
         reply::json(200, &Page::new(views, limit, |term| [term.number().to_string()], |term| term))
     })
 }
 
-/// Enter a committee that was elected elsewhere.
+/// Enter a committee that was elected outside this service.
 ///
-/// It becomes the current one, and its members are posted on the estate's board. An election on this service creates its term by
-/// itself when it becomes final. Only the chair and the supervisor may change terms.
+/// It becomes the current committee, and its members are posted on the estate's board. An election on this service creates its
+/// term automatically when the result becomes final. Only the chair and the supervisor may change terms.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/terms",
     tag = "terms", params(CommunityPath), request_body = NewTerm,
     responses((status = 201, description = "The term", body = Term, headers(("ETag" = String)))))]
@@ -252,62 +254,62 @@ fn create_term(call: Call, path: PathParams<CommunityPath>, body: Body<NewTerm>)
         let (starts_on, ends_on) = (parse_day("starts_on", &starts_on)?, parse_day("ends_on", &ends_on)?);
         let new =
             terms::NewTerm { starts_on, ends_on, seats, members: convert_all(members), alternates: convert_all(alternates) };
-        let stored = terms::create(ctx, &access, &new)?;
-        term_reply(ctx, 201, &stored)
+        let stored_term = terms::create_term(ctx, &access, &new)?;
+        respond_with_term(ctx, 201, &stored_term)
     })
 }
 
-/// Set the dates and the offices.
+/// Set a term's dates, director and deputy directors.
 ///
 /// A change is posted on the estate's board. A director who has an account becomes the chair.
 #[utoipa::path(put, path = "/api/v1/communities/{community}/terms/{term}",
-    tag = "terms", params(TermPath, ("If-Match" = String, Header, description = "The ETag read last")), request_body = TermUpdate,
+    tag = "terms", params(TermPath, ("If-Match" = String, Header, description = "The term's latest ETag")), request_body = TermUpdate,
     responses((status = 200, description = "The term", body = Term, headers(("ETag" = String)))))]
 fn update_term(call: Call, path: PathParams<TermPath>, body: Body<TermUpdate>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let (access, mut stored) = lock_term(ctx, caller, &path.community, &path.term)?;
-        if stored.version != version? {
+        let (access, mut stored_term) = lock_term(ctx, caller, &path.community, &path.term)?;
+        if stored_term.version != version? {
             return Err(Error::from(Refusal::Stale).into());
         }
         let TermUpdate { starts_on, ends_on, director, deputies } = body.read()?;
         let (starts_on, ends_on) = (parse_day("starts_on", &starts_on)?, parse_day("ends_on", &ends_on)?);
-        terms::update(ctx, &access, &mut stored, &terms::TermUpdate { starts_on, ends_on, director, deputies })?;
-        term_reply(ctx, 200, &stored)
+        terms::update_term(ctx, &access, &mut stored_term, &terms::TermUpdate { starts_on, ends_on, director, deputies })?;
+        respond_with_term(ctx, 200, &stored_term)
     })
 }
 
-/// Seat the winner of a by-election that was held elsewhere.
+/// Add the winner of a by-election that was held outside this service.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/terms/{term}/members",
     tag = "terms", params(TermPath), request_body = ElectedMember,
     responses((status = 201, description = "The term", body = Term, headers(("ETag" = String)))))]
 fn add_member(call: Call, path: PathParams<TermPath>, body: Body<ElectedMember>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let (access, mut stored) = lock_term(ctx, caller, &path.community, &path.term)?;
+        let (access, mut stored_term) = lock_term(ctx, caller, &path.community, &path.term)?;
         let ElectedMember { name, unit, day } = body.read()?;
         let day = day.map(|day| parse_day("day", &day)).transpose()?;
-        terms::add_member(ctx, &access, &mut stored, &NewTermMember { name, unit, office: None }.into(), day)?;
-        term_reply(ctx, 201, &stored)
+        terms::add_member(ctx, &access, &mut stored_term, &NewTermMember { name, unit, office: None }.into(), day)?;
+        respond_with_term(ctx, 201, &stored_term)
     })
 }
 
-/// Correct a member's name or flat, or name their account.
+/// Correct a member's name or flat, or link the member to an account.
 ///
-/// This also ends a doubt about whether the member is still an owner.
+/// This also clears the member's `in_doubt` flag.
 #[utoipa::path(put, path = "/api/v1/communities/{community}/terms/{term}/members/{member}",
     tag = "terms", params(MemberPath), request_body = TermMemberUpdate,
     responses((status = 200, description = "The term", body = Term, headers(("ETag" = String)))))]
 fn update_member(call: Call, path: PathParams<MemberPath>, body: Body<TermMemberUpdate>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let (access, mut stored) = lock_term(ctx, caller, &path.community, &path.term)?;
+        let (access, mut stored_term) = lock_term(ctx, caller, &path.community, &path.term)?;
         let TermMemberUpdate { name, unit, account } = body.read()?;
         let new = NewMember::from(NewTermMember { name, unit, office: None });
-        terms::update_member(ctx, &access, &mut stored, (&path.member, account.as_deref()), &new)?;
-        term_reply(ctx, 200, &stored)
+        terms::update_member(ctx, &access, &mut stored_term, (&path.member, account.as_deref()), &new)?;
+        respond_with_term(ctx, 200, &stored_term)
     })
 }
 
-/// Record that a member has left, or that an alternate has stepped in.
+/// Record that a member has left, or that an alternate has filled a vacancy.
 ///
 /// The change is posted on the estate's board. A member who leaves loses the role of chair or member at once.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/terms/{term}/events",
@@ -315,75 +317,75 @@ fn update_member(call: Call, path: PathParams<MemberPath>, body: Body<TermMember
     responses((status = 201, description = "The term", body = Term, headers(("ETag" = String)))))]
 fn record_event(call: Call, path: PathParams<TermPath>, body: Body<NewTermEvent>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let (access, mut stored) = lock_term(ctx, caller, &path.community, &path.term)?;
+        let (access, mut stored_term) = lock_term(ctx, caller, &path.community, &path.term)?;
         let NewTermEvent { kind, member, day } = body.read()?;
         let day = day.map(|day| parse_day("day", &day)).transpose()?;
-        terms::record_event(ctx, &access, &mut stored, (kind, &member), day)?;
-        term_reply(ctx, 201, &stored)
+        terms::record_event(ctx, &access, &mut stored_term, (kind, &member), day)?;
+        respond_with_term(ctx, 201, &stored_term)
     })
 }
 
-/// Take back an event that was recorded by mistake.
+/// Undo an event that was recorded by mistake.
 ///
-/// A correction is posted. What a poll decided cannot be taken back.
+/// A correction is posted on the estate's board. An event that resulted from a poll cannot be undone.
 #[utoipa::path(delete, path = "/api/v1/communities/{community}/terms/{term}/events/{event}",
-    tag = "terms", params(EventPath), responses((status = 204, description = "Taken back")))]
+    tag = "terms", params(EventPath), responses((status = 204, description = "Undone")))]
 fn withdraw_event(call: Call, path: PathParams<EventPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let (access, mut stored) = lock_term(ctx, caller, &path.community, &path.term)?;
-        terms::withdraw_event(ctx, &access, &mut stored, &path.event)?;
+        let (access, mut stored_term) = lock_term(ctx, caller, &path.community, &path.term)?;
+        terms::withdraw_event(ctx, &access, &mut stored_term, &path.event)?;
         Ok(reply::no_content())
     })
 }
 
-/// Invite a member to the desk, or a caretaker.
+/// Create an invitation link for a committee member or a caretaker (a temporary chair).
 ///
-/// The director's link grants the role `chair`, the others' `member`. These links stay valid after the hand-over. A caretaker
-/// becomes chair, and can be invited only while `outlook.needs_caretaker` is true.
+/// The director's link grants the role `chair`; the other members' links grant `member`. These links stay valid after the
+/// hand-over. A caretaker becomes chair, and can be invited only while `outlook.needs_caretaker` is true.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/terms/{term}/invitations",
     tag = "terms", params(TermPath), request_body = NewTermInvitation,
     responses((status = 201, description = "The link", body = TermInvitation)))]
 fn invite_member(call: Call, path: PathParams<TermPath>, body: Body<NewTermInvitation>) -> PendingAnswer {
     let service = call.shared_service();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let (access, mut stored) = lock_term(ctx, caller, &path.community, &path.term)?;
-        let invitation = committee::invite_member(ctx, &access, &mut stored, body.read()?.member.as_deref())?;
+        let (access, mut stored_term) = lock_term(ctx, caller, &path.community, &path.term)?;
+        let invitation = committee::invite_member(ctx, &access, &mut stored_term, body.read()?.member.as_deref())?;
         let link = service.invitation_link(&invitation.secret).to_string();
         reply::json(201, &TermInvitation { link, expires_at: to_rfc3339(invitation.expires_at) })
     })
 }
 
-/// Hand over (交接).
+/// Hand over (交接) to the new committee or the caretaker.
 ///
-/// Ends the roles `chair` and `member` of everybody who is not on the committee; after the term, of everybody but the caretaker.
-/// It is refused until one of those who stay is a chair.
+/// Removes the roles `chair` and `member` from everybody who is not on the committee. If the term has ended, only the caretaker
+/// keeps a role. The request is refused unless a chair would remain.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/terms/{term}/hand-over",
     tag = "terms", params(TermPath), responses((status = 204, description = "Handed over")))]
 fn hand_over(call: Call, path: PathParams<TermPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let (access, mut stored) = lock_term(ctx, caller, &path.community, &path.term)?;
-        committee::hand_over(ctx, &access, &mut stored)?;
+        let (access, mut stored_term) = lock_term(ctx, caller, &path.community, &path.term)?;
+        committee::hand_over(ctx, &access, &mut stored_term)?;
         Ok(reply::no_content())
     })
 }
 
 /// Create the draft of a recall (罢免), a by-election (补选) or the election of the next committee (换届).
 ///
-/// It takes over the arrangements of the estate's last poll. Only the chair and members may do this.
+/// The draft copies the settings of the estate's latest poll. Only the chair and members may do this.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/terms/{term}/polls",
     tag = "terms", params(TermPath), request_body = NewTermPoll,
     responses((status = 201, description = "A draft", body = Poll, headers(("Location" = String), ("ETag" = String)))))]
 fn begin_poll(call: Call, path: PathParams<TermPath>, body: Body<NewTermPoll, LARGE_BODY_LIMIT>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
-        let stored = committee::lock(ctx, &access, &path.term)?;
+        let stored_term = committee::lock_term(ctx, &access, &path.term)?;
         let NewTermPoll { purpose, recalls } = body.read()?;
         let next = match purpose {
-            PollPurpose::Recall => NextPoll::Recall(convert_all(recalls)),
-            PollPurpose::ByElection => NextPoll::ByElection,
-            PollPurpose::Renewal => NextPoll::Renewal,
+            PollPurpose::Recall => CommitteePollRequest::Recall(convert_all(recalls)),
+            PollPurpose::ByElection => CommitteePollRequest::ByElection,
+            PollPurpose::Renewal => CommitteePollRequest::Renewal,
         };
-        let poll = terms::begin_poll(ctx, &access, &stored, next)?;
+        let poll = terms::create_poll_draft(ctx, &access, &stored_term, next)?;
         let location = format!("/api/v1/communities/{}/polls/{}", path.community, poll.row.id);
         Ok(reply::with_header(poll_reply(201, &poll)?, "Location", location))
     })

@@ -1,16 +1,16 @@
-//! The committee, as everybody sees it.
+//! The public view of the committee.
 
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::api::routes::terms::views::photo_address;
+use crate::api::routes::terms::views::build_photo_url;
 use crate::api::{Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, reply};
 use crate::assembly::term::{Member, Office};
 use crate::flows::{committee, communities};
 
 #[derive(Serialize, ToSchema)]
 struct PublicCommittee {
-    /// Missing if the estate has no committee that the service knows of.
+    /// Missing if no committee is recorded for the estate.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     term: Option<PublicTerm>,
 }
@@ -19,21 +19,21 @@ struct PublicCommittee {
 struct PublicTerm {
     #[schema(format = Date)]
     starts_on: String,
-    /// The last day.
+    /// The last day of the term.
     #[schema(format = Date)]
     ends_on: String,
     has_ended: bool,
     seats: u16,
-    /// Whether so few members are left that a new committee has to be elected.
+    /// Whether so few members remain that a new committee must be elected.
     has_too_few: bool,
-    /// The id of the election. Missing if the committee was elected elsewhere.
+    /// The id of the poll that elected the committee. Missing if it was elected outside this service.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     poll: Option<String>,
-    /// The director first, then the deputies.
+    /// The current members. The director comes first, then the deputy directors.
     members: Vec<PublicMember>,
-    /// By rank.
+    /// The alternate members, in the order in which they fill vacancies.
     alternates: Vec<PublicMember>,
-    /// The ids of the notices of changes on the estate's board, with their days, newest first.
+    /// The membership changes that were posted on the estate's board, newest first.
     changes: Vec<PublicChange>,
 }
 
@@ -43,7 +43,7 @@ struct PublicMember {
     office: Office,
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     building: Option<String>,
-    /// The address of the photo that was published for the election.
+    /// The URL of the photo that was published for the election.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     photo: Option<String>,
 }
@@ -53,16 +53,16 @@ struct PublicChange {
     #[schema(format = Date)]
     day: String,
     name: String,
-    /// False if the member took a seat.
+    /// True if the member left the committee, false if the member joined it.
     left: bool,
-    /// The id of the notice.
+    /// The id of the board entry that announced the change.
     notice: String,
 }
 
 impl From<&Member> for PublicMember {
     fn from(member: &Member) -> Self {
         let building = member.holding.as_ref().map(|holding| holding.unit.building.clone()).filter(|name| !name.is_empty());
-        Self { name: member.name.clone(), office: member.office, building, photo: photo_address(member) }
+        Self { name: member.name.clone(), office: member.office, building, photo: build_photo_url(member) }
     }
 }
 

@@ -134,7 +134,7 @@ struct TermPoll {
     recalled: Vec<String>,
 }
 
-pub(super) fn photo_address(member: &Member) -> Option<String> {
+pub(super) fn build_photo_url(member: &Member) -> Option<String> {
     let candidacy = member.candidacy.as_ref()?;
     Some(format!("/api/v1/public/polls/{}/candidates/photos/{}", candidacy.poll, candidacy.photo.as_ref()?))
 }
@@ -142,7 +142,9 @@ pub(super) fn photo_address(member: &Member) -> Option<String> {
 impl TermMember {
     fn load(ctx: &mut Context<'_>, community: &str, member: &Member) -> Result<Self, Error> {
         let account = match &member.account {
-            Some(account) => membership::list_in_community(ctx.conn, community, account)?.pop().map(|held| held.account_id),
+            Some(account) => {
+                membership::list_in_community(ctx.conn, community, account)?.pop().map(|membership| membership.account_id)
+            }
             None => None,
         };
         Ok(Self {
@@ -152,7 +154,7 @@ impl TermMember {
             standing: member.standing(),
             unit: member.holding.as_ref().map(|holding| holding.unit.clone().into()),
             in_doubt: member.is_in_doubt(),
-            photo: photo_address(member),
+            photo: build_photo_url(member),
             account,
             invited: member.invitation.is_some(),
         })
@@ -160,9 +162,9 @@ impl TermMember {
 }
 
 impl TermOutlook {
-    fn load(ctx: &mut Context<'_>, stored: &StoredTerm) -> Result<Self, Error> {
-        let (law, today) = committee::load_law_and_today(ctx, &stored.community)?;
-        let duties = terms::list_duties(ctx, stored)?.into_iter().filter_map(|open| {
+    fn load(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<Self, Error> {
+        let (law, today) = committee::load_law_and_today(ctx, &stored_term.community)?;
+        let duties = terms::list_duties(ctx, stored_term)?.into_iter().filter_map(|open| {
             let (due, citation) = (law.due(open.duty, open.since)?.to_string(), Citation::new(law.duty(open.duty)?));
             Some(TermDuty { duty: open.duty, due, event: open.event, member: open.member, citation })
         });
@@ -170,12 +172,13 @@ impl TermOutlook {
         Ok(Self {
             today: today.to_string(),
             duties: duties.collect(),
-            vacancies: stored.term.count_vacancies(),
-            tied_poll: stored.term.tied_seats.as_ref().map(|tied| tied.poll.clone()),
-            next_alternate: stored.term.next_alternate().map(|member| member.id.clone()),
-            polls: committee::list_running_polls(ctx, stored)?.into_iter().map(to_poll).collect(),
-            leaving: committee::list_leaving_staff(ctx, stored)?.map(|staff| staff.into_iter().map(|row| row.name).collect()),
-            needs_caretaker: committee::needs_caretaker(ctx, stored)?,
+            vacancies: stored_term.term.count_vacancies(),
+            tied_poll: stored_term.term.tied_seats.as_ref().map(|tied| tied.poll.clone()),
+            next_alternate: stored_term.term.next_alternate().map(|member| member.id.clone()),
+            polls: committee::list_running_polls(ctx, stored_term)?.into_iter().map(to_poll).collect(),
+            leaving: committee::list_leaving_staff(ctx, stored_term)?
+                .map(|staff| staff.into_iter().map(|row| row.name).collect()),
+            needs_caretaker: committee::needs_caretaker(ctx, stored_term)?,
             seat_ends: Citation::new(&law.seat_ends),
             recall: Citation::new(&law.recall),
             after_term: Citation::new(&law.after_term),
@@ -184,16 +187,16 @@ impl TermOutlook {
 }
 
 impl Term {
-    pub(super) fn load(ctx: &mut Context<'_>, stored: &StoredTerm, is_current: bool) -> Result<Self> {
-        let (term, (_, today)) = (&stored.term, committee::load_law_and_today(ctx, &stored.community)?);
+    pub(super) fn load(ctx: &mut Context<'_>, stored_term: &StoredTerm, is_current: bool) -> Result<Self> {
+        let (term, (_, today)) = (&stored_term.term, committee::load_law_and_today(ctx, &stored_term.community)?);
         let to_event =
             |Event { id, kind, member, day, poll, notice }| TermEvent { id, kind, member, day: day.to_string(), poll, notice };
-        let members = term.members.iter().map(|member| TermMember::load(ctx, &stored.community, member));
+        let members = term.members.iter().map(|member| TermMember::load(ctx, &stored_term.community, member));
         let members = members.collect::<Result<_, Error>>()?;
         Ok(Self {
-            id: stored.id.clone(),
-            version: stored.version,
-            number: stored.number,
+            id: stored_term.id.clone(),
+            version: stored_term.version,
+            number: stored_term.number,
             starts_on: term.starts_on.to_string(),
             ends_on: term.ends_on.to_string(),
             has_ended: !is_current || term.has_ended(today),
@@ -202,7 +205,7 @@ impl Term {
             notice: term.notice.clone(),
             members,
             events: term.events.iter().cloned().map(to_event).collect(),
-            outlook: if is_current { Some(TermOutlook::load(ctx, stored)?) } else { None },
+            outlook: if is_current { Some(TermOutlook::load(ctx, stored_term)?) } else { None },
         })
     }
 
