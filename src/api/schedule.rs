@@ -124,7 +124,7 @@ fn continue_erasure(service: &Service, backlog: &mut Backlog) {
     }
     let batch_size = batch_size.min(backlog.unchecked_communities.len());
     for community in backlog.unchecked_communities.drain(..batch_size) {
-        let due = transaction::read(service, |ctx| erasure::is_due(ctx, &community));
+        let due = transaction::read(service, |ctx| erasure::has_pending_work(ctx, &community));
         let result = due.and_then(|due| {
             if due { transaction::write(service, |ctx| erasure::process_erasures(ctx, &community)) } else { Ok(()) }
         });

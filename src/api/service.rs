@@ -306,7 +306,7 @@ impl Service {
         for name in store::migrate(&mut connection)? {
             tracing::info!(name, "migration applied");
         }
-        if let Some([chinese, english]) = flows::moving::find_obstacle(&mut connection)? {
+        if let Some([chinese, english]) = flows::moving::find_startup_blocker(&mut connection)? {
             return Err(StartFault::Database(format!("{chinese} ({english})")));
         }
         drop(connection);
@@ -408,7 +408,7 @@ impl Service {
     }
 
     /// Erases a community and all its data, but only if `confirmed_name` matches the community's name.
-    pub(crate) fn erase_community(&self, id: &str, confirmed_name: Option<&str>) -> Result<estate::Outcome, StartFault> {
+    pub(crate) fn erase_community(&self, id: &str, confirmed_name: Option<&str>) -> Result<estate::EraseOutcome, StartFault> {
         self.run_flow(|ctx| estate::erase(ctx, id, confirmed_name))
     }
 

@@ -16,7 +16,7 @@ pub(crate) struct AuditRecord {
     pub(crate) account_name: Option<String>,
     /// The flat, if the entry is about viewing owners, a claim or a nomination. `None` if the caller may not see that data.
     pub(crate) unit: Option<UnitAddress>,
-    /// The nominee's name. It is masked, because showing it in full would require logging every read of the audit log.
+    /// The nominee's masked name. Showing the full name would require logging every read of the audit log.
     pub(crate) nominee_name: Option<String>,
 }
 

@@ -22,7 +22,7 @@ pub(crate) enum TourStage {
     Stopped,
 }
 
-pub(crate) fn stage(ctx: &mut Context<'_>, poll: &str) -> Result<TourStage> {
+pub(crate) fn load_stage(ctx: &mut Context<'_>, poll: &str) -> Result<TourStage> {
     let poll = match polls::load_as_system(ctx, poll) {
         Err(Error::NotFound) => return Ok(TourStage::Stopped),
         result => result?,

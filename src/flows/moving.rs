@@ -1,13 +1,15 @@
 //! Moves a stopped service from SQLite to PostgreSQL.
 //!
-//! Two databases that both sign would give one place in a log to two ballots. So the marks are written in this order:
+//! If both databases signed log entries, two ballots could get the same log index. So each database records the state of the
+//! move, in this order:
 //!
-//! 1. The target is marked as awaiting the move. No service starts on it.
-//! 2. In one transaction of the target, the rows are copied and checked.
-//! 3. The source is marked as left. No service starts on it.
-//! 4. The target's transaction commits, and marks it as arrived.
+//! 1. The target is marked `MovingIn`. The service refuses to start on it.
+//! 2. The rows are copied and verified, in one transaction on the target.
+//! 3. The source is marked `MovedOut`. The service refuses to start on it.
+//! 4. The target's transaction commits, which also marks the target `MovedIn`.
 //!
-//! Wherever this is interrupted, at most one database serves, the source has all its rows, and the move can be run again.
+//! After an interruption at any step, at most one database is usable, the source still has all its rows, and the move can be run
+//! again.
 
 use crate::election::language::Text;
 use crate::flows::{Error, audit, log};
@@ -16,7 +18,7 @@ use crate::store::moving::{self, Move, MoveState};
 use crate::store::transfer::{self, CopiedTable};
 use crate::store::{self, Connection, MigrationFault, StoreError};
 
-/// Why the data did not move.
+/// The reason why a move failed.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum MoveFault {
     #[error("another program has the SQLite database open; stop the service first")]
@@ -43,19 +45,19 @@ pub(crate) enum MoveFault {
     Flow(#[from] Error),
 }
 
-/// What a move did.
+/// The result of a successful move.
 #[derive(Debug)]
-pub(crate) enum Outcome {
+pub(crate) enum MoveOutcome {
     Moved {
         tables: Vec<CopiedTable>,
         log_count: usize,
     },
-    /// An earlier run had finished.
+    /// An earlier run already completed the move.
     AlreadyMoved,
 }
 
-/// Moves the data. `new_id` names the move, unless an interrupted one is continued.
-pub(crate) fn move_database(source: &mut Connection, target: &mut Connection, new_id: &str) -> Result<Outcome, MoveFault> {
+/// Copies all data from `source` to `target`. The move gets the id `new_id`, unless it resumes an interrupted move.
+pub(crate) fn move_database(source: &mut Connection, target: &mut Connection, new_id: &str) -> Result<MoveOutcome, MoveFault> {
     transfer::lock_exclusively(source).map_err(|error| match error {
         StoreError::Busy => MoveFault::SourceInUse,
         error => error.into(),
@@ -66,34 +68,37 @@ pub(crate) fn move_database(source: &mut Connection, target: &mut Connection, ne
     store::migrate(source)?;
     store::migrate(target)?;
     let id = match (moving::find(source)?, moving::find(target)?) {
-        (Some(left), Some(Move { id, state: MoveState::Arrived })) if id == left.id => return Ok(Outcome::AlreadyMoved),
-        (Some(left), Some(Move { id, state: MoveState::Awaited })) if id == left.id => id,
+        (Some(source_move), Some(Move { id, state: MoveState::MovedIn })) if id == source_move.id => {
+            return Ok(MoveOutcome::AlreadyMoved);
+        }
+        (Some(source_move), Some(Move { id, state: MoveState::MovingIn })) if id == source_move.id => id,
         (Some(_), _) => return Err(MoveFault::MovedElsewhere),
         (None, _) => {
-            store::write(target, |target| claim_target(target, new_id, MoveState::Awaited))?;
+            store::write(target, |target| claim_target(target, new_id, MoveState::MovingIn))?;
             new_id.to_owned()
         }
     };
     store::write(target, |target| {
-        claim_target(target, &id, MoveState::Arrived)?;
+        claim_target(target, &id, MoveState::MovedIn)?;
         let tables = transfer::copy_tables(source, target)?;
         if let Some(table) = tables.iter().find(|table| !table.is_equal) {
             return Err(MoveFault::TableDiffers(table.name.clone()));
         }
-        let log_count = check_logs(target)?;
-        store::write(source, |source| moving::save(source, &id, MoveState::Left))?;
-        Ok(Outcome::Moved { tables, log_count })
+        let log_count = verify_logs(target)?;
+        store::write(source, |source| moving::save(source, &id, MoveState::MovedOut))?;
+        Ok(MoveOutcome::Moved { tables, log_count })
     })
 }
 
-/// Marks an empty target. The mark comes first: a second move to the same target waits for its lock, and then finds it inhabited.
+/// Saves the move's state in the target, and fails if the target is not empty. Saving first takes a lock, so a concurrent move to
+/// the same target waits and then sees that it has data.
 fn claim_target(target: &mut Connection, id: &str, state: MoveState) -> Result<(), MoveFault> {
     moving::save(target, id, state)?;
-    if moving::is_inhabited(target)? { Err(MoveFault::TargetInUse) } else { Ok(()) }
+    if moving::has_accounts_or_estates(target)? { Err(MoveFault::TargetInUse) } else { Ok(()) }
 }
 
-/// Checks the audit logs and the polls' public logs against their heads. Returns how many there are.
-fn check_logs(conn: &mut Connection) -> Result<usize, MoveFault> {
+/// Verifies the audit logs and the polls' public logs against their stored head hashes. Returns the number of logs.
+fn verify_logs(conn: &mut Connection) -> Result<usize, MoveFault> {
     let chains = audit::verify_chains(conn)?;
     if let Some(chain) = chains.iter().find(|chain| chain.fault.is_some()) {
         return Err(MoveFault::LogBroken(chain.id.clone()));
@@ -107,15 +112,15 @@ fn check_logs(conn: &mut Connection) -> Result<usize, MoveFault> {
     Ok(chains.len().saturating_add(polls.len()))
 }
 
-/// Why no service may run on this database, in Chinese and English.
-pub(crate) fn find_obstacle(conn: &mut Connection) -> Result<Option<Text>, StoreError> {
+/// If a move makes this database unusable for the service, returns the reason in Chinese and English.
+pub(crate) fn find_startup_blocker(conn: &mut Connection) -> Result<Option<Text>, StoreError> {
     Ok(moving::find(conn)?.and_then(|row| match row.state {
-        MoveState::Arrived => None,
-        MoveState::Awaited => Some([
+        MoveState::MovedIn => None,
+        MoveState::MovingIn => Some([
             "往这个数据库的搬迁还没有做完，请再运行一次 yepiao move",
             "a move to this database is not finished: run yepiao move again",
         ]),
-        MoveState::Left => Some([
+        MoveState::MovedOut => Some([
             "这个数据库已经搬到 PostgreSQL，请把 YEPIAO_DATABASE 改成新的地址",
             "this database was moved to PostgreSQL: set YEPIAO_DATABASE to the new one",
         ]),

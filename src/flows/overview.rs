@@ -1,7 +1,7 @@
-//! The overview of an office's estates: where each stands, and which of them need help.
+//! The overview of an office's estates: the status of each estate, and which estates need help.
 //!
-//! A batch of estates takes a fixed number of statements. So this reads no notices, meetings or accounts: an estate's own
-//! [`tasks`] have those.
+//! Each batch of estates is loaded with a fixed number of SQL queries. The overview therefore leaves out deadlines for notices,
+//! meetings and financial accounts; each estate's [`tasks`] include them.
 
 use std::collections::HashMap;
 
@@ -23,16 +23,17 @@ use crate::store::{Millis, office};
 
 /// Number of estates whose polls are in memory at once.
 const BATCH_SIZE: usize = 201;
-/// How long after its announced time a voting counts as late, in milliseconds. Many polls that open together take a while.
+/// How long after its announced start a poll that has not opened counts as overdue, in milliseconds. Opening many polls at once
+/// takes some time.
 const OPENING_GRACE_MS: Millis = 15 * 60 * 1000;
 
-/// What a date is for.
+/// The event or duty that a deadline belongs to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum DeadlineKind {
     Duty(Duty),
     VotingBegins,
     VotingEnds,
-    /// The earliest end of a publication. It ends later if its notice was posted later.
+    /// The earliest possible end of a publication period. The period ends later if its notice was posted late.
     PublicationEnds,
 }
 
@@ -41,7 +42,7 @@ pub(crate) struct Deadline {
     pub(crate) kind: DeadlineKind,
     pub(crate) day: Date,
     pub(crate) is_overdue: bool,
-    /// The id of the poll that it belongs to.
+    /// The id of the related poll, if any.
     pub(crate) poll: Option<String>,
 }
 
@@ -49,13 +50,13 @@ pub(crate) struct PollOverview {
     pub(crate) id: String,
     pub(crate) title: String,
     pub(crate) phase: Phase,
-    /// `None` before the voting.
+    /// `None` until voting starts.
     pub(crate) turnout: Option<Turnout>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ChairState {
-    /// Also if the invitation has expired.
+    /// There is no chair and no valid invitation for one.
     Missing,
     Invited,
     Joined,
@@ -64,19 +65,19 @@ pub(crate) enum ChairState {
 pub(crate) struct EstateOverview {
     pub(crate) id: String,
     pub(crate) name: String,
-    /// The name of its street office.
+    /// The name of the estate's street office.
     pub(crate) street: String,
     /// The number of owners on the newest roll.
     pub(crate) owners: Option<u64>,
     pub(crate) chair: ChairState,
-    /// The active poll that is open for voting, or else the newest.
+    /// The poll that is open for voting, or else the newest active poll.
     pub(crate) poll: Option<PollOverview>,
-    /// The other active polls, chosen in the same order.
+    /// The other active polls: open polls first, then newest first.
     pub(crate) other_polls: Vec<PollOverview>,
     pub(crate) objection_count: i64,
     /// The id of a poll with unanswered objections.
-    pub(crate) objected_poll: Option<String>,
-    /// The earliest first.
+    pub(crate) poll_with_objections: Option<String>,
+    /// All deadlines, earliest first.
     pub(crate) deadlines: Vec<Deadline>,
     pub(crate) term_ends_on: Option<Date>,
 }
@@ -86,30 +87,30 @@ impl EstateOverview {
         self.poll.iter().chain(&self.other_polls).count()
     }
 
-    pub(crate) fn overdue(&self) -> impl Iterator<Item = &Deadline> {
+    pub(crate) fn overdue_deadlines(&self) -> impl Iterator<Item = &Deadline> {
         self.deadlines.iter().filter(|deadline| deadline.is_overdue)
     }
 
     pub(crate) fn is_overdue(&self) -> bool {
-        self.overdue().next().is_some()
+        self.overdue_deadlines().next().is_some()
     }
 
     pub(crate) fn next_deadline(&self) -> Option<&Deadline> {
         self.deadlines.iter().find(|deadline| !deadline.is_overdue)
     }
 
-    /// Whether a petition was handed in that the office has not ticked as dealt with.
-    pub(crate) fn has_petition(&self) -> bool {
+    /// Whether there is a submitted petition that the office has not marked as handled.
+    pub(crate) fn has_unhandled_petition(&self) -> bool {
         self.deadlines.iter().any(|deadline| matches!(deadline.kind, DeadlineKind::Duty(Duty::FormGroup | Duty::AnswerPetition)))
     }
 
-    pub(crate) fn waits_for_office(&self) -> bool {
-        self.chair == ChairState::Missing || self.has_petition()
+    pub(crate) fn needs_office_action(&self) -> bool {
+        self.chair == ChairState::Missing || self.has_unhandled_petition()
     }
 
     pub(crate) fn needs_attention(&self) -> bool {
         let is_set_up = self.chair == ChairState::Joined && self.owners.is_some();
-        self.is_overdue() || self.waits_for_office() || self.objection_count > 0 || !is_set_up
+        self.is_overdue() || self.needs_office_action() || self.objection_count > 0 || !is_set_up
     }
 
     pub(crate) fn is_voting(&self) -> bool {
@@ -117,7 +118,8 @@ impl EstateOverview {
     }
 }
 
-/// Up to `limit` of an office's estates after the id `after`, whose name or address has the words of `search`.
+/// Returns up to `limit` estates of an office, starting after the id `after`. With `search`, returns only estates whose name or
+/// address matches.
 pub(crate) fn page(
     ctx: &mut Context<'_>,
     access: &OfficeAccess,
@@ -150,27 +152,28 @@ fn load_batch(ctx: &mut Context<'_>, estates: &[Community], streets: &HashMap<St
     let poll_rows = overview::active_polls(ctx.conn, &ids)?;
     let poll_ids: Vec<&str> = poll_rows.iter().map(|row| row.id.as_str()).collect();
     let turnouts = overview::poll_turnouts(ctx.conn, &poll_ids)?;
-    let objections: HashMap<String, i64> = overview::unanswered_objections(ctx.conn, &poll_ids)?.into_iter().collect();
-    let issue_days: HashMap<String, Option<String>> = overview::earliest_issue_days(ctx.conn, &ids)?.into_iter().collect();
-    let (rolls, with_chair) = (overview::newest_rolls(ctx.conn, &ids)?, overview::with_chair(ctx.conn, &ids)?);
-    let with_invited_chair = overview::with_invited_chair(ctx.conn, &ids, ctx.now)?;
+    let objections: HashMap<String, i64> = overview::count_unanswered_objections(ctx.conn, &poll_ids)?.into_iter().collect();
+    let issue_deadlines: HashMap<String, Option<String>> =
+        overview::earliest_issue_deadlines(ctx.conn, &ids)?.into_iter().collect();
+    let (rolls, with_chair) = (overview::newest_rolls(ctx.conn, &ids)?, overview::communities_with_chair(ctx.conn, &ids)?);
+    let with_invited_chair = overview::communities_with_invited_chair(ctx.conn, &ids, ctx.now)?;
     let mut poll_rows = group_by(poll_rows, |row| &row.community_id);
     let mut terms = group_by(overview::newest_terms(ctx.conn, &ids)?, |row| &row.community_id);
     let mut petitions = group_by(overview::handed_in_petitions(ctx.conn, &ids)?, |row| &row.community_id);
-    let mut ticks = group_by(overview::ticks(ctx.conn, &ids)?, |row| &row.community_id);
+    let mut ticks = group_by(overview::list_duty_ticks(ctx.conn, &ids)?, |row| &row.community_id);
     let mut rows = Vec::new();
     for estate in estates {
         let id = &estate.id;
-        let facts = EstateFacts {
+        let data = EstateFacts {
             polls: poll_rows.remove(id).into_iter().flatten().map(Poll::from_row).collect::<Result<_>>()?,
             term: terms.remove(id).into_iter().flatten().next().map(|row| StoredTerm::open(ctx, row)).transpose()?,
             petitions: petitions.remove(id).unwrap_or_default(),
             ticks: ticks.remove(id).unwrap_or_default(),
         };
-        let issue_day = issue_days.get(id).and_then(|day| day.as_deref()?.parse::<Date>().ok());
-        let mut ranked: Vec<&Poll> = facts.polls.iter().collect();
-        ranked.sort_by_key(|poll| (poll.phase() == Phase::Open, poll.row.created_at, poll.row.id.clone()));
-        let shown = ranked.pop();
+        let issue_deadline = issue_deadlines.get(id).and_then(|day| day.as_deref()?.parse::<Date>().ok());
+        let mut sorted_polls: Vec<&Poll> = data.polls.iter().collect();
+        sorted_polls.sort_by_key(|poll| (poll.phase() == Phase::Open, poll.row.created_at, poll.row.id.clone()));
+        let main_poll = sorted_polls.pop();
         let chair = if with_chair.contains(id) {
             ChairState::Joined
         } else if with_invited_chair.iter().flatten().any(|invited| invited == id) {
@@ -185,18 +188,24 @@ fn load_batch(ctx: &mut Context<'_>, estates: &[Community], streets: &HashMap<St
             street: estate.office_id.as_ref().and_then(|office| streets.get(office)).cloned().unwrap_or_default(),
             owners: roll_total.map(|total| total.people),
             chair,
-            poll: shown.map(|poll| describe_poll(poll, &turnouts)).transpose()?,
-            other_polls: ranked.into_iter().rev().map(|poll| describe_poll(poll, &turnouts)).collect::<Result<_>>()?,
-            objection_count: facts.polls.iter().filter_map(|poll| objections.get(&poll.row.id)).sum(),
-            objected_poll: facts.polls.iter().map(|poll| &poll.row.id).filter(|id| objections.contains_key(*id)).min().cloned(),
-            deadlines: list_deadlines(estate, &facts, issue_day, ctx.now)?,
-            term_ends_on: facts.term.map(|stored| stored.term.ends_on),
+            poll: main_poll.map(|poll| to_poll_overview(poll, &turnouts)).transpose()?,
+            other_polls: sorted_polls.into_iter().rev().map(|poll| to_poll_overview(poll, &turnouts)).collect::<Result<_>>()?,
+            objection_count: data.polls.iter().filter_map(|poll| objections.get(&poll.row.id)).sum(),
+            poll_with_objections: data
+                .polls
+                .iter()
+                .map(|poll| &poll.row.id)
+                .filter(|id| objections.contains_key(*id))
+                .min()
+                .cloned(),
+            deadlines: list_deadlines(estate, &data, issue_deadline, ctx.now)?,
+            term_ends_on: data.term.map(|stored| stored.term.ends_on),
         });
     }
     Ok(rows)
 }
 
-fn describe_poll(poll: &Poll, turnouts: &[TurnoutRow]) -> Result<PollOverview> {
+fn to_poll_overview(poll: &Poll, turnouts: &[TurnoutRow]) -> Result<PollOverview> {
     let weight = |people: i64, area: i64| Ok::<_, Error>(Weight { people: u64::try_from(people)?, area: u64::try_from(area)? });
     let turnout = match turnouts.iter().find(|row| row.poll_id == poll.row.id && poll.phase() >= Phase::Open) {
         Some(row) => {
@@ -207,26 +216,27 @@ fn describe_poll(poll: &Poll, turnouts: &[TurnoutRow]) -> Result<PollOverview> {
     Ok(PollOverview { id: poll.row.id.clone(), title: poll.row.title.clone(), phase: poll.phase(), turnout })
 }
 
-fn list_deadlines(estate: &Community, facts: &EstateFacts, issue_day: Option<Date>, now: Millis) -> Result<Vec<Deadline>> {
+fn list_deadlines(estate: &Community, data: &EstateFacts, issue_deadline: Option<Date>, now: Millis) -> Result<Vec<Deadline>> {
     let today = communities::local_date(estate, now)?;
-    let open_duties = duties::list_for_overview(estate, facts, today)?.into_iter().map(|open| {
-        let is_of_poll = facts.polls.iter().any(|poll| poll.row.id == open.subject);
-        (open.duty, open.due.value, is_of_poll.then_some(open.subject))
+    let open_duties = duties::list_for_overview(estate, data, today)?.into_iter().map(|open| {
+        let is_poll_duty = data.polls.iter().any(|poll| poll.row.id == open.subject);
+        (open.duty, open.due.value, is_poll_duty.then_some(open.subject))
     });
     let mut deadlines: Vec<Deadline> = open_duties
-        .chain(issue_day.map(|day| (Duty::AnswerIssue, day, None)))
+        .chain(issue_deadline.map(|day| (Duty::AnswerIssue, day, None)))
         .map(|(duty, day, poll)| Deadline { kind: DeadlineKind::Duty(duty), day, is_overdue: day < today, poll })
         .collect();
-    for poll in &facts.polls {
-        deadlines.extend(find_poll_date(poll, now)?);
+    for poll in &data.polls {
+        deadlines.extend(find_next_poll_deadline(poll, now)?);
     }
     deadlines.sort_by_key(|deadline| deadline.day);
     Ok(deadlines)
 }
 
-/// The next date in a poll's own course. Those after the count are duties.
-fn find_poll_date(poll: &Poll, now: Millis) -> Result<Option<Deadline>> {
-    // A period ends at the first moment that is too late, which is usually on the next day.
+/// The poll's next scheduled date: the start or end of voting, or the end of a publication period. Other deadlines after the
+/// count are listed as duties.
+fn find_next_poll_deadline(poll: &Poll, now: Millis) -> Result<Option<Deadline>> {
+    // The end of a period is exclusive, usually midnight. Subtract 1 ms to get the period's last day.
     let last_moment = tasks::current_period_end(poll, now).map(|end| end.saturating_sub(1));
     let (kind, at) = match poll.phase() {
         Phase::Announced => (DeadlineKind::VotingBegins, poll.course.announced().map(|announced| announced.opens)),

@@ -1,8 +1,9 @@
 //! Rehearsals 彩排: a preparatory group tries out a whole vote with its own staff and the flats of its estate.
 //!
-//! A rehearsal is a separate community. Its owners are fictional, so it holds no personal data. They all have the phone number of
-//! the person who started it, who therefore gets every code. Legal periods are waived automatically. Its name and its poll titles
-//! say that it does not count, so every page, ballot and notice says so too. It is deleted after a week.
+//! A rehearsal is a separate community. Its owners are fictional, so it holds no owners' personal data. They all have the phone
+//! number of the person who started it, who therefore gets every code. Legal periods are waived automatically. Its name and poll
+//! titles have a prefix that marks them as a rehearsal, so every page, ballot and notice shows that the vote does not count. It
+//! is deleted after a week.
 
 use crate::election::time::DAY_MS;
 use crate::flows::access::{self, CommunityAccess};

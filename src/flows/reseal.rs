@@ -10,8 +10,8 @@ pub(crate) fn reseal_column(ctx: &mut Context<'_>, column: Column, after_id: &st
     let rows = column.page(ctx.conn, after_id)?;
     let mut changed: u64 = 0;
     for (id, sealed) in rows.iter().filter(|(_, sealed)| ctx.vault.uses_old_key(sealed)) {
-        let plain = ctx.vault.open(StorageLocation(column.place, id), sealed)?;
-        let resealed = ctx.vault.seal(ctx.rng, StorageLocation(column.place, id), &plain)?;
+        let plain = ctx.vault.open(StorageLocation(column.name, id), sealed)?;
+        let resealed = ctx.vault.seal(ctx.rng, StorageLocation(column.name, id), &plain)?;
         column.replace(ctx.conn, id, sealed, &resealed)?;
         changed = changed.saturating_add(1);
     }

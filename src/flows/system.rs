@@ -1,4 +1,4 @@
-//! What operators do for the service as a whole.
+//! Operators' actions that concern the whole service.
 
 use crate::flows::access::{self, Caller};
 use crate::flows::audit::{self, Action};

@@ -23,7 +23,7 @@ use crate::store::task::{self, Backlog};
 use crate::store::{Millis, erasure, membership, paper, poll, restoration, text_enum, voter};
 
 /// Maximum number of polls per community.
-const MAX_LIST_LEN: i64 = 200;
+const MAX_POLLS_PER_COMMUNITY: i64 = 200;
 /// How long a failed message is shown as a task, in milliseconds.
 const FAILED_MESSAGE_TTL_MS: Millis = 7 * DAY_MS;
 /// How long after a restore the chair is asked to check what was lost, in milliseconds.
@@ -41,17 +41,17 @@ text_enum! {
         Imports,
         /// Owners' claims are waiting for a decision.
         Claims,
-        /// Issues, or objections to named lists, are waiting to be taken up.
+        /// New issues, or objections to named lists, are waiting for staff to accept them.
         IssuesNew,
-        /// Issues are in hand and not closed yet.
+        /// Issues are being handled and are not closed yet.
         IssuesOpen,
-        /// The day for the answer has passed for some of the new and open issues.
+        /// Some new or open issues are past their reply deadline.
         IssuesOverdue,
-        /// The roll no longer has a member of the committee, and somebody has to say whether that is a sale.
+        /// A committee member is no longer on the roll. Staff must confirm whether the member has sold their flat.
         MembersInDoubt,
         /// Comments on a draft are waiting for an answer.
         ListComments,
-        /// The time of named lists is over, so they have to be closed.
+        /// Named lists are past their deadline and must be closed.
         ListsToClose,
         /// There is no poll yet.
         PollMissing,
@@ -91,7 +91,7 @@ text_enum! {
         Erasures,
         /// Erasure is on hold. The hold must be lifted when the dispute ends.
         ErasureHeld,
-        /// No offer had the majority, so a run-off can be created.
+        /// No offer won a majority, so a run-off poll can be created.
         RunOff,
     }
 }
@@ -104,7 +104,7 @@ pub(crate) struct Task {
     pub(crate) count: i64,
     /// The time since which the oldest item has been waiting.
     pub(crate) oldest_at: Option<Millis>,
-    /// When the first of the items will be processed automatically.
+    /// The task's deadline: when the first erasure is due, or until when envelopes can be entered.
     pub(crate) due: Option<Millis>,
 }
 
@@ -129,11 +129,11 @@ pub(crate) struct CommunityTasks {
     pub(crate) plan: Vec<Stage>,
     /// The caller's roles in this community.
     pub(crate) roles: Vec<Role>,
-    /// Whether the caller supervises it as one of an office's staff.
+    /// Whether the caller supervises this community as a staff member of an office.
     pub(crate) is_office_staff: bool,
     /// The open tasks that belong to no poll.
     pub(crate) tasks: Vec<Task>,
-    /// What the law asks by a day, the earliest first.
+    /// The open legal duties, earliest deadline first.
     pub(crate) duties: Vec<OpenDuty>,
     /// The active polls, oldest first.
     pub(crate) polls: Vec<PollTasks>,
@@ -157,18 +157,18 @@ pub(crate) fn list(ctx: &mut Context<'_>, caller: &Caller, estates: Vec<Communit
     for community in estates {
         let access = access::authorize(ctx, caller, &community.id, Right::See)?;
         let roles = access.roles().to_vec();
-        let ids = task::active_poll_ids(ctx.conn, &community.id, MAX_LIST_LEN)?;
-        let all_polls = poll::page(ctx.conn, &community.id, false, (0, ""), MAX_LIST_LEN)?;
+        let ids = task::active_poll_ids(ctx.conn, &community.id, MAX_POLLS_PER_COMMUNITY)?;
+        let all_polls = poll::page(ctx.conn, &community.id, false, (0, ""), MAX_POLLS_PER_COMMUNITY)?;
         // After a community has filed a poll, starting another one is optional.
         let has_filed = all_polls.iter().any(|row| row.state == Phase::Filed);
-        let mut tasks = community_tasks(ctx, &access, ids.is_empty() && !has_filed)?;
+        let mut tasks = list_community_tasks(ctx, &access, ids.is_empty() && !has_filed)?;
         if access.has_right(Right::Conduct) {
             tasks.extend(find_restore_task(ctx, &community)?);
         }
         // An operator does not see the polls of an estate in which they have no role.
         let ids = if roles.is_empty() { Vec::new() } else { ids };
         let law = law::of_community(&community)?;
-        let polls: Vec<PollTasks> = ids.iter().map(|id| poll_tasks(ctx, &access, law, id)).collect::<Result<_, _>>()?;
+        let polls: Vec<PollTasks> = ids.iter().map(|id| load_poll_tasks(ctx, &access, law, id)).collect::<Result<_, _>>()?;
         let duties = duties::list(ctx, &access, &community, polls.iter().flat_map(|poll| poll.duties.clone()).collect())?;
         let group_deadline = communities::group_deadline(&community)?;
         let plan = if all_polls.is_empty() { polls::plan_first_assembly(ctx, &community)? } else { Vec::new() };
@@ -178,7 +178,7 @@ pub(crate) fn list(ctx: &mut Context<'_>, caller: &Caller, estates: Vec<Communit
     Ok(result)
 }
 
-fn community_tasks(ctx: &mut Context<'_>, access: &CommunityAccess, needs_poll: bool) -> Result<Vec<Task>> {
+fn list_community_tasks(ctx: &mut Context<'_>, access: &CommunityAccess, needs_poll: bool) -> Result<Vec<Task>> {
     let (community, mut tasks) = (access.community(), TaskCollector::default());
     let one_task_if = |missing: bool| (i64::from(missing), None);
     if access.caller().is_operator || access.is_office_staff() {
@@ -242,7 +242,7 @@ fn find_restore_task(ctx: &mut Context<'_>, community: &Community) -> Result<Opt
     Ok(since.map(|since| Task { kind: TaskKind::Restored, count: 1, oldest_at: Some(since), due: None }))
 }
 
-fn poll_tasks(ctx: &mut Context<'_>, access: &CommunityAccess, law: &Law, id: &str) -> Result<PollTasks> {
+fn load_poll_tasks(ctx: &mut Context<'_>, access: &CommunityAccess, law: &Law, id: &str) -> Result<PollTasks> {
     let access = &access.restrict_to_poll(ctx, id)?;
     let roles = access.roles();
     let poll = polls::load(ctx, access, id)?;

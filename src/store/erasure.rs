@@ -9,7 +9,7 @@ text_enum! {
     #[derive(PartialOrd, Ord)]
     pub(crate) enum Kind {
         Poll,
-        /// The names of a named list.
+        /// The personal data in a named list.
         List,
         Roll,
         Import,
@@ -18,7 +18,7 @@ text_enum! {
     }
 }
 
-/// The erasure of a poll's personal data, of a list's names, of a version of a roll, or of an import.
+/// An announced or completed erasure of a poll's or a named list's personal data, of a roll version, or of an import.
 #[derive(Debug, Queryable, Selectable, Insertable)]
 #[diesel(table_name = erasures, treat_none_as_default_value = false)]
 pub(crate) struct Erasure {
@@ -53,7 +53,7 @@ pub(crate) fn list(conn: &mut Connection, community: &str) -> Result<Vec<Erasure
     Ok(rows.select(Erasure::as_select()).load(conn)?)
 }
 
-/// Whether this poll or roll version was erased.
+/// Whether this poll, list, roll version or import was erased.
 pub(crate) fn is_erased(conn: &mut Connection, subject: &str) -> Result<bool> {
     Ok(erasures::table.find(subject).filter(erasures::done_at.is_not_null()).count().get_result::<i64>(conn)? > 0)
 }

@@ -1,18 +1,18 @@
-//! The marks that a move from SQLite to PostgreSQL leaves in both databases.
+//! The state of a move from SQLite to PostgreSQL. Both databases store it.
 
 use crate::store::prelude::*;
 use crate::store::schema::{accounts, communities, moves};
 use crate::store::{Connection, Result, text_enum};
 
 text_enum! {
-    /// What a move has made of a database.
+    /// The state of this database in a move.
     pub(crate) enum MoveState {
-        /// The data are to come here.
-        Awaited,
-        /// The data have come here.
-        Arrived,
-        /// The data have gone to another database.
-        Left,
+        /// This is the target database, and the move is not finished.
+        MovingIn = "awaited",
+        /// This is the target database, and the move is finished.
+        MovedIn = "arrived",
+        /// This is the source database, and its data were moved out.
+        MovedOut = "left",
     }
 }
 
@@ -34,13 +34,13 @@ pub(crate) fn save(conn: &mut Connection, id: &str, state: MoveState) -> Result<
     Ok(())
 }
 
-/// Lets a database serve again although its data have left.
-pub(super) fn clear_departure(conn: &mut Connection) -> Result<()> {
-    diesel::delete(moves::table.filter(moves::state.eq(MoveState::Left))).execute(conn)?;
+/// Removes the `MovedOut` state, so that the service can start on this database again.
+pub(super) fn clear_moved_out_state(conn: &mut Connection) -> Result<()> {
+    diesel::delete(moves::table.filter(moves::state.eq(MoveState::MovedOut))).execute(conn)?;
     Ok(())
 }
 
-/// Whether somebody has an account or an estate here.
-pub(crate) fn is_inhabited(conn: &mut Connection) -> Result<bool> {
+/// Whether the database has any account or estate.
+pub(crate) fn has_accounts_or_estates(conn: &mut Connection) -> Result<bool> {
     Ok(accounts::table.count().get_result::<i64>(conn)? > 0 || communities::table.count().get_result::<i64>(conn)? > 0)
 }

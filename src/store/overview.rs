@@ -1,4 +1,4 @@
-//! What an office's overview reads. Each query answers for many estates or polls at once.
+//! Queries for an office's overview. Each query covers many estates or polls at once.
 
 use diesel::dsl::{count_star, min, sql};
 use diesel::sql_types::Bool;
@@ -23,7 +23,7 @@ const IS_NEWEST_ROLL_SQL: &str =
 const IS_NEWEST_TERM_SQL: &str =
     "terms.number = (SELECT max(other.number) FROM terms other WHERE other.community_id = terms.community_id)";
 
-/// A duty that a party has ticked as done.
+/// A duty that its holder has marked as done.
 #[derive(Queryable)]
 pub(crate) struct TickRow {
     pub(crate) community_id: String,
@@ -52,7 +52,7 @@ pub(crate) fn newest_terms(conn: &mut Connection, communities: &[&str]) -> Resul
     Ok(rows.select(TermRow::as_select()).load(conn)?)
 }
 
-/// The polls that [`super::task::active_poll_ids`] names, in no order.
+/// The same polls as [`super::task::active_poll_ids`], for several communities, unordered.
 pub(crate) fn active_polls(conn: &mut Connection, communities: &[&str]) -> Result<Vec<Poll>> {
     let erased = erasures::table
         .filter(erasures::community_id.eq_any(communities))
@@ -65,14 +65,18 @@ pub(crate) fn active_polls(conn: &mut Connection, communities: &[&str]) -> Resul
     Ok(rows.select(Poll::as_select()).load(conn)?)
 }
 
-/// Those of the communities that have a chair.
-pub(crate) fn with_chair(conn: &mut Connection, communities: &[&str]) -> Result<Vec<String>> {
+/// The ids of the given communities that have a chair.
+pub(crate) fn communities_with_chair(conn: &mut Connection, communities: &[&str]) -> Result<Vec<String>> {
     let rows = memberships::table.filter(memberships::community_id.eq_any(communities)).filter(memberships::role.eq(Role::Chair));
     Ok(rows.select(memberships::community_id).load(conn)?)
 }
 
-/// Those of the communities that have a link for a chair which can still be used.
-pub(crate) fn with_invited_chair(conn: &mut Connection, communities: &[&str], now: Millis) -> Result<Vec<Option<String>>> {
+/// The ids of the given communities that have a valid invitation for a chair.
+pub(crate) fn communities_with_invited_chair(
+    conn: &mut Connection,
+    communities: &[&str],
+    now: Millis,
+) -> Result<Vec<Option<String>>> {
     let rows = invitations::table
         .filter(invitations::community_id.eq_any(communities))
         .filter(invitations::role.eq(Grant::Role(Role::Chair)))
@@ -86,21 +90,22 @@ pub(crate) fn handed_in_petitions(conn: &mut Connection, communities: &[&str]) -
     Ok(rows.select(PetitionRow::as_select()).load(conn)?)
 }
 
-pub(crate) fn ticks(conn: &mut Connection, communities: &[&str]) -> Result<Vec<TickRow>> {
+pub(crate) fn list_duty_ticks(conn: &mut Connection, communities: &[&str]) -> Result<Vec<TickRow>> {
     let rows = duty_ticks::table.filter(duty_ticks::community_id.eq_any(communities));
     Ok(rows.select((duty_ticks::community_id, duty_ticks::party, duty_ticks::duty, duty_ticks::subject)).load(conn)?)
 }
 
-/// For each community the earliest day by which an issue has to be answered, of those in [`super::issue::overdue_backlog`].
-pub(crate) fn earliest_issue_days(conn: &mut Connection, communities: &[&str]) -> Result<Vec<(String, Option<String>)>> {
+/// The earliest reply deadline of each community's issues. Covers the same issue states as
+/// [`super::issue::load_overdue_backlog`].
+pub(crate) fn earliest_issue_deadlines(conn: &mut Connection, communities: &[&str]) -> Result<Vec<(String, Option<String>)>> {
     let rows = issues::table
         .filter(issues::community_id.eq_any(communities))
         .filter(issues::state.eq(IssueState::New).or(issues::state.eq(IssueState::Open).and(issues::list_id.is_null())));
     Ok(rows.group_by(issues::community_id).select((issues::community_id, min(issues::due))).load(conn)?)
 }
 
-/// For each poll with unanswered objections, their number.
-pub(crate) fn unanswered_objections(conn: &mut Connection, polls: &[&str]) -> Result<Vec<(String, i64)>> {
+/// Counts the unanswered objections of each poll. Polls without any are left out.
+pub(crate) fn count_unanswered_objections(conn: &mut Connection, polls: &[&str]) -> Result<Vec<(String, i64)>> {
     let rows = objections::table.filter(objections::poll_id.eq_any(polls)).filter(objections::answered_at.is_null());
     Ok(rows.group_by(objections::poll_id).select((objections::poll_id, count_star())).load(conn)?)
 }

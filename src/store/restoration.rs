@@ -72,7 +72,7 @@ pub(crate) fn mark_restored(conn: &mut Connection, id: &str, now: Millis, source
     }
     identity::clear(conn)?;
     // Like any other copy, a database that was moved away signs again only once its logs are confirmed.
-    super::moving::clear_departure(conn)?;
+    super::moving::clear_moved_out_state(conn)?;
     // The restore lost any legal holds placed after the backup. So cancel all erasures; they must be announced again.
     super::erasure::cancel_all(conn)?;
     // The clock time stored in the backup is old. Clear it, so that it is not reported as a clock error.

@@ -18,7 +18,7 @@ type SealedValues = Vec<(String, String)>;
 #[derive(Clone, Copy)]
 pub(crate) struct Column {
     /// The column's name, as `table.column`. The vault identifies a value by this name and the row's id.
-    pub(crate) place: &'static str,
+    pub(crate) name: &'static str,
     /// Maximum number of values that are loaded into memory at once.
     pub(crate) batch_size: i64,
     page: fn(&mut Connection, &str, i64) -> Result<SealedValues>,
@@ -38,15 +38,15 @@ impl Column {
 }
 
 macro_rules! column {
-    ($table:ident.$column:ident $(, $there:ident)?) => { column!(200, $table.$column $(, $there)?) };
-    ($batch:literal, $table:ident.$column:ident $(, $there:ident)?) => {
+    ($table:ident.$column:ident $(, $null_filter:ident)?) => { column!(200, $table.$column $(, $null_filter)?) };
+    ($batch:literal, $table:ident.$column:ident $(, $null_filter:ident)?) => {
         Column {
-            place: concat!(stringify!($table), ".", stringify!($column)),
+            name: concat!(stringify!($table), ".", stringify!($column)),
             batch_size: $batch,
             page: |conn, after, limit| {
                 let rows = $table::table.filter($table::id.gt(after)).order($table::id).limit(limit);
-                $(let rows = rows.filter($table::$column.$there());)?
-                Ok(rows.select(($table::id, column!(@there $table.$column $($there)?))).load(conn)?)
+                $(let rows = rows.filter($table::$column.$null_filter());)?
+                Ok(rows.select(($table::id, column!(@select $table.$column $($null_filter)?))).load(conn)?)
             },
             replace: |conn, id, old, new| {
                 let row = $table::table.find(id).filter($table::$column.eq(old));
@@ -55,8 +55,8 @@ macro_rules! column {
             },
         }
     };
-    (@there $table:ident.$column:ident) => { $table::$column };
-    (@there $table:ident.$column:ident $there:ident) => { $table::$column.assume_not_null() };
+    (@select $table:ident.$column:ident) => { $table::$column };
+    (@select $table:ident.$column:ident $null_filter:ident) => { $table::$column.assume_not_null() };
 }
 
 /// All sealed columns. Nullable ones are marked with `is_not_null`.
@@ -105,7 +105,7 @@ mod tests {
 
     use super::*;
 
-    /// Texts of all source files below a folder.
+    /// Appends the text of every Rust file under `folder` to `texts`.
     fn read_sources(folder: &Path, texts: &mut Vec<String>) {
         for entry in std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()) {
             if entry.is_dir() {
@@ -116,12 +116,12 @@ mod tests {
         }
     }
 
-    /// A column that is forgotten here cannot be read any more when the key that sealed it is thrown away.
+    /// A column that is missing from `COLUMNS` is not re-encrypted, so it becomes unreadable when its old key is deleted.
     #[test]
-    fn every_place_of_the_vault_is_a_column_here() {
+    fn every_encrypted_column_is_listed() {
         let mut texts = Vec::new();
         read_sources(Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/src/flows")), &mut texts);
-        // Without tests, which seal at places of their own.
+        // Skip test code, which uses made-up storage locations.
         let texts: Vec<&str> = texts.iter().filter_map(|text| text.split("\n#[cfg(test)]").next()).collect();
         let mut used = BTreeSet::new();
         for text in &texts {
@@ -130,20 +130,20 @@ mod tests {
                 used.insert(rest.trim_start_matches("StorageLocation(").split([',', ')']).next().unwrap_or_default().trim());
             }
         }
-        let mut places = BTreeSet::new();
+        let mut locations = BTreeSet::new();
         for name in used {
             if let Some(literal) = name.strip_prefix('"') {
-                places.insert(literal.trim_end_matches('"'));
+                locations.insert(literal.trim_end_matches('"'));
             }
             let name = if name == "ACCOUNT_PHONE" { "PHONE" } else { name };
             for text in &texts {
                 let declared = text.split(&format!("const {name}: &str = \"")).nth(1).and_then(|rest| rest.split('"').next());
-                places.extend(declared.filter(|_| text.contains("StorageLocation(")));
+                locations.extend(declared.filter(|_| text.contains("StorageLocation(")));
             }
         }
-        let known: BTreeSet<&str> = COLUMNS.iter().map(|column| column.place).collect();
+        let known: BTreeSet<&str> = COLUMNS.iter().map(|column| column.name).collect();
         // Stored replies are deleted after a day.
-        places.remove("answers.answer");
-        assert_eq!(places, known);
+        locations.remove("answers.answer");
+        assert_eq!(locations, known);
     }
 }

@@ -33,7 +33,7 @@ pub(crate) fn expiring_claim_backlog(conn: &mut Connection, community: &str, cut
     Ok(rows.select((count_star(), min(claims::erase_at))).first(conn)?)
 }
 
-/// Counts the listed messages that have failed since `since`.
+/// Counts the messages that have failed since `since`, except those hidden from the staff's message list.
 pub(crate) fn failed_message_backlog(conn: &mut Connection, community: &str, since: Millis) -> Result<Backlog> {
     let rows = messages::table.filter(messages::community_id.eq(community)).filter(messages::state.eq(MessageStatus::Failed));
     let rows = rows.filter(messages::unlisted.eq(false));

@@ -1,7 +1,7 @@
 //! Copies all rows from SQLite to PostgreSQL, and compares them.
 //!
-//! Tables and columns are read from the catalogue, so a new migration needs no change here. Rows travel as JSON, which both
-//! engines write and PostgreSQL converts to its columns' types.
+//! Tables and columns are read from the system catalogue, so a new migration needs no change here. Rows are transferred as JSON:
+//! both databases can produce it, and PostgreSQL converts it to the column types.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +14,7 @@ use serde_json::Value;
 use crate::crypto::hash::Digest;
 use crate::store::{Connection, Result, StoreError, guards};
 
-/// The tables that describe a database itself. Each keeps its own.
+/// Lists the tables to copy. Leaves out the tables that describe the database itself, because each database keeps its own.
 const LIST_TABLES_SQL: &str = "SELECT name AS text FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite%' \
      AND name NOT IN ('schema_migrations', 'database_identity', 'moves') ORDER BY name";
 
@@ -22,7 +22,7 @@ const LIST_FOREIGN_KEYS_SQL: &str = "SELECT format('ALTER TABLE %s DROP CONSTRAI
      format('ALTER TABLE %s ADD CONSTRAINT %I %s', conrelid::regclass, conname, pg_get_constraintdef(oid)) AS add_sql \
      FROM pg_constraint WHERE contype = 'f' AND conrelid = to_regclass($1)";
 
-/// Rows are sent once their JSON has this many bytes.
+/// A batch of rows is inserted when its JSON reaches this many bytes.
 const BATCH_BYTES: usize = 1 << 22;
 
 #[derive(QueryableByName)]
@@ -39,11 +39,12 @@ struct ForeignKey {
     add_sql: String,
 }
 
-/// The content of a table, whatever the order of its rows.
+/// A checksum of a table's rows that does not depend on their order.
 #[derive(Debug, Default, PartialEq, Eq)]
 struct Checksum {
     row_count: u64,
-    /// The sum of the rows' digests. It detects accidents; nobody who could choose rows takes part in a move.
+    /// The sum of the rows' digests. A sum detects accidental changes only, which is enough: no attacker can choose rows during a
+    /// move.
     sum: u128,
 }
 
@@ -51,7 +52,7 @@ impl Checksum {
     fn add_row(&mut self, json: &str) -> Result<()> {
         let row: BTreeMap<String, Value> = serde_json::from_str(json)
             .map_err(|error| StoreError::Other(format!("a row is not JSON: {:?}", error.classify())))?;
-        // SQLite has 0 and 1 for booleans.
+        // SQLite stores booleans as 0 and 1.
         let normalize = |(name, value): (String, Value)| (name, value.as_bool().map_or(value, |flag| u8::from(flag).into()));
         let Digest(digest) = Digest::of(row.into_iter().map(normalize).collect::<Value>().to_string().as_bytes());
         self.row_count = self.row_count.saturating_add(1);
@@ -60,16 +61,16 @@ impl Checksum {
     }
 }
 
-/// A table after it was copied.
+/// The result of copying one table.
 #[derive(Debug)]
 pub(crate) struct CopiedTable {
     pub(crate) name: String,
     pub(crate) row_count: u64,
-    /// Whether PostgreSQL gives back exactly the rows that SQLite has.
+    /// Whether the rows read back from PostgreSQL have the same checksum as the rows in SQLite.
     pub(crate) is_equal: bool,
 }
 
-/// Keeps every other program out of a SQLite database until this connection closes. Fails with [`StoreError::Busy`] if one has it
+/// Locks a SQLite database exclusively until this connection closes. Fails with [`StoreError::Busy`] if another program has it
 /// open.
 pub(crate) fn lock_exclusively(conn: &mut Connection) -> Result<()> {
     Ok(conn.batch_execute("PRAGMA busy_timeout = 2000; PRAGMA locking_mode = EXCLUSIVE; BEGIN EXCLUSIVE; COMMIT")?)
@@ -82,29 +83,34 @@ pub(crate) fn copy_tables(source: &mut Connection, target: &mut Connection) -> R
         return Err(StoreError::Other("rows are copied from SQLite to PostgreSQL only".into()));
     };
     let tables: Vec<TextRow> = sql_query(LIST_TABLES_SQL).load(source)?;
-    // Without its foreign keys a table can be filled in any order. Adding them again checks every row.
+    // Drop the foreign keys, so that tables can be filled in any order. Adding them back validates every row.
     let mut foreign_keys: Vec<ForeignKey> = Vec::new();
     for table in &tables {
-        foreign_keys.extend(sql_query(LIST_FOREIGN_KEYS_SQL).bind::<Text, _>(quote(&table.text)).load(target)?);
+        foreign_keys.extend(sql_query(LIST_FOREIGN_KEYS_SQL).bind::<Text, _>(quote_identifier(&table.text)).load(target)?);
     }
     foreign_keys.iter().try_for_each(|key| target.batch_execute(&key.drop_sql))?;
     let mut copied = Vec::new();
     for TextRow { text: name } in tables {
-        let sent = copy_table(source, target, &name)?;
-        copied.push(CopiedTable { is_equal: sent == read_checksum(target, &name)?, row_count: sent.row_count, name });
+        let source_checksum = copy_table(source, target, &name)?;
+        copied.push(CopiedTable {
+            is_equal: source_checksum == read_checksum(target, &name)?,
+            row_count: source_checksum.row_count,
+            name,
+        });
     }
     foreign_keys.iter().try_for_each(|key| target.batch_execute(&key.add_sql))?;
     Ok(copied)
 }
 
-fn quote(name: &str) -> String {
+fn quote_identifier(name: &str) -> String {
     format!("\"{}\"", name.replace('"', "\"\""))
 }
 
 fn copy_table(source: &mut SqliteConnection, target: &mut PgConnection, name: &str) -> Result<Checksum> {
-    let table = quote(name);
+    let table = quote_identifier(name);
     let columns: Vec<TextRow> = sql_query("SELECT name AS text FROM pragma_table_info(?)").bind::<Text, _>(name).load(source)?;
-    let pairs: Vec<String> = columns.iter().map(|column| format!("'{}', {}", column.text, quote(&column.text))).collect();
+    let pairs: Vec<String> =
+        columns.iter().map(|column| format!("'{}', {}", column.text, quote_identifier(&column.text))).collect();
     target.batch_execute(&format!("DELETE FROM {table}"))?;
     let mut insert_rows = |rows: &[String]| -> QueryResult<usize> {
         let sql = format!("INSERT INTO {table} SELECT * FROM json_populate_recordset(NULL::{table}, $1::json)");
@@ -123,13 +129,13 @@ fn copy_table(source: &mut SqliteConnection, target: &mut PgConnection, name: &s
         }
     }
     insert_rows(&batch)?;
-    // The planner would otherwise take the tables for empty until the server looks at them by itself.
+    // Update the statistics now. Otherwise the query planner assumes that the table is empty until autovacuum analyses it.
     target.batch_execute(&format!("ANALYZE {table}"))?;
     Ok(checksum)
 }
 
 fn read_checksum(conn: &mut PgConnection, name: &str) -> Result<Checksum> {
-    let query = sql_query(format!("SELECT row_to_json(copied.*)::text AS text FROM {} AS copied", quote(name)));
+    let query = sql_query(format!("SELECT row_to_json(copied.*)::text AS text FROM {} AS copied", quote_identifier(name)));
     let mut checksum = Checksum::default();
     for row in query.load_iter::<TextRow, PgRowByRowLoadingMode>(conn)? {
         checksum.add_row(&row?.text)?;

@@ -52,17 +52,18 @@ fn delete_personal_rows(conn: &mut Connection, ids: &[String]) -> Result<()> {
 /// Deletes a poll's rows with personal data, their files, and the text of log entries about individual voters. Keeps the entries'
 /// hashes, and everything that the result and its certificate need.
 pub(crate) fn delete_personal_data(conn: &mut Connection, community: &str, poll: &str) -> Result<()> {
-    let mut owners: HashSet<String> =
+    let mut file_owner_ids: HashSet<String> =
         nominations::table.filter(nominations::poll_id.eq(poll)).select(nominations::id).load(conn)?.into_iter().collect();
     let notice_ids = notices::table.filter(notices::poll_id.eq(poll)).select(notices::id);
-    owners.extend(postings::table.filter(postings::notice_id.eq_any(notice_ids)).select(postings::id).load::<String>(conn)?);
+    file_owner_ids
+        .extend(postings::table.filter(postings::notice_id.eq_any(notice_ids)).select(postings::id).load::<String>(conn)?);
     let community_files: Vec<(String, String)> =
         files::table.filter(files::community_id.eq(community)).select((files::id, files::owner_id)).load(conn)?;
     guards::disable_triggers(conn)?;
     delete_personal_rows(conn, &[poll.to_owned()])?;
     // Scans belong to the poll itself or to one of its folders, `POLL/FOLDER`.
     for (id, _) in
-        community_files.into_iter().filter(|(_, owner)| owners.contains(owner) || owner.split('/').next() == Some(poll))
+        community_files.into_iter().filter(|(_, owner)| file_owner_ids.contains(owner) || owner.split('/').next() == Some(poll))
     {
         super::file::remove(conn, &[id])?;
     }

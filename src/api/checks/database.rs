@@ -207,7 +207,7 @@ fn check_identity(conn: &mut Connection, replication: Replication) -> Vec<Findin
 /// Reports a database on which no service starts because of a move.
 fn check_move(conn: &mut Connection) -> Option<Finding> {
     let subject = Subject(Topic::Database, ["搬迁", "move"]);
-    match moving::find_obstacle(conn) {
+    match moving::find_startup_blocker(conn) {
         Ok(obstacle) => obstacle.map(|advice| subject.bad(["", ""], advice)),
         Err(error) => Some(subject.failed(&error, LOOK_AT_DATABASE)),
     }

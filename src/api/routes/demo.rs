@@ -101,7 +101,7 @@ fn get_tour(call: Call, tour: &Tour) -> PendingAnswer {
     let status = tour.status();
     call.query_anonymous(move |ctx| {
         let (community, poll) = (status.community_id.as_str(), status.poll_id.as_str());
-        let stage = demo::stage(ctx, poll)?;
+        let stage = demo::load_stage(ctx, poll)?;
         reply::json(200, &TourStatus { community, poll, stage, busy: status.job.is_some(), failed: status.failure.as_ref() })
     })
 }
@@ -112,7 +112,7 @@ fn take_unused_slip(call: Call, tour: Arc<Tour>) -> PendingAnswer {
         if status.job == Some(Job::Restart) {
             return Err(Code::Busy.into());
         }
-        match demo::stage(ctx, &status.poll_id)? {
+        match demo::load_stage(ctx, &status.poll_id)? {
             TourStage::Voting => {}
             TourStage::Closed | TourStage::Result => return Err(Refusal::VotingEnded.into()),
             TourStage::Stopped => return Err(Refusal::Course(CourseRefusal::WrongPhase(Phase::Cancelled)).into()),
@@ -133,7 +133,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn no_two_people_look_the_same() {
+    fn demo_people_with_the_same_name_and_role_are_numbered() {
         let rows = [("a", "王芳", "teller"), ("b", "王芳", "teller"), ("c", "王芳", "member"), ("a", "王芳", "teller")];
         let people = to_demo_people(rows.iter().map(|row| (row.0.into(), row.1.into(), row.2.into())).collect());
         assert_eq!(people.iter().map(|person| person.name.as_str()).collect::<Vec<_>>(), ["王芳 1", "王芳 2", "王芳"]);

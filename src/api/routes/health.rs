@@ -53,7 +53,7 @@ async fn check_ready(call: Call) -> Answer {
 ///
 /// The reverse proxy should not expose the metrics to the public.
 #[utoipa::path(get, path = "/metrics",
-    tag = "health", operation_id = "metrics", security(()), responses((status = 200, description = "Text format", body = String, content_type = "text/plain")))]
+    tag = "health", operation_id = "metrics", security(()), responses((status = 200, description = "The metrics in Prometheus text format", body = String, content_type = "text/plain")))]
 async fn show_metrics(call: Call) -> Answer {
     let text = call.service().metrics().render(call.service().pool(), call.service().caches());
     Ok(HttpResponse::Ok().content_type("text/plain; version=0.0.4").body(text))

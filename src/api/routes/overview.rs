@@ -16,43 +16,43 @@ use crate::flows::overview::{self, ChairState, Deadline, DeadlineKind, EstateOve
 use crate::flows::{access, offices};
 use crate::store::TextEnum as _;
 
-/// Up to this many estates, a summary reads them all without being asked to.
-const MAX_SUMMED_UP: i64 = 200;
+/// The summary includes `figures` by default only up to this number of estates, because it must load every estate.
+const MAX_ESTATES_FOR_DEFAULT_FIGURES: i64 = 200;
 
-/// Where an estate stands.
+/// The status of one estate in an office's overview.
 #[derive(Serialize, ToSchema)]
 struct OverviewRow {
     /// The community's id.
     community: String,
     name: String,
-    /// The name of its street office.
+    /// The name of the estate's street office.
     street: String,
-    /// The number of owners on the newest roll. Missing without a roll.
+    /// The number of owners on the newest roll. Missing if there is no roll.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     owners: Option<u64>,
     has_chair: bool,
-    /// Whether there is no chair, but an invitation for one that can still be used.
+    /// Whether a chair has a valid invitation but has not joined yet. False if the estate has a chair.
     chair_invited: bool,
-    /// Whether a petition was handed in that the supervisors have not ticked as dealt with.
+    /// Whether there is a submitted petition that the supervisors have not marked as handled.
     has_petition: bool,
-    /// The poll that is open for voting, or else the newest that is neither filed nor cancelled.
+    /// The poll that is open for voting, or else the newest active poll. A poll is active until it is filed or cancelled.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     poll: Option<OverviewPoll>,
-    /// The rest of those that are neither filed nor cancelled.
+    /// The other active polls: open polls first, then newest first.
     other_polls: Vec<OverviewPoll>,
-    /// The number of polls that are neither filed nor cancelled.
+    /// The number of active polls.
     polls: usize,
-    /// The number of unanswered objections to these polls.
+    /// The number of unanswered objections in the active polls.
     objections: i64,
-    /// The id of the oldest of these polls that has an unanswered objection.
+    /// The id of the oldest active poll that has an unanswered objection.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     objected_poll: Option<String>,
-    /// The earliest date that has not passed.
+    /// The next deadline that is not overdue.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     next: Option<OverviewDate>,
-    /// What is overdue, the earliest first.
+    /// The overdue deadlines, earliest first.
     overdue: Vec<OverviewDate>,
-    /// The last day of the committee's term. Missing if the service knows of no committee.
+    /// The last day of the committee's term. Missing if no committee is recorded.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = Date))]
     term_ends_on: Option<String>,
 }
@@ -63,40 +63,40 @@ struct OverviewPoll {
     id: String,
     title: String,
     state: Phase,
-    /// Who has voted. Missing before the voting.
+    /// The number and floor area of the owners who have voted. Missing until voting starts.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     took_part: Option<PeopleAndArea>,
-    /// Who may vote. Missing before the voting.
+    /// The number and floor area of the owners who may vote. Missing until voting starts.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     entitled: Option<PeopleAndArea>,
 }
 
-/// A day on which something happens, or by which it has to be done.
+/// A deadline, or the date of a scheduled event.
 #[derive(Serialize, ToSchema)]
 struct OverviewDate {
-    /// A `duty` of `GET /api/v1/work`, or `voting_begins`, `voting_ends` or `publication_ends`. A publication ends later if its
-    /// notice was posted later.
+    /// One of the `duty` values of `GET /api/v1/work`, or `voting_begins`, `voting_ends` or `publication_ends`.
+    /// `publication_ends` is the earliest possible date: the period ends later if its notice was posted late.
     kind: &'static str,
     words: BilingualText,
     #[schema(format = Date)]
     day: String,
-    /// The id of the poll that it belongs to, which need not be the row's `poll`.
+    /// The id of the related poll. It can differ from the row's `poll`.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     poll: Option<String>,
 }
 
-/// How much a summary reads.
+/// Query parameters of the summary.
 #[derive(Deserialize, utoipa::IntoParams)]
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 struct SummaryQuery {
-    /// Whether to work out `figures` even for more than 200 estates.
+    /// Whether to compute `figures` even if the office has more than 200 estates.
     #[serde(default)]
     #[param(required = false)]
     complete: bool,
 }
 
-/// An office's estates in numbers.
+/// Statistics of an office's estates.
 #[derive(Serialize, ToSchema)]
 struct OverviewSummary {
     estates: i64,
@@ -105,20 +105,21 @@ struct OverviewSummary {
     figures: Option<OverviewFigures>,
 }
 
-/// Sums over an office's estates.
+/// Totals for all estates of an office.
 #[derive(Serialize, ToSchema)]
 struct OverviewFigures {
     owners: u64,
-    /// Polls that are neither filed nor cancelled.
+    /// The number of polls that are neither filed nor cancelled.
     polls: usize,
-    /// This and the following are the numbers of estates that the overview has for the `state` of that name.
+    /// The number of estates that the overview lists for `state=attention`. The fields `overdue`, `waiting` and `voting` count
+    /// the other states in the same way.
     attention: usize,
     overdue: usize,
     waiting: usize,
     voting: usize,
 }
 
-const fn label_phase(phase: Phase) -> Text {
+const fn phase_label(phase: Phase) -> Text {
     match phase {
         Phase::Draft => ["准备中", "in preparation"],
         Phase::RollPublished => ["名册公示", "roll published"],
@@ -135,7 +136,7 @@ const fn label_phase(phase: Phase) -> Text {
     }
 }
 
-const fn label_duty(duty: Duty) -> Text {
+const fn duty_label(duty: Duty) -> Text {
     match duty {
         Duty::PostResult => ["公布结果", "publish the result"],
         Duty::FileResult | Duty::ReportDecision => ["备案", "filing"],
@@ -157,10 +158,10 @@ const fn label_duty(duty: Duty) -> Text {
     }
 }
 
-/// The word of the API, and the label.
-fn describe_kind(kind: DeadlineKind) -> (&'static str, Text) {
+/// Returns the API value and the display label of a deadline kind.
+fn describe_deadline_kind(kind: DeadlineKind) -> (&'static str, Text) {
     match kind {
-        DeadlineKind::Duty(duty) => (duty.as_str(), label_duty(duty)),
+        DeadlineKind::Duty(duty) => (duty.as_str(), duty_label(duty)),
         DeadlineKind::VotingBegins => ("voting_begins", ["开始投票", "voting begins"]),
         DeadlineKind::VotingEnds => ("voting_ends", ["投票截止", "voting ends"]),
         DeadlineKind::PublicationEnds => ("publication_ends", ["最早期满", "earliest end"]),
@@ -169,7 +170,7 @@ fn describe_kind(kind: DeadlineKind) -> (&'static str, Text) {
 
 impl From<&Deadline> for OverviewDate {
     fn from(deadline: &Deadline) -> Self {
-        let (kind, words) = describe_kind(deadline.kind);
+        let (kind, words) = describe_deadline_kind(deadline.kind);
         Self { kind, words: words.into(), day: deadline.day.to_string(), poll: deadline.poll.clone() }
     }
 }
@@ -183,9 +184,9 @@ impl From<PollOverview> for OverviewPoll {
 
 impl From<EstateOverview> for OverviewRow {
     fn from(row: EstateOverview) -> Self {
-        let overdue = row.overdue().map(OverviewDate::from).collect();
+        let overdue = row.overdue_deadlines().map(OverviewDate::from).collect();
         Self {
-            has_petition: row.has_petition(),
+            has_petition: row.has_unhandled_petition(),
             next: row.next_deadline().map(OverviewDate::from),
             overdue,
             polls: row.count_polls(),
@@ -198,15 +199,16 @@ impl From<EstateOverview> for OverviewRow {
             poll: row.poll.map(OverviewPoll::from),
             other_polls: row.other_polls.into_iter().map(OverviewPoll::from).collect(),
             objections: row.objection_count,
-            objected_poll: row.objected_poll,
+            objected_poll: row.poll_with_objections,
             term_ends_on: row.term_ends_on.map(|day| day.to_string()),
         }
     }
 }
 
-/// Sorts what is overdue first, then what waits for the office or for an answer, then by the earliest date.
-fn rank_urgency(row: &EstateOverview) -> String {
-    let ranks = [row.is_overdue(), row.waits_for_office(), row.needs_attention(), row.is_voting(), row.poll.is_some(), true];
+/// The sort key for urgency. The order is: overdue, waiting for the office, needing attention, voting, with an active poll, the
+/// rest. Within each group, the earliest deadline comes first.
+fn urgency_sort_key(row: &EstateOverview) -> String {
+    let ranks = [row.is_overdue(), row.needs_office_action(), row.needs_attention(), row.is_voting(), row.poll.is_some(), true];
     let rank = ranks.iter().position(|applies| *applies).unwrap_or_default();
     format!("{rank} {}", row.deadlines.first().map_or_else(|| "none".to_owned(), |deadline| deadline.day.to_string()))
 }
@@ -224,18 +226,18 @@ fn day_cell(deadline: Option<&Deadline>) -> Cell {
 }
 
 fn kind_cell(deadline: Option<&Deadline>) -> Cell {
-    Cell::from_option(deadline, |deadline| Cell::Label(describe_kind(deadline.kind).1))
+    Cell::from_option(deadline, |deadline| Cell::Label(describe_deadline_kind(deadline.kind).1))
 }
 
-fn waiting_cell(row: &EstateOverview) -> Cell {
-    match (row.has_petition(), row.chair) {
+fn office_action_cell(row: &EstateOverview) -> Cell {
+    match (row.has_unhandled_petition(), row.chair) {
         (true, _) => Cell::Label(["联名已递交", "petition handed in"]),
         (false, ChairState::Missing) => Cell::Label(["还没有组长", "no chair yet"]),
         (false, _) => Cell::Empty,
     }
 }
 
-const fn setup_cell(row: &EstateOverview) -> Cell {
+const fn missing_setup_cell(row: &EstateOverview) -> Cell {
     match (row.chair, row.owners) {
         (ChairState::Invited, _) => Cell::Label(["组长还没加入", "chair has not joined"]),
         (ChairState::Joined, None) => Cell::Label(["还没有名册", "no roll yet"]),
@@ -252,13 +254,13 @@ impl ListRow for EstateOverview {
         ("waiting", ["等街道处理", "Waiting for the office"]),
         ("voting", ["投票中", "Voting"]),
     ];
-    const ORDERS: &'static [Order<Self>] = &[Order::Natural("oldest"), Order::Asc("urgency", rank_urgency)];
+    const ORDERS: &'static [Order<Self>] = &[Order::Natural("oldest"), Order::Asc("urgency", urgency_sort_key)];
     const COLUMNS: &'static [Column<Self>] = &[
         Column(["街道", "Street office"], |row| Cell::text(&row.street)),
         Column(["小区", "Estate"], |row| Cell::text(&row.name)),
         Column(["业主", "Owners"], |row| Cell::from_option(row.owners, count_cell)),
         Column(["事项", "Vote"], |row| Cell::from_option(row.poll.as_ref(), |poll| Cell::text(&poll.title))),
-        Column(["进行到", "Stage"], |row| Cell::from_option(row.poll.as_ref(), |poll| Cell::Label(label_phase(poll.phase)))),
+        Column(["进行到", "Stage"], |row| Cell::from_option(row.poll.as_ref(), |poll| Cell::Label(phase_label(poll.phase)))),
         Column(["参与人数", "People who voted"], |row| turnout_cell(row, |turnout| count_cell(turnout.took_part.people))),
         Column(["总人数", "All people"], |row| turnout_cell(row, |turnout| count_cell(turnout.entitled.people))),
         Column(["参与面积（㎡）", "Area that voted (m²)"], |row| {
@@ -267,11 +269,11 @@ impl ListRow for EstateOverview {
         Column(["总面积（㎡）", "All area (m²)"], |row| turnout_cell(row, |turnout| Cell::Area(turnout.entitled.area))),
         Column(["最近的期限", "Next date"], |row| day_cell(row.next_deadline())),
         Column(["到期的事", "What is next"], |row| kind_cell(row.next_deadline())),
-        Column(["逾期件数", "Overdue"], |row| count_cell(row.overdue().count())),
-        Column(["最早逾期的事", "Longest overdue"], |row| kind_cell(row.overdue().next())),
-        Column(["原定期限", "Was due on"], |row| day_cell(row.overdue().next())),
-        Column(["等街道处理", "Waiting for the office"], waiting_cell),
-        Column(["等小区处理", "Waiting for the estate"], setup_cell),
+        Column(["逾期件数", "Overdue"], |row| count_cell(row.overdue_deadlines().count())),
+        Column(["最早逾期的事", "Longest overdue"], |row| kind_cell(row.overdue_deadlines().next())),
+        Column(["原定期限", "Was due on"], |row| day_cell(row.overdue_deadlines().next())),
+        Column(["等街道处理", "Waiting for the office"], office_action_cell),
+        Column(["等小区处理", "Waiting for the estate"], missing_setup_cell),
         Column(["待答复的异议", "Unanswered objections"], |row| Cell::Number(row.objection_count)),
         Column(["业委会任期到", "Term ends"], |row| Cell::from_option(row.term_ends_on, |day| Cell::Text(day.to_string()))),
     ];
@@ -283,13 +285,13 @@ impl ListRow for EstateOverview {
     fn is_in_state(&self, state: &str) -> bool {
         match state {
             "overdue" => self.is_overdue(),
-            "waiting" => self.waits_for_office(),
+            "waiting" => self.needs_office_action(),
             "voting" => self.is_voting(),
             _ => self.needs_attention(),
         }
     }
 
-    /// The database has searched already.
+    /// Always true, because the database query has already applied the search.
     fn matches(&self, _: &Search) -> bool {
         true
     }
@@ -299,13 +301,14 @@ pub(super) fn routes(router: &mut Router) {
     add_routes!(router, list_overview, show_summary);
 }
 
-/// List where each estate of an office stands.
+/// List the status of each estate of an office.
 ///
-/// Only the office's staff, and those of its district, may do this. `q` is searched for in the estate's name and address. A plain
-/// page costs the same however many estates there are; a state, another order and a count read them all.
+/// Only staff of the office or of its district may do this. `q` searches the estate's name and address. The time for a default
+/// page does not depend on the number of estates. Filtering by state, sorting in another order or requesting a count loads all
+/// estates, and is slower.
 #[utoipa::path(get, path = "/api/v1/offices/{office}/overview",
     tag = "offices", params(OfficePath, ListQuery<EstateOverview>),
-    responses((status = 200, description = "A page", body = inline(ListPage<OverviewRow>))))]
+    responses((status = 200, description = "A page of estates", body = inline(ListPage<OverviewRow>))))]
 fn list_overview(call: Call, path: PathParams<OfficePath>, query: QueryParams<ListQuery<EstateOverview>>) -> PendingAnswer {
     call.list_impersonal(query.into_inner(), OverviewRow::from, move |ctx, caller, reader| {
         let access = access::authorize_office(ctx, caller, &path.office)?;
@@ -314,31 +317,31 @@ fn list_overview(call: Call, path: PathParams<OfficePath>, query: QueryParams<Li
     })
 }
 
-/// Get an office's estates in numbers.
+/// Get statistics of an office's estates.
 ///
-/// Only the office's staff, and those of its district, may do this.
+/// Only staff of the office or of its district may do this.
 #[utoipa::path(get, path = "/api/v1/offices/{office}/summary",
     tag = "offices", params(OfficePath, SummaryQuery),
-    responses((status = 200, description = "The numbers", body = OverviewSummary)))]
+    responses((status = 200, description = "The statistics", body = OverviewSummary)))]
 fn show_summary(call: Call, path: PathParams<OfficePath>, query: QueryParams<SummaryQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize_office(ctx, caller, &path.office)?;
         access.require_staff()?;
         let estates = offices::count_estates(ctx, &access)?;
-        let is_summed_up = query.complete || estates <= MAX_SUMMED_UP;
-        let rows = is_summed_up.then(|| overview::page(ctx, &access, None, "", i64::MAX)).transpose()?;
-        reply::json(200, &OverviewSummary { estates, figures: rows.as_deref().map(sum_up) })
+        let includes_figures = query.complete || estates <= MAX_ESTATES_FOR_DEFAULT_FIGURES;
+        let rows = includes_figures.then(|| overview::page(ctx, &access, None, "", i64::MAX)).transpose()?;
+        reply::json(200, &OverviewSummary { estates, figures: rows.as_deref().map(compute_figures) })
     })
 }
 
-fn sum_up(rows: &[EstateOverview]) -> OverviewFigures {
+fn compute_figures(rows: &[EstateOverview]) -> OverviewFigures {
     let count = |applies: fn(&EstateOverview) -> bool| rows.iter().filter(|row| applies(row)).count();
     OverviewFigures {
         owners: rows.iter().filter_map(|row| row.owners).sum(),
         polls: rows.iter().map(EstateOverview::count_polls).sum(),
         attention: count(EstateOverview::needs_attention),
         overdue: count(EstateOverview::is_overdue),
-        waiting: count(EstateOverview::waits_for_office),
+        waiting: count(EstateOverview::needs_office_action),
         voting: count(EstateOverview::is_voting),
     }
 }

@@ -46,7 +46,7 @@ impl From<&DataKind> for PersonalDataKind {
 /// A scheduled erasure, either of one poll's personal data or of several items that have the same `kind`.
 #[derive(Serialize, ToSchema)]
 struct UpcomingErasure {
-    /// What is erased. `roll` means the older versions of the roll.
+    /// The kind of data to erase. `roll` means the older versions of the roll.
     kind: ErasureKind,
     /// The poll's id.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
@@ -93,7 +93,7 @@ pub(super) fn routes(router: &mut Router) {
 ///
 /// Only the preparatory group and supervisors may do this.
 #[utoipa::path(get, path = "/api/v1/communities/{community}/retention",
-    tag = "communities", params(CommunityPath), responses((status = 200, description = "The retention", body = DataRetention)))]
+    tag = "communities", params(CommunityPath), responses((status = 200, description = "The retention periods, upcoming erasures and any hold", body = DataRetention)))]
 fn show_retention(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeErasures)?;
@@ -105,9 +105,10 @@ fn show_retention(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
 
 /// Put erasure on hold because of a dispute.
 ///
-/// The community's polls, roll versions and decided claims are kept during the hold. Only the chair and supervisors may do this.
+/// The community's polls, named lists, roll versions, decided claims and issues are kept during the hold. Only the chair and
+/// supervisors may do this.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/retention/hold",
-    tag = "communities", params(CommunityPath), request_body = NewErasureHold, responses((status = 204, description = "On hold")))]
+    tag = "communities", params(CommunityPath), request_body = NewErasureHold, responses((status = 204, description = "Erasure is on hold")))]
 fn place_hold(call: Call, path: PathParams<CommunityPath>, body: Body<NewErasureHold>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::HoldErasure)?;
@@ -120,7 +121,7 @@ fn place_hold(call: Call, path: PathParams<CommunityPath>, body: Body<NewErasure
 ///
 /// Overdue erasures are announced again and carried out 30 days later. Only the chair and supervisors may do this.
 #[utoipa::path(delete, path = "/api/v1/communities/{community}/retention/hold",
-    tag = "communities", params(CommunityPath), responses((status = 204, description = "Lifted")))]
+    tag = "communities", params(CommunityPath), responses((status = 204, description = "The hold was removed")))]
 fn lift_hold(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::HoldErasure)?;

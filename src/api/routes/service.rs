@@ -23,14 +23,14 @@ struct ServiceInfo {
     sms: SmsInfo,
 }
 
-/// What people have to know about the service's SMS.
+/// How the service sends SMS.
 #[derive(Serialize, ToSchema)]
 struct SmsInfo {
-    /// The sender's name, which stands in 【】 at the start of each message.
+    /// The sender's name, shown in 【】 at the start of each message.
     signature: String,
     /// Whether the provider sends only one-time codes: no slips, reminders, confirmations of a ballot or decisions.
     codes_only: bool,
-    /// Whether the message with a slip's serial has the address at which to enter it.
+    /// Whether the message with a slip's serial number includes a link to the page for entering it.
     slip_has_link: bool,
 }
 
@@ -49,7 +49,7 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Get the service's current time, and whether the service is used for real votes.
 #[utoipa::path(get, path = "/api/v1/public/service",
-    tag = "public", operation_id = "shown", security(()), responses((status = 200, description = "The service", body = ServiceInfo)))]
+    tag = "public", operation_id = "shown", security(()), responses((status = 200, description = "Information about the service", body = ServiceInfo)))]
 async fn show_service(call: Call) -> Answer {
     let service = call.service();
     let (demo, test_clock) = (service.clock().is_demo(), service.clock().is_movable());

@@ -23,9 +23,9 @@ struct SystemReport {
 /// The result of one check.
 #[derive(Serialize, ToSchema)]
 struct SystemFinding {
-    /// What it is about. More topics may be added later.
+    /// The topic of the check. More topics may be added later.
     topic: Topic,
-    /// A `note` is not wrong yet, or could not be checked.
+    /// The severity. `note` means that there is no problem yet, or that the check could not be run.
     level: Level,
     subject: BilingualText,
     state: BilingualText,
@@ -35,7 +35,7 @@ struct SystemFinding {
 
 impl From<Finding> for SystemFinding {
     fn from(Finding { topic, level, subject, state, advice }: Finding) -> Self {
-        // On a page the advice has a line of its own, so nothing has to lead to it.
+        // The page shows the advice on its own line, so remove the punctuation that joins the state to the advice.
         let state = state.map(|text| text.trim_end_matches([' ', ';', '；', ':', '：']).to_owned());
         let advice = Some(advice).filter(|[zh, _]| !zh.is_empty()).map(BilingualText::from);
         Self { topic, level, subject: subject.into(), state: state.into(), advice }
@@ -47,11 +47,11 @@ impl From<Finding> for SystemFinding {
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 struct ChecksQuery {
-    /// Whether to check again now. Otherwise the answer can be five minutes old.
+    /// Whether to run the checks again now. Otherwise the result can be up to five minutes old.
     fresh: Option<bool>,
 }
 
-/// Where a test message goes.
+/// The recipient of a test message.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct TestMessageInput {
@@ -60,10 +60,10 @@ struct TestMessageInput {
     phone: Zeroizing<String>,
 }
 
-/// What became of a test message. It has one of the two fields.
+/// The result of sending a test message. Exactly one of `code` and `failure` is present.
 #[derive(Serialize, ToSchema)]
 struct TestMessageResult {
-    /// The code that the phone should get. It opens nothing.
+    /// The code that the phone should receive. It is only a test and grants no access.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     code: Option<String>,
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
@@ -76,9 +76,10 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Check certificate, disks, clock, backups, messages and database.
 ///
-/// This can take some seconds, because the service connects to its public address and to the SMS provider. For operators.
+/// This can take a few seconds, because the service connects to its public address and to the SMS provider. Only operators may do
+/// this.
 #[utoipa::path(get, path = "/api/v1/system/checks",
-    tag = "system", params(ChecksQuery), responses((status = 200, description = "What was found", body = SystemReport)))]
+    tag = "system", params(ChecksQuery), responses((status = 200, description = "The results of the checks", body = SystemReport)))]
 async fn show_checks(call: Call, query: QueryParams<ChecksQuery>) -> Answer {
     call.query_signed_in_value(|_, caller| Ok(access::require_operator(caller)?)).await?;
     let (service, must_be_new) = (call.shared_service(), query.fresh == Some(true));
@@ -89,7 +90,8 @@ async fn show_checks(call: Call, query: QueryParams<ChecksQuery>) -> Answer {
 
 /// Send a test message to a phone.
 ///
-/// It is sent at once, with the template of a voting code. After five, one more is allowed every twelve minutes. For operators.
+/// The message is sent immediately, with the template for voting codes. After five messages, one more is allowed every twelve
+/// minutes. Only operators may do this.
 #[utoipa::path(post, path = "/api/v1/system/test-messages",
     tag = "system", request_body = TestMessageInput,
     responses((status = 200, description = "The code, or why nothing was sent", body = TestMessageResult)))]
@@ -103,7 +105,7 @@ async fn send_test_message(call: Call, body: Body<TestMessageInput>) -> Answer {
     if !call.service().limits().allow_test_message() {
         return Err(call.problem(Code::TooMany.into()));
     }
-    // It is logged first, so that no message goes out without a trace.
+    // Write the audit entry first, so that no message is sent without being logged.
     call.write_signed_in_value(|ctx, caller| Ok(system::record_test_message(ctx, caller)?)).await?;
     let service = call.shared_service();
     let result = match call.wait_for(move || service.send_test_sms(&phone)).await? {

@@ -15,15 +15,15 @@ use crate::flows::roles::Role;
 use crate::flows::tasks::{self, CommunityTasks, PollTasks, TaskKind};
 use crate::flows::{Explanation, Refusal};
 
-/// The size of a page for clients that name none, and may know of no pages.
+/// The default page size. It is large, because older clients do not know that this list has pages.
 const DEFAULT_LIMIT: &str = "200";
 
-/// Which communities are listed.
-// Unknown parameters are ignored, as they were when the route had none.
+/// Query parameters that select the communities to list.
+// Unknown parameters are ignored for compatibility: earlier releases had no parameters here and ignored all of them.
 #[derive(Deserialize, utoipa::IntoParams)]
 #[into_params(parameter_in = Query)]
 struct WorkQuery {
-    /// Words of the community's name or address.
+    /// Search text for the community's name or address.
     #[param(max_length = 100)]
     q: Option<String>,
     /// Only the community with this id, and its rehearsal.
@@ -75,7 +75,7 @@ struct CommunityWork {
     office_staff: bool,
     /// Tasks that do not belong to a poll.
     tasks: Vec<Task>,
-    /// What the law asks by a day, the earliest first.
+    /// The open legal duties, earliest deadline first.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     duties: Vec<OpenDuty>,
@@ -83,21 +83,22 @@ struct CommunityWork {
     polls: Vec<PollWork>,
 }
 
-/// Something that has to be done by a day.
+/// A legal duty with a deadline.
 #[derive(Serialize, ToSchema)]
 struct OpenDuty {
-    /// More kinds may be added later.
+    /// The kind of duty. More kinds may be added later.
     duty: Duty,
-    /// The id of its poll, term, event, meeting or petition, or the last day of its period.
+    /// The id of the related poll, term, event, meeting or petition. For a periodic duty, the last day of the period.
     subject: String,
-    /// What people know it by: a title, a name or a period, in Chinese.
+    /// A display name for the subject, in Chinese: a title, a name or a period.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     about: Option<String>,
-    /// The last day.
+    /// The deadline (inclusive).
     #[schema(format = Date)]
     due: String,
     law: Citation,
-    /// Whether somebody can tick it as done. The others go when they are done in this program.
+    /// Whether staff can mark the duty as done by hand. Other duties disappear automatically when the action is done in this
+    /// service.
     takes_tick: bool,
 }
 
@@ -150,7 +151,7 @@ struct Task {
     /// When the oldest pending item was created.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
     oldest: Option<String>,
-    /// When the first erasure is due. Only for the kind `erasures`.
+    /// For `erasures`, when the first erasure is due. For `envelopes`, the deadline for entering them. Missing for other kinds.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
     due: Option<String>,
 }
@@ -199,7 +200,7 @@ pub(super) fn routes(router: &mut Router) {
 /// List the caller's pending tasks in all communities and polls.
 #[utoipa::path(get, path = "/api/v1/work",
     tag = "me", operation_id = "list_work", params(WorkQuery),
-    responses((status = 200, description = "By community and poll", body = PendingWork)))]
+    responses((status = 200, description = "The tasks, grouped by community and poll", body = PendingWork)))]
 fn list_work(call: Call, query: QueryParams<WorkQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let page = PageQuery::new(query.cursor.clone(), Some(query.limit.as_deref().unwrap_or(DEFAULT_LIMIT).to_owned()));

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 
-use super::restore::list_undone;
+use super::restore::describe_undone_changes;
 use super::{erase, options, say, sms};
 use crate::api::{Provider, Service};
 use crate::assembly::message::set::TemplateSet;
@@ -81,7 +81,7 @@ pub(super) fn command(lang: Language) -> Command {
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let Some((name, matches)) = matches.subcommand() else { return Ok(Exit::Good) };
     if name == "sms-templates" {
-        print(&templates(matches, sms::provider(matches, lang)?, lang), lang)?;
+        print(&format_templates(matches, sms::parse_provider(matches, lang)?, lang), lang)?;
         return Ok(Exit::Good);
     }
     let service = options::service(matches, lang)?;
@@ -89,7 +89,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         return sms::run_test(service, matches, lang);
     }
     if name == "resume" {
-        return resumed(&service, matches, lang);
+        return run_resume(&service, matches, lang);
     }
     if name == "erase-community" {
         return erase::run(&service, matches, lang);
@@ -121,9 +121,9 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     Ok(Exit::Good)
 }
 
-/// The sets of templates, newest first; only the third if that is in use. The texts have the form that the provider's console
-/// wants. Lines with # explain.
-fn templates(matches: &ArgMatches, provider: Provider, lang: Language) -> String {
+/// Formats the SMS template sets, newest first. If set 3 is in use, lists only that set. The texts are in the format that the
+/// provider's console expects. Lines that start with `#` are explanations.
+fn format_templates(matches: &ArgMatches, provider: Provider, lang: Language) -> String {
     if provider.is_codes_only() {
         return String::from(lang.pick(
             "# 阿里云短信认证不用申请模板。请从阿里云赠送的模板里选一个，例如 --sms-template-ids code=100001\n",
@@ -169,13 +169,14 @@ fn describe_set(set: TemplateSet, lang: Language) -> &'static str {
     }
 }
 
-/// Shows the checkpoints, each for its own poll; not good as long as a log waits for its own.
-fn resumed(service: &Service, matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+/// Runs `yepiao admin resume`: checks each poll's log against the given checkpoints, and resumes the logs that pass. Exits with a
+/// failure while any log still needs a checkpoint.
+fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let accept_loss = matches.get_flag("accept-loss");
     let mut paths: Vec<PathBuf> = matches.get_many::<PathBuf>("checkpoints").into_iter().flatten().cloned().collect();
     if let Some(folder) = options::backup_folder(matches) {
         let waiting = service.list_waiting_polls().map_err(|fault| say(&fault, lang))?;
-        // A file that may be there but cannot be looked at is an error, not a missing checkpoint.
+        // Keep a path whose existence cannot be checked, so that it causes an error instead of counting as a missing checkpoint.
         paths.extend(waiting.iter().map(|poll| folder.checkpoint_path(poll)).filter(|path| path.try_exists().unwrap_or(true)));
     }
     let read = |path: &PathBuf| {
@@ -186,34 +187,37 @@ fn resumed(service: &Service, matches: &ArgMatches, lang: Language) -> Result<Ex
     service.record_proven_losses(&notes).map_err(|fault| say(&fault, lang))?;
     let mut answers = Vec::new();
     for (path, note) in paths.iter().zip(&notes) {
-        let confirmed = service.confirm_log(note, accept_loss).map(|(poll, found)| (poll, Some(found)));
+        let confirmed = service.confirm_log(note, accept_loss).map(|(poll, verdict)| (poll, Some(verdict)));
         answers.push((shown(path), confirmed));
     }
     for poll in matches.get_many::<String>("without-checkpoint").into_iter().flatten() {
-        answers
-            .push((printable(poll, 60), service.resume_without_checkpoint(poll, accept_loss).map(|found| (poll.clone(), found))));
+        answers.push((
+            printable(poll, 60),
+            service.resume_without_checkpoint(poll, accept_loss).map(|verdict| (poll.clone(), verdict)),
+        ));
     }
-    let (mut said, mut refused) = (Vec::new(), Vec::new());
+    let (mut messages, mut errors) = (Vec::new(), Vec::new());
     for (what, answer) in answers {
         match answer {
             Ok((poll, Some(RestoreVerdict::Lost { entry_count: entries, last_entry_at: since, accepted: true }))) => {
-                said.push(accepted(&poll, entries, since, lang));
+                messages.push(describe_accepted_loss(&poll, entries, since, lang));
             }
             Ok((poll, Some(RestoreVerdict::Lost { entry_count: entries, last_entry_at: since, accepted: false }))) => {
-                refused.push(lost(&poll, entries, since, lang));
+                errors.push(describe_unaccepted_loss(&poll, entries, since, lang));
             }
-            Ok((poll, found)) => said.push(unproved(&poll, found.as_ref(), lang)),
-            Err(fault) => refused.push(format!("{what}: {}", say(&fault, lang).0)),
+            Ok((poll, verdict)) => messages.push(describe_possible_loss(&poll, verdict.as_ref(), lang)),
+            Err(fault) => errors.push(format!("{what}: {}", say(&fault, lang).0)),
         }
     }
-    // Several files of one poll have the same answer.
-    said.dedup();
-    refused.dedup();
-    let said = said.concat() + &list_undone(service.possible_loss_since().map_err(|fault| say(&fault, lang))?, lang);
+    // Several files for the same poll produce the same message.
+    messages.dedup();
+    errors.dedup();
+    let messages =
+        messages.concat() + &describe_undone_changes(service.possible_loss_since().map_err(|fault| say(&fault, lang))?, lang);
     let waiting = service.list_unconfirmed_logs().map_err(|fault| say(&fault, lang))?;
-    print(&said, lang)?;
-    if !refused.is_empty() {
-        return Err(Unusable(refused.join("\n")));
+    print(&messages, lang)?;
+    if !errors.is_empty() {
+        return Err(Unusable(errors.join("\n")));
     }
     if waiting.is_empty() {
         print(lang.pick("已核对，恢复签名\n", "they fit: it signs again\n"), lang)?;
@@ -224,9 +228,9 @@ fn resumed(service: &Service, matches: &ArgMatches, lang: Language) -> Result<Ex
     Ok(Exit::Invalid)
 }
 
-/// That a log goes on without a known loss, and why that proves nothing.
-fn unproved(poll: &str, found: Option<&RestoreVerdict>, lang: Language) -> String {
-    let what = match found {
+/// The message for a log that resumes with no known loss. It warns that a loss cannot be ruled out.
+fn describe_possible_loss(poll: &str, verdict: Option<&RestoreVerdict>, lang: Language) -> String {
+    let what = match verdict {
         None => lang.pick("没有检查点，继续。注意：", "goes on without a checkpoint. Warning: "),
         Some(RestoreVerdict::Stale) => {
             lang.pick("继续。注意：这个检查点比备份还旧，", "goes on. Warning: this checkpoint is older than the backup, so ")
@@ -244,15 +248,15 @@ fn unproved(poll: &str, found: Option<&RestoreVerdict>, lang: Language) -> Strin
     format!("{poll}: {what}{next}\n")
 }
 
-/// When the last entry was written that the backup has.
-fn after(since: Option<i64>, lang: Language) -> String {
+/// Formats the time of the backup's last log entry. Without an entry, returns "the voting began".
+fn format_last_entry_time(since: Option<i64>, lang: Language) -> String {
     let [zh, en] = since.map_or_else(|| ["投票开始", "the voting began"].map(String::from), crate::api::describe_time);
     if lang == Language::Chinese { zh } else { en }
 }
 
-/// That entries are missing, and what can be done.
-fn lost(poll: &str, entries: u64, since: Option<i64>, lang: Language) -> String {
-    let since = after(since, lang);
+/// The message for a log that lacks entries and does not resume, with the operator's options.
+fn describe_unaccepted_loss(poll: &str, entries: u64, since: Option<i64>, lang: Language) -> String {
+    let since = format_last_entry_time(since, lang);
     match lang {
         Language::Chinese => format!(
             "{poll}: 备份比检查点旧，缺 {entries} 条记录（{since} 以后的）。先找更新的备份。确实没有，就在命令后面加上 --accept-loss：\
@@ -266,9 +270,9 @@ fn lost(poll: &str, entries: u64, since: Option<i64>, lang: Language) -> String 
     }
 }
 
-/// That a log goes on without some entries, and whom that concerns.
-fn accepted(poll: &str, entries: u64, since: Option<i64>, lang: Language) -> String {
-    let since = after(since, lang);
+/// The message for a log that resumes although entries are lost. It says who must vote again.
+fn describe_accepted_loss(poll: &str, entries: u64, since: Option<i64>, lang: Language) -> String {
+    let since = format_last_entry_time(since, lang);
     match lang {
         Language::Chinese => format!(
             "{poll}: 缺 {entries} 条记录，公开记录已经写明，继续。请通知 {since} 以后投票的业主再投一次，或者用纸质选票；投票已经截止的，\

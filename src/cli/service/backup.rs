@@ -41,8 +41,8 @@ pub(super) fn command(lang: Language) -> Command {
         )
 }
 
-/// What is wrong with a copy, in the user's language.
-pub(super) fn say_copy(path: &Path, copy: &BackupFault, lang: Language) -> Unusable {
+/// Converts a backup error into a message in the user's language.
+pub(super) fn describe_backup_fault(path: &Path, copy: &BackupFault, lang: Language) -> Unusable {
     let what = match copy {
         BackupFault::Postgres => lang.pick(
             "PostgreSQL 请用 yepiao backup --rotate 或 pg_dump --format=custom 备份",
@@ -54,21 +54,21 @@ pub(super) fn say_copy(path: &Path, copy: &BackupFault, lang: Language) -> Unusa
     Unusable(format!("{}: {what}: {copy}", shown(path)))
 }
 
-/// An empty file of nobody else's in the folder of `path`.
-pub(super) fn beside(path: &Path, lang: Language) -> Result<NamedTempFile, Unusable> {
+/// Creates an empty temporary file in the folder of `path`. Only the current user can read it.
+pub(super) fn create_temp_file_beside(path: &Path, lang: Language) -> Result<NamedTempFile, Unusable> {
     let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
     NamedTempFile::new_in(folder).map_err(|error| fault(path, lang.pick("不能写入", "cannot be written"), &error, lang))
 }
 
-/// Writes a finished file through to the disk and gives it its name.
-pub(super) fn keep(file: NamedTempFile, path: &Path, lang: Language) -> Result<(), Unusable> {
-    let kept = file.as_file().sync_all().and_then(|()| file.persist_noclobber(path).map_err(|error| error.error));
-    kept.map(drop).map_err(|error| fault(path, lang.pick("不能写入", "cannot be written"), &error, lang))
+/// Syncs a temporary file to disk and renames it to `path`. Fails if `path` exists.
+pub(super) fn sync_and_rename(file: NamedTempFile, path: &Path, lang: Language) -> Result<(), Unusable> {
+    let persisted = file.as_file().sync_all().and_then(|()| file.persist_noclobber(path).map_err(|error| error.error));
+    persisted.map(drop).map_err(|error| fault(path, lang.pick("不能写入", "cannot be written"), &error, lang))
 }
 
-/// Goes through the audit log of a copy.
-pub(super) fn audited(path: &Path, copy: &mut Connection, lang: Language) -> Result<Vec<ChainStatus>, Unusable> {
-    let chains = audit::verify(copy).map_err(|error| say_copy(path, &error.into(), lang))?;
+/// Verifies the audit log in a database. `path` is used only in error messages.
+pub(super) fn verify_audit_log(path: &Path, copy: &mut Connection, lang: Language) -> Result<Vec<ChainStatus>, Unusable> {
+    let chains = audit::verify(copy).map_err(|error| describe_backup_fault(path, &error.into(), lang))?;
     match chains.iter().find_map(|chain| Some((chain, chain.fault?))) {
         None => Ok(chains),
         Some((chain, why)) => {
@@ -78,18 +78,18 @@ pub(super) fn audited(path: &Path, copy: &mut Connection, lang: Language) -> Res
     }
 }
 
-/// Copies a SQLite database to `file` and checks the copy, which will be named `path`.
+/// Copies a SQLite database to `file` and verifies the copy. `path` is the backup's final name, for error messages.
 pub(super) fn copy_sqlite(
     connection: &mut Connection,
     file: &NamedTempFile,
     path: &Path,
     lang: Language,
 ) -> Result<Vec<ChainStatus>, Unusable> {
-    store::copy_to(connection, file.path()).map_err(|fault| say_copy(path, &fault, lang))?;
-    let mut copy = store::open_and_verify_backup(file.path()).map_err(|fault| say_copy(path, &fault, lang))?;
-    let chains = audited(path, &mut copy, lang)?;
-    // Whoever serves this file without `yepiao restore` must not give places in a log away again.
-    identity::mark_as_backup(&mut copy).map_err(|error| say_copy(path, &error.into(), lang))?;
+    store::copy_to(connection, file.path()).map_err(|fault| describe_backup_fault(path, &fault, lang))?;
+    let mut copy = store::open_and_verify_backup(file.path()).map_err(|fault| describe_backup_fault(path, &fault, lang))?;
+    let chains = verify_audit_log(path, &mut copy, lang)?;
+    // Mark the copy, so that a service started on it without `yepiao restore` does not reuse log indexes.
+    identity::mark_as_backup(&mut copy).map_err(|error| describe_backup_fault(path, &error.into(), lang))?;
     Ok(chains)
 }
 
@@ -103,10 +103,10 @@ fn hash_file(path: &Path) -> io::Result<String> {
     Ok(hex::encode(hash.finish()))
 }
 
-/// Gives a checked backup its name. Prints that name, the file's digest and the heads of the audit log.
-pub(super) fn finish(file: NamedTempFile, path: &Path, chains: &[ChainStatus], lang: Language) -> Result<(), Unusable> {
+/// Renames a verified backup to `path`. Prints the path, the file's SHA-256 and the head of each audit chain.
+pub(super) fn save_and_report(file: NamedTempFile, path: &Path, chains: &[ChainStatus], lang: Language) -> Result<(), Unusable> {
     let digest = hash_file(file.path()).map_err(|error| fault(path, lang.pick("不能读取", "cannot be read"), &error, lang))?;
-    keep(file, path, lang)?;
+    sync_and_rename(file, path, lang)?;
     let mut text = format!("{}\nSHA-256 {digest}\n", shown(path));
     for chain in chains {
         let what = lang.pick("操作日志", "audit log");
@@ -118,8 +118,8 @@ pub(super) fn finish(file: NamedTempFile, path: &Path, chains: &[ChainStatus], l
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let Some(path) = matches.get_one::<PathBuf>("file") else { return rotate::run(matches, lang) };
     let mut connection = options::connect(matches, lang)?;
-    let file = beside(path, lang)?;
+    let file = create_temp_file_beside(path, lang)?;
     let chains = copy_sqlite(&mut connection, &file, path, lang)?;
-    finish(file, path, &chains, lang)?;
+    save_and_report(file, path, &chains, lang)?;
     Ok(Exit::Good)
 }

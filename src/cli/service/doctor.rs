@@ -1,4 +1,4 @@
-//! `yepiao doctor`: prints the findings of [`crate::api::checks`], one a line.
+//! `yepiao doctor`: prints the findings of [`crate::api::checks`], one per line.
 
 use clap::{Arg, ArgAction, ArgMatches, Command};
 
@@ -19,21 +19,21 @@ pub(super) fn command(lang: Language) -> Command {
         )))
 }
 
-/// The secrets, and the sender that the options describe.
-struct Opened {
+/// The loaded secrets, and the SMS sender built from them and the options.
+struct LoadedSecrets {
     keys: Keys,
     is_test: bool,
     sender: Result<SmsSender, String>,
 }
 
-fn open_secrets(matches: &ArgMatches, lang: Language) -> Result<Opened, String> {
-    let text = options::secrets(matches, lang).map_err(|Unusable(message)| message)?;
+fn load_secrets(matches: &ArgMatches, lang: Language) -> Result<LoadedSecrets, String> {
+    let text = options::read_secrets(matches, lang).map_err(|Unusable(message)| message)?;
     let is_test = Secrets::read(&text).map_err(|fault| fault.to_string())?.is_test;
     let keys = Keys::Text(text);
-    // The first step words a fault of the webhook's settings as it was released.
+    // Check the webhook settings first, so that their error messages stay the same as in earlier releases.
     let sender = (options::sms(matches).check(&keys, options::public_url(matches)).map_err(|fault| fault.to_string()))
-        .and_then(|_| sms::sender(matches, &keys, lang).map_err(|Unusable(message)| message));
-    Ok(Opened { keys, is_test, sender })
+        .and_then(|_| sms::build_sender(matches, &keys, lang).map_err(|Unusable(message)| message));
+    Ok(LoadedSecrets { keys, is_test, sender })
 }
 
 fn format_line(finding: &Finding, lang: Language) -> String {
@@ -48,9 +48,9 @@ fn format_line(finding: &Finding, lang: Language) -> String {
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
-    let holidays = options::holidays(matches, lang);
+    let holidays = options::read_holidays(matches, lang);
     let (https_ca_file, backup_folder) = (options::https_ca_file(matches), options::backup_folder(matches));
-    let opened = open_secrets(matches, lang);
+    let loaded = load_secrets(matches, lang);
     let setup = Setup {
         now: options::now(matches),
         has_test_clock: matches.get_flag("test-clock"),
@@ -64,13 +64,13 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         replication: options::replication(matches),
         backup_folder: backup_folder.as_ref(),
         holidays: holidays.as_ref().map(Option::as_ref).map_err(|Unusable(message)| message.clone()),
-        secrets: opened.as_ref().map_err(String::clone).map(|Opened { keys, is_test, sender }| KeyedSetup {
+        secrets: loaded.as_ref().map_err(String::clone).map(|LoadedSecrets { keys, is_test, sender }| KeyedSetup {
             is_test: *is_test,
             sms: sender.as_ref().map_err(String::clone),
             has_real_names: check_identity(options::identity_url(matches), keys).map_err(|fault| fault.to_string()),
         }),
     };
-    // Looking makes no database where there is none.
+    // The check must not create a database if there is none.
     let database = options::connect_with_link(matches, lang).map_err(|Unusable(message)| message);
     let findings = checks::run_all(&setup, database);
     print(&findings.iter().map(|finding| format_line(finding, lang)).collect::<String>(), lang)?;

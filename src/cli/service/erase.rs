@@ -7,7 +7,7 @@ use crate::api::Service;
 use crate::cli::terminal::{print, printable};
 use crate::cli::{Exit, Unusable};
 use crate::election::language::{Language, Text};
-use crate::flows::retention::estate::Outcome;
+use crate::flows::retention::estate::EraseOutcome;
 
 pub(super) fn command(lang: Language) -> Command {
     let confirm = lang.pick("小区的名称；不写就只看要删什么", "the estate's name; without it, only says what would be erased");
@@ -21,35 +21,35 @@ pub(super) fn run(service: &Service, matches: &ArgMatches, lang: Language) -> Re
     let text = |name: &str| matches.get_one::<String>(name).map(String::as_str);
     let outcome =
         service.erase_community(text("community").unwrap_or_default(), text("confirm")).map_err(|fault| say(&fault, lang))?;
-    let said = printable(&lang.select(describe(&outcome)), 1000);
-    if !matches!(outcome, Outcome::Erased { .. }) {
-        return Err(Unusable(said));
+    let message = printable(&lang.select(describe_outcome(&outcome)), 1000);
+    if !matches!(outcome, EraseOutcome::Erased { .. }) {
+        return Err(Unusable(message));
     }
-    print(&format!("{said}\n"), lang)?;
+    print(&format!("{message}\n"), lang)?;
     Ok(Exit::Good)
 }
 
-fn describe(outcome: &Outcome) -> Text<String> {
+fn describe_outcome(outcome: &EraseOutcome) -> Text<String> {
     match outcome {
-        Outcome::Unknown => [
+        EraseOutcome::NotFound => [
             "没有这个小区。编号在工作台这个小区的网址里".into(),
             "There is no such estate. Its id is in its address at the desk".into(),
         ],
-        Outcome::OnHold => [
+        EraseOutcome::OnHold => [
             "没有删除：这个小区因争议暂停了删除。争议结束后，请组长或街道、社区在“资料保存”里恢复".into(),
             "Nothing was erased: a dispute holds this estate's data. When it is over, the chair or a supervisor lifts the hold under Retention".into(),
         ],
-        Outcome::Voting { title } => [
+        EraseOutcome::VotingInProgress { title } => [
             format!("没有删除：“{title}”正在投票。请等投票结束，或请组长先取消"),
             format!("Nothing was erased: people are voting in “{title}”. Wait for its end, or have the chair cancel it"),
         ],
-        Outcome::Unconfirmed { name, polls } => [
+        EraseOutcome::Unconfirmed { name, polls } => [
             format!("还没有删除。将删除“{name}”的名册、{polls} 次表决（连同结果和选举档案）和操作记录，不能恢复。请先让小区下载备案材料；确定要删，加上 --confirm '{name}'"),
             format!(
                 "Nothing was erased yet. This erases the roll of “{name}”, its polls ({polls}) with results and records, and its audit log, for good. Let the estate download its filing first; then add --confirm '{name}'"
             ),
         ],
-        Outcome::Erased { name, accounts } => [
+        EraseOutcome::Erased { name, accounts } => [
             format!("已删除“{name}”和只在这个小区任职的 {accounts} 个账号。以前的备份里还有这些资料"),
             format!("Erased “{name}”, and the accounts that served only there ({accounts}). Earlier backups still have the data"),
         ],

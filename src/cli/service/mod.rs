@@ -1,4 +1,5 @@
-//! Commands that run the service, look after it or use it. Options of the operator's commands can be given in the environment.
+//! Commands that run, maintain or use the service. The options of the operator's commands can also be set as environment
+//! variables.
 
 mod admin;
 mod backup;
@@ -21,7 +22,7 @@ use super::{Exit, Unusable, demo, vote};
 use crate::api::StartFault;
 use crate::election::language::Language;
 
-/// All commands that need the feature `service`. `cli/absent.rs` names them for a program without it.
+/// All commands that need the feature `service`. `cli/absent.rs` lists their names for builds without that feature.
 pub(super) fn commands(lang: Language) -> [Command; 13] {
     [
         demo::command(lang),
@@ -41,7 +42,7 @@ pub(super) fn commands(lang: Language) -> [Command; 13] {
     ]
 }
 
-/// Runs one of them; None if it is none of them.
+/// Runs the command `name`. Returns `None` if it is not a service command.
 pub(super) fn run(name: &str, matches: &ArgMatches, lang: Language) -> Option<Result<Exit, Unusable>> {
     Some(match name {
         "demo" => demo::run(matches, lang),
@@ -61,7 +62,7 @@ pub(super) fn run(name: &str, matches: &ArgMatches, lang: Language) -> Option<Re
     })
 }
 
-/// A fault of the service in the user's language: what it concerns, then the program's own words.
+/// Converts a service error into a message: a topic in the user's language, followed by the original error text.
 pub(super) fn say(fault: &StartFault, lang: Language) -> Unusable {
     let head = match fault {
         StartFault::Secrets(_) => lang.pick("密钥不能用", "secrets"),

@@ -7,7 +7,7 @@ use super::{options, say};
 use crate::cli::terminal::{print, printable};
 use crate::cli::{Exit, Unusable, random};
 use crate::election::language::Language;
-use crate::flows::moving::{self, MoveFault, Outcome};
+use crate::flows::moving::{self, MoveFault, MoveOutcome};
 use crate::store::{self, Connection};
 
 pub(super) fn command(lang: Language) -> Command {
@@ -41,8 +41,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     Ok(Exit::Good)
 }
 
-fn describe_outcome(outcome: &Outcome, lang: Language) -> String {
-    let Outcome::Moved { tables, log_count } = outcome else {
+fn describe_outcome(outcome: &MoveOutcome, lang: Language) -> String {
+    let MoveOutcome::Moved { tables, log_count } = outcome else {
         return lang.pick("上次已经搬完，这次没有改动。", "The move was finished before; nothing was changed.").into();
     };
     let (table_count, row_count) = (tables.len(), tables.iter().map(|table| table.row_count).fold(0, u64::saturating_add));

@@ -15,7 +15,7 @@ use crate::election::rules::{HolidayTable, RulesFault};
 use crate::flows::log::continuity::Replication;
 use crate::store::{self, Connection, Link};
 
-/// Adds the database.
+/// Adds the option `--database`.
 pub(super) fn with_database(command: Command, lang: Language) -> Command {
     command.arg(
         Arg::new("database")
@@ -28,7 +28,7 @@ pub(super) fn with_database(command: Command, lang: Language) -> Command {
     )
 }
 
-/// Adds what a service is set up with.
+/// Adds all options that configure the service.
 pub(super) fn with_service(command: Command, lang: Language) -> Command {
     let number = |name: &'static str, env: &'static str, default: &'static str, zh, en| {
         let parser = value_parser!(u32).range(1..=1_000_000);
@@ -179,29 +179,29 @@ pub(super) fn backup_dir_arg(lang: Language) -> Arg {
     ))
 }
 
-/// The backup folder, if one is named.
+/// The backup folder, if one is configured.
 pub(super) fn backup_folder(matches: &ArgMatches) -> Option<BackupFolder> {
     matches.get_one::<String>("backup-dir").filter(|path| !path.is_empty()).map(BackupFolder::new)
 }
 
-/// The file with further authorities for the check of the certificate, if one is named.
+/// The file with extra certificate authorities for checking the HTTPS certificate, if one is configured.
 pub(super) fn https_ca_file(matches: &ArgMatches) -> Option<PathBuf> {
     matches.get_one::<String>("https-ca-file").filter(|path| !path.is_empty()).map(PathBuf::from)
 }
 
-/// The database's address.
+/// The database URL.
 pub(super) fn database(matches: &ArgMatches) -> &str {
     matches.get_one::<String>("database").map_or("", String::as_str)
 }
 
-fn number(matches: &ArgMatches, name: &str) -> u32 {
+fn get_number(matches: &ArgMatches, name: &str) -> u32 {
     matches.get_one::<u32>(name).copied().unwrap_or(1)
 }
 
-/// The text of the secrets: from the file, which nobody else may read, or from the environment.
-pub(super) fn secrets(matches: &ArgMatches, lang: Language) -> Result<Zeroizing<String>, Unusable> {
+/// Reads the secrets from the secrets file, or else from the environment. Fails if other users can access the file.
+pub(super) fn read_secrets(matches: &ArgMatches, lang: Language) -> Result<Zeroizing<String>, Unusable> {
     if let Some(path) = matches.get_one::<PathBuf>("secrets-file") {
-        refuse_readable(path, lang)?;
+        check_file_is_private(path, lang)?;
         return files::read_text(path, lang);
     }
     match std::env::var("YEPIAO_SECRETS") {
@@ -217,7 +217,7 @@ pub(super) fn secrets(matches: &ArgMatches, lang: Language) -> Result<Zeroizing<
 }
 
 #[cfg(unix)]
-fn refuse_readable(path: &Path, lang: Language) -> Result<(), Unusable> {
+fn check_file_is_private(path: &Path, lang: Language) -> Result<(), Unusable> {
     use std::os::unix::fs::PermissionsExt as _;
     let found =
         std::fs::metadata(path).map_err(|error| files::fault(path, lang.pick("不能读取", "cannot be read"), &error, lang))?;
@@ -229,12 +229,13 @@ fn refuse_readable(path: &Path, lang: Language) -> Result<(), Unusable> {
 }
 
 #[cfg(not(unix))]
-fn refuse_readable(_: &Path, _: Language) -> Result<(), Unusable> {
+fn check_file_is_private(_: &Path, _: Language) -> Result<(), Unusable> {
     Ok(())
 }
 
-/// The file of holidays, if one is named. What is not set in the environment is often there with nothing in it.
-pub(super) fn holidays(matches: &ArgMatches, lang: Language) -> Result<Option<HolidayTable>, Unusable> {
+/// Reads the holiday file, if one is configured. An empty value counts as unset, because unused environment variables are often
+/// set to an empty string.
+pub(super) fn read_holidays(matches: &ArgMatches, lang: Language) -> Result<Option<HolidayTable>, Unusable> {
     let Some(path) = matches.get_one::<String>("holidays").filter(|path| !path.is_empty()).map(Path::new) else {
         return Ok(None);
     };
@@ -246,7 +247,7 @@ pub(super) fn holidays(matches: &ArgMatches, lang: Language) -> Result<Option<Ho
     })
 }
 
-/// Place, cause and remedy of a fault in a file of holidays.
+/// Describes an error in a holiday file: where it is, its cause, and how to fix it.
 fn describe_holiday_fault(text: &str, fault: &RulesFault, lang: Language) -> String {
     let Some(number) = HolidayTable::unreadable_line(text) else {
         let remedy = match fault.key.as_str() {
@@ -261,7 +262,7 @@ fn describe_holiday_fault(text: &str, fault: &RulesFault, lang: Language) -> Str
         return if lang == Language::Chinese { format!("{remedy}（{fault}）") } else { fault.to_string() };
     };
     let line = text.lines().nth(number.saturating_sub(1)).unwrap_or_default().trim();
-    // What stands between straight quotes may be Chinese.
+    // Look only outside quoted strings, because Chinese punctuation is valid inside them.
     let mut outside = line.split('"').step_by(2).flat_map(str::chars);
     match (outside.find(|sign| "“”‘’，：＝【】［］｛｝－\u{3000}".contains(*sign)), lang) {
         (Some(sign), Language::Chinese) => format!("第 {number} 行有中文标点 {sign} ，请改成英文的，引号写成 \"：{line}"),
@@ -278,44 +279,44 @@ fn describe_holiday_fault(text: &str, fault: &RulesFault, lang: Language) -> Str
     }
 }
 
-/// How far a test's clock is ahead when it begins, milliseconds.
-fn ahead(matches: &ArgMatches) -> i64 {
+/// How far the test clock is ahead of the system clock at startup, in milliseconds.
+fn test_clock_offset_ms(matches: &ArgMatches) -> i64 {
     let from = matches.get_one::<jiff::Timestamp>("test-clock-from").copied();
     let now = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |time| time.as_millis());
     from.map_or(0, |from| from.as_millisecond().saturating_sub(i64::try_from(now).unwrap_or(i64::MAX)))
 }
 
-/// The time by the clock that the service uses, Unix milliseconds.
+/// The current time on the service's clock, in Unix milliseconds.
 pub(super) fn now(matches: &ArgMatches) -> i64 {
     let now = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |time| time.as_millis());
-    let ahead = if matches.get_flag("test-clock") { ahead(matches) } else { 0 };
+    let ahead = if matches.get_flag("test-clock") { test_clock_offset_ms(matches) } else { 0 };
     i64::try_from(now).unwrap_or(i64::MAX).saturating_add(ahead)
 }
 
-/// What the options say.
+/// Builds the service's settings from the options.
 fn settings(matches: &ArgMatches, lang: Language) -> Result<Settings, Unusable> {
-    check_files(matches, false, lang)?;
+    check_sqlite_files(matches, false, lang)?;
     Ok(Settings {
         database: database(matches).to_owned(),
-        connections: number(matches, "connections"),
+        connections: get_number(matches, "connections"),
         public_url: public_url(matches).to_owned(),
-        keys: Keys::Text(secrets(matches, lang)?),
-        time: if matches.get_flag("test-clock") { Time::Movable(ahead(matches)) } else { Time::Machine },
+        keys: Keys::Text(read_secrets(matches, lang)?),
+        time: if matches.get_flag("test-clock") { Time::Movable(test_clock_offset_ms(matches)) } else { Time::Machine },
         sms: sms(matches),
         identity_url: identity_url(matches).map(str::to_owned),
-        holidays: holidays(matches, lang)?,
+        holidays: read_holidays(matches, lang)?,
         proxies: matches.get_one::<u8>("proxies").copied().unwrap_or(0),
         rates: Rates {
-            address: number(matches, "rate-address"),
-            attempts: number(matches, "rate-attempts"),
-            account: number(matches, "rate-account"),
+            address: get_number(matches, "rate-address"),
+            attempts: get_number(matches, "rate-attempts"),
+            account: get_number(matches, "rate-account"),
         },
         workers: std::thread::available_parallelism().map_or(1, std::num::NonZero::get),
         signals: true,
     })
 }
 
-/// What the operator says about standbys.
+/// The replication mode that the operator has declared with `--replication`.
 pub(super) fn replication(matches: &ArgMatches) -> Replication {
     match matches.get_one::<String>("replication").map(String::as_str) {
         Some("synchronous") => Replication::Synchronous,
@@ -328,35 +329,36 @@ pub(super) fn service(matches: &ArgMatches, lang: Language) -> Result<Service, U
     Service::open_with_replication(settings(matches, lang)?, replication(matches)).map_err(|fault| super::say(&fault, lang))
 }
 
-/// How messages go out.
+/// The SMS gateway's URL and the sender's signature.
 pub(super) fn sms(matches: &ArgMatches) -> Sms {
     let text = |name| matches.get_one::<String>(name).filter(|text| !text.is_empty()).cloned();
     Sms { url: text("sms-url"), signature: text("sms-signature").unwrap_or_default() }
 }
 
-/// The templates with which messages go out.
+/// The set of SMS templates in use.
 pub(super) fn sms_templates(matches: &ArgMatches) -> TemplateSet {
     matches.get_one::<String>("sms-templates").and_then(|word| TemplateSet::parse(word)).unwrap_or(TemplateSet::First)
 }
 
-/// Who runs the website, and its filing numbers. An empty setting counts as none.
+/// The website's operator and filing numbers. An empty value counts as unset.
 pub(super) fn site(matches: &ArgMatches) -> Site {
     let text = |name| matches.get_one::<String>(name).map(|text| text.trim().to_owned()).filter(|text| !text.is_empty());
     Site { operator: text("operator"), contact: text("operator-contact"), icp: text("icp"), police_number: text("police-number") }
 }
 
-/// Where voters prove who they are. What is not set in the environment is often there with nothing in it.
+/// The URL of the real-name verification service. An empty value counts as unset.
 pub(super) fn identity_url(matches: &ArgMatches) -> Option<&str> {
     matches.get_one::<String>("identity-url").map(String::as_str).filter(|text| !text.is_empty())
 }
 
-/// What people type into a browser.
+/// The public URL of the service.
 pub(super) fn public_url(matches: &ArgMatches) -> &str {
     matches.get_one::<String>("public-url").map_or("", String::as_str)
 }
 
-/// What is wrong with the files of the database, before anything opens it. `exists`: the command makes no new one.
-pub(super) fn check_files(matches: &ArgMatches, exists: bool, lang: Language) -> Result<(), Unusable> {
+/// Checks the SQLite files before they are opened. Fails if a journal has no database, or if `must_exist` is set and the database
+/// is missing.
+pub(super) fn check_sqlite_files(matches: &ArgMatches, must_exist: bool, lang: Language) -> Result<(), Unusable> {
     let Some(path) = store::sqlite_path(database(matches)) else { return Ok(()) };
     let file = printable(path, 4096);
     if let Some(journal) = store::find_orphaned_journal(path) {
@@ -372,32 +374,32 @@ pub(super) fn check_files(matches: &ArgMatches, exists: bool, lang: Language) ->
             ),
         }));
     }
-    if exists && store::is_sqlite_file_missing(path) {
+    if must_exist && store::is_sqlite_file_missing(path) {
         let what = lang.pick("没有这个数据库；地址用 --database 指定", "there is no such database; --database says where it is");
         return Err(Unusable(format!("{file}: {what}")));
     }
     Ok(())
 }
 
-/// Connects to a database that is there, for a command that is no service.
+/// Connects to an existing database, for commands that do not open the whole service.
 pub(super) fn connect(matches: &ArgMatches, lang: Language) -> Result<Connection, Unusable> {
     Ok(connect_with_link(matches, lang)?.0)
 }
 
-/// The same, with the way to the server.
+/// Like [`connect`], but also returns the [`Link`] to the database server.
 pub(super) fn connect_with_link(matches: &ArgMatches, lang: Language) -> Result<(Connection, Link), Unusable> {
-    check_files(matches, true, lang)?;
-    open(matches, lang)
+    check_sqlite_files(matches, true, lang)?;
+    open_connection(matches, lang)
 }
 
-fn open(matches: &ArgMatches, lang: Language) -> Result<(Connection, Link), Unusable> {
+fn open_connection(matches: &ArgMatches, lang: Language) -> Result<(Connection, Link), Unusable> {
     Connection::open_with_timeout(database(matches), None).map_err(|error| super::say(&error.into(), lang))
 }
 
-/// `yepiao migrate`.
+/// Runs `yepiao migrate`.
 pub(super) fn migrate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
-    check_files(matches, false, lang)?;
-    let (mut connection, _) = open(matches, lang)?;
+    check_sqlite_files(matches, false, lang)?;
+    let (mut connection, _) = open_connection(matches, lang)?;
     let done = store::migrate(&mut connection).map_err(|fault| super::say(&fault.into(), lang))?;
     let text = if done.is_empty() {
         lang.pick("已经是最新版本\n", "nothing to do\n").to_owned()

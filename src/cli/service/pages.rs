@@ -1,4 +1,4 @@
-//! `yepiao pages`: prints the digests of the pages that are one file each, and saves these files.
+//! `yepiao pages`: prints the digests of the single-file offline pages, and optionally saves the files.
 
 use std::path::PathBuf;
 
@@ -25,12 +25,12 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let pages = crate::api::offline_pages().ok_or_else(|| Unusable(without.into()))?;
     if let Some(folder) = matches.get_one::<PathBuf>("out") {
         let paths: Vec<PathBuf> = pages.iter().map(|(name, _)| folder.join(name)).collect();
-        // All are complete before any gets its name.
+        // Write all files completely before renaming any of them to its final name.
         let files = paths.iter().zip(&pages).map(|(path, (_, content))| NewFile::holding(path, content, lang));
         files.collect::<Result<Vec<_>, _>>()?.into_iter().try_for_each(NewFile::finish)?;
     }
     for (name, content) in &pages {
-        // The form that `sha256sum --check` reads.
+        // The format that `sha256sum --check` reads.
         print(&format!("{}  {name}\n", Digest::of(content)), lang)?;
     }
     Ok(Exit::Good)

@@ -1,7 +1,7 @@
 //! `yepiao restore FILE`: restores a database from a checked backup, and marks it as restored.
 //!
-//! While the mark is there, the service signs nothing: a backup may lack the newest log entries, for which voters already hold receipts
-//! (protocol.md, part I, the log).
+//! The service signs nothing until the operator confirms the restore, because the backup may lack the newest log entries, for
+//! which voters already hold receipts (protocol.md, part I, the log).
 
 use std::path::{Path, PathBuf};
 
@@ -11,7 +11,7 @@ use rand_core::Rng as _;
 use ring::digest::{SHA256, digest};
 use tempfile::TempPath;
 
-use super::backup::{audited, beside, keep, say_copy};
+use super::backup::{create_temp_file_beside, describe_backup_fault, sync_and_rename, verify_audit_log};
 use super::{options, say};
 use crate::api::describe_time;
 use crate::cli::files::{fault, read};
@@ -36,8 +36,13 @@ pub(super) fn command(lang: Language) -> Command {
         )
 }
 
-/// Returns the latest time of which the copy knows.
-fn mark(connection: &mut Connection, source: &str, rng: &mut ChaCha20Rng, lang: Language) -> Result<Option<i64>, Unusable> {
+/// Migrates the database and marks it as restored. Returns the time of the latest activity in the backup.
+fn migrate_and_mark_restored(
+    connection: &mut Connection,
+    source: &str,
+    rng: &mut ChaCha20Rng,
+    lang: Language,
+) -> Result<Option<i64>, Unusable> {
     let now = i64::try_from(seconds_since_1970(lang)?).unwrap_or(0).saturating_mul(1000);
     store::migrate(connection).map_err(|fault| say(&fault.into(), lang))?;
     let mut bytes = [0; 10];
@@ -50,8 +55,8 @@ fn mark(connection: &mut Connection, source: &str, rng: &mut ChaCha20Rng, lang: 
     marked.map_err(|error: StoreError| say(&error.into(), lang))
 }
 
-/// What a copy that knows nothing after `since` may have undone beside votes, and what to do about each.
-pub(super) fn list_undone(since: Option<i64>, lang: Language) -> String {
+/// Describes which changes after `since`, other than votes, a restore may have undone, and how to redo each.
+pub(super) fn describe_undone_changes(since: Option<i64>, lang: Language) -> String {
     let Some([local_since, since]) = since.map(describe_time) else { return String::new() };
     match lang {
         Language::Chinese => format!(
@@ -71,35 +76,35 @@ pub(super) fn list_undone(since: Option<i64>, lang: Language) -> String {
     }
 }
 
-fn told(what: &str, since: Option<i64>, lang: Language) -> Result<Exit, Unusable> {
+fn print_next_steps(what: &str, since: Option<i64>, lang: Language) -> Result<Exit, Unusable> {
     let next = lang.pick(
         "已经恢复。进行中的表决先停着，下一步请运行 yepiao admin resume：它会拿备份文件夹里的检查点来核对；存在别处的，把文件名写在命令后面",
         "marked as restored: a poll that is open goes on when its last signed checkpoint is given: yepiao admin resume FILE… (those in \
          the backup folder need not be named)",
     );
-    print(&format!("{what}\n{}{next}\n", list_undone(since, lang)), lang)?;
+    print(&format!("{what}\n{}{next}\n", describe_undone_changes(since, lang)), lang)?;
     Ok(Exit::Good)
 }
 
-/// Refuses where a database is, or what belongs to one: laid beside a copy, a journal would be mixed into it.
-fn refuse_existing(target: &Path, lang: Language) -> Result<(), Unusable> {
-    for beside in [""].iter().chain(&store::SIDECAR_SUFFIXES) {
-        let there = PathBuf::from(format!("{}{beside}", target.display()));
-        if there.try_exists().unwrap_or(true) {
+/// Fails if the database or one of its journal files exists. SQLite would apply a leftover journal to the restored database.
+fn check_target_is_absent(target: &Path, lang: Language) -> Result<(), Unusable> {
+    for suffix in [""].iter().chain(&store::SIDECAR_SUFFIXES) {
+        let path = PathBuf::from(format!("{}{suffix}", target.display()));
+        if path.try_exists().unwrap_or(true) {
             let what = lang.pick(
                 "已经存在；请先停止服务，把数据库和旁边的 -wal、-journal 文件一起移走，不要删：最新的记录在里面",
                 "is already there; stop the service, then move the database away together with the -wal or -journal beside it, which \
                  has its newest entries",
             );
-            return Err(Unusable(format!("{}: {what}", shown(&there))));
+            return Err(Unusable(format!("{}: {what}", shown(&path))));
         }
     }
     Ok(())
 }
 
-/// Copies the journals beside a database that was not closed in order, so that its newest entries are restored, too. They are deleted
-/// with the returned value, unless SQLite has done that already.
-fn journals(file: &Path, new: &Path, lang: Language) -> Result<Vec<TempPath>, Unusable> {
+/// Copies the journal files of a database that was not closed cleanly, so that its newest entries are restored too. The copies
+/// are deleted when the returned value is dropped, unless SQLite has already deleted them.
+fn copy_journals(file: &Path, new: &Path, lang: Language) -> Result<Vec<TempPath>, Unusable> {
     let mut copied = Vec::new();
     for end in ["-wal", "-journal"] {
         let from = PathBuf::from(format!("{}{end}", file.display()));
@@ -129,23 +134,23 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
             ));
         }
         let mut connection = options::connect(matches, lang)?;
-        let since = mark(&mut connection, "pg_restore", &mut rng, lang)?;
-        return told("PostgreSQL", since, lang);
+        let since = migrate_and_mark_restored(&mut connection, "pg_restore", &mut rng, lang)?;
+        return print_next_steps("PostgreSQL", since, lang);
     };
     let Some(file) = file else { return Err(Unusable(lang.pick("少了备份文件", "which copy?").into())) };
     let target = Path::new(target);
-    refuse_existing(target, lang)?;
+    check_target_is_absent(target, lang)?;
     let bytes = read(file, lang)?;
-    let new = beside(target, lang)?;
+    let new = create_temp_file_beside(target, lang)?;
     std::fs::write(new.path(), &bytes)
         .map_err(|error| fault(target, lang.pick("不能写入", "cannot be written"), &error, lang))?;
-    let _journals = journals(file, new.path(), lang)?;
-    let mut copy = store::open_and_verify_backup(new.path()).map_err(|fault| say_copy(file, &fault, lang))?;
-    audited(file, &mut copy, lang)?;
-    let since = mark(&mut copy, &hex::encode(digest(&SHA256, &bytes)), &mut rng, lang)?;
+    let _journals = copy_journals(file, new.path(), lang)?;
+    let mut copy = store::open_and_verify_backup(new.path()).map_err(|fault| describe_backup_fault(file, &fault, lang))?;
+    verify_audit_log(file, &mut copy, lang)?;
+    let since = migrate_and_mark_restored(&mut copy, &hex::encode(digest(&SHA256, &bytes)), &mut rng, lang)?;
     drop(copy);
-    // Checked once more as it will be used.
-    drop(store::open_and_verify_backup(new.path()).map_err(|fault| say_copy(file, &fault, lang))?);
-    keep(new, target, lang)?;
-    told(&shown(target), since, lang)
+    // Verify the file again in its final state.
+    drop(store::open_and_verify_backup(new.path()).map_err(|fault| describe_backup_fault(file, &fault, lang))?);
+    sync_and_rename(new, target, lang)?;
+    print_next_steps(&shown(target), since, lang)
 }

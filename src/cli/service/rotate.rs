@@ -8,7 +8,7 @@ use clap::ArgMatches;
 
 use crate::api::BackupFolder;
 use crate::cli::files::fault;
-use crate::cli::service::backup::{audited, copy_sqlite, finish};
+use crate::cli::service::backup::{copy_sqlite, save_and_report, verify_audit_log};
 use crate::cli::service::{options, say};
 use crate::cli::terminal::{print, printable, shown};
 use crate::cli::{Exit, Unusable, seconds_since_1970};
@@ -16,10 +16,10 @@ use crate::election::language::Language;
 use crate::flows::audit;
 use crate::store::{self, DumpFault, Millis};
 
-const DEFAULT_KEEP: usize = 14;
-/// How the name of a backup begins until it has been checked.
+const DEFAULT_KEEP_COUNT: usize = 14;
+/// The file name prefix of a backup that is not verified yet.
 const UNFINISHED_PREFIX: &str = ".yepiao-unfinished-";
-/// An unfinished backup that has not grown for this long was left by a program that was killed.
+/// An unfinished backup that has not changed for this long is assumed to be left over from a killed process.
 const ABANDONED_AFTER: Duration = Duration::from_secs(12 * 3600);
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
@@ -31,19 +31,19 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         );
         return Err(Unusable(text.into()));
     };
-    let keep = parse_keep(matches, lang)?;
-    let unusable = |error: io::Error| {
+    let keep = parse_keep_count(matches, lang)?;
+    let to_folder_error = |error: io::Error| {
         let what = lang.pick(
             "备份文件夹不能用，请检查它在不在、磁盘挂上没有、能不能写入",
             "the backup folder cannot be used; see that it is there, mounted and writable",
         );
         fault(folder.path(), what, &error, lang)
     };
-    let mut backups = folder.list_backups().map_err(unusable)?;
+    let mut backups = folder.list_backups().map_err(to_folder_error)?;
     let now = Millis::try_from(seconds_since_1970(lang)?).unwrap_or(0).saturating_mul(1000);
-    // Backups with a time far ahead were made under a wrong clock. They are neither counted nor deleted.
+    // Backups dated in the future were made while the clock was wrong. They are neither counted nor deleted.
     backups.retain(|backup| backup.made_at < now.saturating_add(60_000));
-    // Two backups within a second still get different names, in their order.
+    // Two backups made in the same second must still get different names that sort in order.
     let made_at = backups.last().map_or(now, |last| now.max(last.made_at.saturating_add(1000)));
 
     let url = options::database(matches);
@@ -51,7 +51,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let path = folder.backup_path(made_at, is_sqlite);
     let mut connection = options::connect(matches, lang)?;
     let database_id = audit::database_id(&mut connection).map_err(|error| say(&error.into(), lang))?;
-    if folder.has_foreign_backups(database_id.as_deref()).map_err(unusable)? {
+    if folder.has_foreign_backups(database_id.as_deref()).map_err(to_folder_error)? {
         let what = lang.pick(
             "没有备份，也没有删除：这里的备份是另一个数据库的。原来的数据库丢了的话，请从备份恢复；确实要从头开始，请先把这些备份移到别处",
             "nothing was backed up or deleted: the backups here are of another database. If that one was lost, restore it; to begin \
@@ -59,20 +59,21 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         );
         return Err(Unusable(format!("{}: {what}", shown(folder.path()))));
     }
-    folder.save_database_id(database_id.as_deref()).map_err(unusable)?;
-    remove_abandoned(&folder);
-    let file = tempfile::Builder::new().prefix(UNFINISHED_PREFIX).tempfile_in(folder.path()).map_err(unusable)?;
+    folder.save_database_id(database_id.as_deref()).map_err(to_folder_error)?;
+    remove_abandoned_backups(&folder);
+    let file = tempfile::Builder::new().prefix(UNFINISHED_PREFIX).tempfile_in(folder.path()).map_err(to_folder_error)?;
     let chains = if is_sqlite {
         copy_sqlite(&mut connection, &file, &path, lang)?
     } else {
-        // Nothing but a server can read the rows of a dump, so the audit log is checked in the database itself.
-        let chains = audited(&path, &mut connection, lang)?;
+        // A dump cannot be queried without restoring it, so verify the audit log in the live database instead.
+        let chains = verify_audit_log(&path, &mut connection, lang)?;
         store::dump_to(url, file.path()).map_err(|fault| describe_dump_fault(&path, &fault, lang))?;
         chains
     };
-    finish(file, &path, &chains, lang)?;
+    save_and_report(file, &path, &chains, lang)?;
 
-    // The new name has to be on the disk before an old one goes. Some file systems cannot sync a folder.
+    // Sync the folder, so that the new backup is on disk before an old one is deleted. Errors are ignored, because some file
+    // systems cannot sync a folder.
     drop(std::fs::File::open(folder.path()).and_then(|folder| folder.sync_all()));
     for old in backups.iter().rev().skip(keep.saturating_sub(1)) {
         match std::fs::remove_file(&old.path) {
@@ -88,17 +89,20 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     Ok(Exit::Good)
 }
 
-/// The number of backups to keep. What is not set in the environment is often there with nothing in it.
-fn parse_keep(matches: &ArgMatches, lang: Language) -> Result<usize, Unusable> {
-    let Some(text) = matches.get_one::<String>("backup-keep").filter(|text| !text.is_empty()) else { return Ok(DEFAULT_KEEP) };
+/// The number of backups to keep. An empty value counts as unset, because unused environment variables are often set to an empty
+/// string.
+fn parse_keep_count(matches: &ArgMatches, lang: Language) -> Result<usize, Unusable> {
+    let Some(text) = matches.get_one::<String>("backup-keep").filter(|text| !text.is_empty()) else {
+        return Ok(DEFAULT_KEEP_COUNT);
+    };
     text.parse().ok().filter(|keep| *keep > 0).ok_or_else(|| {
         let what = lang.pick("请写保留的份数，至少是 1", "write how many backups to keep, at least 1");
         Unusable(format!("--backup-keep (YEPIAO_BACKUP_KEEP): {}: {what}", printable(text, 40)))
     })
 }
 
-/// Frees the room that interrupted backups take. A file that cannot be removed is no reason to make no backup.
-fn remove_abandoned(folder: &BackupFolder) {
+/// Deletes the files left by interrupted backups. Errors are ignored, because they must not prevent the new backup.
+fn remove_abandoned_backups(folder: &BackupFolder) {
     for entry in std::fs::read_dir(folder.path()).into_iter().flatten().flatten() {
         let age = || entry.metadata().ok()?.modified().ok()?.elapsed().ok();
         if entry.file_name().to_string_lossy().starts_with(UNFINISHED_PREFIX) && age().is_some_and(|age| age > ABANDONED_AFTER) {

@@ -26,7 +26,7 @@ pub(super) fn command(lang: Language) -> Command {
         .arg(Arg::new("test").long("test").action(ArgAction::SetTrue).help(lang.pick("只用于测试", "for tests only")))
 }
 
-/// New secrets, whose keys are named after the day.
+/// Generates the text of a new secrets file. The key id is today's date.
 pub(super) fn generate(is_test: bool, lang: Language) -> Result<Zeroizing<String>, Unusable> {
     let day = jiff::Timestamp::from_second(i64::try_from(crate::cli::seconds_since_1970(lang)?).unwrap_or(0));
     let id = day.map_or_else(|_| "k1".into(), |day| day.to_string().chars().take(10).collect::<String>());
@@ -37,7 +37,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let path = matches.get_one::<PathBuf>("out").cloned().unwrap_or_default();
     let text = generate(matches.get_flag("test"), lang)?;
     let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty()).map_or(PathBuf::from("."), PathBuf::from);
-    // A temporary file is its owner's alone from its first byte.
+    // A temporary file is created with mode 0600, so other users can never read the keys.
     let written = NamedTempFile::new_in(folder).and_then(|mut file| {
         file.write_all(text.as_bytes())?;
         file.as_file().sync_all()?;

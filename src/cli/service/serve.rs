@@ -52,8 +52,8 @@ pub(super) fn command(lang: Language) -> Command {
         )
 }
 
-/// Logs go to standard error, one event a line.
-fn log(matches: &ArgMatches, lang: Language) -> Result<(), Unusable> {
+/// Sets up logging to standard error, with one line per event.
+fn init_logging(matches: &ArgMatches, lang: Language) -> Result<(), Unusable> {
     let filter = matches.get_one::<String>("log").map_or("info", String::as_str);
     let filter =
         EnvFilter::builder().parse(filter).map_err(|_| Unusable(lang.pick("--log: 写法不对", "--log: not a filter").into()))?;
@@ -66,7 +66,7 @@ fn log(matches: &ArgMatches, lang: Language) -> Result<(), Unusable> {
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
-    log(matches, lang)?;
+    init_logging(matches, lang)?;
     if matches.get_flag("test-clock") {
         complain(lang.pick("测试时钟：这不是正式的服务", "test clock: this is no real service"));
     }

@@ -14,7 +14,7 @@ use crate::election::language::Language;
 /// The longest line that is read as a phone number, in bytes.
 const MAX_LINE_BYTES: u64 = 200;
 
-/// Adds the options of providers. They are checked when they are used, so that a fault is explained in the user's language.
+/// Adds the SMS provider options. They are validated on use rather than by clap, so that errors are in the user's language.
 pub(super) fn with_provider(command: Command, lang: Language) -> Command {
     let option = |name: &'static str, env: &'static str, value: &'static str, zh, en| {
         Arg::new(name).long(name).env(env).value_name(value).help(lang.pick(zh, en))
@@ -71,30 +71,30 @@ pub(super) fn provider_settings(matches: &ArgMatches) -> ProviderSettings {
     }
 }
 
-fn describe(fault: &SmsFault, lang: Language) -> String {
+fn describe_sms_fault(fault: &SmsFault, lang: Language) -> String {
     printable(lang.select(fault.0.each_ref().map(String::as_str)), 600)
 }
 
-fn refuse_settings(fault: &SmsFault, lang: Language) -> Unusable {
-    say(&StartFault::Sms(describe(fault, lang)), lang)
+fn to_settings_error(fault: &SmsFault, lang: Language) -> Unusable {
+    say(&StartFault::Sms(describe_sms_fault(fault, lang)), lang)
 }
 
-/// The provider that the options name.
-pub(super) fn provider(matches: &ArgMatches, lang: Language) -> Result<Provider, Unusable> {
-    provider_settings(matches).parse_provider().map_err(|fault| refuse_settings(&fault, lang))
+/// Parses the provider selected by `--sms-provider`.
+pub(super) fn parse_provider(matches: &ArgMatches, lang: Language) -> Result<Provider, Unusable> {
+    provider_settings(matches).parse_provider().map_err(|fault| to_settings_error(&fault, lang))
 }
 
-/// Gives the service the provider that the options describe. Its set of templates has to be chosen already.
+/// Configures the service's SMS provider from the options. The service's template set must be set first.
 pub(super) fn connect_provider(service: Service, matches: &ArgMatches, lang: Language) -> Result<Service, Unusable> {
-    service.with_sms_provider(&provider_settings(matches)).map_err(|fault| refuse_settings(&fault, lang))
+    service.with_sms_provider(&provider_settings(matches)).map_err(|fault| to_settings_error(&fault, lang))
 }
 
 /// Builds a sender from the options, without a database.
-pub(super) fn sender(matches: &ArgMatches, keys: &Keys, lang: Language) -> Result<SmsSender, Unusable> {
+pub(super) fn build_sender(matches: &ArgMatches, keys: &Keys, lang: Language) -> Result<SmsSender, Unusable> {
     let mut sender =
         SmsSender::open(&options::sms(matches), keys, options::public_url(matches)).map_err(|fault| say(&fault, lang))?;
     sender.set_templates(options::sms_templates(matches));
-    sender.set_provider(&provider_settings(matches)).map_err(|fault| refuse_settings(&fault, lang))?;
+    sender.set_provider(&provider_settings(matches)).map_err(|fault| to_settings_error(&fault, lang))?;
     Ok(sender)
 }
 
@@ -125,7 +125,7 @@ pub(super) fn run_test(service: Service, matches: &ArgMatches, lang: Language) -
             "these are secrets for tests, and SMS are not set up (--sms-provider or --sms-url)",
         )));
     }
-    let code = service.send_test_sms(&read_phone(lang)?).map_err(|fault| not_sent(&describe(&fault, lang)))?;
+    let code = service.send_test_sms(&read_phone(lang)?).map_err(|fault| not_sent(&describe_sms_fault(&fault, lang)))?;
     let accepted =
         lang.pick("短信公司已接受。手机应当收到验证码", "The provider took the message. The phone should get the code");
     print(&format!("{accepted} {code}\n"), lang)?;

@@ -35,11 +35,11 @@ struct ErasurePlan {
     claims_to_postpone: Vec<String>,
     /// The issues whose erasure is postponed for the same reason.
     issues_to_postpone: Vec<(String, Millis)>,
-    /// The files of annexes that no poll will name once `to_erase` is done.
+    /// The annex files that will no longer be referenced after `to_erase` is erased.
     unused_annexes: Vec<String>,
 }
 
-/// When a poll, roll version or import expires.
+/// When a poll, named list, roll version or import expires.
 struct Expiry {
     kind: Kind,
     at: Millis,
@@ -60,7 +60,7 @@ fn list_expiries(ctx: &mut Context<'_>, community: &str) -> Result<BTreeMap<Stri
         }
         expiry_by_id.insert(row.id, Expiry { kind: Kind::Poll, at, depends_on: Vec::new() });
     }
-    // An announcement would tell the staff of a petition, so petitions are erased in their own way.
+    // Petitions are erased separately, because announcing the erasure would reveal the petition to the staff.
     for row in named_list::list_by_community(ctx.conn, community)?.into_iter().filter(|row| row.purpose != Purpose::Petition) {
         let Some(ended_at) = row.ended_at.or(row.closes_at) else { continue };
         let at = add_years(ended_at, LIST_RETENTION_YEARS);
@@ -129,7 +129,7 @@ pub(crate) fn list_communities(ctx: &mut Context<'_>) -> Result<Vec<String>> {
 }
 
 /// Whether [`process_erasures`] has anything to do. Does not change any data.
-pub(crate) fn is_due(ctx: &mut Context<'_>, community: &str) -> Result<bool> {
+pub(crate) fn has_pending_work(ctx: &mut Context<'_>, community: &str) -> Result<bool> {
     if !petitions::erasure::list_expired(ctx, community)?.is_empty() {
         return Ok(true);
     }

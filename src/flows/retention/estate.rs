@@ -10,13 +10,13 @@ use crate::store::{self, Millis, account, community, erasure, invitation, member
 
 /// The result of a request to erase a community.
 #[derive(Debug)]
-pub(crate) enum Outcome {
+pub(crate) enum EraseOutcome {
     /// There is no such community.
-    Unknown,
+    NotFound,
     /// Erasure is on hold because of a dispute.
     OnHold,
     /// A poll of the community is open for voting. `title` is its title.
-    Voting { title: String },
+    VotingInProgress { title: String },
     /// The community's name was not given as confirmation, or was wrong.
     Unconfirmed { name: String, polls: usize },
     /// The community was erased. `accounts` is the number of accounts erased with it.
@@ -24,19 +24,19 @@ pub(crate) enum Outcome {
 }
 
 /// Erases a community and its rehearsal, if `confirmed_name` matches its name. Also erases the name, phone number and login of
-/// accounts that never had a role in another community, and are on no office's staff.
-pub(crate) fn erase(ctx: &mut Context<'_>, id: &str, confirmed_name: Option<&str>) -> Result<Outcome> {
+/// its staff, except for operators, office staff and people who ever had a role in another community.
+pub(crate) fn erase(ctx: &mut Context<'_>, id: &str, confirmed_name: Option<&str>) -> Result<EraseOutcome> {
     community::lock(ctx.conn, id)?;
-    let Some(community::Community { name, .. }) = community::by_id(ctx.conn, id)? else { return Ok(Outcome::Unknown) };
+    let Some(community::Community { name, .. }) = community::by_id(ctx.conn, id)? else { return Ok(EraseOutcome::NotFound) };
     if erasure::find_hold(ctx.conn, id)?.is_some() {
-        return Ok(Outcome::OnHold);
+        return Ok(EraseOutcome::OnHold);
     }
     let polls = poll::page(ctx.conn, id, false, (Millis::MIN, ""), i64::MAX)?;
     if let Some(open_poll) = polls.iter().find(|poll| poll.state == Phase::Open) {
-        return Ok(Outcome::Voting { title: open_poll.title.clone() });
+        return Ok(EraseOutcome::VotingInProgress { title: open_poll.title.clone() });
     }
     if confirmed_name != Some(name.as_str()) {
-        return Ok(Outcome::Unconfirmed { name, polls: polls.len() });
+        return Ok(EraseOutcome::Unconfirmed { name, polls: polls.len() });
     }
     let mut staff = BTreeSet::new();
     for id in community::rehearsal(ctx.conn, id)?.map(|rehearsal| rehearsal.id).into_iter().chain([id.to_owned()]) {
@@ -59,5 +59,5 @@ pub(crate) fn erase(ctx: &mut Context<'_>, id: &str, confirmed_name: Option<&str
         }
     }
     audit::record(ctx, audit::SERVICE_CHAIN, None, Action::CommunityErased, id, &[])?;
-    Ok(Outcome::Erased { name, accounts })
+    Ok(EraseOutcome::Erased { name, accounts })
 }

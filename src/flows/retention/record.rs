@@ -1,5 +1,6 @@
 //! Decides who may read a poll's record. Some time after the poll ends, access is limited to the estate's staff and owners. An
-//! owner must enter a code sent to their phone number on the roll. Until then, no response reveals whether they are on the roll.
+//! owner must enter a code sent to their phone number on the roll. Until they do, no response reveals whether they are on the
+//! roll.
 
 use subtle::ConstantTimeEq as _;
 use zeroize::Zeroizing;

@@ -1,5 +1,5 @@
-//! Lists every kind of personal data with its purpose, audience and retention. Staff and `/privacy` show it, and `SECURITY.md` has
-//! a copy.
+//! Lists every kind of personal data with its purpose, audience and retention period. The staff pages and `/privacy` show this
+//! table, and `SECURITY.md` has a copy.
 
 use crate::election::language::Text;
 use crate::flows::expiry::{
@@ -28,11 +28,11 @@ impl DataKind {
 #[derive(Clone, Copy)]
 pub(crate) enum RetentionLimit {
     RollPeriod,
-    Voting,
-    Final,
+    VotingEnd,
+    ResultFinal,
     PublicRecord,
-    Term,
-    Retention,
+    LongestTerm,
+    PollRetention,
     List,
     Petition,
     OldRoll,
@@ -49,19 +49,19 @@ impl RetentionLimit {
     pub(crate) fn descriptions(self) -> Text<String> {
         match self {
             Self::RollPeriod => ["名册公示期满".into(), "the roll's period of publication ends".into()],
-            Self::Voting => ["投票截止".into(), "the voting ends".into()],
-            Self::Final => ["结果生效或表决取消".into(), "the result is final or the poll cancelled".into()],
+            Self::VotingEnd => ["投票截止".into(), "the voting ends".into()],
+            Self::ResultFinal => ["结果生效或表决取消".into(), "the result is final or the poll cancelled".into()],
             Self::PublicRecord => [
                 format!("结果生效或表决取消后 {RECORD_PUBLIC_DAYS} 天"),
                 format!("{RECORD_PUBLIC_DAYS} days after the result is final or the poll cancelled"),
             ],
-            Self::Term => [
+            Self::LongestTerm => [
                 format!("结果生效后 {MAX_TERM_YEARS} 年（最长任期）；表决取消后 {RECORD_PUBLIC_DAYS} 天"),
                 format!(
                     "{MAX_TERM_YEARS} years after the result is final (the longest term); {RECORD_PUBLIC_DAYS} days after a cancellation"
                 ),
             ],
-            Self::Retention => {
+            Self::PollRetention => {
                 let committee_years = MAX_TERM_YEARS.saturating_add(DEFAULT_YEARS);
                 [
                     format!(
@@ -129,13 +129,13 @@ pub(crate) const DATA_KINDS: &[DataKind] = &[
         ],
         purpose: ["让业主核对更正", "owners check the correction"],
         audience: AUDIENCE_PUBLIC,
-        until: RetentionLimit::Voting,
+        until: RetentionLimit::VotingEnd,
     },
     DataKind {
         description: ["参加名单：房号、面积、姓", "who took part: room, area, surname"],
         purpose: ["发现冒名投票", "shows votes cast in another's name"],
         audience: AUDIENCE_PUBLIC,
-        until: RetentionLimit::Final,
+        until: RetentionLimit::ResultFinal,
     },
     DataKind {
         description: [
@@ -153,7 +153,7 @@ pub(crate) const DATA_KINDS: &[DataKind] = &[
             "小区的工作人员、验证过身份的业主；每次下载都留下记录",
             "the estate's staff, and owners who prove who they are; each download is logged",
         ],
-        until: RetentionLimit::Retention,
+        until: RetentionLimit::PollRetention,
     },
     DataKind {
         description: [
@@ -162,7 +162,7 @@ pub(crate) const DATA_KINDS: &[DataKind] = &[
         ],
         purpose: ["业主了解候选人", "owners know whom they elect"],
         audience: AUDIENCE_PUBLIC,
-        until: RetentionLimit::Term,
+        until: RetentionLimit::LongestTerm,
     },
     DataKind {
         description: ["业委会成员的姓名、职务、任期和变动", "the committee's members: name, office, term and changes"],
@@ -180,19 +180,19 @@ pub(crate) const DATA_KINDS: &[DataKind] = &[
         description: ["公告、召集人的联系方式、异议人的姓", "notices, the convener's contact, objectors' surnames"],
         purpose: ["依法公告", "the law wants them published"],
         audience: AUDIENCE_PUBLIC,
-        until: RetentionLimit::Retention,
+        until: RetentionLimit::PollRetention,
     },
     DataKind {
         description: ["会议公告的附件：合同、预算、照片", "annexes of an announced poll: contracts, budgets, photos"],
         purpose: ["业主知道表决的是什么", "owners know what they vote on"],
         audience: AUDIENCE_PUBLIC,
-        until: RetentionLimit::Retention,
+        until: RetentionLimit::PollRetention,
     },
     DataKind {
         description: ["维修结算的分摊：房号、面积、金额", "the final shares of a repair: room, area, amount"],
         purpose: ["各户核对自己的分摊", "each flat checks its share"],
         audience: AUDIENCE_PUBLIC,
-        until: RetentionLimit::Retention,
+        until: RetentionLimit::PollRetention,
     },
     DataKind {
         description: [
@@ -219,7 +219,7 @@ pub(crate) const DATA_KINDS: &[DataKind] = &[
         ],
         purpose: PURPOSE_EVIDENCE,
         audience: AUDIENCE_STAFF,
-        until: RetentionLimit::Retention,
+        until: RetentionLimit::PollRetention,
     },
     DataKind {
         description: [
@@ -258,7 +258,7 @@ pub(crate) const DATA_KINDS: &[DataKind] = &[
         description: ["投票资格码、为一次表决另存的手机号", "voting credentials, and a poll's copy of phone numbers"],
         purpose: ["印通知单、发验证码", "slips are printed and codes sent"],
         audience: ["资格码：组长；手机号：只有系统自己", "credentials: the chair; numbers: the service alone"],
-        until: RetentionLimit::Final,
+        until: RetentionLimit::ResultFinal,
     },
     DataKind {
         description: [
@@ -331,7 +331,7 @@ mod tests {
     use crate::election::rules::{BuiltIn, RuleSet};
 
     #[test]
-    fn the_usual_years_are_the_national_ones() {
+    fn default_years_match_the_national_rules() {
         let years = RuleSet::parse(BuiltIn::National.text().as_bytes()).unwrap().rules().retention_years.value;
         assert_eq!([years.after_result, years.after_term].map(i64::from), [DEFAULT_YEARS; 2]);
     }

@@ -1,4 +1,4 @@
-//! Finds the annexes that no poll, list or entry of the board names any more.
+//! Finds the annexes that are no longer referenced by any poll, named list or board entry.
 
 use std::collections::HashSet;
 
@@ -8,12 +8,13 @@ use crate::flows::polls::Poll;
 use crate::flows::{Context, Result, annexes, board, lists};
 use crate::store::{Millis, poll};
 
-const UNNAMED_LIFETIME_MS: Millis = UNUSED_ANNEX_DAYS * DAY_MS;
+const UNUSED_ANNEX_LIFETIME_MS: Millis = UNUSED_ANNEX_DAYS * DAY_MS;
 
-/// The ids of the files that are due for deletion: they are not new, and nothing names them but polls and lists in `erased`.
+/// Returns the ids of the annex files to delete: those that are older than [`UNUSED_ANNEX_DAYS`] and are not referenced.
+/// References from the polls and lists in `erased` are ignored.
 pub(super) fn list(ctx: &mut Context<'_>, community: &str, erased: &HashSet<String>) -> Result<Vec<String>> {
     let mut unused = annexes::list_files(ctx, community)?;
-    unused.retain(|file| file.created_at.saturating_add(UNNAMED_LIFETIME_MS) <= ctx.now);
+    unused.retain(|file| file.created_at.saturating_add(UNUSED_ANNEX_LIFETIME_MS) <= ctx.now);
     if unused.is_empty() {
         return Ok(Vec::new());
     }
@@ -21,9 +22,9 @@ pub(super) fn list(ctx: &mut Context<'_>, community: &str, erased: &HashSet<Stri
     unused.retain(|file| !on_board.contains(&file.digest));
     for row in poll::page(ctx.conn, community, false, (Millis::MIN, ""), i64::MAX)? {
         if !erased.contains(&row.id) {
-            let named: HashSet<String> =
+            let referenced: HashSet<String> =
                 annexes::list(&Poll::read(ctx, row)?).iter().map(|placed| placed.annex.sha256.to_string()).collect();
-            unused.retain(|file| !named.contains(&file.digest));
+            unused.retain(|file| !referenced.contains(&file.digest));
         }
     }
     let in_lists = lists::list_annex_digests(ctx, community, erased)?;

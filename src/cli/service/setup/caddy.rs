@@ -1,5 +1,5 @@
-//! Caddy's configuration. The site has a file of its own, and the Caddyfile, which may be somebody's work, only gets a line that
-//! imports it.
+//! Writes Caddy's configuration. The site goes in a separate file. The Caddyfile may contain the operator's own configuration, so
+//! only an import line is added to it.
 
 use std::fs;
 use std::io::Write as _;
@@ -8,30 +8,32 @@ use zeroize::Zeroizing;
 
 use crate::cli::Unusable;
 use crate::cli::service::setup::dialogue::Dialogue;
-use crate::cli::service::setup::install::Plan;
-use crate::cli::service::setup::machine::{self, Machine, Owner};
+use crate::cli::service::setup::install::SetupPlan;
+use crate::cli::service::setup::machine::{self, FileOwner, Machine};
 
-const FOLDER: &str = "/etc/caddy";
+const CADDY_FOLDER: &str = "/etc/caddy";
 const CADDYFILE: &str = "/etc/caddy/Caddyfile";
-const SITE: &str = "/etc/caddy/yepiao.caddy";
-/// A pattern may match nothing, so Caddy still starts after the package is purged.
+const SITE_FILE: &str = "/etc/caddy/yepiao.caddy";
+/// Uses a glob, because Caddy accepts a glob that matches no file. So Caddy still starts after the package is purged.
 const IMPORT: &str = "import /etc/caddy/yepiao*.caddy";
-/// A copy of the operator's certificate and key where Caddy's user can read it. They share a file, so that they change together.
+/// A copy of the operator's certificate and key that Caddy's user can read. Both are in one file, so that they are replaced
+/// together.
 pub(super) const CERTIFICATE: &str = "/etc/caddy/yepiao.pem";
 
 /// Where the certificate comes from.
-pub(super) enum Https {
+pub(super) enum HttpsMode {
     Automatic,
     /// The chain and its key, as PEM.
     Files(Zeroizing<String>),
-    /// The operator runs a proxy, and Caddy is not used.
+    /// The operator runs their own reverse proxy, and Caddy is not used.
     OwnProxy,
 }
 
-fn render_site(plan: &Plan) -> String {
+fn render_site(plan: &SetupPlan) -> String {
     let (domain, upstream) = (&plan.domain, plan.local_address());
     let bind = if domain.is_local() { "\tbind 127.0.0.1\n" } else { "" };
-    let tls = if matches!(plan.https, Https::Files(_)) { format!("\ttls {CERTIFICATE} {CERTIFICATE}\n") } else { String::new() };
+    let tls =
+        if matches!(plan.https, HttpsMode::Files(_)) { format!("\ttls {CERTIFICATE} {CERTIFICATE}\n") } else { String::new() };
     let mut site = format!(
         "# Written by `yepiao setup`, which replaces this file each time it runs.\n\
          https://{domain} {{\n{bind}{tls}\
@@ -41,30 +43,31 @@ fn render_site(plan: &Plan) -> String {
          \treverse_proxy {upstream}\n\
          }}\n"
     );
-    // The Caddyfile of Caddy's packages answers every name at port 80, which can come before Caddy's own redirect.
+    // Redirect to HTTPS explicitly. The default Caddyfile serves every host name on port 80, which can override Caddy's automatic
+    // redirect.
     if domain.port.is_none() {
         site.push_str(&format!("http://{domain} {{\n{bind}\tredir https://{domain}{{uri}} permanent\n}}\n"));
     }
     site
 }
 
-/// Why Caddy would refuse the Caddyfile together with the site, if it would.
+/// Validates the Caddyfile together with the new site. Returns Caddy's error message if they conflict.
 fn find_conflict(machine: &Machine, caddyfile: &str, site: &str) -> Result<Option<String>, Unusable> {
     let others: Vec<&str> = caddyfile.lines().filter(|line| line.trim() != IMPORT).collect();
-    let folder = machine.path(FOLDER);
-    // In the same folder, because imports are relative to it.
+    let folder = machine.path(CADDY_FOLDER);
+    // Create the temporary file in Caddy's folder, because relative imports are resolved from there.
     let draft = tempfile::NamedTempFile::new_in(&folder).and_then(|mut draft| {
         draft.write_all(format!("{}\n{site}", others.join("\n")).as_bytes())?;
         Ok(draft)
     });
-    let draft = draft.map_err(|error| machine.write_fault(&folder, &error))?;
+    let draft = draft.map_err(|error| machine.describe_write_error(&folder, &error))?;
     let adapted = machine::run("caddy", &["adapt", "--adapter", "caddyfile", "--config", &draft.path().to_string_lossy()]);
-    Ok((!adapted.is_success).then(|| adapted.reason()))
+    Ok((!adapted.is_success).then(|| adapted.last_error_line()))
 }
 
-/// Writes the configuration. Returns whether Caddy has to be started with it.
-pub(super) fn configure(dialogue: &Dialogue<'_>, machine: &Machine, plan: &Plan) -> Result<bool, Unusable> {
-    if matches!(plan.https, Https::OwnProxy) {
+/// Writes the configuration. Returns whether Caddy must be restarted.
+pub(super) fn configure(dialogue: &Dialogue<'_>, machine: &Machine, plan: &SetupPlan) -> Result<bool, Unusable> {
+    if matches!(plan.https, HttpsMode::OwnProxy) {
         let upstream = plan.local_address();
         dialogue.warn([
             &format!("请让您的反向代理把 HTTPS 请求转到 {upstream}，加上 X-Forwarded-For，并挡住 /metrics 和 /health/"),
@@ -72,7 +75,7 @@ pub(super) fn configure(dialogue: &Dialogue<'_>, machine: &Machine, plan: &Plan)
                 "let your proxy pass HTTPS on to {upstream}, add X-Forwarded-For, and keep /metrics and /health/ from the public"
             ),
         ])?;
-        return Ok(fs::remove_file(machine.path(SITE)).is_ok());
+        return Ok(fs::remove_file(machine.path(SITE_FILE)).is_ok());
     }
     let is_installed = machine.is_real() && machine::run("caddy", &["version"]).is_success;
     let Some(caddyfile) = machine.read(CADDYFILE)?.filter(|_| is_installed || !machine.is_real()) else {
@@ -98,17 +101,17 @@ pub(super) fn configure(dialogue: &Dialogue<'_>, machine: &Machine, plan: &Plan)
         ])?;
         return Ok(false);
     }
-    if let Https::Files(pem) = &plan.https {
-        let readers = machine.find_user("caddy").map(|caddy| Owner { user: 0, group: caddy.group });
+    if let HttpsMode::Files(pem) = &plan.https {
+        let readers = machine.find_user("caddy").map(|caddy| FileOwner { user: 0, group: caddy.group });
         machine.write(CERTIFICATE, pem.as_bytes(), if readers.is_some() { 0o640 } else { 0o600 }, readers)?;
     }
-    machine.write(SITE, site.as_bytes(), 0o644, None)?;
+    machine.write(SITE_FILE, site.as_bytes(), 0o644, None)?;
     if !caddyfile.lines().any(|line| line.trim() == IMPORT) {
         // Appending keeps the file's owner, mode and links.
         let path = machine.path(CADDYFILE);
         let appended =
             fs::File::options().append(true).open(&path).and_then(|mut file| file.write_all(format!("\n{IMPORT}\n").as_bytes()));
-        appended.map_err(|error| machine.write_fault(&path, &error))?;
+        appended.map_err(|error| machine.describe_write_error(&path, &error))?;
     }
     Ok(true)
 }

@@ -1,4 +1,5 @@
-//! Checks certificate files before Caddy gets them, because Caddy would only fail to start and say why in its log.
+//! Validates certificate files before they are given to Caddy. With bad files Caddy fails to start, and reports the reason only
+//! in its log.
 
 use std::path::Path;
 
@@ -11,21 +12,21 @@ use rustls::sign::CertifiedKey;
 use rustls::{CertificateError, Error, RootCertStore};
 use zeroize::Zeroizing;
 
-use crate::cli::service::setup::typed::{Domain, unquoted};
+use crate::cli::service::setup::typed::{Domain, unquote};
 use crate::cli::terminal::printable;
 use crate::cli::{Unusable, files};
 use crate::election::language::{Language, Text};
 
-/// A certificate for the domain that is valid now, with its issuers.
-pub(super) struct Chain {
+/// A currently valid certificate for the domain, with its intermediate certificates.
+pub(super) struct CertificateChain {
     pub(super) pem: Zeroizing<String>,
-    /// Whether it leads to an authority that browsers know.
+    /// Whether the chain ends at a certificate authority that browsers trust.
     pub(super) is_trusted: bool,
     certificates: Vec<CertificateDer<'static>>,
 }
 
 fn read_pem(typed: &str, lang: Language) -> Result<Zeroizing<String>, Unusable> {
-    let path = if Path::new(typed).exists() { typed.to_owned() } else { unquoted(typed) };
+    let path = if Path::new(typed).exists() { typed.to_owned() } else { unquote(typed) };
     if path.is_empty() {
         let fault = lang.pick("请先把文件传到服务器上，再填它的完整路径", "copy the file to the server, then give its full path");
         return Err(Unusable(fault.into()));
@@ -33,7 +34,7 @@ fn read_pem(typed: &str, lang: Language) -> Result<Zeroizing<String>, Unusable> 
     files::read_text(Path::new(&path), lang)
 }
 
-pub(super) fn read_chain(typed: &str, domain: &Domain, lang: Language) -> Result<Chain, Unusable> {
+pub(super) fn read_chain(typed: &str, domain: &Domain, lang: Language) -> Result<CertificateChain, Unusable> {
     let fault = |zh, en| Unusable(format!("{}: {}", printable(typed, 200), lang.pick(zh, en)));
     let pem = read_pem(typed, lang)?;
     let certificates: Vec<_> = CertificateDer::pem_slice_iter(pem.as_bytes()).collect::<Result<_, _>>().unwrap_or_default();
@@ -65,18 +66,18 @@ pub(super) fn read_chain(typed: &str, domain: &Domain, lang: Language) -> Result
             "the certificate has expired or is not valid yet. Get another, or check the server's clock",
         ));
     }
-    Ok(Chain { pem, is_trusted: verdict.is_ok(), certificates })
+    Ok(CertificateChain { pem, is_trusted: verdict.is_ok(), certificates })
 }
 
-impl Chain {
-    /// Whether its file holds its private key too, as the copy does that an earlier setup made.
+impl CertificateChain {
+    /// Whether the PEM file also contains the private key. The copy saved by a previous setup does.
     pub(super) fn has_key(&self) -> bool {
         find_key_fault(&self.pem, self).is_none()
     }
 }
 
 /// Reads the private key of a chain.
-pub(super) fn read_key(typed: &str, chain: &Chain, lang: Language) -> Result<Zeroizing<String>, Unusable> {
+pub(super) fn read_key(typed: &str, chain: &CertificateChain, lang: Language) -> Result<Zeroizing<String>, Unusable> {
     let pem = read_pem(typed, lang)?;
     match find_key_fault(&pem, chain) {
         None => Ok(pem),
@@ -84,9 +85,9 @@ pub(super) fn read_key(typed: &str, chain: &Chain, lang: Language) -> Result<Zer
     }
 }
 
-fn find_key_fault(pem: &str, chain: &Chain) -> Option<Text> {
+fn find_key_fault(pem: &str, chain: &CertificateChain) -> Option<Text> {
     let key = PrivateKeyDer::from_pem_slice(pem.as_bytes()).ok();
-    // Caddy knows more kinds of keys than rustls, so only a proven mismatch is refused.
+    // Caddy supports more key types than rustls, so an unsupported type is accepted. Only a definite mismatch is an error.
     match key.map(|key| CertifiedKey::from_der(chain.certificates.clone(), key, &ring::default_provider())) {
         None => Some([
             "这不是私钥，或者私钥带密码。请用和证书一起下载的 .key 结尾的文件",

@@ -1,4 +1,4 @@
-//! Gets one answer: from its flag, from the terminal, or, where nothing may be asked, from the earlier settings.
+//! Gets each answer from its command-line flag or from the terminal. With `--yes`, a missing flag keeps the previous setting.
 
 use std::io::{self, BufRead as _, Read as _};
 
@@ -12,8 +12,8 @@ use crate::election::language::{Language, Text};
 
 /// The longest line that is read, in bytes.
 const MAX_LINE_BYTES: u64 = 4096;
-/// Typed alone, it removes an earlier answer; an empty line keeps it.
-const CLEAR: &str = "-";
+/// The input that clears the previous answer. An empty line keeps the previous answer.
+const CLEAR_INPUT: &str = "-";
 
 /// The conversation with the operator.
 pub(super) struct Dialogue<'m> {
@@ -36,7 +36,7 @@ impl Dialogue<'_> {
         print(&flowing(self.pick(words)), self.lang)
     }
 
-    /// Says what only somebody who answers questions needs.
+    /// Prints an explanation, but only in interactive mode.
     pub(super) fn explain(&self, words: Text<&str>) -> Result<(), Unusable> {
         if self.is_interactive { self.say(words) } else { Ok(()) }
     }
@@ -45,7 +45,7 @@ impl Dialogue<'_> {
         print(&hanging(self.lang.pick("注意  ", "NOTE  "), &printable(self.pick(words), 1000)), self.lang)
     }
 
-    pub(super) fn stopped(&self) -> Unusable {
+    pub(super) fn cancellation_error(&self) -> Unusable {
         Unusable(self.lang.pick("\n已退出，什么都没有改。", "\nStopped; nothing was changed.").into())
     }
 
@@ -58,23 +58,25 @@ impl Dialogue<'_> {
         Ok((length > 0).then(|| String::from_utf8_lossy(&line).trim().to_owned()))
     }
 
-    /// Gets an answer that `parse` accepts. A wrong one is asked for again, or ends the command where nothing may be asked.
+    /// Gets an answer that `parse` accepts. After an invalid answer, asks again; an invalid flag or non-interactive answer is an
+    /// error.
     pub(super) fn ask<T>(
         &self,
         flag: &str,
         label: Text<&str>,
-        earlier: &str,
+        previous: &str,
         parse: impl Fn(&str) -> Result<T, Unusable>,
     ) -> Result<T, Unusable> {
-        if let Some(given) = self.flag(flag).or((!self.is_interactive).then_some(earlier)) {
+        if let Some(given) = self.flag(flag).or((!self.is_interactive).then_some(previous)) {
             return parse(given).map_err(|Unusable(why)| Unusable(format!("--{flag}: {why}")));
         }
-        let offer = if earlier.is_empty() { String::new() } else { format!(" [{}]", printable(earlier, 200)) };
+        let offer = if previous.is_empty() { String::new() } else { format!(" [{}]", printable(previous, 200)) };
         let prompt = format!("{}{offer}{}", self.pick(label), self.lang.pick("：", ": "));
         loop {
-            let line = self.read_line(&prompt)?.ok_or_else(|| self.stopped())?;
+            let line = self.read_line(&prompt)?.ok_or_else(|| self.cancellation_error())?;
             let answer = match half_width(&line).as_str() {
-                // A terminal that is not set to UTF-8 sends such bytes, and so does a backspace that removes part of a character.
+                // Invalid UTF-8 comes from a terminal with another encoding, or from a backspace that deleted only part of a
+                // character.
                 _ if line.contains(char::REPLACEMENT_CHARACTER) => Err(Unusable(
                     self.lang
                         .pick(
@@ -83,8 +85,8 @@ impl Dialogue<'_> {
                         )
                         .into(),
                 )),
-                "" => parse(earlier),
-                CLEAR => parse(""),
+                "" => parse(previous),
+                CLEAR_INPUT => parse(""),
                 _ => parse(&line),
             };
             match answer {
@@ -94,20 +96,20 @@ impl Dialogue<'_> {
         }
     }
 
-    /// Gets one of `choices`, each a flag's word with its description. People type its number.
+    /// Asks the operator to choose by number. Each of `choices` is a flag value with its description.
     pub(super) fn choose(
         &self,
         flag: &str,
         choices: &[(&'static str, Text<&str>)],
-        earlier: &str,
+        previous: &str,
     ) -> Result<&'static str, Unusable> {
         let numbered = || (1..=u8::MAX).map(|number| number.to_string()).zip(choices);
         let is_asked = self.is_interactive && self.flag(flag).is_none();
         for (number, (_, description)) in numbered().filter(|_| is_asked) {
             print(&hanging(&format!("  {number}  "), self.pick(*description)), self.lang)?;
         }
-        let earlier = numbered().find(|(_, (word, _))| *word == earlier).map(|(number, _)| number).unwrap_or_default();
-        self.ask(flag, ["请输入序号", "Number"], &earlier, |typed| {
+        let previous = numbered().find(|(_, (word, _))| *word == previous).map(|(number, _)| number).unwrap_or_default();
+        self.ask(flag, ["请输入序号", "Number"], &previous, |typed| {
             let typed = half_width(typed);
             let chosen = numbered().find(|(number, (word, _))| *number == typed.trim_end_matches('.') || *word == typed);
             chosen.map(|(_, (word, _))| *word).ok_or_else(|| {
@@ -118,21 +120,21 @@ impl Dialogue<'_> {
         })
     }
 
-    /// Asks for yes or no. Where nothing may be asked, the answer is `usual`.
-    pub(super) fn confirm(&self, question: Text<&str>, usual: bool) -> Result<bool, Unusable> {
-        self.ask("", question, if usual { "y" } else { "n" }, |typed| match half_width(typed).to_lowercase().as_str() {
+    /// Asks a yes/no question. In non-interactive mode, returns `default`.
+    pub(super) fn confirm(&self, question: Text<&str>, default: bool) -> Result<bool, Unusable> {
+        self.ask("", question, if default { "y" } else { "n" }, |typed| match half_width(typed).to_lowercase().as_str() {
             "y" | "yes" | "是" | "好" => Ok(true),
             "n" | "no" | "否" | "不" => Ok(false),
             _ => Err(Unusable(self.lang.pick("请输入 y（是）或 n（否）", "type y or n").into())),
         })
     }
 
-    /// Reads a line that the terminal does not show.
+    /// Reads a line without echoing it to the terminal.
     pub(super) fn read_hidden(&self, label: &str) -> Result<Zeroizing<String>, Unusable> {
         let prompt =
             format!("{label}{}", self.lang.pick("（不显示，粘贴后按回车）：", " (not shown; paste it and press Enter): "));
         rpassword::prompt_password(prompt).map(Zeroizing::new).map_err(|error| match error.kind() {
-            io::ErrorKind::UnexpectedEof | io::ErrorKind::Interrupted => self.stopped(),
+            io::ErrorKind::UnexpectedEof | io::ErrorKind::Interrupted => self.cancellation_error(),
             _ => files::fault("/dev/tty".as_ref(), self.lang.pick("不能读取", "cannot be read"), &error, self.lang),
         })
     }

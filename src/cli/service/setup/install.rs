@@ -1,9 +1,10 @@
-//! Writes what the answers ask for, and on a system without the Debian package also what that package brings.
+//! Writes the configuration files. On a system without the Debian package, also installs the files that the package would
+//! provide.
 
 use zeroize::Zeroizing;
 
 use crate::cli::service::secrets;
-use crate::cli::service::setup::caddy::{self, Https};
+use crate::cli::service::setup::caddy::{self, HttpsMode};
 use crate::cli::service::setup::dialogue::Dialogue;
 use crate::cli::service::setup::machine::{self, HOME, Machine, PROGRAM, USER};
 use crate::cli::service::setup::settings_file::SettingsFile;
@@ -16,7 +17,7 @@ use crate::store;
 const SETTINGS: &str = "/etc/yepiao/yepiao.env";
 const DEFAULT_SETTINGS: &str = include_str!("../../../../debian/yepiao.env");
 const DEFAULT_SECRETS_FILE: &str = "/var/lib/yepiao/secrets/yepiao.toml";
-/// Where packages put the service's unit.
+/// The paths where packages install the service's systemd unit.
 const PACKAGED_UNITS: [&str; 2] = ["/lib/systemd/system/yepiao.service", "/usr/lib/systemd/system/yepiao.service"];
 /// The path, content and mode of the package's other files.
 const PACKAGE_FILES: [(&str, &str, u32); 4] = [
@@ -26,16 +27,16 @@ const PACKAGE_FILES: [(&str, &str, u32); 4] = [
     ("/etc/systemd/system/yepiao-backup.timer", include_str!("../../../../debian/yepiao-backup.timer"), 0o644),
 ];
 
-/// Everything that will be written. It begins as what the machine has, and the answers change it.
-pub(super) struct Plan {
+/// The configuration to write. It starts as the machine's current configuration, and the answers modify it.
+pub(super) struct SetupPlan {
     pub(super) settings: SettingsFile,
     /// The text of the secrets file.
     pub(super) secrets: Zeroizing<String>,
     pub(super) domain: Domain,
-    pub(super) https: Https,
+    pub(super) https: HttpsMode,
 }
 
-impl Plan {
+impl SetupPlan {
     pub(super) fn read(machine: &Machine, lang: Language) -> Result<Self, Unusable> {
         let text = machine.read(SETTINGS)?;
         let settings = SettingsFile::parse(text.as_ref().map_or(DEFAULT_SETTINGS, |text| text.as_str()));
@@ -56,14 +57,14 @@ impl Plan {
             let what = lang.pick("密钥文件坏了，请换回保存的那一份", "the secrets file is damaged; put your copy back");
             Unusable(format!("{path}: {what} ({fault})"))
         })?;
-        Ok(Self { settings, secrets, domain: Domain::default(), https: Https::Automatic })
+        Ok(Self { settings, secrets, domain: Domain::default(), https: HttpsMode::Automatic })
     }
 
     pub(super) fn secrets_file(&self) -> &str {
         self.settings.get_or("YEPIAO_SECRETS_FILE", DEFAULT_SECRETS_FILE)
     }
 
-    /// Where the service is reached from this machine.
+    /// The host and port for reaching the service from this machine.
     pub(super) fn local_address(&self) -> String {
         self.settings.get_or("YEPIAO_LISTEN", "127.0.0.1:8080").replace("0.0.0.0:", "127.0.0.1:").replace("[::]:", "[::1]:")
     }
@@ -81,28 +82,28 @@ fn add_user(lang: Language) -> Result<(), Unusable> {
     let options = ["--system", "--user-group", "--home-dir", HOME, "--no-create-home", "--shell", "/sbin/nologin", USER];
     let added = machine::run("useradd", &options);
     let fault = lang.pick("不能建立用户 yepiao", "the user yepiao cannot be made");
-    if added.is_success { Ok(()) } else { Err(Unusable(format!("{fault}: {}", added.reason()))) }
+    if added.is_success { Ok(()) } else { Err(Unusable(format!("{fault}: {}", added.last_error_line()))) }
 }
 
-/// Writes all files. The settings come after everything that they name, so the service can start whenever this is interrupted.
-/// Returns whether Caddy's configuration has changed.
-pub(super) fn write_all(dialogue: &Dialogue<'_>, machine: &Machine, plan: &Plan) -> Result<bool, Unusable> {
+/// Writes all files. The settings file is written after the files and folders that it refers to, so the service can still start
+/// after an interruption. Returns whether Caddy must be restarted.
+pub(super) fn write_files(dialogue: &Dialogue<'_>, machine: &Machine, plan: &SetupPlan) -> Result<bool, Unusable> {
     if machine.is_real() && machine.find_user(USER).is_none() {
         add_user(dialogue.lang)?;
     }
     let (owner, backups) = (machine.find_user(USER), plan.settings.get("YEPIAO_BACKUP_DIR"));
     for folder in [HOME, "/var/lib/yepiao/secrets", "/var/lib/yepiao/scratch", backups] {
-        machine.make_private_folder(folder, owner)?;
+        machine.create_private_folder(folder, owner)?;
     }
     if !PACKAGED_UNITS.into_iter().any(|unit| machine.path(unit).exists()) {
         install_program(machine, dialogue.lang)?;
     }
-    // The service writes checkpoints there. With the dash it also starts when that disk is gone.
+    // The service writes checkpoints to the backup folder. The `-` prefix lets it start even if that folder is missing.
     let permission = format!("# Written by `yepiao setup`.\n[Service]\nReadWritePaths=-{backups}\n");
     for unit in ["yepiao", "yepiao-backup"] {
         machine.write(&format!("/etc/systemd/system/{unit}.service.d/backup-folder.conf"), permission.as_bytes(), 0o644, None)?;
     }
-    // Also when nothing in it has changed: a copy that root has put back belongs to root.
+    // Always rewrite the file, to fix its owner: a copy that root has restored belongs to root.
     machine.write(plan.secrets_file(), plan.secrets.as_bytes(), 0o600, owner)?;
     machine.write(SETTINGS, plan.settings.to_text().as_bytes(), 0o600, None)?;
     dialogue.say([&format!("\n设置已保存：{SETTINGS}"), &format!("\nThe settings are saved: {SETTINGS}")])?;

@@ -1,17 +1,17 @@
-//! Starts what was set up, tries it, and says what to do next.
+//! Starts the configured services, checks them, and prints the next steps.
 
 use std::time::{Duration, Instant};
 
-use crate::cli::service::setup::caddy::Https;
+use crate::cli::service::setup::caddy::HttpsMode;
 use crate::cli::service::setup::dialogue::Dialogue;
-use crate::cli::service::setup::install::Plan;
-use crate::cli::service::setup::machine::{self, Machine, Outcome};
+use crate::cli::service::setup::install::SetupPlan;
+use crate::cli::service::setup::machine::{self, Machine, ProgramOutput};
 use crate::cli::service::setup::sms;
 use crate::cli::terminal::print;
 use crate::cli::{Unusable, client, qr};
 use crate::election::language::Text;
 
-/// How long the service may take to answer, and Caddy to get a certificate.
+/// How long to wait for the service to respond, or for Caddy to get a certificate.
 const START_TIMEOUT: Duration = Duration::from_secs(45);
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 const POLLING_INTERVAL: Duration = Duration::from_millis(500);
@@ -19,7 +19,7 @@ const POLLING_INTERVAL: Duration = Duration::from_millis(500);
 pub(super) fn start_all(
     dialogue: &Dialogue<'_>,
     machine: &Machine,
-    plan: &Plan,
+    plan: &SetupPlan,
     has_caddy_changed: bool,
 ) -> Result<(), Unusable> {
     let yepiao = |arguments: &[&str]| machine.run_yepiao(&plan.settings, arguments, "");
@@ -29,7 +29,7 @@ pub(super) fn start_all(
             start_caddy(dialogue, plan)?;
         }
     } else {
-        require(dialogue, yepiao(&["migrate"]), ["数据库不能用", "the database cannot be used"])?;
+        require_success(dialogue, yepiao(&["migrate"]), ["数据库不能用", "the database cannot be used"])?;
         dialogue.warn([
             "这里没有运行 systemd，所以什么都没有启动。请自己启动 yepiaoctl serve 和 Caddy，并每天运行 yepiaoctl backup --rotate",
             "systemd does not run here, so nothing was started. Start yepiaoctl serve and Caddy, and run yepiaoctl backup --rotate daily",
@@ -54,7 +54,7 @@ pub(super) fn start_all(
         ),
     ])?;
     let invited = yepiao(&["admin", "invite", "--role", "operator", "--first"]);
-    let link = require(dialogue, invited, ["不能生成邀请链接", "no invitation can be made"])?;
+    let link = require_success(dialogue, invited, ["不能生成邀请链接", "no invitation can be made"])?;
     if link.trim().is_empty() {
         let desk = format!("https://{}/desk", plan.domain);
         return dialogue.say([&format!("\n请用原来的账号登录：\n  {desk}"), &format!("\nSign in with your account:\n  {desk}")]);
@@ -67,19 +67,23 @@ pub(super) fn start_all(
     print(&format!("{}{link}", qr::draw(link.trim())), dialogue.lang)
 }
 
-/// The output of a program without whose success there is no way on.
-fn require(dialogue: &Dialogue<'_>, outcome: Outcome, fault: Text<&str>) -> Result<String, Unusable> {
-    if outcome.is_success { Ok(outcome.output) } else { Err(Unusable(format!("{}: {}", dialogue.pick(fault), outcome.reason()))) }
+/// Returns a program's output if it succeeded. Otherwise returns an error that starts with `fault`.
+fn require_success(dialogue: &Dialogue<'_>, outcome: ProgramOutput, fault: Text<&str>) -> Result<String, Unusable> {
+    if outcome.is_success {
+        Ok(outcome.output)
+    } else {
+        Err(Unusable(format!("{}: {}", dialogue.pick(fault), outcome.last_error_line())))
+    }
 }
 
-fn systemctl(arguments: &[&str]) -> Outcome {
+fn systemctl(arguments: &[&str]) -> ProgramOutput {
     machine::run("systemctl", arguments)
 }
 
-/// Whether the address answers with success in time.
-fn wait_for(url: &str) -> bool {
-    let begun = Instant::now();
-    while begun.elapsed() < START_TIMEOUT {
+/// Polls `url` until it responds successfully. Returns false after [`START_TIMEOUT`].
+fn wait_until_reachable(url: &str) -> bool {
+    let started_at = Instant::now();
+    while started_at.elapsed() < START_TIMEOUT {
         if client::is_answering(url, REQUEST_TIMEOUT) {
             return true;
         }
@@ -88,15 +92,17 @@ fn wait_for(url: &str) -> bool {
     false
 }
 
-fn start_service(dialogue: &Dialogue<'_>, plan: &Plan) -> Result<(), Unusable> {
+fn start_service(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<(), Unusable> {
     dialogue.say(["正在启动……", "Starting…"])?;
     let fault = ["systemd 不接受服务", "systemd does not take the service"];
-    require(dialogue, systemctl(&["daemon-reload"]), fault)?;
-    require(dialogue, systemctl(&["enable", "yepiao.service", "yepiao-backup.timer"]), fault)?;
-    require(dialogue, systemctl(&["start", "yepiao-backup.timer"]), fault)?;
-    // After several failed starts systemd would refuse another.
+    require_success(dialogue, systemctl(&["daemon-reload"]), fault)?;
+    require_success(dialogue, systemctl(&["enable", "yepiao.service", "yepiao-backup.timer"]), fault)?;
+    require_success(dialogue, systemctl(&["start", "yepiao-backup.timer"]), fault)?;
+    // Reset the failure count, because systemd refuses to start a unit after several failed starts.
     systemctl(&["reset-failed", "yepiao.service"]);
-    if systemctl(&["restart", "yepiao.service"]).is_success && wait_for(&format!("http://{}/health/live", plan.local_address())) {
+    if systemctl(&["restart", "yepiao.service"]).is_success
+        && wait_until_reachable(&format!("http://{}/health/live", plan.local_address()))
+    {
         return Ok(());
     }
     let log = machine::run("journalctl", &["--unit", "yepiao.service", "--lines", "10", "--output", "cat", "--no-pager"]);
@@ -107,8 +113,8 @@ fn start_service(dialogue: &Dialogue<'_>, plan: &Plan) -> Result<(), Unusable> {
     Err(Unusable(format!("{}{fault}", log.output)))
 }
 
-fn start_caddy(dialogue: &Dialogue<'_>, plan: &Plan) -> Result<(), Unusable> {
-    if matches!(plan.https, Https::OwnProxy) {
+fn start_caddy(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<(), Unusable> {
+    if matches!(plan.https, HttpsMode::OwnProxy) {
         systemctl(&["try-restart", "caddy.service"]);
         return Ok(());
     }
@@ -120,9 +126,9 @@ fn start_caddy(dialogue: &Dialogue<'_>, plan: &Plan) -> Result<(), Unusable> {
              setup again. The cause is in: sudo journalctl -u caddy",
         ]);
     }
-    if matches!(plan.https, Https::Automatic) && !plan.domain.is_local() {
+    if matches!(plan.https, HttpsMode::Automatic) && !plan.domain.is_local() {
         dialogue.say(["正在申请证书，最多等一分钟……", "Getting the certificate, for a minute at most…"])?;
-        if !wait_for(&format!("https://{}/api/v1/public/service", plan.domain)) {
+        if !wait_until_reachable(&format!("https://{}/api/v1/public/service", plan.domain)) {
             dialogue.warn([
                 "从这台服务器还打不开网站。请核对：域名指向本服务器的公网 IP；安全组和防火墙放开了 80 和 443 端口；ICP 备案已经通过。\
                  办好以后 Caddy 会自己再试",
@@ -134,14 +140,15 @@ fn start_caddy(dialogue: &Dialogue<'_>, plan: &Plan) -> Result<(), Unusable> {
     Ok(())
 }
 
-/// Makes a backup only in a folder that has none. Otherwise a server whose database was lost would get an empty one as its newest.
-fn make_first_backup(dialogue: &Dialogue<'_>, machine: &Machine, plan: &Plan) -> Result<(), Unusable> {
+/// Makes a backup, but only if the folder has none. Otherwise, on a server that has lost its database, the newest backup would be
+/// empty.
+fn make_first_backup(dialogue: &Dialogue<'_>, machine: &Machine, plan: &SetupPlan) -> Result<(), Unusable> {
     let folder = plan.settings.get("YEPIAO_BACKUP_DIR");
     let mut entries = std::fs::read_dir(machine.path(folder)).into_iter().flatten().flatten();
     if entries.any(|entry| entry.file_name().to_string_lossy().starts_with("yepiao-auto-")) {
         return Ok(());
     }
-    // Through the unit where there is one, which shows that its sandbox allows the folder.
+    // Use the systemd unit if possible. This also tests that its sandbox can write to the folder.
     let made = if machine.has_systemd() {
         systemctl(&["start", "yepiao-backup.service"])
     } else {
@@ -150,14 +157,14 @@ fn make_first_backup(dialogue: &Dialogue<'_>, machine: &Machine, plan: &Plan) ->
     if made.is_success {
         return dialogue.say([&format!("第一份备份已经存进 {folder}"), &format!("The first backup is in {folder}")]);
     }
-    let reason = made.reason();
+    let reason = made.last_error_line();
     dialogue.warn([
         &format!("备份没有做成。请再运行 sudo yepiao setup，换一个备份文件夹（{reason}）"),
         &format!("the backup failed. Run sudo yepiao setup again and choose another folder ({reason})"),
     ])
 }
 
-fn offer_test_message(dialogue: &Dialogue<'_>, machine: &Machine, plan: &Plan) -> Result<(), Unusable> {
+fn offer_test_message(dialogue: &Dialogue<'_>, machine: &Machine, plan: &SetupPlan) -> Result<(), Unusable> {
     let prompt = dialogue
         .lang
         .pick("\n发一条测试短信。您的手机号（不发就按回车）：", "\nYour mobile number for a test message (Enter skips it): ");
@@ -166,7 +173,7 @@ fn offer_test_message(dialogue: &Dialogue<'_>, machine: &Machine, plan: &Plan) -
         if sent.is_success {
             return print(&sent.output, dialogue.lang);
         }
-        dialogue.warn([sent.reason().as_str(); 2])?;
+        dialogue.warn([sent.last_error_line().as_str(); 2])?;
         dialogue.say([
             "可以再试一次。要改短信的设置，请先按回车做完这次设置，再运行 sudo yepiao setup。",
             "You can try again. To change the SMS settings, press Enter to finish, then run sudo yepiao setup again.",

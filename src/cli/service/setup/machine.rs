@@ -1,4 +1,4 @@
-//! The server that is set up: its files, users and programs. With `--root` it is a folder that stands for the server.
+//! Access to the server being set up: its files, users and programs. With `--root`, a folder simulates the server's file system.
 
 use std::fs::{self, File, Permissions};
 use std::io::{self, Write as _};
@@ -18,23 +18,23 @@ pub(super) const PROGRAM: &str = "/usr/bin/yepiao";
 pub(super) const HOME: &str = "/var/lib/yepiao";
 pub(super) const USER: &str = "yepiao";
 
-/// A user and a group, by number.
+/// The numeric user id and group id that own a file.
 #[derive(Clone, Copy)]
-pub(super) struct Owner {
+pub(super) struct FileOwner {
     pub(super) user: u32,
     pub(super) group: u32,
 }
 
-/// What a program did.
-pub(super) struct Outcome {
+/// The exit status and output of a finished program.
+pub(super) struct ProgramOutput {
     pub(super) is_success: bool,
     pub(super) output: String,
     pub(super) errors: String,
 }
 
-impl Outcome {
-    /// The last line of its errors, which is where programs say why they stop.
-    pub(super) fn reason(&self) -> String {
+impl ProgramOutput {
+    /// The last line of standard error, where programs usually say why they failed.
+    pub(super) fn last_error_line(&self) -> String {
         printable(self.errors.trim().lines().last().unwrap_or_default(), 600)
     }
 }
@@ -44,33 +44,35 @@ pub(super) struct Machine {
     lang: Language,
 }
 
-fn run_to_end(command: &mut Command, input: &str) -> Outcome {
+fn run_and_capture(command: &mut Command, input: &str) -> ProgramOutput {
     let started = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
     let ended = started.and_then(|mut child| {
-        // A program that ends without reading says why by itself.
+        // Ignore write errors: a program that exits without reading its input reports its own error.
         let _ = child.stdin.take().map(|mut stdin| stdin.write_all(input.as_bytes()));
         child.wait_with_output()
     });
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
     match ended {
-        Ok(ended) => Outcome { is_success: ended.status.success(), output: text(&ended.stdout), errors: text(&ended.stderr) },
-        Err(error) => Outcome { is_success: false, output: String::new(), errors: error.to_string() },
+        Ok(ended) => {
+            ProgramOutput { is_success: ended.status.success(), output: text(&ended.stdout), errors: text(&ended.stderr) }
+        }
+        Err(error) => ProgramOutput { is_success: false, output: String::new(), errors: error.to_string() },
     }
 }
 
-/// After `su`, root's path lacks the folders of system programs.
+/// Returns `PATH` with the system folders appended. After `su`, root's `PATH` may lack them.
 fn search_path() -> String {
     let system = "/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
     std::env::var("PATH").map_or_else(|_| system.to_owned(), |path| format!("{path}:{system}"))
 }
 
-/// Runs a program of the system.
-pub(super) fn run(program: &str, arguments: &[&str]) -> Outcome {
-    run_to_end(Command::new(program).args(arguments).env("PATH", search_path()), "")
+/// Runs a system program and waits for it to exit.
+pub(super) fn run(program: &str, arguments: &[&str]) -> ProgramOutput {
+    run_and_capture(Command::new(program).args(arguments).env("PATH", search_path()), "")
 }
 
-/// Makes the missing folders of a path, open to all whatever root's umask is.
-fn make_parents(path: &Path) -> io::Result<()> {
+/// Creates the missing parent folders of a path with mode 0755, regardless of root's umask.
+fn create_parent_folders(path: &Path) -> io::Result<()> {
     let missing: Vec<&Path> = path.ancestors().skip(1).take_while(|folder| !folder.exists()).collect();
     missing.into_iter().rev().try_for_each(|folder| {
         fs::create_dir(folder)?;
@@ -78,20 +80,20 @@ fn make_parents(path: &Path) -> io::Result<()> {
     })
 }
 
-/// Owner and mode are set through the open file, so that nobody can put a link in its place meanwhile.
-fn set_access(file: &File, mode: u32, owner: Option<Owner>) -> io::Result<()> {
+/// Sets owner and mode through the open file handle, so that nobody can replace the path with a symlink in between.
+fn set_owner_and_mode(file: &File, mode: u32, owner: Option<FileOwner>) -> io::Result<()> {
     std::os::unix::fs::fchown(file, owner.map(|owner| owner.user), owner.map(|owner| owner.group))?;
     file.set_permissions(Permissions::from_mode(mode))
 }
 
-fn replace_file(path: &Path, content: &[u8], mode: u32, owner: Option<Owner>) -> io::Result<()> {
-    make_parents(path)?;
-    // The name is always the same, so the next run removes what an interrupted one left.
-    let draft = path.with_file_name(".setup-draft");
-    let _ = fs::remove_file(&draft);
-    let mut file = File::options().write(true).create_new(true).mode(0o600).open(&draft)?;
-    let written = file.write_all(content).and_then(|()| set_access(&file, mode, owner)).and_then(|()| file.sync_all());
-    written.and_then(|()| fs::rename(&draft, path)).inspect_err(|_| drop(fs::remove_file(&draft)))?;
+fn replace_file(path: &Path, content: &[u8], mode: u32, owner: Option<FileOwner>) -> io::Result<()> {
+    create_parent_folders(path)?;
+    // The temporary file has a fixed name, so the next run removes a file left by an interrupted run.
+    let temp_path = path.with_file_name(".setup-draft");
+    let _ = fs::remove_file(&temp_path);
+    let mut file = File::options().write(true).create_new(true).mode(0o600).open(&temp_path)?;
+    let written = file.write_all(content).and_then(|()| set_owner_and_mode(&file, mode, owner)).and_then(|()| file.sync_all());
+    written.and_then(|()| fs::rename(&temp_path, path)).inspect_err(|_| drop(fs::remove_file(&temp_path)))?;
     path.parent().map_or(Ok(()), |folder| File::open(folder)?.sync_all())
 }
 
@@ -106,7 +108,7 @@ impl Machine {
         Ok(Self { root, lang })
     }
 
-    /// Whether it is the server itself, and no folder that stands for it.
+    /// Whether this is the real server, rather than a `--root` folder.
     pub(super) const fn is_real(&self) -> bool {
         self.root.is_none()
     }
@@ -115,7 +117,7 @@ impl Machine {
         self.is_real() && Path::new("/run/systemd/system").is_dir()
     }
 
-    /// Where a file of the server is. A relative path is one in the service's folder.
+    /// Resolves a server path, under `--root` if that is set. A relative path is relative to the service's home folder.
     pub(super) fn path(&self, path: &str) -> PathBuf {
         let path = Path::new(HOME).join(path);
         self.root.as_ref().map_or_else(|| path.clone(), |root| root.join(path.strip_prefix("/").unwrap_or(&path)))
@@ -131,36 +133,38 @@ impl Machine {
         }
     }
 
-    pub(super) fn write_fault(&self, path: &Path, error: &io::Error) -> Unusable {
+    pub(super) fn describe_write_error(&self, path: &Path, error: &io::Error) -> Unusable {
         files::fault(path, self.lang.pick("不能写入", "cannot be written"), error, self.lang)
     }
 
-    /// Writes a file whole or not at all.
-    pub(super) fn write(&self, path: &str, content: &[u8], mode: u32, owner: Option<Owner>) -> Result<(), Unusable> {
+    /// Writes a file atomically.
+    pub(super) fn write(&self, path: &str, content: &[u8], mode: u32, owner: Option<FileOwner>) -> Result<(), Unusable> {
         let path = self.path(path);
-        replace_file(&path, content, mode, owner).map_err(|error| self.write_fault(&path, &error))
+        replace_file(&path, content, mode, owner).map_err(|error| self.describe_write_error(&path, &error))
     }
 
-    /// Makes a folder for the service alone. One that is there already is only handed over if it is empty.
-    pub(super) fn make_private_folder(&self, path: &str, owner: Option<Owner>) -> Result<(), Unusable> {
+    /// Creates a folder that only the service's user can access. An existing folder gets the new owner and mode only if it is
+    /// empty.
+    pub(super) fn create_private_folder(&self, path: &str, owner: Option<FileOwner>) -> Result<(), Unusable> {
         let path = self.path(path);
         if path.is_symlink() || fs::read_dir(&path).is_ok_and(|mut entries| entries.next().is_some()) {
             return Ok(());
         }
-        let made = make_parents(&path).and_then(|()| fs::create_dir_all(&path));
-        made.and_then(|()| set_access(&File::open(&path)?, 0o700, owner)).map_err(|error| self.write_fault(&path, &error))
+        let made = create_parent_folders(&path).and_then(|()| fs::create_dir_all(&path));
+        made.and_then(|()| set_owner_and_mode(&File::open(&path)?, 0o700, owner))
+            .map_err(|error| self.describe_write_error(&path, &error))
     }
 
-    /// A user of the server with their group.
-    pub(super) fn find_user(&self, name: &str) -> Option<Owner> {
+    /// Looks up a system user's user id and group id.
+    pub(super) fn find_user(&self, name: &str) -> Option<FileOwner> {
         let number =
             |option: &str| -> Option<u32> { self.is_real().then(|| run("id", &[option, name]))?.output.trim().parse().ok() };
-        Some(Owner { user: number("-u")?, group: number("-g")? })
+        Some(FileOwner { user: number("-u")?, group: number("-g")? })
     }
 
-    /// Runs a command of Yepiao as `yepiaoctl` does. Root must not open the database: the service could not use the files that it
-    /// leaves.
-    pub(super) fn run_yepiao(&self, settings: &SettingsFile, arguments: &[&str], input: &str) -> Outcome {
+    /// Runs a Yepiao command as the service's user, like `yepiaoctl`. If root opened the database, it would create files that the
+    /// service cannot use.
+    pub(super) fn run_yepiao(&self, settings: &SettingsFile, arguments: &[&str], input: &str) -> ProgramOutput {
         let program = if self.is_real() { PROGRAM.into() } else { std::env::current_exe().unwrap_or_default() };
         let mut command = Command::new(program);
         command.args(arguments).current_dir(self.path(HOME)).env_clear().env("PATH", search_path()).env("HOME", self.path(HOME));
@@ -174,6 +178,6 @@ impl Machine {
         if let Some(owner) = self.find_user(USER) {
             command.uid(owner.user).gid(owner.group);
         }
-        run_to_end(&mut command, input)
+        run_and_capture(&mut command, input)
     }
 }

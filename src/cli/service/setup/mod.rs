@@ -1,7 +1,8 @@
-//! `yepiao setup`: from an empty server to the first invitation.
+//! `yepiao setup`: configures a new server, starts the service and prints the first invitation.
 //!
-//! It has three phases. The questions ([`questions`]) change nothing on the machine. Then [`install`] writes the files, each whole
-//! or not at all, and [`launch`] starts the services and checks them. Running it again repeats all three with the earlier answers.
+//! There are three phases. [`questions`] collects the answers and changes nothing on the machine. [`install`] writes each file
+//! atomically. [`launch`] starts the services and checks them. A later run repeats all three, with the previous answers as
+//! defaults.
 
 mod caddy;
 mod certificate;
@@ -96,9 +97,9 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
             .into(),
         ));
     }
-    let mut plan = install::Plan::read(&machine, lang)?;
+    let mut plan = install::SetupPlan::read(&machine, lang)?;
     questions::ask_all(&dialogue, &machine, &mut plan)?;
-    let has_caddy_changed = install::write_all(&dialogue, &machine, &plan)?;
+    let has_caddy_changed = install::write_files(&dialogue, &machine, &plan)?;
     launch::start_all(&dialogue, &machine, &plan, has_caddy_changed)?;
     Ok(Exit::Good)
 }

@@ -1,4 +1,4 @@
-//! The six questions. They change only the [`Plan`].
+//! The six setup questions. The answers change only the [`SetupPlan`], not the machine.
 
 use std::net::ToSocketAddrs as _;
 use std::os::unix::fs::MetadataExt as _;
@@ -8,16 +8,16 @@ use zeroize::Zeroizing;
 
 use crate::api::Site;
 use crate::cli::Unusable;
-use crate::cli::service::setup::caddy::{self, Https};
+use crate::cli::service::setup::caddy::{self, HttpsMode};
 use crate::cli::service::setup::dialogue::Dialogue;
-use crate::cli::service::setup::install::Plan;
+use crate::cli::service::setup::install::SetupPlan;
 use crate::cli::service::setup::machine::{Machine, USER};
 use crate::cli::service::setup::typed::{self, Domain};
 use crate::cli::service::setup::{certificate, sms};
 use crate::cli::terminal::{pad, print, printable};
 use crate::election::language::{Language, Text};
 
-/// Remembers the answer about the certificate. The service does not read it.
+/// The variable that stores the HTTPS choice for the next setup run. The service does not read it.
 const HTTPS_VARIABLE: &str = "YEPIAO_SETUP_HTTPS";
 const HTTPS_CHOICES: [(&str, Text); 3] = [
     ("auto", ["自动申请：免费，自动续期", "automatic: free, and renewed by itself"]),
@@ -25,11 +25,11 @@ const HTTPS_CHOICES: [(&str, Text); 3] = [
     ("proxy", ["我自己配置反向代理（已经有 Nginx、宝塔等）", "I run a proxy myself, such as Nginx"]),
 ];
 const DEFAULT_BACKUP_FOLDER: &str = "/var/backups/yepiao";
-/// Folders that the units' sandbox hides, that do not last, or that hold the keys.
-const NOT_FOR_BACKUPS: [&str; 9] =
+/// Folders that must not hold backups: they are hidden by the systemd sandbox, are temporary, or contain the keys.
+const FORBIDDEN_BACKUP_FOLDERS: [&str; 9] =
     ["/home", "/root", "/tmp", "/var/tmp", "/run", "/dev", "/proc", "/sys", "/var/lib/yepiao/secrets"];
 
-pub(super) fn ask_all(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut Plan) -> Result<(), Unusable> {
+pub(super) fn ask_all(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut SetupPlan) -> Result<(), Unusable> {
     dialogue.explain([
         "设置业票，一共六个问题。直接按回车，就用 [ ] 里的答案；输入 - 是清空。\n\
          最后保存以前不会改动任何东西，随时可以按 Ctrl-C 退出。\n(English: yepiao setup --lang en)",
@@ -47,33 +47,33 @@ pub(super) fn ask_all(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut Pla
         "\n6/6 备份\n每天凌晨 3:30 自动备份。最好放在另一块硬盘上，并定期复制到这台服务器以外。",
         "\n6/6 Backups\nOne is made each night at 3:30 Beijing time. Another disk is best; copy them off this server regularly.",
     ])?;
-    let earlier = plan.settings.get_or("YEPIAO_BACKUP_DIR", DEFAULT_BACKUP_FOLDER);
+    let previous = plan.settings.get_or("YEPIAO_BACKUP_DIR", DEFAULT_BACKUP_FOLDER);
     let parse = |answer: &str| parse_backup_folder(answer, machine, dialogue.lang);
-    let folder = dialogue.ask("backup-dir", ["备份文件夹", "Folder for backups"], earlier, parse)?;
+    let folder = dialogue.ask("backup-dir", ["备份文件夹", "Folder for backups"], previous, parse)?;
     plan.settings.set("YEPIAO_BACKUP_DIR", &folder);
     print_summary(dialogue, plan, provider)?;
     if dialogue.confirm(["保存并启动？y 是，n 否", "Save and start? y or n"], true)? {
         Ok(())
     } else {
-        Err(dialogue.stopped())
+        Err(dialogue.cancellation_error())
     }
 }
 
-fn ask_domain(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut Plan) -> Result<(), Unusable> {
+fn ask_domain(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut SetupPlan) -> Result<(), Unusable> {
     dialogue.explain([
         "\n1/6 域名\n业主用它打开网站，例如 vote.example.cn。它会印在通知单上，以后不要换。",
         "\n1/6 Domain\nOwners open the site by it, such as vote.example.cn. It is printed on the slips, so keep it.",
     ])?;
-    let earlier = plan.settings.get("YEPIAO_PUBLIC_URL").strip_prefix("https://").unwrap_or_default();
-    let domain = dialogue.ask("domain", ["域名", "Domain"], earlier, |answer| Domain::parse(answer, dialogue.lang))?;
-    if !earlier.is_empty() && earlier != domain.to_string() {
+    let previous = plan.settings.get("YEPIAO_PUBLIC_URL").strip_prefix("https://").unwrap_or_default();
+    let domain = dialogue.ask("domain", ["域名", "Domain"], previous, |answer| Domain::parse(answer, dialogue.lang))?;
+    if !previous.is_empty() && previous != domain.to_string() {
         dialogue.warn([
             "换了域名，已经发出的通知单和链接就打不开了；带网址的短信模板也要重新申请",
             "with another domain, slips and links that were given out stop working, and the template with the link needs a new review",
         ])?;
     }
     if machine.is_real() && !domain.is_local() {
-        // A cloud server does not know its public address, so only the operator can compare.
+        // A cloud server does not know its public IP address, so print the DNS result for the operator to check.
         let found = (domain.name.as_str(), 0).to_socket_addrs().into_iter().flatten();
         let addresses = found.map(|address| address.ip().to_string()).collect::<Vec<_>>().join(", ");
         if addresses.is_empty() {
@@ -93,7 +93,7 @@ fn ask_domain(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut Plan) -> Re
     Ok(())
 }
 
-fn ask_https(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut Plan, was_behind_proxy: bool) -> Result<(), Unusable> {
+fn ask_https(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut SetupPlan, was_behind_proxy: bool) -> Result<(), Unusable> {
     dialogue.explain([
         "\n2/6 HTTPS 证书\n一般选 1，并在云服务器的安全组里放开 80 和 443 端口。7.1.1 以前的安卓手机不认自动申请的证书：这些业主可以换一部手机，\
          或者用纸质选票。要照顾他们，请买一张卖方写明支持旧安卓的证书，选 2。",
@@ -101,13 +101,13 @@ fn ask_https(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut Plan, was_be
          trust the automatic certificate: those owners need another phone or a paper ballot. To serve them, buy a certificate whose \
          seller names old Android, and choose 2.",
     ])?;
-    let earlier = plan.settings.get_or(HTTPS_VARIABLE, if was_behind_proxy { "proxy" } else { "auto" });
-    let earlier = if dialogue.flag("certificate").is_some() { "files" } else { earlier };
-    let choice = dialogue.choose("https", &HTTPS_CHOICES, earlier)?;
+    let previous = plan.settings.get_or(HTTPS_VARIABLE, if was_behind_proxy { "proxy" } else { "auto" });
+    let previous = if dialogue.flag("certificate").is_some() { "files" } else { previous };
+    let choice = dialogue.choose("https", &HTTPS_CHOICES, previous)?;
     plan.https = match choice {
-        "files" => Https::Files(ask_certificate(dialogue, machine, &plan.domain)?),
-        "proxy" => Https::OwnProxy,
-        _ => Https::Automatic,
+        "files" => HttpsMode::Files(ask_certificate(dialogue, machine, &plan.domain)?),
+        "proxy" => HttpsMode::OwnProxy,
+        _ => HttpsMode::Automatic,
     };
     plan.settings.set(HTTPS_VARIABLE, choice);
     if plan.settings.get_or("YEPIAO_PROXIES", "0") == "0" {
@@ -122,9 +122,9 @@ fn ask_certificate(dialogue: &Dialogue<'_>, machine: &Machine, domain: &Domain) 
         "Download the certificate for Nginx and copy both files to the server. Before it expires, run sudo yepiao setup with new ones.",
     ])?;
     let (lang, copy) = (dialogue.lang, machine.path(caddy::CERTIFICATE));
-    let earlier = if copy.exists() { copy.to_string_lossy().into_owned() } else { String::new() };
+    let previous = if copy.exists() { copy.to_string_lossy().into_owned() } else { String::new() };
     let label = ["证书文件（.pem 或 .crt）", "Certificate file (.pem or .crt)"];
-    let chain = dialogue.ask("certificate", label, &earlier, |path| certificate::read_chain(path, domain, lang))?;
+    let chain = dialogue.ask("certificate", label, &previous, |path| certificate::read_chain(path, domain, lang))?;
     let key = if chain.has_key() {
         Zeroizing::default()
     } else {
@@ -141,7 +141,7 @@ fn ask_certificate(dialogue: &Dialogue<'_>, machine: &Machine, domain: &Domain) 
     Ok(Zeroizing::new(format!("{}\n{}\n", chain.pem.trim_end(), key.trim_end())))
 }
 
-fn ask_operator(dialogue: &Dialogue<'_>, plan: &mut Plan) -> Result<(), Unusable> {
+fn ask_operator(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), Unusable> {
     dialogue.explain([
         "\n3/6 运营单位\n法律要求公开是谁在处理业主的个人信息。例如“湖光社区居民委员会”，和它的电话或地址。",
         "\n3/6 Who runs the service\nThe law wants owners told who processes their data: a name, and a phone or an address.",
@@ -151,7 +151,7 @@ fn ask_operator(dialogue: &Dialogue<'_>, plan: &mut Plan) -> Result<(), Unusable
         ("operator-contact", "YEPIAO_OPERATOR_CONTACT", ["联系方式", "Contact"]),
     ] {
         let answer = dialogue.ask(flag, label, plan.settings.get(variable), |answer| {
-            let text = typed::text(answer, dialogue.lang)?;
+            let text = typed::parse_text(answer, dialogue.lang)?;
             let missing = || Unusable(dialogue.lang.pick("这一项要填，业主会看到", "this is needed; owners will see it").into());
             Some(text).filter(|text| !text.is_empty()).ok_or_else(missing)
         })?;
@@ -160,7 +160,7 @@ fn ask_operator(dialogue: &Dialogue<'_>, plan: &mut Plan) -> Result<(), Unusable
     Ok(())
 }
 
-fn ask_filing_numbers(dialogue: &Dialogue<'_>, plan: &mut Plan) -> Result<(), Unusable> {
+fn ask_filing_numbers(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), Unusable> {
     dialogue.explain([
         "\n4/6 备案号\n显示在每一页的最下面，例如 吉ICP备2026000001号-1。还没有的直接按回车，以后再填。",
         "\n4/6 Filing numbers\nThey stand at the foot of each page, such as 吉ICP备2026000001号-1. Press Enter for one that you lack.",
@@ -170,7 +170,7 @@ fn ask_filing_numbers(dialogue: &Dialogue<'_>, plan: &mut Plan) -> Result<(), Un
         ("police-number", "YEPIAO_POLICE_NUMBER", ["公安备案号", "Police filing number"]),
     ] {
         let number =
-            dialogue.ask(flag, label, plan.settings.get(variable), |answer| typed::filing_number(answer, dialogue.lang))?;
+            dialogue.ask(flag, label, plan.settings.get(variable), |answer| typed::parse_filing_number(answer, dialogue.lang))?;
         plan.settings.set(variable, &number);
     }
     let value = |variable| Some(plan.settings.get(variable).to_owned()).filter(|value| !value.is_empty());
@@ -190,10 +190,10 @@ fn ask_filing_numbers(dialogue: &Dialogue<'_>, plan: &mut Plan) -> Result<(), Un
 }
 
 fn parse_backup_folder(answer: &str, machine: &Machine, lang: Language) -> Result<String, Unusable> {
-    let text = typed::unquoted(answer);
+    let text = typed::unquote(answer);
     let path: PathBuf = Path::new(&text).components().collect();
-    let has_plain_signs = text.chars().all(|sign| sign.is_alphanumeric() || "/._-".contains(sign));
-    if !path.is_absolute() || !has_plain_signs || path.components().any(|part| part == Component::ParentDir) {
+    let has_only_safe_chars = text.chars().all(|sign| sign.is_alphanumeric() || "/._-".contains(sign));
+    if !path.is_absolute() || !has_only_safe_chars || path.components().any(|part| part == Component::ParentDir) {
         let fault = lang.pick(
             "请写以 / 开头的完整路径，不带空格和特殊符号，例如 /var/backups/yepiao",
             "give a full path that begins with /, without spaces or special signs, such as /var/backups/yepiao",
@@ -203,21 +203,22 @@ fn parse_backup_folder(answer: &str, machine: &Machine, lang: Language) -> Resul
     let on_disk = machine.path(&text);
     let nearest = on_disk.ancestors().find(|folder| folder.exists()).unwrap_or(&on_disk);
     let resolved = nearest.canonicalize().ok().filter(|_| machine.is_real()).unwrap_or_default();
-    if NOT_FOR_BACKUPS.into_iter().any(|folder| path.starts_with(folder) || resolved.starts_with(folder)) {
+    if FORBIDDEN_BACKUP_FOLDERS.into_iter().any(|folder| path.starts_with(folder) || resolved.starts_with(folder)) {
         let fault = lang.pick(
             "备份不能放在个人目录、临时目录或密钥旁边。请换一个，例如 /var/backups/yepiao",
             "backups cannot be in a home folder, a temporary one or beside the keys. Choose another, such as /var/backups/yepiao",
         );
         return Err(Unusable(fault.into()));
     }
-    tempfile::tempfile_in(nearest).map_err(|error| machine.write_fault(nearest, &error))?;
-    // A folder such as /mnt/data may serve others too, so the service gets one inside it.
-    let is_ours = on_disk.metadata().is_ok_and(|folder| machine.find_user(USER).is_some_and(|owner| owner.user == folder.uid()));
-    let is_shared = nearest == on_disk && !is_ours && !path.ends_with(USER);
+    tempfile::tempfile_in(nearest).map_err(|error| machine.describe_write_error(nearest, &error))?;
+    // An existing folder such as /mnt/data may be shared with other programs, so use a subfolder of it.
+    let is_owned_by_service =
+        on_disk.metadata().is_ok_and(|folder| machine.find_user(USER).is_some_and(|owner| owner.user == folder.uid()));
+    let is_shared = nearest == on_disk && !is_owned_by_service && !path.ends_with(USER);
     Ok(if is_shared { path.join(USER) } else { path }.to_string_lossy().into_owned())
 }
 
-fn print_summary(dialogue: &Dialogue<'_>, plan: &Plan, provider: Text<&str>) -> Result<(), Unusable> {
+fn print_summary(dialogue: &Dialogue<'_>, plan: &SetupPlan, provider: Text<&str>) -> Result<(), Unusable> {
     let setting = |variable| plan.settings.get_or(variable, dialogue.lang.pick("（没有）", "(none)"));
     let https = HTTPS_CHOICES.into_iter().find(|(word, _)| *word == setting(HTTPS_VARIABLE));
     let rows = [

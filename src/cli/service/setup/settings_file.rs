@@ -1,9 +1,9 @@
-//! The file of settings, which a shell and systemd both read. A change touches only the lines of its variable.
+//! The settings file, which is read by both a shell and systemd. Setting a variable leaves all other lines unchanged.
 
 /// The lines of the file.
 pub(super) struct SettingsFile(Vec<String>);
 
-/// The name and value that a line sets.
+/// Parses a `NAME=value` line into its name and value.
 fn parse_line(line: &str) -> Option<(&str, &str)> {
     let (name, rest) = line.trim().split_once('=')?;
     let is_name = !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_');
@@ -20,26 +20,26 @@ impl SettingsFile {
         self.0.iter().filter_map(|line| parse_line(line))
     }
 
-    /// The value that holds, which is the last one. Empty if there is none.
+    /// Returns a variable's value, or an empty string if it is unset. If it is set more than once, the last value wins.
     pub(super) fn get(&self, name: &str) -> &str {
         self.variables().filter(|(found, _)| *found == name).last().map_or("", |(_, value)| value)
     }
 
-    /// The same, with the program's default.
+    /// Like [`Self::get`], but returns `default` if the value is empty.
     pub(super) fn get_or<'s>(&'s self, name: &str, default: &'s str) -> &'s str {
         Some(self.get(name)).filter(|value| !value.is_empty()).unwrap_or(default)
     }
 
-    /// Sets a variable in its place, below its commented example, or at the end. An empty value removes it. The value has no single
-    /// quote and no line break.
+    /// Sets a variable: on its existing line, else below its commented-out example, else at the end. An empty value removes the
+    /// variable. The value must not contain a single quote or a line break.
     pub(super) fn set(&mut self, name: &str, value: &str) {
         if self.get(name) == value {
             return;
         }
-        let sets_it = |line: &str| parse_line(line).is_some_and(|(found, _)| found == name);
-        let example = self.0.iter().position(|line| line.strip_prefix('#').is_some_and(sets_it));
-        let place = self.0.iter().position(|line| sets_it(line)).or(example.map(|index| index.saturating_add(1)));
-        self.0.retain(|line| !sets_it(line));
+        let sets_variable = |line: &str| parse_line(line).is_some_and(|(found, _)| found == name);
+        let example = self.0.iter().position(|line| line.strip_prefix('#').is_some_and(sets_variable));
+        let place = self.0.iter().position(|line| sets_variable(line)).or(example.map(|index| index.saturating_add(1)));
+        self.0.retain(|line| !sets_variable(line));
         if !value.is_empty() {
             self.0.insert(place.unwrap_or(self.0.len()), format!("{name}='{value}'"));
         }

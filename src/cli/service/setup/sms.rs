@@ -9,7 +9,7 @@ use crate::assembly::message::set::{TemplateSet, template_title};
 use crate::assembly::message::signature;
 use crate::cli::service::say;
 use crate::cli::service::setup::dialogue::Dialogue;
-use crate::cli::service::setup::install::Plan;
+use crate::cli::service::setup::install::SetupPlan;
 use crate::cli::service::setup::machine::Machine;
 use crate::cli::service::setup::settings_file::SettingsFile;
 use crate::cli::service::setup::typed;
@@ -18,8 +18,8 @@ use crate::cli::{Unusable, files, seconds_since_1970};
 use crate::election::language::Text;
 use crate::flows::secrets::Secrets;
 
-const LATER: Text = ["以后再说", "later"];
-const CHOICES: [(&str, Text); 5] = [
+const LATER_LABEL: Text = ["以后再说", "later"];
+const PROVIDER_CHOICES: [(&str, Text); 5] = [
     ("aliyun", ["阿里云短信服务（要单位的证照）", "Alibaba Cloud SMS (for organisations)"]),
     (
         "aliyun-verify",
@@ -27,24 +27,24 @@ const CHOICES: [(&str, Text); 5] = [
     ),
     ("tencent", ["腾讯云短信（要单位的证照）", "Tencent Cloud SMS (for organisations)"]),
     ("webhook", Provider::Webhook.labels()),
-    ("later", LATER),
+    ("later", LATER_LABEL),
 ];
 
-/// The provider that the settings name; `None` if no SMS are sent.
+/// The configured SMS provider, or `None` if SMS is not set up.
 pub(super) fn find_provider(settings: &SettingsFile) -> Option<Provider> {
     let provider = Provider::parse(settings.get_or("YEPIAO_SMS_PROVIDER", "webhook"))?;
     (provider != Provider::Webhook || !settings.get("YEPIAO_SMS_URL").is_empty()).then_some(provider)
 }
 
-/// Asks until the service would accept the answers. Returns the name of what was chosen.
-pub(super) fn ask(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut Plan) -> Result<Text, Unusable> {
+/// Asks the SMS questions until the settings are valid. Returns the label of the chosen option.
+pub(super) fn ask(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut SetupPlan) -> Result<Text, Unusable> {
     dialogue.explain([
         "\n5/6 短信\n业主投票时要收短信验证码。还没有短信账户，就选 5。",
         "\n5/6 SMS\nOwners get a code by SMS when they vote. Choose 5 if you have no account yet.",
     ])?;
     loop {
-        let earlier = find_provider(&plan.settings);
-        let word = dialogue.choose("sms-provider", &CHOICES, earlier.map_or("later", Provider::as_str))?;
+        let previous = find_provider(&plan.settings);
+        let word = dialogue.choose("sms-provider", &PROVIDER_CHOICES, previous.map_or("later", Provider::as_str))?;
         let Some(provider) = Provider::parse(word) else {
             for variable in ["YEPIAO_SMS_PROVIDER", "YEPIAO_SMS_URL", "YEPIAO_SMS_TEMPLATE_IDS"] {
                 plan.settings.set(variable, "");
@@ -53,9 +53,9 @@ pub(super) fn ask(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut Plan) -
                 "没有短信，业主收不到验证码。有了短信账户，再运行 sudo yepiao setup",
                 "without SMS, owners get no codes. When you have an account, run sudo yepiao setup again",
             ])?;
-            return Ok(LATER);
+            return Ok(LATER_LABEL);
         };
-        ask_details(dialogue, machine, plan, provider, earlier)?;
+        ask_provider_settings(dialogue, machine, plan, provider, previous)?;
         let is_good = match open_sender(dialogue, plan) {
             Ok(sender) => !machine.is_real() || check_account(dialogue, &sender)?,
             Err(Unusable(why)) if dialogue.is_interactive && dialogue.flag("sms-provider").is_none() => {
@@ -71,19 +71,19 @@ pub(super) fn ask(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut Plan) -
     }
 }
 
-fn ask_details(
+fn ask_provider_settings(
     dialogue: &Dialogue<'_>,
     machine: &Machine,
-    plan: &mut Plan,
+    plan: &mut SetupPlan,
     provider: Provider,
-    earlier: Option<Provider>,
+    previous: Option<Provider>,
 ) -> Result<(), Unusable> {
     let lang = dialogue.lang;
-    if earlier != Some(provider) {
-        // Templates are registered anew with another provider.
+    if previous != Some(provider) {
+        // A new provider needs newly registered templates, so use the newest set.
         plan.settings.set("YEPIAO_SMS_TEMPLATES", "3");
     }
-    if earlier.is_some_and(|earlier| earlier != provider) {
+    if previous.is_some_and(|previous| previous != provider) {
         for variable in ["YEPIAO_SMS_TEMPLATE_IDS", "YEPIAO_SMS_ENDPOINT", "YEPIAO_SMS_URL", "YEPIAO_SMS_CA_FILE"] {
             plan.settings.set(variable, "");
         }
@@ -93,14 +93,15 @@ fn ask_details(
         [("sms-templates", "YEPIAO_SMS_TEMPLATES"), ("sms-region", "YEPIAO_SMS_REGION"), ("sms-endpoint", "YEPIAO_SMS_ENDPOINT")]
     {
         if dialogue.flag(flag).is_some() {
-            plan.settings.set(variable, &dialogue.ask(flag, [flag; 2], "", |answer| typed::token(answer, lang))?);
+            plan.settings.set(variable, &dialogue.ask(flag, [flag; 2], "", |answer| typed::parse_token(answer, lang))?);
         }
     }
     if provider != Provider::Webhook {
-        // Both of Alibaba's products take the same keys; one company's keys are never sent to the other.
+        // Both Alibaba products use the same keys. Never keep the keys when the company changes, so that they are not sent to
+        // another company.
         let is_same_company =
             |other| other != Provider::Webhook && (other == Provider::Tencent) == (provider == Provider::Tencent);
-        ask_keys(dialogue, plan, provider, earlier.is_some_and(is_same_company))?;
+        ask_keys(dialogue, plan, provider, previous.is_some_and(is_same_company))?;
     }
     let address = match provider {
         Provider::Webhook => Some(("sms-url", "YEPIAO_SMS_URL", ["短信网关的地址", "Address of the gateway"])),
@@ -113,10 +114,10 @@ fn ask_details(
     }
     ask_signature(dialogue, plan, provider)?;
     if machine.is_real() && dialogue.is_interactive && dialogue.flag("sms-keys-file").is_none() {
-        correct_keys(dialogue, plan, provider)?;
+        ask_keys_until_accepted(dialogue, plan, provider)?;
     }
     let ids = match dialogue.flag("sms-template-ids") {
-        Some(ids) => typed::token(&typed::compact(ids), lang)?,
+        Some(ids) => typed::parse_token(&typed::remove_spaces(ids), lang)?,
         None if dialogue.is_interactive => ask_template_ids(dialogue, plan, provider)?,
         None => return Ok(()),
     };
@@ -126,19 +127,24 @@ fn ask_details(
 
 fn parse_required(dialogue: &Dialogue<'_>, answer: &str) -> Result<String, Unusable> {
     let missing = || Unusable(dialogue.lang.pick("这一项要填", "this is needed").into());
-    Some(typed::token(answer, dialogue.lang)?).filter(|token| !token.is_empty()).ok_or_else(missing)
+    Some(typed::parse_token(answer, dialogue.lang)?).filter(|token| !token.is_empty()).ok_or_else(missing)
 }
 
-fn ask_keys(dialogue: &Dialogue<'_>, plan: &mut Plan, provider: Provider, may_keep: bool) -> Result<(), Unusable> {
+fn ask_keys(
+    dialogue: &Dialogue<'_>,
+    plan: &mut SetupPlan,
+    provider: Provider,
+    may_keep_saved_keys: bool,
+) -> Result<(), Unusable> {
     let lang = dialogue.lang;
-    let may_keep = may_keep && Secrets::read(&plan.secrets).is_ok_and(|secrets| secrets.sms.is_some());
+    let may_keep_saved_keys = may_keep_saved_keys && Secrets::read(&plan.secrets).is_ok_and(|secrets| secrets.sms.is_some());
     let [id, secret] = if let Some(path) = dialogue.flag("sms-keys-file") {
         let text = files::read_text(Path::new(path), lang)?;
         let keys = text.split_whitespace().map(|key| parse_required(dialogue, key).map(Zeroizing::new));
         let keys = keys.collect::<Result<Vec<_>, _>>().ok().and_then(|keys| <[_; 2]>::try_from(keys).ok());
         let fault = lang.pick("要有两行：第一行 ID，第二行 Secret", "it needs two lines: the id, then the secret");
         keys.ok_or_else(|| Unusable(format!("--sms-keys-file: {fault}")))?
-    } else if may_keep
+    } else if may_keep_saved_keys
         && dialogue.confirm(["继续用已经保存的短信密钥？y 是，n 换一对", "Keep the provider's saved keys? y or n"], true)?
     {
         return Ok(());
@@ -153,11 +159,12 @@ fn ask_keys(dialogue: &Dialogue<'_>, plan: &mut Plan, provider: Provider, may_ke
     Ok(())
 }
 
-/// Asks for the keys again while the provider refuses them, so that nobody goes through all templates with a mistyped key.
-fn correct_keys(dialogue: &Dialogue<'_>, plan: &mut Plan, provider: Provider) -> Result<(), Unusable> {
+/// Asks for the keys again while the provider rejects them, so that a mistyped key is found before the operator enters all the
+/// templates.
+fn ask_keys_until_accepted(dialogue: &Dialogue<'_>, plan: &mut SetupPlan, provider: Provider) -> Result<(), Unusable> {
     let question = ["重新填写密钥？y 是，n 先这样", "Enter the keys again? y or n"];
     let now = current_time(dialogue)?;
-    // Any other fault of the settings is explained when they are complete.
+    // Other errors in the settings are reported later, when all answers are in.
     while open_sender(dialogue, plan).is_ok_and(|sender| sender.has_refused_keys(now)) {
         dialogue.warn([
             "短信公司不认这对密钥。请核对有没有少复制、多复制，两项有没有填反",
@@ -179,7 +186,7 @@ fn read_key(dialogue: &Dialogue<'_>, label: &str) -> Result<Zeroizing<String>, U
     loop {
         match parse_required(dialogue, &dialogue.read_hidden(label)?).map(Zeroizing::new) {
             Ok(key) => {
-                // Nothing else shows that the paste has worked, and worked once.
+                // The input is hidden, so the length is the only sign that the key was pasted, and pasted only once.
                 let length = key.len();
                 dialogue.say([&format!("  收到 {length} 个字符"), &format!("  {length} characters received")])?;
                 return Ok(key);
@@ -189,7 +196,7 @@ fn read_key(dialogue: &Dialogue<'_>, label: &str) -> Result<Zeroizing<String>, U
     }
 }
 
-/// The text of the secrets with a new section `sms`, and every other line as it was.
+/// Returns the secrets file's text with its `[sms]` section replaced. All other lines are kept.
 fn replace_keys(secrets: &str, id: &str, secret: &str) -> Zeroizing<String> {
     let mut kept = Vec::new();
     let mut is_in_section = false;
@@ -205,7 +212,7 @@ fn replace_keys(secrets: &str, id: &str, secret: &str) -> Zeroizing<String> {
     Zeroizing::new([kept.trim_end(), "\n\n[sms]\nkey_id = \"", id, "\"\nkey_secret = \"", secret, "\"\n"].concat())
 }
 
-fn ask_signature(dialogue: &Dialogue<'_>, plan: &mut Plan, provider: Provider) -> Result<(), Unusable> {
+fn ask_signature(dialogue: &Dialogue<'_>, plan: &mut SetupPlan, provider: Provider) -> Result<(), Unusable> {
     dialogue.explain(if provider.is_codes_only() {
         ["签名请从阿里云“短信认证”赠送的签名里选一个。", "Choose one of the signatures that Alibaba gives with this product."]
     } else {
@@ -214,15 +221,15 @@ fn ask_signature(dialogue: &Dialogue<'_>, plan: &mut Plan, provider: Provider) -
             "The signature is what stands in 【】, as the provider registered it.",
         ]
     })?;
-    let earlier = plan.settings.get("YEPIAO_SMS_SIGNATURE");
-    let name = dialogue.ask("sms-signature", ["短信签名", "Signature"], earlier, |answer| {
-        let name = typed::text(typed::compact(answer).trim_matches(['【', '】', '[', ']']), dialogue.lang)?;
+    let previous = plan.settings.get("YEPIAO_SMS_SIGNATURE");
+    let name = dialogue.ask("sms-signature", ["短信签名", "Signature"], previous, |answer| {
+        let name = typed::parse_text(typed::remove_spaces(answer).trim_matches(['【', '】', '[', ']']), dialogue.lang)?;
         if (2..=12).contains(&name.chars().count()) {
             return Ok(name);
         }
         Err(Unusable(dialogue.pick(signature::SignatureFault::Length.advice()).into()))
     })?;
-    // Only a warning: a signature that was approved under older rules goes on working.
+    // This is only a warning, because a signature that was approved under older rules still works.
     if let Some(fault) = signature::find_fault(&name).filter(|_| !provider.is_codes_only()) {
         dialogue.warn(fault.advice())?;
     }
@@ -240,13 +247,13 @@ fn find_template_set(dialogue: &Dialogue<'_>, settings: &SettingsFile) -> Result
     })
 }
 
-/// Shows each text as the provider's console wants it. Returns the ids as `name=id,name=id`.
-fn ask_template_ids(dialogue: &Dialogue<'_>, plan: &Plan, provider: Provider) -> Result<String, Unusable> {
-    let (lang, earlier) = (dialogue.lang, typed::compact(plan.settings.get("YEPIAO_SMS_TEMPLATE_IDS")));
+/// Prints each template in the format of the provider's console, and asks for its id. Returns the ids as `name=id,name=id`.
+fn ask_template_ids(dialogue: &Dialogue<'_>, plan: &SetupPlan, provider: Provider) -> Result<String, Unusable> {
+    let (lang, previous) = (dialogue.lang, typed::remove_spaces(plan.settings.get("YEPIAO_SMS_TEMPLATE_IDS")));
     let ask_id = |name: &str| {
-        let earlier = earlier.split(',').find_map(|entry| entry.strip_prefix(name)?.strip_prefix('=')).unwrap_or_default();
-        let id = dialogue.ask("sms-template-ids", ["模板编号", "Template id"], earlier, |answer| {
-            let id = typed::compact(answer).to_uppercase();
+        let previous = previous.split(',').find_map(|entry| entry.strip_prefix(name)?.strip_prefix('=')).unwrap_or_default();
+        let id = dialogue.ask("sms-template-ids", ["模板编号", "Template id"], previous, |answer| {
+            let id = typed::remove_spaces(answer).to_uppercase();
             let (prefix, example) = if provider == Provider::Aliyun { ("SMS_", "SMS_123456789") } else { ("", "100001") };
             let digits = id.strip_prefix(prefix).unwrap_or(&id);
             match digits.bytes().all(|byte| byte.is_ascii_digit()) {
@@ -286,8 +293,8 @@ fn ask_template_ids(dialogue: &Dialogue<'_>, plan: &Plan, provider: Provider) ->
     Ok(ids.join(","))
 }
 
-/// Checks the settings as the service does when it starts.
-fn open_sender(dialogue: &Dialogue<'_>, plan: &Plan) -> Result<SmsSender, Unusable> {
+/// Builds an SMS sender, which validates the settings in the same way as the service does at startup.
+fn open_sender(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<SmsSender, Unusable> {
     let value = |variable| plan.settings.get(variable).to_owned();
     let sms = Sms { url: Some(value("YEPIAO_SMS_URL")).filter(|url| !url.is_empty()), signature: value("YEPIAO_SMS_SIGNATURE") };
     let sender = SmsSender::open(&sms, &Keys::Text(plan.secrets.clone()), plan.settings.get("YEPIAO_PUBLIC_URL"));
@@ -305,7 +312,7 @@ fn open_sender(dialogue: &Dialogue<'_>, plan: &Plan) -> Result<SmsSender, Unusab
     Ok(sender)
 }
 
-/// Asks the provider about keys, signature and templates. Returns whether nothing is wrong.
+/// Checks the keys, signature and templates with the provider, and prints the findings. Returns false if any check failed.
 fn check_account(dialogue: &Dialogue<'_>, sender: &SmsSender) -> Result<bool, Unusable> {
     let findings = sender.check_account(current_time(dialogue)?);
     for finding in &findings {

@@ -1,4 +1,4 @@
-//! Turns what people type or paste into values of the settings.
+//! Parses typed or pasted input into setting values.
 
 use std::fmt;
 
@@ -12,11 +12,11 @@ use crate::election::language::Language;
 const MAX_TEXT_LEN: usize = 200;
 const QUOTES: [char; 6] = ['"', '\'', '“', '”', '‘', '’'];
 
-/// Where people reach the service.
+/// The service's public domain name and port.
 #[derive(Default)]
 pub(super) struct Domain {
     pub(super) name: String,
-    /// `None` for the usual port of HTTPS.
+    /// `None` for the default HTTPS port, 443.
     pub(super) port: Option<u16>,
 }
 
@@ -28,16 +28,16 @@ impl fmt::Display for Domain {
 }
 
 impl Domain {
-    /// Takes the domain out of a name or a whole link.
+    /// Parses a domain name, or extracts it from a full URL.
     pub(super) fn parse(typed: &str, lang: Language) -> Result<Self, Unusable> {
-        let text = compact(typed).to_lowercase();
+        let text = remove_spaces(typed).to_lowercase();
         let host =
             text.split_once("//").map_or(text.as_str(), |(_, rest)| rest).split(['/', '?', '#']).next().unwrap_or_default();
         let (name, port) = host.split_once(':').unwrap_or((host, "443"));
         let name = name.trim_end_matches('.');
         let is_label = |label: &str| {
-            let has_valid_signs = label.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
-            has_valid_signs && (1..=63).contains(&label.len()) && label.trim_matches('-') == label
+            let has_valid_chars = label.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
+            has_valid_chars && (1..=63).contains(&label.len()) && label.trim_matches('-') == label
         };
         let is_name = name == "localhost" || (name.contains('.') && name.len() <= 253 && name.split('.').all(is_label));
         let fault = match port.parse::<u16>() {
@@ -62,18 +62,19 @@ impl Domain {
     }
 }
 
-/// With half-width signs, and without quotes or spaces around it.
-pub(super) fn unquoted(typed: &str) -> String {
+/// Converts full-width characters to half-width, and trims surrounding quotes and spaces.
+pub(super) fn unquote(typed: &str) -> String {
     half_width(typed).trim_matches(QUOTES).trim().to_owned()
 }
 
-/// The same without any space.
-pub(super) fn compact(typed: &str) -> String {
-    unquoted(typed).replace(' ', "")
+/// Like [`unquote`], but also removes all spaces.
+pub(super) fn remove_spaces(typed: &str) -> String {
+    unquote(typed).replace(' ', "")
 }
 
-/// A line that people will read. Quote and backslash, which shell and systemd read differently, become their typographic forms.
-pub(super) fn text(typed: &str, lang: Language) -> Result<String, Unusable> {
+/// Parses one line of display text. Replaces `'` and `\` with similar-looking characters, because the shell and systemd parse
+/// them differently.
+pub(super) fn parse_text(typed: &str, lang: Language) -> Result<String, Unusable> {
     let text = clean_line(typed).replace('\'', "’").replace('\\', "＼");
     if text.chars().count() > MAX_TEXT_LEN || text.chars().any(is_obeyed) {
         return Err(Unusable(
@@ -83,14 +84,14 @@ pub(super) fn text(typed: &str, lang: Language) -> Result<String, Unusable> {
     Ok(text)
 }
 
-/// A filing number without the label that websites put before it.
-pub(super) fn filing_number(typed: &str, lang: Language) -> Result<String, Unusable> {
-    text(&compact(typed).rsplit(':').next().unwrap_or_default().to_uppercase(), lang)
+/// Parses a filing number, and removes any label before a colon, as copied from a website.
+pub(super) fn parse_filing_number(typed: &str, lang: Language) -> Result<String, Unusable> {
+    parse_text(&remove_spaces(typed).rsplit(':').next().unwrap_or_default().to_uppercase(), lang)
 }
 
-/// An id or an address: visible ASCII without quotes.
-pub(super) fn token(typed: &str, lang: Language) -> Result<String, Unusable> {
-    let token = unquoted(typed);
+/// Parses an id or a URL. Allows only visible ASCII characters, except quotes and backslashes.
+pub(super) fn parse_token(typed: &str, lang: Language) -> Result<String, Unusable> {
+    let token = unquote(typed);
     if !token.bytes().all(|byte| byte.is_ascii_graphic() && !b"'\"\\".contains(&byte)) {
         let fault =
             lang.pick("里面不能有汉字、空格或引号。请重新复制", "it has no spaces, quotes or Chinese characters. Copy it again");
