@@ -92,7 +92,7 @@ fn run_due_jobs(service: &Service, should_log: bool, backlog: &mut Backlog) {
 
 /// Applies the elections that an older program made final, which knew of no terms.
 fn update_terms(service: &Service) {
-    let communities = match transaction::read(service, crate::flows::terms::list_behind) {
+    let communities = match transaction::read(service, crate::flows::terms::list_communities_with_unapplied_polls) {
         Ok(communities) => communities,
         Err(error) => return tracing::error!(%error, "final elections cannot be read"),
     };

@@ -13,7 +13,7 @@ use crate::election::weight::Weight;
 use crate::flows::access::OfficeAccess;
 use crate::flows::casting::turnout::Turnout;
 use crate::flows::committee::StoredTerm;
-use crate::flows::duties::{self, EstateFacts};
+use crate::flows::duties::{self, EstateOverviewData};
 use crate::flows::polls::{self, Poll};
 use crate::flows::{Context, Error, Result, communities, estate_search, tasks};
 use crate::store::community::{self, Community, Filter};
@@ -164,7 +164,7 @@ fn load_batch(ctx: &mut Context<'_>, estates: &[Community], streets: &HashMap<St
     let mut rows = Vec::new();
     for estate in estates {
         let id = &estate.id;
-        let data = EstateFacts {
+        let data = EstateOverviewData {
             polls: poll_rows.remove(id).into_iter().flatten().map(Poll::from_row).collect::<Result<_>>()?,
             term: terms.remove(id).into_iter().flatten().next().map(|row| StoredTerm::open(ctx, row)).transpose()?,
             petitions: petitions.remove(id).unwrap_or_default(),
@@ -216,7 +216,12 @@ fn to_poll_overview(poll: &Poll, turnouts: &[TurnoutRow]) -> Result<PollOverview
     Ok(PollOverview { id: poll.row.id.clone(), title: poll.row.title.clone(), phase: poll.phase(), turnout })
 }
 
-fn list_deadlines(estate: &Community, data: &EstateFacts, issue_deadline: Option<Date>, now: Millis) -> Result<Vec<Deadline>> {
+fn list_deadlines(
+    estate: &Community,
+    data: &EstateOverviewData,
+    issue_deadline: Option<Date>,
+    now: Millis,
+) -> Result<Vec<Deadline>> {
     let today = communities::local_date(estate, now)?;
     let open_duties = duties::list_for_overview(estate, data, today)?.into_iter().map(|open| {
         let is_poll_duty = data.polls.iter().any(|poll| poll.row.id == open.subject);

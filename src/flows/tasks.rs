@@ -169,7 +169,8 @@ pub(crate) fn list(ctx: &mut Context<'_>, caller: &Caller, estates: Vec<Communit
         let ids = if roles.is_empty() { Vec::new() } else { ids };
         let law = law::of_community(&community)?;
         let polls: Vec<PollTasks> = ids.iter().map(|id| load_poll_tasks(ctx, &access, law, id)).collect::<Result<_, _>>()?;
-        let duties = duties::list(ctx, &access, &community, polls.iter().flat_map(|poll| poll.duties.clone()).collect())?;
+        let duties =
+            duties::list_open_duties(ctx, &access, &community, polls.iter().flat_map(|poll| poll.duties.clone()).collect())?;
         let group_deadline = communities::group_deadline(&community)?;
         let plan = if all_polls.is_empty() { polls::plan_first_assembly(ctx, &community)? } else { Vec::new() };
         let is_office_staff = access.is_office_staff();
@@ -205,8 +206,8 @@ fn list_community_tasks(ctx: &mut Context<'_>, access: &CommunityAccess, needs_p
         tasks.add(TaskKind::MembersInDoubt, (i64::try_from(doubt_count)?, None));
     }
     if access.has_right(Right::Prepare) {
-        tasks.add(TaskKind::ListComments, named_list::comment_backlog(ctx.conn, community)?);
-        tasks.add(TaskKind::ListsToClose, named_list::overdue_backlog(ctx.conn, community, ctx.now)?);
+        tasks.add(TaskKind::ListComments, named_list::load_comment_backlog(ctx.conn, community)?);
+        tasks.add(TaskKind::ListsToClose, named_list::load_overdue_backlog(ctx.conn, community, ctx.now)?);
     }
     if access.has_right(Right::Conduct) {
         let chair_count = membership::count(ctx.conn, community, Role::Chair)?;

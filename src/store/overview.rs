@@ -4,7 +4,7 @@ use diesel::dsl::{count_star, min, sql};
 use diesel::sql_types::Bool;
 
 use crate::assembly::course::Phase;
-use crate::store::duty_tick::Party;
+use crate::store::duty_tick::DutyHolder;
 use crate::store::invitation::Grant;
 use crate::store::issue::IssueState;
 use crate::store::membership::Role;
@@ -27,7 +27,7 @@ const IS_NEWEST_TERM_SQL: &str =
 #[derive(Queryable)]
 pub(crate) struct TickRow {
     pub(crate) community_id: String,
-    pub(crate) party: Party,
+    pub(crate) party: DutyHolder,
     pub(crate) duty: String,
     pub(crate) subject: String,
 }

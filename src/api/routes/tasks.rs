@@ -104,7 +104,7 @@ struct OpenDuty {
 
 impl From<duties::OpenDuty> for OpenDuty {
     fn from(open: duties::OpenDuty) -> Self {
-        let (due, law, takes_tick) = (open.due.value.to_string(), Citation::new(&open.due), open.takes_tick());
+        let (due, law, takes_tick) = (open.due.value.to_string(), Citation::new(&open.due), open.can_be_ticked());
         Self { duty: open.duty, subject: open.subject, about: open.about, due, law, takes_tick }
     }
 }

@@ -165,11 +165,11 @@ pub(crate) fn process_erasures(ctx: &mut Context<'_>, community: &str) -> Result
     for (kind, id) in &plan.to_erase {
         match kind {
             Kind::Poll => erase_poll(ctx, id)?,
-            Kind::List => lists::erase(ctx, community, id)?,
+            Kind::List => lists::erase_personal_data(ctx, community, id)?,
             Kind::Roll => roll::erase_reason(ctx.conn, id)?,
             Kind::Import => roll_import::discard(ctx.conn, id, ctx.now)?,
             Kind::Claim => claims::erase(ctx, id)?,
-            Kind::Issue => issues::erase(ctx, id)?,
+            Kind::Issue => issues::erase_personal_data(ctx, id)?,
         }
         erasure::finish(ctx.conn, id, ctx.now)?;
     }
