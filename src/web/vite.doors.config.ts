@@ -8,7 +8,8 @@ const worker = (): Plugin => ({
   enforce: 'post',
   generateBundle(_, bundle) {
     const assets = Object.keys(bundle)
-      .filter((name) => name.startsWith('assets/'))
+      // Only the demo loads its subtitles.
+      .filter((name) => name.startsWith('assets/') && !name.startsWith('assets/doors-subtitles-'))
       .map((name) => `/${name}`)
       .sort();
     const written = readFileSync(new URL('src/doors/worker.js', import.meta.url), 'utf8');

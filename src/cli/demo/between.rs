@@ -52,7 +52,7 @@ pub(super) fn found_neighbour(stage: &Stage<'_>, password: &str) -> Result<(), U
     found_street_office(stage, [&stage.community, &community])?;
     stage.tell(
         "小区主页上有了账目、一次意见调查和一件办结的事；隔壁的南湖示范小区已经有业委会，有一次加装电梯的记名表决、一份征求意见的草案，还收到了一份联名",
-        "the estate's page has accounts, a survey and an answered issue; the Nanhu estate next door has a committee already, a signed vote on a lift, a draft for comments, and a petition",
+        "the estate's page has accounts, a survey and an answered issue; the Nanhu estate next door already has a committee, a signed vote on a lift, a draft open for comments, and a petition",
     )
 }
 

@@ -46,7 +46,7 @@ pub(super) fn close(stage: &Stage<'_>) -> Result<(), Unusable> {
         stage.until(ends.map_or(0, jiff::Timestamp::as_millisecond))?;
         Ok((phase > Phase::Open).then_some(()))
     })?;
-    stage.tell("投票结束，票箱封存", "the voting ends, and the ballot box is sealed")
+    stage.tell("投票结束，票箱封存", "voting closes and the ballot box is sealed")
 }
 
 /// Waits until the service has added the ballots up. Returns the progress of the count.
@@ -102,7 +102,7 @@ fn decrypt(stage: &Stage<'_>, trustees: &mut [Trustee], rng: &mut ChaCha20Rng) -
     }
     stage.tell(
         "两位受托人各自核对公开的档案，签名后提交解密份额",
-        "two trustees check the public record, each with an own program, sign, and give their shares",
+        "two trustees each check the public record, sign it and submit their decryption shares",
     )
 }
 
@@ -120,7 +120,7 @@ pub(super) fn count(stage: &Stage<'_>, trustees: &mut [Trustee], rng: &mut ChaCh
         road::notice(stage, "result", &[])?;
         stage.tell(
             "开票；异议都已答复，结果公示",
-            "the sums are opened, every objection is answered, and the result is published",
+            "the totals are decrypted, all objections are answered and the result is published",
         )?;
     }
     Ok(())

@@ -43,6 +43,6 @@ pub(super) fn deliver(stage: &Stage<'_>, slips: &[Slip], not_reached: &[&Slip], 
     let (left, delivered) = (not_reached.len(), slips.len().saturating_sub(not_reached.len()));
     stage.tell(
         &format!("楼长和筹备组成员上门送达 {delivered} 张投票通知单，{left} 户没有人在家"),
-        &format!("the canvasser and two members deliver {delivered} slips; at {left} doors nobody is at home"),
+        &format!("the canvasser and two members deliver {delivered} slips; nobody is home at {left} doors"),
     )
 }

@@ -39,7 +39,7 @@ pub(super) fn hold_voting(
     stage.until(days.opening)?;
     stage.comes_to(Phase::Open)?;
     road::notice(stage, "voting_opens", &[])?;
-    stage.tell("表决开始", "the voting begins")?;
+    stage.tell("表决开始", "voting opens")?;
     vote(stage, origin, &election, &turnout, days, ballots)?;
 
     let mut waiting = turnout.waiting.into_iter();
@@ -52,12 +52,12 @@ pub(super) fn hold_voting(
     stage.tell(
         &format!("{count} 张纸质选票：一位监票人上门发放，另一位收回密封的信封；没签名的作废，重复的不拆封"),
         &format!(
-            "{count} paper ballots: one teller hands them out, the other takes the sealed envelopes in; unsigned ones are void, \
-             and those of whoever voted already stay sealed"
+            "{count} paper ballots: one teller hands them out, another collects the sealed envelopes; unsigned ones are void, \
+             and duplicates stay sealed"
         ),
     )?;
     objections::TO_THE_NOTICE.raise(stage)?;
-    stage.tell("一位业主对公告提出异议，等待答复", "an owner objects to the notice, and waits for an answer")?;
+    stage.tell("一位业主对公告提出异议，等待答复", "an owner objects to the notice and is waiting for an answer")?;
     let kept = |slip: &voting::Slip| Slip {
         room: slip.room.clone(),
         name: slip.name.clone(),
@@ -88,7 +88,7 @@ fn vote(
     let witnessed = all.saturating_sub(by_code);
     stage.tell(
         &format!("已有 {all} 张电子选票：{witnessed} 人由监票人看证件，{by_code} 人凭短信验证码"),
-        &format!("{all} electronic ballots so far: a teller saw the documents of {witnessed}, {by_code} had a code"),
+        &format!("{all} electronic ballots so far: {witnessed} voters showed a teller their ID, {by_code} used an SMS code"),
     )
 }
 

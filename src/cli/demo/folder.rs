@@ -111,7 +111,7 @@ impl Folder {
             None => {
                 let what = lang.pick(
                     "不是空文件夹，也不是演示的文件夹；请用 --data 另选一个",
-                    "is not empty and not the demo's; choose another with --data",
+                    "is not empty and not the demo's folder; choose another with --data",
                 );
                 Err(Unusable(format!("{}: {what}", shown(path))))
             }

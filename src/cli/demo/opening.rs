@@ -24,14 +24,14 @@ pub(super) fn prepare(stage: &Stage<'_>, days: &Days, rng: &mut ChaCha20Rng) -> 
     let (count, needed) = (NAMES.len(), NEEDED);
     stage.tell(
         &format!("{count} 位计票受托人各用自己的程序共同制作密钥，{needed} 位到场才能开票"),
-        &format!("{count} trustees make the key, each with an own program; {needed} of them are needed to count"),
+        &format!("{count} trustees generate the election key together; {needed} of them are needed to decrypt the totals"),
     )?;
     let latest = rfc3339(days.closing.saturating_add(EXTENSION));
     chair.post(&stage.path("opening"), &json!({ "extend_until": latest }))?;
     let slips = slips(stage)?;
     stage.tell(
         &format!("受托人、名册和规则已锁定；印制 {} 张投票通知单", slips.len()),
-        &format!("trustees, roll and rules are locked; {} slips are printed", slips.len()),
+        &format!("trustees, roll and rules are locked; {} voting slips are printed", slips.len()),
     )?;
     Ok((slips, trustees))
 }

@@ -184,6 +184,6 @@ pub(super) fn count(stage: &Stage<'_>) -> Result<(), Unusable> {
     let count = number(state.get("balance").unwrap_or(&Value::Null), "valid");
     stage.tell(
         &format!("开箱：两位监票人各自清点 {count} 张纸质选票，结果一致，签字封存"),
-        &format!("the boxes are opened: two tellers count {count} paper ballots, each alone, agree, and seal the sheet"),
+        &format!("the boxes are opened: two tellers count {count} paper ballots separately, agree and seal the sheet"),
     )
 }

@@ -188,7 +188,7 @@ pub(super) fn announced(stage: &mut Stage<'_>, days: &Days) -> Result<(), Unusab
     notice(stage, "group_formed", &[("matter", &day(days.roll)), ("objections", &day(days.nomination))])?;
     stage.step("publish-roll", &json!({ "roll_version": version }))?;
     notice(stage, "roll", &[])?;
-    stage.tell("导入业主名册，隐去姓名公示 7 天", "the owners' roll is taken, and published with masked names for 7 days")?;
+    stage.tell("导入业主名册，隐去姓名公示 7 天", "the owners' roll is imported and published for 7 days, with names masked")?;
 
     stage.until(days.roll.saturating_add(DAY))?;
     objections::TO_THE_ROLL.raise(stage)?;
@@ -202,7 +202,7 @@ pub(super) fn announced(stage: &mut Stage<'_>, days: &Days) -> Result<(), Unusab
     let [stand, rejected] = nominations(stage)?;
     stage.tell(
         &format!("业主凭短信验证码自荐，两位成员各自审核：{stand} 人通过，{rejected} 人不合格"),
-        &format!("owners nominate themselves by a code; two members review: {stand} accepted, {rejected} rejected"),
+        &format!("owners nominate themselves; two members review them: {stand} accepted, {rejected} rejected"),
     )?;
 
     let second_poll = companies::begin(stage, &version)?;
@@ -210,7 +210,7 @@ pub(super) fn announced(stage: &mut Stage<'_>, days: &Days) -> Result<(), Unusab
     stage.until(days.candidates)?;
     candidates(stage)?;
     notice(stage, "candidates", &[])?;
-    stage.tell("候选人按姓氏笔画公示", "the candidates are published, by strokes")?;
+    stage.tell("候选人按姓氏笔画公示", "the candidates are published, in stroke order of their surnames")?;
 
     stage.until(days.announcement)?;
     stage.step("announce", &json!({ "opens": rfc3339(days.opening), "closes": rfc3339(days.closing) }))?;
@@ -218,7 +218,7 @@ pub(super) fn announced(stage: &mut Stage<'_>, days: &Days) -> Result<(), Unusab
     let (opens, closes) = (day(days.opening), day(days.closing));
     stage.tell(
         &format!("会议公告张贴在每栋楼：{opens} 至 {closes} 投票"),
-        &format!("the notice of the meeting hangs at every building: voting from {opens} to {closes}"),
+        &format!("the meeting notice is posted in every building: voting from {opens} to {closes}"),
     )?;
     companies::announce(stage, &second_poll, days)
 }

@@ -18,8 +18,8 @@ pub(super) fn beginning(origin: Option<&str>, lang: Lang) -> String {
         "业票演示：湖光示范小区第一次业主大会会议\n\
          这是演示。小区和人都是虚构的；所有密钥和投票资格码都由这一个程序生成，没有秘密，不能用于真实的表决。\n\n",
         "Yepiao demo: the first election of the Huguang estate\n\
-         This is a demo. Estate and people are invented; one program makes all keys and credentials: nothing is secret, and it is for \
-         no real vote.\n\n",
+         The estate and its people are fictional. One program makes all keys and credentials, so nothing is secret: never use \
+         the demo for a real vote.\n\n",
     ));
     address + &what
 }
@@ -51,7 +51,7 @@ pub(super) fn all(client: &Client, origin: &str, folder: &Folder, state: &State,
 
 /// How to come to the result.
 fn onwards(folder: &Folder, lang: Lang) -> String {
-    let head = lang.pick("不用浏览器看结果：停下演示，再运行", "For the result without a browser, stop the demo and run");
+    let head = lang.pick("不用浏览器看结果：停下演示，再运行", "To get the result without a browser, stop the demo and run");
     let (program, data, record) = (program(), shown(folder.path()), within(folder, "record.zip"));
     format!("{head}\n  {program} demo --data {data} --until counted\n  {program} verify {record}\n\n")
 }
@@ -71,8 +71,8 @@ pub(super) fn counted(sentences: &[String], folder: &Folder, lang: Lang) -> Stri
         ),
         Lang::En => writeln!(
             text,
-            "\nThe record is {record}. Anybody can check it, without this service:\n  {program} verify {record}\n\n\
-             To look at the published result:\n  {program} demo --data {data}"
+            "\nThe election record is in {record}. Anyone can verify it without this service:\n  {program} verify {record}\n\n\
+             To see the published result:\n  {program} demo --data {data}"
         ),
     };
     text
@@ -112,7 +112,7 @@ fn turnout(client: &Client, poll: &str, lang: Lang) -> Result<String, Refused> {
             format!("已参加表决：{people} / {all} 人（{by_people}），{} / {} 平方米（{by_area}）\n", area(took), area(whole))
         }
         Lang::En => {
-            format!("took part: {people} of {all} voters ({by_people}), {} of {} m² ({by_area})\n", area(took), area(whole))
+            format!("Turnout: {people} of {all} voters ({by_people}), {} of {} m² ({by_area})\n", area(took), area(whole))
         }
     })
 }
@@ -120,8 +120,8 @@ fn turnout(client: &Client, poll: &str, lang: Lang) -> Result<String, Refused> {
 fn addresses(origin: &str, poll: &str, lang: Lang) -> String {
     let lines = [
         (lang.pick("公开页", "public page"), format!("{origin}/p/{poll}")),
-        (lang.pick("核验页", "auditor's page"), format!("{origin}/verify")),
-        (lang.pick("演示短信", "messages"), format!("{origin}/api/test-outbox?last=3")),
+        (lang.pick("核验页", "verifier"), format!("{origin}/verify")),
+        (lang.pick("演示短信", "demo SMS"), format!("{origin}/api/test-outbox?last=3")),
     ];
     let mut text = format!("{}\n", lang.pick("其他网址", "Other addresses"));
     for (name, address) in lines {
@@ -158,20 +158,24 @@ fn trying(slip: &Slip, folder: &Folder, lang: Lang) -> String {
     let Slip { room, name, serial, link } = slip;
     let mut text = match lang {
         Lang::Zh => format!("投一票：这是 {room} {name} 的投票通知单，编号 {serial}\n\n"),
-        Lang::En => format!("Vote: this is the slip of {name}, {room}, number {serial}\n\n"),
+        Lang::En => format!("Try voting with slip {serial} (owner {name}, home {room}):\n\n"),
     };
     text.push_str(&qr::draw(link));
     let others = within(folder, "slips.txt");
     let _ = match lang {
         Lang::Zh => writeln!(text, "\n  {link}\n\n在浏览器里打开，或者在另一个终端里：\n\n  {} vote '{link}'\n", program()),
         Lang::En => {
-            writeln!(text, "\n  {link}\n\nOpen it in a browser, or in another terminal:\n\n  {} vote '{link}'\n", program())
+            writeln!(
+                text,
+                "\n  {link}\n\nOpen the link in a browser, or vote from another terminal:\n\n  {} vote '{link}'\n",
+                program()
+            )
         }
     };
     text.push_str(&flowing(&match lang {
         Lang::Zh => format!("验证码在上面“演示短信”的最后一条。还没有用过的通知单都在 {others}。\n\n"),
         Lang::En => {
-            format!("The code is among the messages above, the last one. All slips that are not used yet are in {others}.\n\n")
+            format!("Your code is in the last message at the demo SMS address above. More unused slips are in {others}.\n\n")
         }
     }));
     text
@@ -179,11 +183,14 @@ fn trying(slip: &Slip, folder: &Folder, lang: Lang) -> String {
 
 fn ending(origin: &str, lang: Lang) -> String {
     let day = format!("  curl -H 'Content-Type: application/json' -d '{{\"seconds\":86400}}' \\\n    {origin}/api/test-clock\n");
-    let head = lang.pick("时钟往前拨一天", "The clock, a day forward");
+    let head = lang.pick("时钟往前拨一天", "To move the demo's clock forward by a day");
     format!(
         "{head}\n{day}\n{}{}\n",
         address(origin, lang),
-        lang.pick("按 Ctrl-C 停止；再运行一次就接着这里继续。", "Ctrl-C stops it; started again it goes on from here.")
+        lang.pick(
+            "按 Ctrl-C 停止；再运行一次就接着这里继续。",
+            "Press Ctrl-C to stop. Run it again to continue where you left off."
+        )
     )
 }
 

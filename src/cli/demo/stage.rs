@@ -162,7 +162,7 @@ impl<'c> Stage<'c> {
             if begun.elapsed() > PATIENCE {
                 let what = self
                     .lang
-                    .pick("演示等了三分钟，服务没有做该做的事", "the service did not do in three minutes what it has to do");
+                    .pick("演示等了三分钟，服务没有做该做的事", "the demo timed out after waiting three minutes for the service");
                 return Err(Unusable(what.into()));
             }
             std::thread::sleep(PAUSE);
@@ -176,7 +176,7 @@ impl<'c> Stage<'c> {
         let Some(phase) = phase.filter(|phase| *phase != Phase::Cancelled) else {
             let what = self.lang.pick(
                 "这次表决已经取消，不会有结果；请在演示的首页重新开始",
-                "the poll was cancelled and will have no result; begin again on the demo's front page",
+                "the poll was cancelled and will have no result; start over on the demo's home page",
             );
             return Err(Unusable(what.into()));
         };

@@ -14,8 +14,8 @@ watchEffect(() => {
   if (service.demo) import('../demo/DemoBar.vue').then((loaded) => (DemoBar.value = loaded.default), () => undefined);
 });
 
-const DEMO = said('演示：投票不算数。', 'A demo: no vote counts.');
-const TEST = said('测试：时钟可以调，投票不算数。现在是', 'A test: the clock can be set, no vote here counts. Its time:');
+const DEMO = said('演示：投票不算数。', 'Demo: votes do not count.');
+const TEST = said('测试：时钟可以调，投票不算数。现在是', 'Test service: votes do not count. Test date:');
 </script>
 
 <template>

@@ -1,10 +1,10 @@
 <script setup lang="ts">
-/** The line above every page of the demo: the tour's next step, and the switch of roles. */
+/** The line above every page of the demo: the tour's next step, and the switch of roles. In English it also loads the subtitles. */
 import { ArrowRight, ChevronDown } from 'lucide';
 import { computed, ref, watch } from 'vue';
 import type { Said } from '../audit/said.ts';
 import { moment, short } from '../base/figures.ts';
-import { say } from '../base/lang.ts';
+import { lang, say } from '../base/lang.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
 import { service, serviceNow } from '../base/service.ts';
 import './demo.css';
@@ -27,6 +27,12 @@ const refresh = (): void => void refreshProgress().catch(() => undefined);
 // The visitor can also end the voting or publish the result by hand. Each answer to the page brings a new time.
 watch(() => (page === 'desk' ? service.clock : ''), refresh, { immediate: true });
 forgetSmsOfOthers().catch(() => undefined);
+
+function loadSubtitles(): void {
+  // Without a network the Chinese texts stand alone.
+  if (lang.value === 'en') import('./subtitles.ts').then(({ showSubtitles }) => showSubtitles()).catch(() => undefined);
+}
+watch(lang, loadSubtitles, { immediate: true });
 
 const step = computed((): Step | undefined => {
   const stage = tour.progress?.stage;

@@ -42,7 +42,7 @@ const STANDINGS = {
   tied: said('得票相同', 'Tied'),
   alternate: said('候补', 'Alternate'),
   neither: said('都未过半', 'No majority'),
-  people: said('人数未过半', 'Too few people'),
+  people: said('人数未过半', 'Too few voters'),
   area: said('面积未过半', 'Too little area'),
   chosen: said('选定', 'Chosen'),
   runOff: said('可进入第二轮', 'For a run-off'),

@@ -4,6 +4,8 @@
  */
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { components } from '../../src/api/types.ts';
+import { subtitleOf } from '../../src/demo/subtitle-text.ts';
 import { hasDemo, startDemo, TO_MAKE, type Demo } from './demo.ts';
 import { Program } from './program.ts';
 import { inSight } from './sight.ts';
@@ -13,6 +15,31 @@ const LAPTOP = { width: 1366, height: 768 };
 const PHONE = { width: 360, height: 640 };
 const MAX_CLICKS = 25;
 const pictures = process.env['YEPIAO_README_PICTURES'];
+
+type PublicPoll = components['schemas']['PublicPoll'];
+
+/** The subtitles that a reader sees. */
+const readSubtitles = (page: Page): Promise<string[]> =>
+  page
+    .locator('[data-subtitle]:visible')
+    .evaluateAll((elements) => elements.map((element) => getComputedStyle(element, '::after').content).filter((content) => content !== 'none'));
+
+/** Switches the screen to English, expects these subtitles on it, and switches back. */
+async function expectSubtitles(page: Page, expected: string[]): Promise<void> {
+  await page.getByRole('button', { name: 'EN English' }).click();
+  await expect.poll(() => readSubtitles(page), { timeout: 60_000 }).toEqual(expect.arrayContaining(expected.map((text) => `"${text}"`)));
+  await page.getByRole('button', { name: '中文' }).click();
+  expect(await readSubtitles(page)).toEqual([]);
+}
+
+const ELECTION = "Elect the owners' committee";
+const MATTERS = ["Adopt the rules of procedure for owners' meetings?", "Adopt the estate's house rules?", 'Turn the central green into parking spaces?'];
+
+/** All Chinese strings in a JSON value. */
+function findChinese(value: unknown): string[] {
+  if (typeof value === 'string') return /\p{Script=Han}/u.test(value) ? [value] : [];
+  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(findChinese) : [];
+}
 
 describe.runIf(hasDemo)('the demo', () => {
   let browser: Browser;
@@ -79,6 +106,16 @@ describe.runIf(hasDemo)('the demo', () => {
     }
   });
 
+  it('has a subtitle for every text of its polls', async () => {
+    const read = async <Answer>(path: string): Promise<Answer> =>
+      (await fetch(`${demo.origin}/api/v1/public/${path}`, { headers: { Connection: 'close' } })).json() as Promise<Answer>;
+    const listed = await read<{ items: { id: string }[] }>('polls');
+    const polls = await Promise.all(listed.items.map(({ id }) => read<PublicPoll>(`polls/${id}`)));
+    const texts = polls.flatMap(({ title, community_name, items }) => findChinese([title, community_name, items]));
+    expect(texts).toEqual(expect.arrayContaining(['是否把中央绿地改为停车位', '退休护士长', '七成归业主']));
+    expect(texts.filter((text) => subtitleOf(text) === '')).toEqual([]);
+  });
+
   it('leads a canvasser to the doors, and from there to any other role', async () => {
     const { page, context } = await open(browser, `${demo.origin}/`, PHONE);
     await page.getByRole('button', { name: '换角色' }).click();
@@ -121,6 +158,7 @@ describe.runIf(hasDemo)('the demo', () => {
         await click(page.locator('button.person').nth(place));
         if (place === 2) await keepPicture(page, 'owner');
       }
+      await expectSubtitles(page, [ELECTION, 'Ye Yiping', 'Building 1 · Accountant']);
       await goOn();
       for (const item of [2, 3, 4]) {
         await page.locator('.step', { hasText: `第 ${item}` }).waitFor();
@@ -128,6 +166,7 @@ describe.runIf(hasDemo)('the demo', () => {
         await goOn();
       }
       await page.getByText('还没有投出').first().waitFor();
+      await expectSubtitles(page, [ELECTION, 'Ye Yiping', ...MATTERS]);
       await goOn();
       await page.getByRole('heading', { name: /已投票/ }).waitFor();
 
@@ -142,6 +181,7 @@ describe.runIf(hasDemo)('the demo', () => {
         .first()
         .waitFor();
       await keepPicture(page, 'result');
+      await expectSubtitles(page, [ELECTION, 'Ye Yiping', ...MATTERS]);
 
       await press('当核对人验结果');
       await page.getByRole('heading', { name: '全部检查通过' }).waitFor();
@@ -149,8 +189,14 @@ describe.runIf(hasDemo)('the demo', () => {
       await found.waitFor();
       expect(await inSight(found)).toBe(1);
       expect(clicks).toBeLessThanOrEqual(MAX_CLICKS);
+      await expectSubtitles(page, [ELECTION, 'Ye Yiping', ...MATTERS]);
 
       const before = await readTour();
+      const publicPage = await context.newPage();
+      await publicPage.goto(`${demo.origin}/p/${before.poll}#/result`);
+      await expectSubtitles(publicPage, [ELECTION, 'Ye Yiping', ...MATTERS]);
+      await publicPage.close();
+
       await press('重新开始演示');
       await page.getByRole('button', { name: '从第 1 步开始' }).waitFor({ timeout: TO_MAKE });
       const after = await readTour();
@@ -160,11 +206,17 @@ describe.runIf(hasDemo)('the demo', () => {
     TO_MAKE,
   );
 
-  it('has none of its shortcuts in a service whose clock can be set', async () => {
+  it('has none of its shortcuts or subtitles in a service whose clock can be set', async () => {
     const program = await Program.start();
-    const { page, context } = await open(browser, `${program.url}/`, LAPTOP);
-    await page.getByText('时钟可以调').waitFor();
-    expect(await page.locator('.tour, .demo-bar').count()).toBe(0);
+    const { page, context } = await open(browser, `${program.url}/`, { ...LAPTOP, locale: 'en' });
+    await page.getByText('Test service: votes do not count').waitFor();
+    await page.waitForLoadState('networkidle');
+    expect(await page.locator('.tour, .demo-bar, [data-subtitle]').count()).toBe(0);
+    const loaded = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
+    expect(loaded.filter((name) => /\/assets\/(?:start|subtitles|DemoBar)-.*\.js$/.test(name))).toEqual([expect.stringContaining('/start-')]);
+    // The canvassers' phones download all files of their page in advance.
+    const offlineWorker = await (await fetch(`${program.url}/doors-worker.js`)).text();
+    expect([offlineWorker.includes('/assets/doors-'), offlineWorker.includes('subtitles')]).toEqual([true, false]);
     await context.close();
     program.stop();
   });

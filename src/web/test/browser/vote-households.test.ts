@@ -90,7 +90,7 @@ it('an English owner is told who withdrew, and that the questions are the Chines
   await page.fill('#typed', await program.code(OWNERS[6][2]));
   await main(page).click();
   await page.locator('.struck', { hasText: 'cannot be elected' }).waitFor();
-  expect(await text(page)).toContain('stand here in Chinese');
+  expect(await text(page)).toContain('official ballot text is in Chinese');
   await context.close();
 });
 

@@ -80,7 +80,7 @@ export async function chooseAll({ page, chosen }: Voter, each: (name: string) =>
     chosen.add((await own.locator('.name, .words').first().innerText()).replace(/^\d+\s*/, '').trim());
     await own.click();
     const last = /核对|Review/.test(await main(page).innerText());
-    const asks = (await candidates.count()) > 1 && !/还可选 0 人|\b0 more/.test(await page.innerText('.foot'));
+    const asks = (await candidates.count()) > 1 && !/还可选 0 人|\b0 left/.test(await page.innerText('.foot'));
     await main(page).click();
     if (asks) await page.getByRole('button', { name: /就选这些|That is all/ }).click();
     if (last) break;
@@ -93,7 +93,7 @@ export async function chooseAll({ page, chosen }: Voter, each: (name: string) =>
 /** The review's main button, and the end. */
 export async function castIt({ page }: Voter): Promise<void> {
   await main(page).click();
-  await seeTitle(page, /已投票|Voted/);
+  await seeTitle(page, /已投票|Your vote is recorded/);
 }
 
 /** The slip's secret. */

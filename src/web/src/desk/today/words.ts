@@ -113,7 +113,7 @@ export const TASK_HINTS: Readonly<Record<string, { readonly hint: Said; readonly
   voter_requests: { hint: said('业主在手机上申请的', 'They asked on their phones'), button: said('去安排', 'See to it') },
   door_wishes: { hint: said('业主在工作人员上门时提出的', 'They asked at the door'), button: said('去安排', 'See to it') },
   envelopes: { hint: said('登记完，再登记开箱、计票', 'Then record the opening, and count'), button: said('去登记', 'Record') },
-  paper_count: { hint: said('两位计票人各数一遍', 'Two tellers count apart'), button: said('去清点', 'Count') },
+  paper_count: { hint: said('两位计票人各数一遍', 'Two tellers count separately'), button: said('去清点', 'Count') },
   paper_seal: { hint: said('两人的数字已经一致', 'Both counts agree'), button: said('去封存', 'Seal') },
   run_off: { hint: said('在得票领先的方案中再选一次', 'Owners choose again among the leading offers'), button: said('去查看', 'Look') },
 };
@@ -131,10 +131,10 @@ export const listUndone = (since: Said): Said[] => [
 ];
 
 export const T = {
-  heading: said('今天要做的事', 'What there is to do today'),
+  heading: said('今天要做的事', 'Today’s tasks'),
   tasks: said('待办', 'To do'),
-  urgentFirst: said('急的在前', 'the urgent first'),
-  nothing: said('没有别的事等您处理。', 'Nothing else waits for you.'),
+  urgentFirst: said('急的在前', 'most urgent first'),
+  nothing: said('没有别的事等您处理。', 'Nothing else needs your attention.'),
   elsewhere: said('其他小区和表决的待办', 'In other estates and votes'),
   beforeVoting: said('投票开始前', 'before the voting'),
   votingHasBegun: said('投票已开始', 'voting has begun'),
@@ -143,12 +143,12 @@ export const T = {
   goHere: said('先去这里', 'Go here first'),
   notVoted: said('未投', 'left'),
   turnout: said('参与表决', 'Participation'),
-  bothNeeded: said('两项都到三分之二才有效', 'both have to reach two thirds'),
+  bothNeeded: said('两项都到三分之二才有效', 'both must reach two thirds'),
   twoThirds: said('三分之二', '2/3'),
-  count: said('计票到哪一步了', 'How far the count is'),
+  count: said('计票到哪一步了', 'Progress of the count'),
   papers: said('纸质选票计完并封存', 'Paper ballots counted and sealed'),
   signatures: said('计票受托人签名', 'Trustees sign'),
-  shares: said('计票受托人开票', 'Trustees open the sums'),
+  shares: said('计票受托人开票', 'Trustees decrypt the totals'),
   items: said('这次表决的事项', 'What will be voted on'),
   calendar: said('日程', 'Calendar'),
   votingDays: said('投票期', 'voting'),

@@ -35,7 +35,7 @@ export const VERDICTS: Readonly<Record<string, Said>> = {
 const MEANINGS: Readonly<Record<string, Said>> = {
   no_decision: said(
     '同意的不够（一般要过半，改用途、改建等大事要四分之三），反对的也没有在人数和面积上都过半。没有通过，也不算被否决；现在不能实施。',
-    'Too few are in favour (weighty matters need three quarters), and those against lack a majority of both people and area. It is neither passed nor rejected, and cannot be carried out.',
+    'Too few are in favour (major decisions need three quarters), and those against lack a majority of both people and area. It is neither passed nor rejected, and cannot be carried out.',
   ),
   too_few_took_part: said('参与的人数或面积不到三分之二，这一项不作数。', 'Less than two thirds took part, by people or by area, so it is not decided.'),
 };

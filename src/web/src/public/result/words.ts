@@ -10,19 +10,19 @@ export const W = {
   rank: said('名次', 'Rank'),
   outcome: said('结果', 'Outcome'),
   fewer: said('收起', 'Show fewer'),
-  matters: said('表决事项', 'Matters'),
-  otherMatters: said('其他事项', 'Other matters'),
-  markMeans: said('同意的比例，竖线是通过所需', 'Share in favour; the mark is what is needed'),
+  matters: said('表决事项', 'Proposals'),
+  otherMatters: said('其他事项', 'Other proposals'),
+  markMeans: said('同意的比例，竖线是通过所需', 'Share in favour; the line marks the majority needed'),
   favour: said('同意', 'in favour'),
   unanswered: said('空白、无效', 'blank or invalid'),
   half: said('须过半', 'needs more than half'),
   threeQuarters: said('须四分之三', 'needs three quarters'),
 
-  law: said('法律表述', 'In the words of the law'),
+  law: said('法律表述', 'Legal wording'),
   article: said('民法典第 278 条', 'Civil Code 278'),
   compared: said('对照：空白票、无效票换一种算法，', 'For comparison, by the other rule for blank and invalid ballots: '),
   same: said('结论相同', 'the same conclusion'),
-  differs: said('结论不同', 'another conclusion'),
+  differs: said('结论不同', 'a different conclusion'),
 
   figures: said('全部数字', 'All figures'),
   figuresHint: said('人数、面积和占比', 'people, area, shares'),
@@ -32,21 +32,21 @@ export const W = {
   tookPartOfAll: said('参与表决（占全体）', 'took part (of all)'),
   blank: said('空白票', 'blank'),
   invalid: said('无效票', 'invalid'),
-  shares: said('各选项的占比，按参与表决的人数和面积计算。', 'The shares of answers are of those who took part.'),
-  channels: said('怎么投的', 'By which way'),
+  shares: said('各选项的占比，按参与表决的人数和面积计算。', 'Percentages are of those who took part.'),
+  channels: said('怎么投的', 'How owners voted'),
   electronic: said('自己用手机投：', 'On their own device:'),
   paper: said('纸质选票：', 'On paper:'),
   assisted: said('请人帮忙投：', 'With help:'),
 
   codes: said('校验码', 'Check code'),
   certificate: said('下载结果证书', 'Download the certificate'),
-  digest: said('结果校验码（应与公告上印的相同）', 'Check code of the result, which the notice has too'),
+  digest: said('结果校验码（应与公告上印的相同）', 'Check code of the result (it should match the posted notice)'),
   signedShort: said('签名已核对', 'signature checked'),
-  signed: said('证书的签名是真的，内容和这一页相同', 'The certificate is truly signed, and says what this page says'),
+  signed: said('证书的签名是真的，内容和这一页相同', 'The signature is valid, and the certificate matches this page'),
   unsigned: said('证书的签名不对，或内容和这一页不同！请不要相信这一页，并告诉居委会', 'The certificate is not truly signed, or says something else. Do not rely on this page, and tell the residents\' committee'),
 
   object: said('对结果有异议', 'Object to the result'),
-  check: said('不放心？自己从头核对', 'In doubt? Check it all yourself'),
+  check: said('不放心？自己从头核对', 'Verify the result yourself'),
   record: said('下载选举档案', 'Download the record'),
   published: said('公布于', 'Published'),
 } satisfies Record<string, Said>;
@@ -59,7 +59,7 @@ export const STANDINGS: Readonly<Record<Standing, Said>> = {
   struck: said('不能当选', 'struck off'),
   outranked: said('名次在后', 'outranked'),
   notElected: said('未当选', 'not elected'),
-  fewPeople: said('人数未过半', 'too few people'),
+  fewPeople: said('人数未过半', 'too few voters'),
   littleArea: said('面积未过半', 'too little area'),
   fewOfBoth: said('都未过半', 'no majority'),
 };
@@ -70,7 +70,7 @@ const LAST_ANSWERS = [said('都不同意', 'none of them'), said('弃权', 'abst
 export const answerName = (name: string): Said => ANSWERS[name] ?? LAST_ANSWERS.find(({ zh }) => zh === name) ?? said(name, name);
 
 export const seatsOf = (candidates: number, seats: number): Said =>
-  said(`${candidates} 选 ${seats}，人数和面积都要过半（竖线）`, `${seats} of ${candidates}; both bars have to pass the mark`);
+  said(`${candidates} 选 ${seats}，人数和面积都要过半（竖线）`, `${seats} seats, ${candidates} candidates; both bars must pass the line`);
 /** In the head of a column a line breaks before the bracket, not within it. */
 const unbroken = (words: Said): Said => ({ ...words, zh: words.zh.replace(/ /g, '\u00a0') });
 export const peopleNeeded = (least: number): Said => unbroken(said(`人数（过半要 ${count(least)} 人）`, `People (at least ${count(least)})`));

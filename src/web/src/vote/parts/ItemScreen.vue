@@ -131,7 +131,7 @@ function go(): void {
     <div class="row">
       <p v-if="ask.kind === 'committee'" class="grow" role="status">
         <b>{{ lang === 'zh' ? `已选 ${count} 人` : `${count} chosen` }}</b><br />
-        <span class="soft small">{{ lang === 'zh' ? `还可选 ${max - count} 人` : `${max - count} more` }}</span>
+        <span class="soft small">{{ lang === 'zh' ? `还可选 ${max - count} 人` : `${max - count} left` }}</span>
       </p>
       <p v-else-if="ask.kind === 'choice' && complete" class="grow picked" role="status">
         <span class="soft small">{{ say(T.chosen) }}</span><br />
