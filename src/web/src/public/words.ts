@@ -32,15 +32,15 @@ export const W = {
 } satisfies Record<string, Said>;
 
 export const STATES: Readonly<Record<string, Said>> = {
-  roll_published: said('业主名册公示', 'The roll is published'),
+  roll_published: said('业主名册公示', 'Voter roll'),
   nominating: said('候选人报名', 'Nominations'),
-  candidates_published: said('候选人公示', 'The candidates are published'),
-  announced: said('会议公告', 'The meeting is announced'),
+  candidates_published: said('候选人公示', 'Candidates'),
+  announced: said('会议公告', 'Announced'),
   open: said('投票', 'Voting'),
-  closed: said('投票截止', 'The voting has ended'),
+  closed: said('投票截止', 'Closed'),
   counted: said('计票', 'Counting'),
-  published: said('结果公示', 'The result is published'),
-  final: said('结果生效', 'The result is final'),
+  published: said('结果公示', 'Result'),
+  final: said('结果生效', 'Final result'),
   filed: said('备案', 'Filed'),
   cancelled: said('已取消', 'Cancelled'),
 };

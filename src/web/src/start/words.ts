@@ -12,8 +12,8 @@ export const T = {
   ownerHint: said('去投票，或查我的票', 'Vote, or find my ballot'),
   staff: said('我是工作人员', 'I help run the vote'),
   staffHint: said('筹备组、业委会、街道社区的工作台', 'Open the staff desk'),
-  auditor: said('我来核对结果', 'I want to verify'),
-  auditorHint: said('不用登录，谁都可以核对', 'Check a result, no account needed'),
+  auditor: said('我来核对结果', 'Verify a result'),
+  auditorHint: said('不用登录，谁都可以核对', 'No account needed'),
   contact: said('找谁帮忙', 'Who to contact'),
   noContact: said(
     '还没有公布。请看小区公告栏上的电话，或问居委会。',

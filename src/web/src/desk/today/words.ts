@@ -22,7 +22,7 @@ export const TASKS: Readonly<Record<Exclude<TaskKind, 'next_step'>, (count: numb
   erasure_held: () => said('因为争议，到期的资料暂停删除', 'Erasure is on hold because of a dispute'),
   objections: (count) => said(`${count} 条异议等您答复`, `${count} objection${count === 1 ? '' : 's'} to answer`),
   nominations: (count) => said(`${count} 份报名等您审查`, `${count} nomination${count === 1 ? '' : 's'} to review`),
-  opening_blocked: () => said('投票还没有准备好，到时间不会自动开始', 'The voting is not prepared and will not begin at its time'),
+  opening_blocked: () => said('投票还没有准备好，到时间不会自动开始', 'Voting is not set up yet and will not open on schedule'),
   notices_to_write: (count) => said(`${count} 份公告该写了`, `${count} notice${count === 1 ? ' is' : 's are'} due and not written`),
   notice_drafts: (count) => said(`${count} 份公告草稿还没有定稿`, `${count} notice${count === 1 ? ' is a draft' : 's are drafts'}`),
   notices_to_post: (count) => said(`${count} 份公告要张贴、拍照`, `${count} notice${count === 1 ? '' : 's'} to hang and photograph`),

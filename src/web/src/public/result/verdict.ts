@@ -112,13 +112,13 @@ export function verdictOf(outcomes: readonly Outcome[]): Verdict {
 
   const elections = outcomes.map(electionSaid);
   const done = [...elections.flatMap((election) => election.done ?? []), ...outcomes.flatMap((outcome) => choiceSaid(outcome) ?? [])];
-  if (carried > 0) done.push(said(`${String(carried)} 项通过`, `${several(carried, 'matter')} passed`));
+  if (carried > 0) done.push(said(`${String(carried)} 项通过`, `${several(carried, 'proposal')} passed`));
   const nothing = outcomes.every(({ type }) => type === 'choice') ? said('没有方案被选中', 'no offer is chosen') : said('没有事项通过', 'nothing passed');
   const what = done.length > 0 ? join(done, '，', ', ') : nothing;
 
   const rest = elections.flatMap((election) => election.open ?? []);
-  if (rejected > 0) rest.push(said(`${String(rejected)} 项未通过。`, `Rejected: ${several(rejected, 'matter')}.`));
-  if (undecided > 0) rest.push(said(`${String(undecided)} 项未形成决定。`, `No decision on ${several(undecided, 'matter')}.`));
+  if (rejected > 0) rest.push(said(`${String(rejected)} 项未通过。`, `Rejected: ${several(rejected, 'proposal')}.`));
+  if (undecided > 0) rest.push(said(`${String(undecided)} 项未形成决定。`, `No decision on ${several(undecided, 'proposal')}.`));
   // Where blank ballots do not count as taking part, one item can miss the two thirds that the others reach.
   rest.push(tooFew > 0 ? said(`${String(tooFew)} 项参与不足三分之二，没有形成有效决定。`, `Too few took part in ${several(tooFew, 'item')}.`) : QUORUM);
 
