@@ -18,6 +18,7 @@
 mod cluster;
 mod content;
 mod erasure;
+mod estate;
 mod interface;
 mod output;
 #[path = "../vectors/pack.rs"]
@@ -32,8 +33,9 @@ use std::io::{Cursor, Read as _};
 
 use serde_json::{Value, json};
 
+use estate::an_estate_goes_on_between_two_polls;
 use poll::{Poll, Trustee};
-use releases::{B8D6329, E0D8F23, RELEASES};
+use releases::{B8D6329, C2E1700F8, E0D8F23, RELEASES};
 use service::{Service, program, yepiao};
 use stored::Stored;
 
@@ -157,7 +159,7 @@ fn from_the_filing_to_its_bundle(stored: &Stored) {
     for text in ["丁小雨", "M20 150L580 160", "司马代理", "见证甲", "会议正常进行"] {
         assert!(all.contains(text), "{text}");
     }
-    // The election was final before there were terms.
+    // In `b8d6329` the election was final before there were terms.
     let terms = poll.path("").split("/polls/").next().unwrap().to_owned() + "/terms";
     let term = service::waits("the term", || poll.chair.get(&terms)["items"].get(0).cloned());
     assert!(term["poll"] == poll.id.as_str() && term["members"][0]["unit"].is_object(), "{term}");
@@ -201,6 +203,15 @@ stories! {
     from_the_published_roll_to_a_vote: "roll_published",
     from_the_published_result_to_its_filing: "published",
     from_the_filing_to_its_bundle: "filed",
+}
+
+stories! {
+    c2e1700f8, C2E1700F8:
+    from_an_open_poll_to_its_result: "open",
+    from_the_published_roll_to_a_vote: "roll_published",
+    from_the_published_result_to_its_filing: "published",
+    from_the_filing_to_its_bundle: "filed",
+    an_estate_goes_on_between_two_polls: "estate",
 }
 
 #[test]

@@ -13,20 +13,20 @@ const WORDS: [&str; 5] = ["text", "message", "says", "zh", "en"];
 const CORRECTED: &str = "/remarks/window/until: was";
 
 /// One line for each value that is gone or another one. More fields are no difference.
-fn compare(at: &str, old: &Value, new: &Value, found: &mut Vec<String>) {
+fn compare(words: &[&str], at: &str, old: &Value, new: &Value, found: &mut Vec<String>) {
     match (old, new) {
         (Value::Object(old), Value::Object(new)) => {
             for (field, before) in old {
                 match new.get(field) {
                     None => found.push(format!("{at}/{field}: gone")),
-                    Some(Value::String(_)) if before.is_string() && WORDS.contains(&field.as_str()) => {}
-                    Some(now) => compare(&format!("{at}/{field}"), before, now, found),
+                    Some(Value::String(_)) if before.is_string() && words.contains(&field.as_str()) => {}
+                    Some(now) => compare(words, &format!("{at}/{field}"), before, now, found),
                 }
             }
         }
         (Value::Array(old), Value::Array(new)) if old.len() == new.len() => {
             for (place, (before, now)) in old.iter().zip(new).enumerate() {
-                compare(&format!("{at}/{place}"), before, now, found);
+                compare(words, &format!("{at}/{place}"), before, now, found);
             }
         }
         _ if old == new => {}
@@ -36,8 +36,13 @@ fn compare(at: &str, old: &Value, new: &Value, found: &mut Vec<String>) {
 
 /// What differs between the JSON of a release and today's.
 pub(crate) fn differences(old: &Value, new: &Value) -> Vec<String> {
+    differences_except(&WORDS, old, new)
+}
+
+/// The same, where only the fields named in `words` may have another text.
+pub(crate) fn differences_except(words: &[&str], old: &Value, new: &Value) -> Vec<String> {
     let mut found = Vec::new();
-    compare("", old, new, &mut found);
+    compare(words, "", old, new, &mut found);
     found
 }
 

@@ -13,6 +13,11 @@ mod library_e0d8f23;
 #[allow(clippy::all, clippy::pedantic, clippy::panic, deprecated, unreachable_pub, unused_imports, unused_qualifications, reason = "generated")]
 #[path = "b8d6329/library.rs"]
 mod library_b8d6329;
+/// It is tested by being compiled.
+#[rustfmt::skip]
+#[allow(clippy::all, clippy::pedantic, clippy::panic, deprecated, unreachable_pub, unused_imports, unused_qualifications, reason = "generated")]
+#[path = "2e1700f8/library.rs"]
+mod library_2e1700f8;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -30,7 +35,7 @@ struct Release {
     openapi: &'static [u8],
 }
 
-const RELEASES: [Release; 2] = [
+const RELEASES: [Release; 3] = [
     Release {
         commit: "e0d8f23",
         commands: include_str!("e0d8f23/commands.tsv"),
@@ -44,6 +49,13 @@ const RELEASES: [Release; 2] = [
         command_count: 32,
         problems: include_str!("b8d6329/problems.tsv"),
         openapi: include_bytes!("b8d6329/openapi.yaml.zst"),
+    },
+    Release {
+        commit: "2e1700f8",
+        commands: include_str!("2e1700f8/commands.tsv"),
+        command_count: 36,
+        problems: include_str!("2e1700f8/problems.tsv"),
+        openapi: include_bytes!("2e1700f8/openapi.yaml.zst"),
     },
 ];
 

@@ -46,7 +46,24 @@ pub(crate) static B8D6329: Release = Release {
     absent: [22, 23],
 };
 
-pub(crate) static RELEASES: [&Release; 2] = [&E0D8F23, &B8D6329];
+/// A name cannot begin with a digit.
+pub(crate) static C2E1700F8: Release = Release {
+    commit: "2e1700f8",
+    files: LazyLock::new(|| pack::files(include_bytes!("2e1700f8/poll.tar.zst"))),
+    times: &[
+        ("roll_published", "2026-06-01T01:00:08Z"),
+        ("open", "2026-07-08T01:01:19Z"),
+        ("published", "2026-07-16T01:01:28Z"),
+        ("filed", "2026-07-25T01:01:29Z"),
+        ("estate", "2026-08-11T01:01:32Z"),
+    ],
+    voters: 24,
+    early_turnout: 3,
+    turnout: 18,
+    absent: [22, 23],
+};
+
+pub(crate) static RELEASES: [&Release; 3] = [&E0D8F23, &B8D6329, &C2E1700F8];
 
 impl Release {
     /// A file of its folder `output`.

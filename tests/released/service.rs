@@ -133,7 +133,7 @@ impl<'s> Person<'s> {
 
     /// A request that has to succeed.
     #[track_caller]
-    fn send(&self, method: &str, path: &str, headers: &[(&str, &str)], body: &[u8]) -> minreq::Response {
+    pub(crate) fn send(&self, method: &str, path: &str, headers: &[(&str, &str)], body: &[u8]) -> minreq::Response {
         let once = || {
             let bearer = format!("Bearer {}", self.token.borrow());
             // A file says itself what it is.

@@ -1,0 +1,180 @@
+//! An estate between two polls: its term, a meeting, lists, a petition, accounts and an issue are as the release left them, and go on.
+
+use serde_json::{Value, json};
+use yepiao::crypto::hash::Digest;
+
+use super::service::{Person, Service, waits};
+use super::stored::Stored;
+use super::{DAY, opened, output};
+
+/// Sealed texts and public ones are compared too. Only the wording of a legal source may change.
+const WORDS: [&str; 1] = ["source"];
+
+/// An owner on the stored roll, in the first stair of their building.
+struct Owner {
+    building: &'static str,
+    room: &'static str,
+    name: &'static str,
+    phone: &'static str,
+}
+
+/// Has not answered the signed vote.
+const VOTER: Owner = Owner { building: "1", room: "402", name: "赵文华", phone: "19900000007" };
+/// Has not signed the petition.
+const SIGNER: Owner = Owner { building: "2", room: "401", name: "林秀兰", phone: "19900000018" };
+
+impl Owner {
+    fn to_json(&self) -> Value {
+        json!({ "unit": { "building": self.building, "stair": "1", "room": self.room }, "name": self.name })
+    }
+}
+
+struct Estate<'s> {
+    stored: &'s Stored,
+    service: &'s Service,
+    chair: Person<'s>,
+    /// `output/estate.json`: the ids, and what the release answered to whom.
+    released: Value,
+}
+
+impl<'s> Estate<'s> {
+    fn new(stored: &'s Stored, service: &'s Service) -> Self {
+        let released = serde_json::from_str(&stored.release.output("estate.json")).unwrap();
+        Self { stored, service, chair: Person::new(service, "zuzhang"), released }
+    }
+
+    fn path(&self, rest: &str) -> String {
+        format!("/api/v1/communities/{}/{rest}", self.released["community"].as_str().unwrap())
+    }
+
+    fn public(&self, rest: &str) -> String {
+        self.path(rest).replace("/v1/", "/v1/public/")
+    }
+
+    fn id(&self, name: &str) -> &str {
+        self.released["ids"][name].as_str().unwrap()
+    }
+
+    fn read_public(&self, rest: &str) -> Value {
+        serde_json::from_slice(&self.service.get(&self.public(rest))).unwrap()
+    }
+
+    /// A request with a pass, which has to succeed.
+    #[track_caller]
+    fn send_with_pass(&self, pass: &str, method: &str, path: &str, body: &Value) -> Vec<u8> {
+        let headers = [("Yepiao-Secret", pass), ("Content-Type", "application/json")];
+        let (headers, body) = if body.is_null() { (&headers[..1], String::new()) } else { (&headers[..], body.to_string()) };
+        let answer = self.service.send(method, path, headers, body.as_bytes());
+        assert!((200..300).contains(&answer.status_code), "{method} {path}: {}", String::from_utf8_lossy(answer.as_bytes()));
+        answer.into_bytes()
+    }
+
+    /// Asks for a code below `base`, reads it on the owner's phone, and sends it with `body`; the pass.
+    fn get_pass(&self, base: &str, owner: &Owner, mut body: Value) -> String {
+        let list_codes = || {
+            let outbox: Vec<Value> = serde_json::from_slice(&self.service.get("/api/test-outbox")).unwrap();
+            let texts = outbox.iter().filter(|sms| sms["phone"] == owner.phone).map(|sms| sms["text"].as_str().unwrap());
+            texts.filter(|text| text.contains("验证码")).map(str::to_owned).collect::<Vec<_>>()
+        };
+        let before = list_codes().len();
+        body["challenge"] = self.service.post(&format!("{base}/code"), &owner.to_json())["challenge"].clone();
+        let text = waits("the code", || list_codes().into_iter().nth(before));
+        body["code"] = text.split(|letter: char| !letter.is_ascii_digit()).find(|digits| digits.len() == 6).unwrap().into();
+        self.service.post(&format!("{base}/pass"), &body)["secret"].as_str().unwrap().to_owned()
+    }
+
+    /// Everybody is told what the release told them, with the passes that it gave them. Files have the same bytes.
+    fn check_answers(&self) {
+        let answers = self.released["answers"].as_array().unwrap();
+        assert!(!answers.is_empty());
+        let mut found = Vec::new();
+        for old in answers {
+            let [who, method, path] = ["who", "method", "path"].map(|field| old[field].as_str().unwrap());
+            let bytes = match who {
+                "anybody" => self.service.get(path),
+                "chair" => self.chair.send(method, path, &[], b"").into_bytes(),
+                holder => self.send_with_pass(&self.stored.text(&format!("passes/{holder}")), method, path, &Value::Null),
+            };
+            let differences = if old["sha256"].is_string() {
+                output::differences_except(&WORDS, &old["sha256"], &json!(Digest::of(&bytes).to_string()))
+            } else {
+                output::differences_except(&WORDS, &old["json"], &serde_json::from_slice(&bytes).unwrap())
+            };
+            found.extend(differences.into_iter().map(|difference| format!("{path} {difference}")));
+        }
+        assert!(found.is_empty(), "{}", found.join("\n"));
+    }
+
+    /// The eighth of twelve makes the quorum, which needs every stored line.
+    fn sign_and_close_vote(&self) {
+        let list = format!("lists/{}", self.id("vote"));
+        assert_eq!(self.chair.get(&self.path(&format!("{list}/progress")))["answered"]["people"], 7);
+        let pass = self.get_pass(&self.public("owner"), &VOTER, VOTER.to_json());
+        let line = json!({ "id": "1".repeat(32), "answers": [0] });
+        self.send_with_pass(&pass, "POST", &self.public(&format!("{list}/own")), &line);
+        self.service.wait(11 * DAY);
+        self.chair.send("POST", &self.path(&format!("{list}/close")), &[], b"");
+        let closed = self.read_public(&list);
+        assert_eq!(closed["totals"]["verdict"], "carried");
+        assert_eq!(closed["totals"]["questions"][0]["options"][0], json!({ "people": 8, "area": 4 * 7050 + 4 * 7550 }));
+        let table = self.chair.download(&self.path(&format!("{list}/table.csv")));
+        assert_eq!(closed["digest"], Digest::of(&table).to_string());
+        let table = String::from_utf8(table).unwrap();
+        assert!(table.contains("丁文华") && table.contains(VOTER.name), "{table}");
+    }
+
+    /// The fifth of 24 reaches the threshold. The code goes to a phone that the release sealed with the petition.
+    fn sign_and_hand_in_petition(&self) {
+        let petition = format!("petitions/{}", self.id("petition"));
+        let pass = self.get_pass(&self.public(&petition), &SIGNER, json!({ "owner": SIGNER.to_json() }));
+        self.send_with_pass(&pass, "PUT", &self.public(&format!("{petition}/signature")), &Value::Null);
+        assert_eq!(self.chair.get(&self.path("petitions"))["items"], json!([]));
+        let hand_in = self.public(&format!("initiator/{petition}/hand-in"));
+        self.send_with_pass(&self.stored.text("passes/initiator"), "POST", &hand_in, &Value::Null);
+        let seen = &self.chair.get(&self.path("petitions"))["items"][0];
+        assert_eq!(json!([seen["id"], seen["state"], seen["signed"]["people"]]), json!([self.id("petition"), "handed_in", 5]));
+    }
+
+    fn answer_issue(&self) {
+        self.chair.post(&self.path("issues/1/replies"), &json!({ "text": "屋顶已经修好。", "closes": true }));
+        let issue = self.read_public("issues/1");
+        let replies: Vec<&Value> = issue["replies"].as_array().unwrap().iter().map(|reply| &reply["text"]).collect();
+        assert_eq!(json!([issue["state"], replies]), json!(["closed", ["已请人上门查看。", "屋顶已经修好。"]]));
+    }
+
+    /// The next period begins with the stored closing balance, and names the stored file again.
+    fn post_next_accounts(&self) {
+        let last = self.read_public(&format!("board/{}", self.id("accounts")));
+        let entry = json!({ "kind": "accounts", "title": "七月公共收益", "period": { "from": "2026-07-01", "until": "2026-07-31" },
+            "accounts": { "opening": 1_620_000, "income": 5000, "spent": 0, "closing": 1_625_000 },
+            "annexes": last["content"]["annexes"] });
+        let posted = self.chair.post(&self.path("board"), &entry);
+        assert!(posted["number"].as_u64().unwrap() > last["number"].as_u64().unwrap(), "{posted}");
+        let annex = last["content"]["annexes"][0]["sha256"].as_str().unwrap();
+        let file = self.service.get(&self.public(&format!("board/{}/annexes/{annex}", posted["id"].as_str().unwrap())));
+        assert_eq!(String::from_utf8(file).unwrap(), "%PDF-1.4\n% 收支明细\n%%EOF\n");
+    }
+
+    /// A member resigns. The next meeting is that of the other four, and the stored one keeps its five.
+    fn change_committee(&self) {
+        let read_term = || self.chair.get(&self.path("terms"))["items"][0].clone();
+        let resigned = json!({ "kind": "resigned", "member": read_term()["members"][4]["id"] });
+        self.chair.post(&self.path(&format!("terms/{}/events", self.id("term"))), &resigned);
+        assert_eq!(read_term()["outlook"]["vacancies"], 1);
+        let plan = json!({ "day": "2026-09-15", "time": "19:00", "place": "北门活动室", "agenda": ["补选委员"] });
+        let next = self.chair.post(&self.path("meetings"), &plan);
+        let last = self.chair.get(&self.path(&format!("meetings/{}", self.id("meeting"))));
+        assert_eq!([&last, &next].map(|meeting| meeting["members"].as_array().unwrap().len()), [5, 4]);
+    }
+}
+
+pub(crate) fn an_estate_goes_on_between_two_polls(stored: &Stored) {
+    let service = opened(stored);
+    let estate = Estate::new(stored, &service);
+    estate.check_answers();
+    estate.sign_and_hand_in_petition();
+    estate.answer_issue();
+    estate.post_next_accounts();
+    estate.sign_and_close_vote();
+    estate.change_committee();
+}
