@@ -36,7 +36,7 @@ export default defineConfig({
     assetsInlineLimit: 0,
     rolldownOptions: {
       input: { public: 'public.html', start: 'start.html', verify: 'verify.html' },
-      // What pages share has a name of its own, by which `tools/sizes.mjs` knows it.
+      // What pages share has a name of its own, which the report of `tools/sizes.mjs` shows.
       output: {
         chunkFileNames: ({ moduleIds }) => `assets/${moduleIds.some((id) => id.includes('/@vue/')) ? 'vue' : '[name]'}-[hash].js`,
         // A page's own style is called as the page, what pages share is their base.

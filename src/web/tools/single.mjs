@@ -8,10 +8,10 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'vite';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-export const SINGLES = ['verify', 'trustee', 'credentials'];
+const SINGLES = ['verify', 'trustee', 'credentials'];
 
 /** A page's text. @param {string} name */
-export async function singleFile(name) {
+async function singleFile(name) {
   const built = await build({
     root,
     logLevel: 'warn',

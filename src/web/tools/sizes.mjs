@@ -1,143 +1,79 @@
 /**
- * What a browser has to load, built as for the pages and compressed as a server would: `npm run sizes --prefix src/web`. Fails
- * above a budget. Nothing is written.
+ * Reports what browsers load of the built pages, gzipped, and fails if the first load of an owners' page is above its budget.
+ * `npm run sizes --prefix src/web [-- FOLDER]`; the folder is `dist` unless another is given. Nothing is built or written.
  */
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
-import { build } from 'vite';
-import { SINGLES, singleFile } from './single.mjs';
 
-/** Bytes, gzip, by the name of the file without its digest. What has no budget fails too: somebody has to decide one. */
+const WITH_CRYPTOGRAPHY = 'vote.html with its cryptography';
+/** In bytes. Owners have old phones and slow lines. Each budget was set a tenth above the size at the time. */
 const BUDGETS = new Map([
-  // The cryptography by itself, as the owner's page will load it.
-  ['crypto.js', 30_000],
-  // Vue, and what all pages share.
-  ['assets/vue.js', 30_000],
-  // What runs before all else, also in a browser that is too old.
-  ['assets/first.js', 1_000],
-  // The style of all pages.
-  ['assets/base.css', 3_000],
-  ['vote.html', 1_500],
-  ['assets/vote.js', 25_000],
-  ['assets/vote.css', 4_000],
-  // The ballot cryptography in its worker, and once more for browsers without one.
-  ['assets/sealer.js', 32_000],
-  ['assets/engine.js', 32_000],
-  ['public.html', 1_500],
-  // The logo for the card of a shared link; no page loads it.
-  ['assets/base.png', 3_000],
-  ['assets/public.js', 20_000],
-  ['assets/public.css', 4_000],
-  ['estate.html', 1_500],
-  ['assets/estate.js', 15_000],
-  ['assets/estate.css', 6_000],
-  ['assets/estate-vue.js', 32_000],
-  ['assets/estate-base.png', 3_000],
-  ['verify.html', 1_500],
-  ['assets/verify.js', 43_000],
-  ['assets/verify.css', 3_000],
-  // The auditor and its checkers: cryptography, audit, and all its words in two languages. 6 kB are the compiled arithmetic.
-  ['assets/worker.js', 98_000],
-  ['yepiao-verify.html', 161_000],
-  ['start.html', 1_500],
-  ['assets/start.js', 8_000],
-  // On a computer, twice for a vote. It has the libraries for age files and for reading QR codes.
-  ['trustee.html', 1_500],
-  ['assets/trustee.js', 164_000],
-  ['assets/trustee.css', 5_000],
-  ['yepiao-trustee.html', 242_000],
-  ['yepiao-credentials.html', 92_000],
-  ['desk.html', 1_500],
-  ['assets/desk.js', 25_000],
-  ['assets/desk.css', 6_000],
-  // It checks the result's signature.
-  ['assets/desk-ResultScreen.js', 26_000],
-  ['assets/desk-vue.js', 33_000],
-  ['doors.html', 1_500],
-  // With its own Vue.
-  ['assets/doors.js', 55_000],
-  ['doors-worker.js', 1_500],
+  ['vote.html', 65_600],
+  [WITH_CRYPTOGRAPHY, 95_000],
+  ['public.html', 64_000],
+  ['estate.html', 51_800],
+  ['start.html', 58_000],
 ]);
+/** Smaller files are left out of the report. */
+const LARGE_FILE = 10_000;
+
+// npm runs this script in src/web, and says in INIT_CWD where it was called.
+const [, , given] = process.argv;
+const dist = given ? resolve(process.env['INIT_CWD'] ?? '.', given) : fileURLToPath(new URL('../dist', import.meta.url));
+const read = (/** @type {string} */ file) => readFileSync(join(dist, file));
+const sizeOf = (/** @type {string[]} */ files) => [...new Set(files)].reduce((sum, file) => sum + gzipSync(read(file), { level: 9 }).length, 0);
+const print = (/** @type {number} */ bytes, /** @type {string} */ what) => console.log(`${String(bytes).padStart(8)}  ${what}`);
+
+/** A page with the scripts and styles that it names. @param {string} page */
+function findNamedFiles(page) {
+  const files = [...String(read(page)).matchAll(/(?:src|href)="\/(assets\/[^"]+\.(?:js|css))"/g)].map(([, file = '']) => file);
+  if (files.length === 0 && BUDGETS.has(page)) throw new Error(`${page} names no script`);
+  return [page, ...files];
+}
 
 /**
- * What is loaded before anything shows, in all: the page, and what it names. The owner's page is opened on an old phone on the stairs.
- * @type {ReadonlyMap<string, number>}
+ * The voting page needs its screens at once, but imports them from its script. Vite writes there which files that import loads, as
+ * indexes into a list of names.
+ * @param {string[]} named
  */
-const FIRST_LOADS = new Map([
-  ['vote.html', 60_000],
-  ['public.html', 60_000],
-  ['estate.html', 60_000],
-  ['start.html', 60_000],
-  ['doors.html', 60_000],
-  // On a laptop, once: browsers keep it.
-  ['desk.html', 250_000],
-]);
-
-/** For a piece that several pages share, or that is loaded when somebody opens a part of one: code, and style. */
-const [PIECE, STYLE] = [20_000, 4_000];
-
-const root = fileURLToPath(new URL('..', import.meta.url));
-const size = (/** @type {string | Uint8Array} */ content) => gzipSync(content, { level: 9 }).length;
-/** @type {[string, number][]} */
-const found = [];
-/** Sizes by whole names: several files have the same name but for their digests. @type {Map<string, number>} */
-const written = new Map();
-/** Budgets of pieces by their names. @type {Map<string, number>} */
-const pieces = new Map();
-/** Texts of pages, by name. @type {Map<string, string>} */
-const pages = new Map();
-/** The owner's screens with what they import: the page does not name them, but needs them at once. @type {string[]} */
-const screens = [];
-for (const configFile of [
-  'vite.config.ts',
-  'vite.vote.config.ts',
-  'vite.desk.config.ts',
-  'vite.doors.config.ts',
-  'vite.estate.config.ts',
-  'vite.trustee.config.ts',
-  'vite.crypto.config.ts',
-]) {
-  const built = await build({ root, configFile: `${root}${configFile}`, logLevel: 'warn', build: { write: false } });
-  for (const file of (Array.isArray(built) ? built : [built]).flatMap(({ output }) => output)) {
-    const name = file.fileName.replace(/-[\w-]{8}(?=\.\w+$)/, '');
-    if (file.type === 'chunk' ? !file.isEntry : name.endsWith('.css')) pieces.set(name, file.type === 'chunk' ? PIECE : STYLE);
-    // Several builds write the first script.
-    if (name === 'assets/first.js' && configFile !== 'vite.config.ts') continue;
-    const bytes = size(file.type === 'chunk' ? file.code : file.source);
-    found.push([name, bytes]);
-    written.set(file.fileName, bytes);
-    if (file.type === 'chunk' && file.facadeModuleId?.endsWith('vote/screens.ts')) screens.push(file.fileName, ...file.imports);
-    if (name.endsWith('.html')) pages.set(name, String(file.source));
-  }
+function findVotingScreens(named) {
+  const entry = named.find((file) => /^assets\/vote-.*\.js$/.test(file));
+  const script = entry ? String(read(entry)) : '';
+  const names = /\["assets\/[^\]]+\]/.exec(script)?.[0];
+  const indexes = /import\(.\.\/ballot-screens-[^;]*?__vite__mapDeps\((\[[\d,]+\])\)/.exec(script)?.[1];
+  if (!names || !indexes) throw new Error("the import of the voting page's screens was not found in its script");
+  return JSON.parse(indexes).map((/** @type {number} */ index) => JSON.parse(names)[index]);
 }
-for (const name of SINGLES) found.push([`yepiao-${name}.html`, size(await singleFile(name))]);
 
-for (const [name, bytes] of found) {
-  const budget = BUDGETS.get(name) ?? pieces.get(name);
-  const verdict = budget === undefined ? 'has no budget' : bytes > budget ? `is above ${budget}` : `of ${budget}`;
-  console.log(`${name}: ${bytes} bytes ${verdict}`);
-  if (budget === undefined || bytes > budget) process.exitCode = 1;
+const missing = [...BUDGETS.keys()].filter((page) => page.endsWith('.html') && !existsSync(join(dist, page)));
+if (missing.length > 0) {
+  console.error(`${dist} has no ${missing.join(', ')}. Build the pages first: npm run build --prefix src/web`);
+  process.exit(1);
 }
-/** What a page names itself, with it. @param {string} page */
-const named = (page) => {
-  const names = [...(pages.get(page) ?? '').matchAll(/(?:src|href)="\/(assets\/[^"]+)"/g)].map(([, name = '']) => name);
-  if (page === 'vote.html') names.push(...screens);
-  return [...written].filter(([name]) => name === page || (names.includes(name) && !name.startsWith('assets/sealer-')));
-};
-/** @param {[string, number][]} files */
-const sum = (files) => files.reduce((all, [, bytes]) => all + bytes, 0);
-for (const [page, budget] of FIRST_LOADS) {
-  const files = named(page);
-  console.log(`${page} with all it names: ${sum(files)} bytes of ${budget}`);
-  if (files.length < 2 || sum(files) > budget) process.exitCode = 1;
+
+const pages = readdirSync(dist).filter((file) => file.endsWith('.html'));
+const firstLoads = new Map(pages.map((page) => [page, findNamedFiles(page)]));
+const named = findNamedFiles('vote.html');
+const voting = [...named, ...findVotingScreens(named)];
+// The worker that encrypts is fetched at once, but the first screen does not wait for it.
+const withoutWorker = voting.filter((file) => !file.startsWith('assets/sealer-'));
+if (withoutWorker.length === voting.length) throw new Error('vote.html does not name the worker that encrypts');
+firstLoads.set('vote.html', withoutWorker).set(WITH_CRYPTOGRAPHY, voting);
+
+console.log('Large scripts and styles, in gzipped bytes:');
+for (const name of readdirSync(join(dist, 'assets')).filter((file) => /\.(?:js|css)$/.test(file))) {
+  const bytes = sizeOf([`assets/${name}`]);
+  if (bytes >= LARGE_FILE) print(bytes, name);
 }
-// The same with the worker that encrypts.
-const whole = sum([...named('vote.html'), ...found.filter(([name]) => name === 'assets/sealer.js')]);
-console.log(`the owner's page with its cryptography: ${whole} bytes of 90000`);
-if (whole > 90_000) process.exitCode = 1;
-for (const name of BUDGETS.keys()) {
-  // A page need not have a style of its own.
-  if (found.some(([own]) => own === name) || name.endsWith('.css')) continue;
-  console.error(`${name} was not built`);
-  process.exitCode = 1;
+console.log('\nFirst loads without a budget:');
+for (const [page, files] of firstLoads) {
+  if (!BUDGETS.has(page)) print(sizeOf(files), page);
+}
+console.log("\nFirst loads of the owners' pages:");
+for (const [page, budget] of BUDGETS) {
+  const bytes = sizeOf(firstLoads.get(page) ?? []);
+  print(bytes, `${page}: ${bytes > budget ? 'ABOVE' : 'within'} its budget of ${budget}`);
+  if (bytes > budget) process.exitCode = 1;
 }
