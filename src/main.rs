@@ -5,6 +5,10 @@
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
+// Empty without git or a repository. Tags are excluded, so that this is always a commit. `--dirty` is not used: it rewrites git's index,
+// which the macro watches, and the next `cargo` command would link the program again.
+const COMMIT: &str = git_version::git_version!(args = ["--always", "--abbrev=8", "--exclude=*"], fallback = "");
+
 fn main() -> std::process::ExitCode {
-    yepiao::cli::main(std::env::args_os())
+    yepiao::cli::main_with_commit(std::env::args_os(), COMMIT)
 }

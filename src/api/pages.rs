@@ -39,10 +39,12 @@ const PUBLIC_PAGE: &str = "public.html";
 const ESTATE_PAGE: &str = "estate.html";
 /// The page for door-to-door visits. Only this page may use the camera, which it needs to scan the stubs of slips.
 const DOORS_PAGE: &str = "doors.html";
+/// The viewer of the OpenAPI document.
+const API_DOCS_PAGE: &str = "api-docs.html";
 /// Maps URL paths to page files. SMS messages link to `/r`, where owners who live elsewhere enter their slip's serial. People
 /// often type incomplete paths, so `/v` and `/p` are pages too. They also type trailing slashes, so [`mount`] adds each path with
 /// a trailing slash as well.
-const PAGES: [(&str, &str); 23] = [
+const PAGES: [(&str, &str); 24] = [
     ("/v/{poll}", "vote.html"),
     ("/v", "vote.html"),
     ("/r", "vote.html"),
@@ -59,6 +61,7 @@ const PAGES: [(&str, &str); 23] = [
     ("/doors-worker.js", "doors-worker.js"),
     // One-time links for the staff. The secret comes after `#`.
     ("/invite", "desk.html"),
+    ("/api/docs", API_DOCS_PAGE),
     // The manual, made from `docs/manual`.
     ("/help", "help.html"),
     ("/help/canvassers", "help-canvassers.html"),
@@ -75,11 +78,20 @@ const VERIFIER_PAGE: &str = "yepiao-verify.html";
 /// Pages that can be downloaded as one file each. They work without this service.
 const OFFLINE_PAGES: [&str; 3] = ["yepiao-credentials.html", "yepiao-trustee.html", VERIFIER_PAGE];
 
+/// The auditor's page in both forms. They show the program's version.
+const VERSIONED_PAGES: [&str; 2] = ["verify.html", VERIFIER_PAGE];
+/// The version is inserted behind this text. It is outside the script, whose digest the offline page's policy lists. The build
+/// cannot insert it: the pages are part of the library, which would then be compiled again for each commit.
+const VERSION_MARK: &str = r#"name="generator" content="yepiao"#;
+
 /// Content security policy of the pages. They may load from and connect to this service only, and may not run inline scripts.
 /// Pictures may also come from `data:` (QR codes drawn by a page) and `blob:` (photos just taken). `child-src` is set because
 /// Safari before 15.5 uses it for workers.
 const PAGE_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; worker-src 'self'; child-src 'self'; \
     connect-src 'self'; img-src 'self' data: blob:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+/// Content security policy of the API viewer. Unlike our own pages it needs `style` attributes; it has no workers and no photos.
+const API_DOCS_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; style-src-attr 'unsafe-inline'; \
+    connect-src 'self'; img-src data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 /// Content security policy of offline pages. Each page embeds its script and style, and lists their digests in its own policy.
 const OFFLINE_POLICY: &str = "sandbox allow-downloads allow-scripts; frame-ancestors 'none'";
 /// Content security policy of the audit worker; a worker uses the policy sent with its own script. Unlike pages, it may compile
@@ -127,6 +139,35 @@ impl StaticFile {
     }
 }
 
+/// A file that the program generates when it is first requested, and then keeps.
+pub(super) struct GeneratedFile {
+    path: &'static str,
+    generate: fn() -> Result<String, String>,
+    file: OnceLock<Result<StaticFile, String>>,
+}
+
+impl GeneratedFile {
+    pub(super) const fn new(path: &'static str, generate: fn() -> Result<String, String>) -> Self {
+        Self { path, generate, file: OnceLock::new() }
+    }
+
+    fn serve(&self, request: &HttpRequest) -> HttpResponse {
+        match self.file.get_or_init(|| (self.generate)().map(|text| StaticFile::new(self.path, text))) {
+            Ok(file) => serve_file(request, file, PAGE_POLICY, NO_CACHE),
+            Err(error) => {
+                tracing::error!("{} cannot be generated: {error}", self.path);
+                Problem::new(request, Code::Internal).error_response()
+            }
+        }
+    }
+
+    pub(super) fn mount(&'static self, config: &mut web::ServiceConfig) {
+        let handler = move |request: HttpRequest| async move { self.serve(&request) };
+        let resource = web::resource(self.path).route(web::get().to(handler)).route(web::head().to(handler));
+        config.service(resource.default_service(web::to(method_not_allowed)));
+    }
+}
+
 fn compress_gzip(content: &[u8]) -> Option<Vec<u8>> {
     let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
     encoder.write_all(content).ok()?;
@@ -138,6 +179,9 @@ fn media_type(name: &str) -> &'static str {
         Some("html") => "text/html; charset=utf-8",
         Some("js") => "text/javascript; charset=utf-8",
         Some("css") => "text/css; charset=utf-8",
+        Some("txt") => "text/plain; charset=utf-8",
+        Some("json") => "application/json",
+        Some("yaml") => "application/yaml",
         Some("svg") => "image/svg+xml",
         Some("png") => "image/png",
         Some("webp") => "image/webp",
@@ -153,6 +197,15 @@ fn read_asset(name: &str) -> Option<Bytes> {
     })
 }
 
+/// The content of a page, with `version` in it if the page shows one.
+fn read_page(name: &str, version: &str) -> Option<Bytes> {
+    let built = read_asset(name)?;
+    if !VERSIONED_PAGES.contains(&name) {
+        return Some(built);
+    }
+    Some(String::from_utf8_lossy(&built).replacen(VERSION_MARK, &format!("{VERSION_MARK} {version}"), 1).into())
+}
+
 pub(super) struct PageFiles(HashMap<String, StaticFile>);
 
 impl fmt::Debug for PageFiles {
@@ -163,22 +216,24 @@ impl fmt::Debug for PageFiles {
 
 impl PageFiles {
     /// Loads the files that are embedded in the binary. A debug build reads them from disk.
-    pub(super) fn load(site: &Site) -> Self {
+    pub(super) fn load(site: &Site, version: &str) -> Self {
         let read = |name: Cow<'static, str>| {
             let (content, brotli) = (read_asset(&name)?, read_asset(&format!("{name}.br")));
             Some((name.clone().into_owned(), StaticFile { brotli, ..StaticFile::new(&name, content) }))
         };
         let mut files = Self(Built::iter().filter(|name| !name.ends_with(".br")).filter_map(read).collect());
-        files.set_footer(site);
+        files.fill_in(site, version);
         files
     }
 
-    /// Ends each page with this site's footer. The offline pages stay as they were built, because people compare their digests.
-    pub(super) fn set_footer(&mut self, site: &Site) {
-        let pages = self.0.iter_mut().filter(|(name, _)| name.ends_with(".html") && !OFFLINE_PAGES.contains(&name.as_str()));
-        for (name, file) in pages {
-            let Some(built) = read_asset(name) else { continue };
-            if let Some((body, end)) = String::from_utf8_lossy(&built).rsplit_once("</body>") {
+    /// Writes the program's version and this site's footer into the pages. The offline pages get no footer: people compare their
+    /// digests, which therefore depend on the program alone.
+    pub(super) fn fill_in(&mut self, site: &Site, version: &str) {
+        for (name, file) in self.0.iter_mut().filter(|(name, _)| name.ends_with(".html")) {
+            let Some(built) = read_page(name, version) else { continue };
+            if OFFLINE_PAGES.contains(&name.as_str()) {
+                *file = StaticFile::new(name, built);
+            } else if let Some((body, end)) = String::from_utf8_lossy(&built).rsplit_once("</body>") {
                 *file = StaticFile::new(name, format!("{body}{}</body>{end}", site.render_footers(help_path(name))));
             }
         }
@@ -210,8 +265,8 @@ fn help_path(page: &str) -> &'static str {
 }
 
 /// Names and contents of the offline pages; `None` if the program was compiled without pages.
-pub(crate) fn offline_pages() -> Option<Vec<(&'static str, Vec<u8>)>> {
-    OFFLINE_PAGES.into_iter().map(|name| Some((name, Built::get(name)?.data.into_owned()))).collect()
+pub(crate) fn offline_pages(version: &str) -> Option<Vec<(&'static str, Vec<u8>)>> {
+    OFFLINE_PAGES.into_iter().map(|name| Some((name, read_page(name, version)?.to_vec()))).collect()
 }
 
 /// Whether the client accepts a content coding.
@@ -257,8 +312,9 @@ fn no_pages_response() -> HttpResponse {
 }
 
 fn serve_page(request: &HttpRequest, service: &Service, name: &str) -> HttpResponse {
+    let policy = if name == API_DOCS_PAGE { API_DOCS_POLICY } else { PAGE_POLICY };
     let mut response =
-        service.pages().0.get(name).map_or_else(no_pages_response, |file| serve_file(request, file, PAGE_POLICY, NO_CACHE));
+        service.pages().0.get(name).map_or_else(no_pages_response, |file| serve_file(request, file, policy, NO_CACHE));
     if name == DOORS_PAGE {
         let camera_policy = header::HeaderValue::from_static("camera=(self), geolocation=(), microphone=()");
         response.headers_mut().insert(header::PERMISSIONS_POLICY, camera_policy);

@@ -182,6 +182,8 @@ pub struct Service {
     identity: IdentityService,
     pages: PageFiles,
     site: Site,
+    /// The program's version, with its commit if that is known.
+    version: &'static str,
     password_cost: HashCost,
     hash_permits: Semaphore,
     uploads: Uploads,
@@ -237,8 +239,14 @@ impl Service {
 
     /// Sets who runs the website, and its filing numbers.
     pub(crate) fn with_site(mut self, site: Site) -> Self {
-        self.pages.set_footer(&site);
+        self.pages.fill_in(&site, self.version);
         Self { site, ..self }
+    }
+
+    /// Sets the version that the desk and the auditor's page show. The default is the library's, without a commit.
+    pub(crate) fn with_version(mut self, version: &'static str) -> Self {
+        self.pages.fill_in(&self.site, version);
+        Self { version, ..self }
     }
 
     /// Sets the folder to which checkpoints are saved, and in which backups are expected.
@@ -285,7 +293,8 @@ impl Service {
         let post = SmsSender::new(&settings.sms, &secrets, &settings.public_url)?;
         let identity = IdentityService::new(settings.identity_url.as_deref(), &secrets)?;
         let site = Site::default();
-        let pages = PageFiles::load(&site);
+        let version = env!("CARGO_PKG_VERSION");
+        let pages = PageFiles::load(&site, version);
         if !pages.has_all_pages() {
             tracing::warn!(
                 "this program has no pages, nobody can vote on a phone: npm ci --prefix src/web, then compile again without YEPIAO_PAGES=none"
@@ -339,6 +348,7 @@ impl Service {
             identity,
             pages,
             site,
+            version,
             password_cost,
             hash_permits: Semaphore::new(2),
             uploads: Uploads::default(),
@@ -598,6 +608,10 @@ impl Service {
 
     pub(super) const fn pages(&self) -> &PageFiles {
         &self.pages
+    }
+
+    pub(super) const fn version(&self) -> &'static str {
+        self.version
     }
 
     pub(super) const fn site(&self) -> &Site {

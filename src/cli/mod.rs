@@ -29,6 +29,7 @@ mod trustee;
 mod usage;
 mod vault;
 mod verify;
+mod version;
 #[cfg(feature = "service")]
 mod vote;
 
@@ -72,6 +73,13 @@ pub fn main(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
             ExitCode::from(2)
         }
     }
+}
+
+/// Like [`main`], for a program that was built from this git commit. It is shown beside the version, unless it is empty or not
+/// hexadecimal.
+pub fn main_with_commit(arguments: impl IntoIterator<Item = OsString>, commit: &str) -> ExitCode {
+    version::set_commit(commit);
+    main(arguments)
 }
 
 /// What clap stopped for: help or the version, asked for or not, or arguments that are wrong.
@@ -133,7 +141,7 @@ fn command(lang: Lang) -> Command {
         .hide_possible_values(true)
         .help(lang.pick("显示语言；默认随系统", "language; by default the system's"));
     Command::new("yepiao")
-        .version(env!("CARGO_PKG_VERSION"))
+        .version(version::label())
         .about(lang.pick("业票：可核验的业主表决", "Yepiao: verifiable voting for homeowners"))
         .subcommand_required(true)
         .arg_required_else_help(true)

@@ -1,4 +1,4 @@
-//! Paths and names that changed after commit `e0d8f23`, so that programs written against it still compile.
+//! Paths and names that changed after version 0.1.0, so that programs written against it still compile.
 //!
 //! The only file of this layer that names [`crate::assembly`], which is above it (`tests/project/layers.rs`). A type that was renamed where
 //! it stands has its old name beside the new one, in the `mod.rs` that exports it.

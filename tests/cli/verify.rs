@@ -86,9 +86,10 @@ fn events(archive: &[u8]) -> Vec<usize> {
 
 /// Compares with a file under `tests/data/snapshots`; `UPDATE_SNAPSHOTS=1` writes it instead, to be read word by word.
 fn snapshot(name: &str, text: &str) {
+    let text = text.replace(Desk::new().run(&["--version"]).out.trim_end(), "yepiao VERSION");
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/snapshots").join(name);
     if std::env::var_os("UPDATE_SNAPSHOTS").is_some() {
-        fs::write(&path, text).unwrap();
+        fs::write(&path, &text).unwrap();
     }
     assert_eq!(text, fs::read_to_string(&path).unwrap(), "{name}");
 }
@@ -398,8 +399,24 @@ fn help_and_version_are_no_errors() {
         }
     }
     assert!(desk.run(&["verify", "--help"]).out.contains("yepiao/verify/v1"));
-    assert_eq!(desk.run(&["--version"]).out, format!("yepiao {}\n", env!("CARGO_PKG_VERSION")));
-    assert_eq!(desk.run(&["--version"]).code, Some(0));
+}
+
+#[test]
+fn the_version_names_the_commit_where_git_knows_it() {
+    let mut git = Command::new("git");
+    let head = git.args(["rev-parse", "--short=8", "HEAD"]).current_dir(env!("CARGO_MANIFEST_DIR")).output().map(Ran::new);
+    let commit = match head {
+        Ok(Ran { code: Some(0), out, .. }) => format!(" ({})", out.trim_end()),
+        _ => String::new(),
+    };
+    let version = format!("yepiao {}{commit}\n", env!("CARGO_PKG_VERSION"));
+    let desk = Desk::new();
+    let ran = desk.run(&["--version"]);
+    assert_eq!((ran.code, &ran.out), (Some(0), &version));
+    // The snapshots have this line for an archive.
+    desk.put("record.zip", include_bytes!("../vectors/record.zip"));
+    let report = desk.run(&["verify", "record.zip", "--lang", "en"]).out;
+    assert!(report.contains(&format!("\nChecked by   {version}")), "{report}");
 }
 
 #[test]

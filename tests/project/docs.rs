@@ -12,6 +12,7 @@ const BUILT: &str = "src/web/dist";
 fn pages() -> Vec<PathBuf> {
     let readmes = ["README.md", "README.zh-CN.md", "benches/README.md", "tests/released/README.md", "tests/vectors/README.md"];
     let mut pages: Vec<PathBuf> = readmes.map(PathBuf::from).into();
+    pages.push("CHANGELOG.md".into());
     for folder in ["docs", "docs/manual", ".github"] {
         let files = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
         pages.extend(files.filter(|path| path.extension().is_some_and(|extension| extension == "md")));
@@ -107,6 +108,16 @@ fn the_manual_names_what_exists() {
     }
     assert!(walked > 50, "the walkthroughs were not found");
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn both_changelogs_begin_with_this_version() {
+    let version = env!("CARGO_PKG_VERSION");
+    let changelog = fs::read_to_string("CHANGELOG.md").unwrap();
+    let mut headings = changelog.lines().filter_map(|line| line.strip_prefix("## "));
+    assert_eq!(headings.find(|heading| heading.starts_with(|c: char| c.is_ascii_digit())), Some(version));
+    let debian = fs::read_to_string("debian/changelog").unwrap();
+    assert!(debian.starts_with(&format!("yepiao ({}) ", version.replace('-', "~"))), "{debian}");
 }
 
 /// The tests that a line names in comments, `<!-- test: FILE FUNCTION -->`.

@@ -1,5 +1,7 @@
 //! What the law asks the website to show: its filing numbers, and the notice on personal data.
 
+use yepiao::crypto::hash::Digest;
+
 use crate::gateway::Gateway;
 use crate::pages::protected;
 use crate::server::{Server, program};
@@ -38,9 +40,17 @@ fn every_page_ends_with_the_numbers_and_the_offline_pages_keep_their_bytes() {
         assert!(without.text.contains("href=\"/privacy\"") && !without.text.contains("beian"), "{path}: {}", without.text);
         assert_ne!(without.etag(), page.etag(), "{path}");
     }
+    // Only the verifier differs from the build: it has the version, inserted as docs/pages.md says.
+    let version = program(&["--version"]).ok();
+    let mark = format!("name=\"generator\" content=\"{}\"", version.trim_end());
+    assert!(filed.get("/verify").text.contains(&mark));
+    let digests = program(&["pages"]).ok();
     for name in ["yepiao-verify.html", "yepiao-trustee.html", "yepiao-credentials.html"] {
-        let file = std::fs::read(format!("{}/src/web/dist/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap();
-        assert!(filed.get(&format!("/{name}")).bytes == file, "{name}");
+        let built = std::fs::read_to_string(format!("{}/src/web/dist/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap();
+        let file = built.replace("name=\"generator\" content=\"yepiao\"", &mark);
+        assert_eq!(file != built, name == "yepiao-verify.html", "{name}");
+        assert!(filed.get(&format!("/{name}")).bytes == file.as_bytes(), "{name}");
+        assert!(digests.contains(&format!("{}  {name}\n", Digest::of(file.as_bytes()))), "{digests}");
     }
 }
 

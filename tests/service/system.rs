@@ -30,6 +30,7 @@ fn the_page_shows_what_the_doctor_finds_and_says_what_to_do() {
     let operator = server.operator();
     let report = operator.get(CHECKS).ok(200);
     let findings = report["findings"].as_array().unwrap();
+    assert_eq!(format!("yepiao {}\n", report["version"].as_str().unwrap()), program(&["--version"]).ok());
 
     let (secrets, now) = (server.folder().join("secrets.toml"), server.now().to_string());
     let command = ["doctor", "--database", server.database(), "--secrets-file", secrets.to_str().unwrap(), "--online"];

@@ -18,6 +18,8 @@ struct SystemReport {
     #[schema(format = DateTime)]
     checked_at: String,
     findings: Vec<SystemFinding>,
+    /// The program's version, followed by its commit in parentheses if that is known.
+    version: String,
 }
 
 /// The result of one check.
@@ -84,7 +86,8 @@ async fn show_checks(call: Call, query: QueryParams<ChecksQuery>) -> Answer {
     let (service, must_be_new) = (call.shared_service(), query.fresh == Some(true));
     let Report { checked_at, findings } = call.wait_for(move || checks::report(&service, must_be_new)).await?;
     let findings = findings.into_iter().map(SystemFinding::from).collect();
-    call.to_response(reply::json(200, &SystemReport { checked_at: to_rfc3339(checked_at), findings }))
+    let version = call.service().version().to_owned();
+    call.to_response(reply::json(200, &SystemReport { checked_at: to_rfc3339(checked_at), findings, version }))
 }
 
 /// Send a test message to a phone.

@@ -58,9 +58,9 @@ pub(super) fn command(lang: Lang) -> Command {
         .long_about(lang.pick(
             "演示：一个小区的首次业主大会，从名册到结果，几百张加密选票。真实的服务，拨快的时钟；\n\
              所有密钥和投票资格码都由这一个程序生成，没有秘密，不能用于真实的表决。",
-            "A demo: an estate's first election, from the roll to the result, with some hundred encrypted ballots. The real \
-             service with a clock that jumps;\nall keys and credentials are made by this one program: nothing is secret, and it \
-             is for no real vote.",
+            "A demo: an estate's first election, from the roll to the result, with several hundred encrypted ballots. It runs the \
+             real service and skips the waiting periods.\nOne program makes all keys and credentials, so nothing is secret: \
+             never use it for a real vote.",
         ))
         .arg(
             Arg::new("data")
@@ -75,7 +75,7 @@ pub(super) fn command(lang: Lang) -> Command {
                 .long("port")
                 .value_name("N")
                 .value_parser(value_parser!(u16))
-                .help(lang.pick("端口，默认 8080；0 表示任选一个", "the port, by default 8080; 0 takes a free one")),
+                .help(lang.pick("端口，默认 8080；0 表示任选一个", "the port (default 8080); 0 picks a free one")),
         )
         .arg(
             Arg::new("until")
@@ -86,7 +86,7 @@ pub(super) fn command(lang: Lang) -> Command {
                 .default_value("open")
                 .help(lang.pick(
                     "open：投票开始后一直运行；counted：直到开票，写出 record.zip 就结束",
-                    "open: runs on while people vote; counted: goes on to the result, writes record.zip, and ends",
+                    "open: keeps running with voting open; counted: counts the votes, writes record.zip and exits",
                 )),
         )
 }
@@ -181,6 +181,7 @@ impl Demo {
 
     fn open(&self) -> Result<Service, Unusable> {
         let service = Service::open(settings(&self.folder, &self.origin)).map_err(|fault| say(&fault, self.lang))?;
+        let service = service.with_version(super::version::label());
         Ok(service.with_tour(self.tour.clone()))
     }
 
@@ -202,7 +203,7 @@ impl Demo {
     /// cannot go back.
     fn make(&mut self, lang: Lang, tells: bool) -> Result<(), Unusable> {
         let now = i64::try_from(super::seconds_since_1970(lang)?).unwrap_or(0).saturating_mul(1000);
-        let no_day = || Unusable(lang.pick("规则里没有节假日", "the rules know no holidays").into());
+        let no_day = || Unusable(lang.pick("规则里没有节假日", "the rule set lists no holidays").into());
         let days = days::plan(now).ok_or_else(no_day)?;
         self.stop()?;
         self.state = State::new(self.state.port, self.state.password.clone());

@@ -325,7 +325,8 @@ pub(super) fn replication(matches: &ArgMatches) -> Replication {
 
 /// Opens the service that the options describe.
 pub(super) fn service(matches: &ArgMatches, lang: Lang) -> Result<Service, Unusable> {
-    Service::open_with_replication(settings(matches, lang)?, replication(matches)).map_err(|fault| super::say(&fault, lang))
+    let opened = Service::open_with_replication(settings(matches, lang)?, replication(matches));
+    Ok(opened.map_err(|fault| super::say(&fault, lang))?.with_version(crate::cli::version::label()))
 }
 
 /// How messages go out.

@@ -7,7 +7,7 @@ use clap::{Arg, ArgMatches, Command, value_parser};
 use crate::cli::files::NewFile;
 use crate::cli::lang::Lang;
 use crate::cli::terminal::print;
-use crate::cli::{Exit, Unusable};
+use crate::cli::{Exit, Unusable, version};
 use crate::crypto::hash::Digest;
 
 pub(super) fn command(lang: Lang) -> Command {
@@ -22,7 +22,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Lang) -> Result<Exit, Unusable> {
         "这个程序没有网页；请先运行 npm ci --prefix src/web，再重新编译",
         "this program has no pages; run npm ci --prefix src/web and compile again",
     );
-    let pages = crate::api::offline_pages().ok_or_else(|| Unusable(without.into()))?;
+    let pages = crate::api::offline_pages(version::label()).ok_or_else(|| Unusable(without.into()))?;
     if let Some(folder) = matches.get_one::<PathBuf>("out") {
         let paths: Vec<PathBuf> = pages.iter().map(|(name, _)| folder.join(name)).collect();
         // All are complete before any gets its name.

@@ -7,6 +7,7 @@ use super::totals::{Counted, counted};
 use crate::cli::lang::Lang;
 use crate::cli::terminal::{hanging, pad, printable, width, wrap};
 use crate::cli::text::{Chinese, LIMITS, conclusion, meaning, name, sign, stage, word};
+use crate::cli::version;
 use crate::election::archive::Comparison;
 use crate::election::audit::{CheckResult, Fault, Finding, Report, Stage, Status, Totals};
 
@@ -36,6 +37,11 @@ pub(super) fn report(file: &str, report: &Report, older: Option<(&str, &Against)
     text
 }
 
+/// The line of a report that names this program, with its label.
+pub(super) fn checked_by(lang: Lang) -> (&'static str, String) {
+    (lang.pick("核对程序", "Checked by"), format!("yepiao {}", version::label()))
+}
+
 /// A report in the making.
 pub(super) struct Page<'r> {
     pub(super) lang: Lang,
@@ -57,6 +63,7 @@ impl Page<'_> {
             facts.push((lang.pick("选举校验码", "Fingerprint"), fingerprint.clone()));
         }
         facts.push((lang.pick("进度", "Stage"), stage(self.report.stage, lang).to_owned()));
+        facts.push(checked_by(lang));
         let column = match lang {
             Lang::Zh => 10,
             Lang::En => 11,

@@ -6,7 +6,7 @@ use crate::cli::terminal::{hanging, pad, printable, shown, width, wrap};
 use crate::cli::text::{
     Chinese as _, RECORD_LIMITS, meaning, name, record_check, record_conclusion, record_meaning, record_stage, state_word,
 };
-use crate::cli::verify::human::{BAD, GOOD, HEADING, Page, TEXT, check, paint};
+use crate::cli::verify::human::{BAD, GOOD, HEADING, Page, TEXT, check, checked_by, paint};
 use crate::election::audit::{Report, Status};
 use crate::election::certificate::{Decision, DecisionItem};
 use crate::election::envelope::EnvelopeCounts;
@@ -66,6 +66,7 @@ impl RecordPage<'_> {
             facts.push((lang.pick("规则", "Rules"), format!("{}{open}{}{close}", printable(&rules.name, TEXT), rules.id)));
         }
         facts.push((lang.pick("进度", "Stage"), record_stage(self.report.stage, lang).to_owned()));
+        facts.push(checked_by(lang));
         let column = match lang {
             Lang::Zh => 10,
             Lang::En => 11,

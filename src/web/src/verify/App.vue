@@ -12,6 +12,7 @@ import { summarize } from './outcome.ts';
 import FilePick from './parts/FilePick.vue';
 import ReportScreen from './parts/ReportScreen.vue';
 import RevealPart from './parts/RevealPart.vue';
+import VersionLine from './parts/VersionLine.vue';
 import { useSession } from './session.ts';
 import { W } from './words.ts';
 import { isSingleFile } from './work/start.ts';
@@ -88,6 +89,7 @@ function aloud(): string {
         <ReportScreen :opened="opened" :file="state.file" :held="held" :holds="holds" :damaged="damaged" :verdict="verdict" :conclusion="conclusion" @kept="keep" />
         <p><button type="button" class="button" @click="again">{{ say(W.again) }}</button></p>
       </template>
+      <VersionLine />
     </main>
   </PhoneFrame>
 </template>

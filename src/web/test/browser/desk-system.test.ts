@@ -1,14 +1,16 @@
-/** 系统 for the operator, and 我的账号 for everybody. */
+/** 系统 for the operator, 我的账号 for everybody, and the version on the pages. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { inspect, sitDown } from './desk.ts';
-import { PASSWORD, Program } from './program.ts';
-import { launch } from './site.ts';
+import { PASSWORD, Program, run } from './program.ts';
+import { axeViolations, launch, open } from './site.ts';
 
 const backups = mkdtempSync(join(tmpdir(), 'yepiao-backups-'));
+const shownVersion = (): string => run(['--version']).trim().replace('yepiao ', '业票版本：');
 let browser: Browser;
 let program: Program;
 
@@ -27,6 +29,7 @@ it('the operator is led to what is bad, mends it, sends a test message, and chan
   await page.getByRole('alert').filter({ hasText: '自动备份' }).getByRole('link', { name: '去处理' }).click();
   const backup = page.getByRole('listitem').filter({ hasText: /^自动备份/ });
   expect(await backup.innerText()).toMatch(/还没有备份[^]*怎么办：请运行 yepiao backup --rotate[^]*不好/);
+  await page.getByText(shownVersion()).waitFor();
 
   await page.getByLabel('接收的手机号').fill('13904310002');
   await page.getByRole('button', { name: '发送测试短信' }).click();
@@ -56,4 +59,16 @@ it('the operator is led to what is bad, mends it, sends a test message, and chan
   await page.getByRole('button', { name: /李晓华/ }).waitFor();
   expect([complaints, outside]).toEqual([[], []]);
   await close();
+});
+
+it('the verifier shows the version: as a page, as one served file, and saved by the program', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'yepiao-pages-'));
+  run(['pages', '--out', folder]);
+  for (const address of [`${program.url}/verify`, `${program.url}/yepiao-verify.html`, pathToFileURL(join(folder, 'yepiao-verify.html')).href]) {
+    const { page, context, complaints } = await open(browser, address);
+    await page.getByText(shownVersion()).waitFor();
+    expect([...complaints, ...(await axeViolations(page))], address).toEqual([]);
+    await context.close();
+  }
+  rmSync(folder, { recursive: true });
 });

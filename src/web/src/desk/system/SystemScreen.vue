@@ -38,6 +38,7 @@ const T = {
   again: said('重新检查', 'Check again'),
   checking: said('正在检查…', 'Checking…'),
   checkedAt: said('检查时间：', 'Checked: '),
+  version: said('业票版本：', 'Yepiao version: '),
   commands: said(
     '命令要登录服务器运行。用安装包或 yepiao setup 装的：除了 sudo yepiao setup，其他命令请把 yepiao 换成 sudo yepiaoctl。',
     'Commands are run on the server. If you used the package or yepiao setup, write sudo yepiaoctl for yepiao, except in sudo yepiao setup.',
@@ -63,6 +64,7 @@ const T = {
         <FindingLines :findings="[...groups.bad, ...groups.notes]" />
         <p class="soft small">{{ say(T.commands) }}</p>
       </template>
+      <p class="soft small">{{ say(T.version) }}{{ value.version }}</p>
     </section>
     <div class="grid halves system-cards">
       <section class="card">

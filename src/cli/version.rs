@@ -1,0 +1,37 @@
+//! The program's version and commit, as people are shown them.
+
+use std::sync::OnceLock;
+
+const VERSION: &str = env!("CARGO_PKG_VERSION");
+
+/// Only `main.rs` knows the commit. If the library did, each commit would compile it again.
+static LABEL: OnceLock<String> = OnceLock::new();
+
+/// Only the first call has an effect: a process is one program.
+pub(super) fn set_commit(commit: &str) {
+    LABEL.get_or_init(|| format_label(commit));
+}
+
+/// `0.4.0 (1a2b3c4d)`, or `0.4.0` if the commit is not known.
+pub(super) fn label() -> &'static str {
+    LABEL.get().map_or(VERSION, String::as_str)
+}
+
+/// The label is written into HTML, so anything but hexadecimal digits is left out.
+fn format_label(commit: &str) -> String {
+    let is_commit = !commit.is_empty() && commit.bytes().all(|byte| byte.is_ascii_hexdigit());
+    if is_commit { format!("{VERSION} ({commit})") } else { VERSION.to_owned() }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn without_a_commit_the_version_stands_alone() {
+        assert_eq!(format_label("1a2b3c4d"), format!("{VERSION} (1a2b3c4d)"));
+        for commit in ["", "unknown", "1a2b\">"] {
+            assert_eq!(format_label(commit), VERSION);
+        }
+    }
+}
