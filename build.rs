@@ -14,7 +14,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// What the pages are built from, in `src/web`.
-const SOURCES: [&str; 22] = [
+const SOURCES: [&str; 24] = [
+    "api-docs.html",
     "assembly",
     "credentials.html",
     "desk.html",
@@ -29,6 +30,7 @@ const SOURCES: [&str; 22] = [
     "trustee.html",
     "tsconfig.json",
     "verify.html",
+    "vite.api-docs.config.ts",
     "vite.config.ts",
     "vite.desk.config.ts",
     "vite.doors.config.ts",
@@ -41,7 +43,8 @@ const SOURCES: [&str; 22] = [
 /// The manual, which becomes pages too. It is read where it lies.
 const MANUAL: &str = "docs/manual";
 /// What `npm run build` makes of them.
-const BUILT: [&str; 14] = [
+const BUILT: [&str; 15] = [
+    "api-docs.html",
     "assets",
     "desk.html",
     "doors-worker.js",

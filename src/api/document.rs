@@ -7,9 +7,9 @@ use utoipa::openapi::schema::{KnownFormat, ObjectBuilder, SchemaFormat, Type};
 use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityRequirement, SecurityScheme};
 use utoipa::openapi::{Content, ContentBuilder, OpenApi as Document, Ref, RefOr, Required, ResponseBuilder};
 
-use crate::api::enums;
 use crate::api::list::XLSX_MEDIA_TYPE;
 use crate::api::problem::{FieldProblem, ProblemBody};
+use crate::api::{enums, tags};
 
 #[derive(OpenApi)]
 #[openapi(
@@ -22,42 +22,7 @@ use crate::api::problem::{FieldProblem, ProblemBody};
                        header, an invalid request line), 408 (a head that is not complete within 15 seconds) or 431 (a head \
                        above 128 KiB or 96 fields).",
     ),
-    components(schemas(ProblemBody, FieldProblem)),
-    tags(
-        (name = "health", description = "Whether the service runs"),
-        (name = "system", description = "The state of the service, for operators"),
-        (name = "sessions", description = "Signing in and out"),
-        (name = "me", description = "The signed-in account"),
-        (name = "invitations", description = "Accepting invitations and resetting passwords"),
-        (name = "communities", description = "Communities 小区"),
-        (name = "offices", description = "Street offices 街道 and districts 区, whose staff supervise many communities"),
-        (name = "staff", description = "Roles of accounts in a community"),
-        (name = "terms", description = "Terms 任期 of the owners' committee: members, changes and the hand-over"),
-        (name = "nominations", description = "Nominations 自荐、推荐, their review, and the order of candidates"),
-        (name = "voting", description = "Voting, from the slip to the receipt"),
-        (name = "log", description = "The public log of a poll"),
-        (name = "counting", description = "Counting 计票: the trustees' contributions, the result, and the files that prove it"),
-        (name = "claims", description = "Claims of owners 业主登记 who are missing from the roll or recorded wrongly"),
-        (name = "lists", description = "Named lists 签名册: surveys of opinions, comments on drafts, and signed votes"),
-        (name = "petitions", description = "Petitions 联名, which owners open without the committee"),
-        (name = "audit", description = "The audit log of staff actions"),
-        (name = "notices", description = "Notices 公告: drafts, frozen texts, and records of where they hung"),
-        (name = "messages", description = "SMS and their delivery"),
-        (name = "polls", description = "Polls 表决 and their states"),
-        (name = "trustees", description = "Trustees 计票受托人 and the keys of a poll"),
-        (name = "voters", description = "The frozen voter list of a poll and its credentials"),
-        (name = "opening", description = "The opening, which binds everything decided before the voting"),
-        (name = "slips", description = "Slips 投票通知单"),
-        (name = "papers", description = "Paper ballots 纸质选票: issued, returned, counted by two tellers"),
-        (name = "meetings", description = "Meetings of the owners' committee 业委会会议, and its duties"),
-        (name = "filing", description = "Filing 备案: sheets to print, scans, the bundle, and what the office said"),
-        (name = "objections", description = "Objections 异议 to what a poll publishes"),
-        (name = "issues", description = "Issues 议事厅 that owners raise, and objections to named lists"),
-        (name = "public", description = "Public information about communities and polls"),
-        (name = "imports", description = "Imports of files into the owner roll 业主名册"),
-        (name = "rolls", description = "Versions of the owner roll"),
-        (name = "units", description = "Units of the newest version of the roll, for staff"),
-    ),
+    components(schemas(ProblemBody, FieldProblem))
 )]
 struct BaseDocument;
 
@@ -68,6 +33,7 @@ pub(super) fn base() -> Document {
     document.info.license =
         Some(utoipa::openapi::LicenseBuilder::new().name("Apache-2.0").identifier(Some("Apache-2.0")).build());
     document.info.contact = None;
+    tags::add_tags(&mut document);
     document
 }
 

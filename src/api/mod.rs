@@ -66,6 +66,7 @@ mod share_card;
 mod signature;
 mod site;
 mod stream;
+mod tags;
 mod token;
 mod tour;
 mod transaction;

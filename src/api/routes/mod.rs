@@ -53,6 +53,7 @@ use actix_web::{HttpRequest, HttpResponse, ResponseError as _};
 use utoipa::openapi::{OpenApi, PathItem};
 
 use crate::api::body::DEFAULT_MAX_BYTES;
+use crate::api::pages::GeneratedFile;
 use crate::api::problem::{Code, Problem};
 use crate::api::service::Service;
 use crate::api::{Router, document, pages, query};
@@ -107,6 +108,12 @@ fn openapi_document() -> OpenApi {
 pub fn openapi() -> Result<String, String> {
     openapi_document().to_yaml().map_err(|error| error.to_string())
 }
+
+/// The document for readers and generators.
+static OPENAPI_YAML: GeneratedFile = GeneratedFile::new("/api/openapi.yaml", openapi);
+/// The same document for the viewer at `/api/docs`: browsers parse JSON much faster than YAML.
+static OPENAPI_JSON: GeneratedFile =
+    GeneratedFile::new("/api/openapi.json", || openapi_document().to_json().map_err(|error| error.to_string()));
 
 /// All paths with their allowed methods. Used to decide between the status codes 405 and 404.
 struct KnownPaths(Vec<(ResourceDef, String)>);
@@ -183,6 +190,8 @@ pub(super) fn mount(config: &mut web::ServiceConfig, service: &Service) {
     }
     router.mount(config);
     pages::mount(config);
+    OPENAPI_YAML.mount(config);
+    OPENAPI_JSON.mount(config);
     config.default_service(web::to(fallback));
 }
 

@@ -1,0 +1,41 @@
+/** The viewer of the OpenAPI document, as the program serves it. */
+import type { Browser } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { Program, programPath } from './program.ts';
+import { executable, launch, open, shoot } from './site.ts';
+
+describe.skipIf(!programPath || !executable)('/api/docs', () => {
+  let program: Program;
+  let browser: Browser;
+  beforeAll(async () => {
+    [program, browser] = await Promise.all([Program.start(), launch()]);
+  });
+  afterAll(async () => {
+    await browser?.close();
+    program?.stop();
+  });
+
+  it('shows the groups, opens an operation and tries it, without another host or a breach of its policy', async () => {
+    const { page, context, complaints } = await open(browser, `${program.url}/api/docs`, { width: 1360, height: 900, locale: 'en' });
+    const menu = page.locator('rapi-doc nav');
+    await menu.getByText('Register owners', { exact: true }).waitFor();
+    await shoot(page, 'api-docs');
+
+    await menu.getByText('Self-registration', { exact: true }).click();
+    await menu.locator('.nav-bar-path', { hasText: 'Register as an owner.' }).click();
+    await page.getByText('The legal basis:').first().waitFor();
+    await shoot(page, 'api-docs-operation');
+
+    // The desk's session is a cookie of the same origin.
+    await context.addCookies([{ name: 'session', value: 'of-the-desk', url: program.url }]);
+    await menu.getByText('Public log', { exact: true }).click();
+    await menu.locator('.nav-bar-path', { hasText: 'Get the public keys for checking tokens.' }).click();
+    const [answer] = await Promise.all([page.waitForResponse(`${program.url}/.well-known/jwks.json`), page.getByRole('button', { name: /^try$/i }).click()]);
+    expect(answer.status()).toBe(200);
+    expect(await answer.request().headerValue('cookie')).toBeNull();
+    await page.getByText('Ed25519').first().waitFor();
+
+    // Chromium reports a breach of the policy as an error on the console.
+    expect(complaints).toEqual([]);
+  });
+});
