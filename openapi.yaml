@@ -10,7 +10,7 @@ info:
   license:
     name: Apache-2.0
     identifier: Apache-2.0
-  version: 0.1.0
+  version: 0.4.0-dev
 paths:
   /.well-known/jwks.json:
     get:
@@ -33900,6 +33900,7 @@ components:
       required:
       - checked_at
       - findings
+      - version
       properties:
         checked_at:
           type: string
@@ -33908,6 +33909,9 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/SystemFinding'
+        version:
+          type: string
+          description: The program's version, followed by its commit in parentheses if that is known.
     TakenRoll:
       type: object
       description: The result of an import.
@@ -35255,69 +35259,158 @@ components:
 security:
 - session: []
 tags:
-- name: health
-  description: Whether the service runs
-- name: system
-  description: The state of the service, for operators
-- name: sessions
-  description: Signing in and out
-- name: me
-  description: The signed-in account
 - name: invitations
-  description: Accepting invitations and resetting passwords
+  description: Accept an invitation to get an account, or reset a password.
+  x-displayName: Invitations
+- name: sessions
+  description: Sign in to get an access token, refresh it, and sign out.
+  x-displayName: Sessions
+- name: me
+  description: Read and change your own account, and list the tasks that wait for you.
+  x-displayName: My account
 - name: communities
-  description: Communities 小区
-- name: offices
-  description: Street offices 街道 and districts 区, whose staff supervise many communities
+  description: Create an estate 小区 (a community, in paths), start a rehearsal, and see how long its data are kept.
+  x-displayName: Estates
 - name: staff
-  description: Roles of accounts in a community
-- name: terms
-  description: 'Terms 任期 of the owners'' committee: members, changes and the hand-over'
-- name: nominations
-  description: Nominations 自荐、推荐, their review, and the order of candidates
-- name: voting
-  description: Voting, from the slip to the receipt
-- name: log
-  description: The public log of a poll
-- name: counting
-  description: 'Counting 计票: the trustees'' contributions, the result, and the files that prove it'
-- name: claims
-  description: Claims of owners 业主登记 who are missing from the roll or recorded wrongly
-- name: lists
-  description: 'Named lists 签名册: surveys of opinions, comments on drafts, and signed votes'
-- name: petitions
-  description: Petitions 联名, which owners open without the committee
-- name: audit
-  description: The audit log of staff actions
-- name: notices
-  description: 'Notices 公告: drafts, frozen texts, and records of where they hung'
-- name: messages
-  description: SMS and their delivery
-- name: polls
-  description: Polls 表决 and their states
-- name: trustees
-  description: Trustees 计票受托人 and the keys of a poll
-- name: voters
-  description: The frozen voter list of a poll and its credentials
-- name: opening
-  description: The opening, which binds everything decided before the voting
-- name: slips
-  description: Slips 投票通知单
-- name: papers
-  description: 'Paper ballots 纸质选票: issued, returned, counted by two tellers'
-- name: meetings
-  description: Meetings of the owners' committee 业委会会议, and its duties
-- name: filing
-  description: 'Filing 备案: sheets to print, scans, the bundle, and what the office said'
-- name: objections
-  description: Objections 异议 to what a poll publishes
-- name: issues
-  description: Issues 议事厅 that owners raise, and objections to named lists
-- name: public
-  description: Public information about communities and polls
+  description: Invite the staff of an estate and give them roles.
+  x-displayName: Staff
 - name: imports
-  description: Imports of files into the owner roll 业主名册
-- name: rolls
-  description: Versions of the owner roll
+  description: Upload a spreadsheet, resolve its doubtful rows, and make it the owner roll 业主名册.
+  x-displayName: Roll imports
+- name: claims
+  description: Owners who are missing from the roll or recorded wrongly register 业主登记; staff confirm or reject each claim.
+  x-displayName: Self-registration
 - name: units
-  description: Units of the newest version of the roll, for staff
+  description: Look up and correct the flats and other units of the newest roll.
+  x-displayName: Units
+- name: rolls
+  description: Compare and restore versions of the roll, and list the voters of each.
+  x-displayName: Roll versions
+- name: polls
+  description: Draft a poll 表决, choose its rules, and take it through its states, from publishing the roll to filing.
+  x-displayName: Polls
+- name: nominations
+  description: Owners nominate themselves or others 自荐、推荐; staff review them and publish the candidates.
+  x-displayName: Nominations
+- name: notices
+  description: Write notices 公告, record where they were posted, and keep the estate's notice board.
+  x-displayName: Notices
+- name: voters
+  description: Freeze the voter list of a poll, and have its credentials generated.
+  x-displayName: Voter list
+- name: trustees
+  description: Appoint the trustees 计票受托人, who generate the poll's key together.
+  x-displayName: Trustees
+- name: opening
+  description: Sign the opening, which fixes everything decided before the voting, or extend the voting.
+  x-displayName: Opening
+- name: slips
+  description: Print, deliver and replace the slips 投票通知单 that carry each voter's QR link.
+  x-displayName: Slips and QR links
+- name: voting
+  description: Prove a slip, confirm the voter, cast an encrypted ballot and get its receipt; follow the turnout.
+  x-displayName: Online voting
+- name: papers
+  description: Issue, take back and count paper ballots 纸质选票, and record proxies.
+  x-displayName: Paper ballots and proxies
+- name: counting
+  description: Trustees sign and decrypt the totals 计票; anybody downloads the signed result and the record that proves it.
+  x-displayName: Count and result
+- name: log
+  description: Read the log of a poll, and get proofs that a ballot is in it.
+  x-displayName: Public log
+- name: objections
+  description: Read and answer objections 异议 to what a poll has published.
+  x-displayName: Objections
+- name: filing
+  description: Prepare the filing 备案 with the street office, and record its answer.
+  x-displayName: Filing
+- name: public
+  description: Read what estates and polls publish, raise an objection, or get an owner's pass. No account is needed.
+  x-displayName: Public pages
+- name: terms
+  description: 'Record the terms 任期 of the owners'' committee: members, changes and the hand-over.'
+  x-displayName: Committee terms
+- name: meetings
+  description: Hold meetings of the committee 业委会会议, and track its legal duties.
+  x-displayName: Meetings and duties
+- name: lists
+  description: 'Collect named lists 签名册: surveys of opinions, comments on drafts, and signed votes.'
+  x-displayName: Surveys and signed votes
+- name: petitions
+  description: Owners open, sign and hand in petitions 联名 without the committee.
+  x-displayName: Petitions
+- name: issues
+  description: Owners raise issues 议事厅 or object to a named list; staff reply.
+  x-displayName: Issues
+- name: offices
+  description: Manage street offices 街道 and districts 区, whose staff supervise many estates.
+  x-displayName: Street offices
+- name: audit
+  description: Read what the staff of an estate did.
+  x-displayName: Audit log
+- name: health
+  description: Check that the service runs, and read its metrics.
+  x-displayName: Health
+- name: system
+  description: Operators check the installation and send a test message.
+  x-displayName: System checks
+- name: messages
+  description: Follow the delivery of SMS, and receive the reports of gateways.
+  x-displayName: Text messages
+x-tagGroups:
+- name: Sign in
+  tags:
+  - invitations
+  - sessions
+  - me
+- name: Set up an estate
+  tags:
+  - communities
+  - staff
+- name: Register owners
+  tags:
+  - imports
+  - claims
+  - units
+  - rolls
+- name: Call a vote
+  tags:
+  - polls
+  - nominations
+  - notices
+- name: Prepare the voting
+  tags:
+  - voters
+  - trustees
+  - opening
+  - slips
+- name: Vote
+  tags:
+  - voting
+  - papers
+- name: Count and verify
+  tags:
+  - counting
+  - log
+  - objections
+  - filing
+- name: Follow as an owner
+  tags:
+  - public
+- name: Govern between votes
+  tags:
+  - terms
+  - meetings
+  - lists
+  - petitions
+  - issues
+- name: Supervise
+  tags:
+  - offices
+  - audit
+- name: Run the service
+  tags:
+  - health
+  - system
+  - messages
