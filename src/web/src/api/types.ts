@@ -13061,6 +13061,8 @@ export interface components {
             /** Format: date-time */
             checked_at: string;
             findings: components["schemas"]["SystemFinding"][];
+            /** @description The program's version, followed by its commit in parentheses if that is known. */
+            version: string;
         };
         /** @description The result of an import. */
         TakenRoll: {
