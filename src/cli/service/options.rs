@@ -326,7 +326,8 @@ pub(super) fn replication(matches: &ArgMatches) -> Replication {
 
 /// Opens the service that the options describe.
 pub(super) fn service(matches: &ArgMatches, lang: Language) -> Result<Service, Unusable> {
-    Service::open_with_replication(settings(matches, lang)?, replication(matches)).map_err(|fault| super::say(&fault, lang))
+    let opened = Service::open_with_replication(settings(matches, lang)?, replication(matches));
+    Ok(opened.map_err(|fault| super::say(&fault, lang))?.with_version(crate::cli::version::label()))
 }
 
 /// The SMS gateway's URL and the sender's signature.

@@ -35,7 +35,7 @@ export const VERDICTS: Readonly<Record<string, Said>> = {
 const MEANINGS: Readonly<Record<string, Said>> = {
   no_decision: said(
     '同意的不够（一般要过半，改用途、改建等大事要四分之三），反对的也没有在人数和面积上都过半。没有通过，也不算被否决；现在不能实施。',
-    'Too few are in favour (weighty matters need three quarters), and those against lack a majority of both people and area. It is neither passed nor rejected, and cannot be carried out.',
+    'Too few are in favour (major decisions need three quarters), and those against lack a majority of both people and area. It is neither passed nor rejected, and cannot be carried out.',
   ),
   too_few_took_part: said('参与的人数或面积不到三分之二，这一项不作数。', 'Less than two thirds took part, by people or by area, so it is not decided.'),
 };
@@ -112,13 +112,13 @@ export function verdictOf(outcomes: readonly Outcome[]): Verdict {
 
   const elections = outcomes.map(electionSaid);
   const done = [...elections.flatMap((election) => election.done ?? []), ...outcomes.flatMap((outcome) => choiceSaid(outcome) ?? [])];
-  if (carried > 0) done.push(said(`${String(carried)} 项通过`, `${several(carried, 'matter')} passed`));
+  if (carried > 0) done.push(said(`${String(carried)} 项通过`, `${several(carried, 'proposal')} passed`));
   const nothing = outcomes.every(({ type }) => type === 'choice') ? said('没有方案被选中', 'no offer is chosen') : said('没有事项通过', 'nothing passed');
   const what = done.length > 0 ? join(done, '，', ', ') : nothing;
 
   const rest = elections.flatMap((election) => election.open ?? []);
-  if (rejected > 0) rest.push(said(`${String(rejected)} 项未通过。`, `Rejected: ${several(rejected, 'matter')}.`));
-  if (undecided > 0) rest.push(said(`${String(undecided)} 项未形成决定。`, `No decision on ${several(undecided, 'matter')}.`));
+  if (rejected > 0) rest.push(said(`${String(rejected)} 项未通过。`, `Rejected: ${several(rejected, 'proposal')}.`));
+  if (undecided > 0) rest.push(said(`${String(undecided)} 项未形成决定。`, `No decision on ${several(undecided, 'proposal')}.`));
   // Where blank ballots do not count as taking part, one item can miss the two thirds that the others reach.
   rest.push(tooFew > 0 ? said(`${String(tooFew)} 项参与不足三分之二，没有形成有效决定。`, `Too few took part in ${several(tooFew, 'item')}.`) : QUORUM);
 
