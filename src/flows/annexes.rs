@@ -11,8 +11,8 @@ use crate::flows::audit::{self, Action};
 use crate::flows::files::{self, Kind, Owner, SanitisedFile};
 use crate::flows::polls::{self, Poll};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, expiry};
-use crate::store::file::{self, File};
 use crate::store::community;
+use crate::store::file::{self, File};
 
 /// The most annexes of a list or an entry, and the characters of a title.
 const MAX_NAMED: usize = 20;

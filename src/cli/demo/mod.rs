@@ -33,7 +33,7 @@ use clap::{Arg, ArgMatches, Command, value_parser};
 use rand_core::Rng as _;
 
 use super::client::Client;
-use super::service::say;
+use super::service::describe_start_fault;
 use super::terminal::print;
 use super::{Exit, Unusable, random};
 use crate::api::{Job, JobFailure, Keys, Rates, Running, Service, Settings, Sms, SpareSlip, Time, Tour};
@@ -180,18 +180,21 @@ impl Demo {
     }
 
     fn open(&self) -> Result<Service, Unusable> {
-        let service = Service::open(settings(&self.folder, &self.origin)).map_err(|fault| say(&fault, self.lang))?;
+        let service =
+            Service::open(settings(&self.folder, &self.origin)).map_err(|fault| describe_start_fault(&fault, self.lang))?;
         let service = service.with_version(super::version::label());
         Ok(service.with_tour(self.tour.clone()))
     }
 
     fn start(&mut self, service: Service) -> Result<(), Unusable> {
-        self.running = Some(service.start(&format!("127.0.0.1:{}", self.state.port)).map_err(|fault| say(&fault, self.lang))?);
+        self.running = Some(
+            service.start(&format!("127.0.0.1:{}", self.state.port)).map_err(|fault| describe_start_fault(&fault, self.lang))?,
+        );
         Ok(())
     }
 
     fn stop(&mut self) -> Result<(), Unusable> {
-        self.running.take().map_or(Ok(()), Running::stop).map_err(|fault| say(&fault, self.lang))
+        self.running.take().map_or(Ok(()), Running::stop).map_err(|fault| describe_start_fault(&fault, self.lang))
     }
 
     /// Whether a signal has stopped the service.
@@ -211,7 +214,7 @@ impl Demo {
         self.folder.clear();
         self.folder.write(CLOCK, format!("{}\n", days.roll.saturating_sub(now)).as_bytes())?;
         let service = self.open()?;
-        let link = service.invite_operator().map_err(|fault| say(&fault, lang))?;
+        let link = service.invite_operator().map_err(|fault| describe_start_fault(&fault, lang))?;
         self.start(service)?;
 
         let client = Client::new(self.origin.clone(), lang);

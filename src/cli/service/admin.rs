@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 
 use super::restore::describe_undone_changes;
-use super::{erase, options, say, sms};
+use super::{describe_start_fault, erase, options, sms};
 use crate::api::{Provider, Service};
 use crate::assembly::message::set::TemplateSet;
 use crate::cli::terminal::{print, printable, shown};
@@ -95,12 +95,12 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         return erase::run(&service, matches, lang);
     }
     if name == "confirm-clock" {
-        let now = service.confirm_clock().map_err(|fault| say(&fault, lang))?;
+        let now = service.confirm_clock().map_err(|fault| describe_start_fault(&fault, lang))?;
         print(&format!("{}: {now}\n", lang.pick("已确认时间", "the time is right")), lang)?;
         return Ok(Exit::Good);
     }
     if name == "invite" && matches.get_flag("first") {
-        if let Some(link) = service.invite_first_operator().map_err(|fault| say(&fault, lang))? {
+        if let Some(link) = service.invite_first_operator().map_err(|fault| describe_start_fault(&fault, lang))? {
             print(&format!("{}\n", *link), lang)?;
         }
         return Ok(Exit::Good);
@@ -111,12 +111,12 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         "invite" => service.invite_into(text("community"), text("role")),
         "reset-password" => service.reset_password(text("login")),
         _ => {
-            let changed = service.reseal().map_err(|fault| say(&fault, lang))?;
+            let changed = service.reseal().map_err(|fault| describe_start_fault(&fault, lang))?;
             print(&format!("{}: {changed}\n", lang.pick("重新加密", "sealed again")), lang)?;
             return Ok(Exit::Good);
         }
     };
-    let link = link.map_err(|fault| say(&fault, lang))?;
+    let link = link.map_err(|fault| describe_start_fault(&fault, lang))?;
     print(&format!("{}\n", *link), lang)?;
     Ok(Exit::Good)
 }
@@ -175,7 +175,7 @@ fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result
     let accept_loss = matches.get_flag("accept-loss");
     let mut paths: Vec<PathBuf> = matches.get_many::<PathBuf>("checkpoints").into_iter().flatten().cloned().collect();
     if let Some(folder) = options::backup_folder(matches) {
-        let waiting = service.list_waiting_polls().map_err(|fault| say(&fault, lang))?;
+        let waiting = service.list_waiting_polls().map_err(|fault| describe_start_fault(&fault, lang))?;
         // Keep a path whose existence cannot be checked, so that it causes an error instead of counting as a missing checkpoint.
         paths.extend(waiting.iter().map(|poll| folder.checkpoint_path(poll)).filter(|path| path.try_exists().unwrap_or(true)));
     }
@@ -184,7 +184,7 @@ fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result
         note.map_err(|fault| Unusable(format!("{}: {}", shown(path), printable(&fault.to_string(), 200))))
     };
     let notes = paths.iter().map(read).collect::<Result<Vec<Note>, Unusable>>()?;
-    service.record_proven_losses(&notes).map_err(|fault| say(&fault, lang))?;
+    service.record_proven_losses(&notes).map_err(|fault| describe_start_fault(&fault, lang))?;
     let mut answers = Vec::new();
     for (path, note) in paths.iter().zip(&notes) {
         let confirmed = service.confirm_log(note, accept_loss).map(|(poll, verdict)| (poll, Some(verdict)));
@@ -206,15 +206,15 @@ fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result
                 errors.push(describe_unaccepted_loss(&poll, entries, since, lang));
             }
             Ok((poll, verdict)) => messages.push(describe_possible_loss(&poll, verdict.as_ref(), lang)),
-            Err(fault) => errors.push(format!("{what}: {}", say(&fault, lang).0)),
+            Err(fault) => errors.push(format!("{what}: {}", describe_start_fault(&fault, lang).0)),
         }
     }
     // Several files for the same poll produce the same message.
     messages.dedup();
     errors.dedup();
-    let messages =
-        messages.concat() + &describe_undone_changes(service.possible_loss_since().map_err(|fault| say(&fault, lang))?, lang);
-    let waiting = service.list_unconfirmed_logs().map_err(|fault| say(&fault, lang))?;
+    let messages = messages.concat()
+        + &describe_undone_changes(service.possible_loss_since().map_err(|fault| describe_start_fault(&fault, lang))?, lang);
+    let waiting = service.list_unconfirmed_logs().map_err(|fault| describe_start_fault(&fault, lang))?;
     print(&messages, lang)?;
     if !errors.is_empty() {
         return Err(Unusable(errors.join("\n")));

@@ -2,7 +2,7 @@
 
 use clap::{Arg, ArgMatches, Command};
 
-use super::{options, say};
+use super::{describe_start_fault, options};
 use crate::api::Service;
 use crate::cli::terminal::{print, printable};
 use crate::cli::{Exit, Unusable};
@@ -19,8 +19,9 @@ pub(super) fn command(lang: Language) -> Command {
 
 pub(super) fn run(service: &Service, matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let text = |name: &str| matches.get_one::<String>(name).map(String::as_str);
-    let outcome =
-        service.erase_community(text("community").unwrap_or_default(), text("confirm")).map_err(|fault| say(&fault, lang))?;
+    let outcome = service
+        .erase_community(text("community").unwrap_or_default(), text("confirm"))
+        .map_err(|fault| describe_start_fault(&fault, lang))?;
     let message = printable(&lang.select(describe_outcome(&outcome)), 1000);
     if !matches!(outcome, EraseOutcome::Erased { .. }) {
         return Err(Unusable(message));

@@ -63,7 +63,7 @@ pub(super) fn run(name: &str, matches: &ArgMatches, lang: Language) -> Option<Re
 }
 
 /// Converts a service error into a message: a topic in the user's language, followed by the original error text.
-pub(super) fn say(fault: &StartFault, lang: Language) -> Unusable {
+pub(super) fn describe_start_fault(fault: &StartFault, lang: Language) -> Unusable {
     let head = match fault {
         StartFault::Secrets(_) => lang.pick("密钥不能用", "secrets"),
         StartFault::TestClock => lang.pick("测试时钟只能配合测试密钥", "test clock"),

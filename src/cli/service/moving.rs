@@ -3,7 +3,7 @@
 use clap::{Arg, ArgMatches, Command};
 use rand_core::Rng as _;
 
-use super::{options, say};
+use super::{describe_start_fault, options};
 use crate::cli::terminal::{print, printable};
 use crate::cli::{Exit, Unusable, random};
 use crate::election::language::Language;
@@ -27,7 +27,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         return Err(Unusable(advice.into()));
     }
     let mut source = options::connect(matches, lang)?;
-    let (mut target, _link) = Connection::open_with_timeout(to, None).map_err(|error| say(&error.into(), lang))?;
+    let (mut target, _link) =
+        Connection::open_with_timeout(to, None).map_err(|error| describe_start_fault(&error.into(), lang))?;
     let mut id = [0; 16];
     random(lang)?.fill_bytes(&mut id);
     let outcome =

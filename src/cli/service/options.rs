@@ -327,7 +327,7 @@ pub(super) fn replication(matches: &ArgMatches) -> Replication {
 /// Opens the service that the options describe.
 pub(super) fn service(matches: &ArgMatches, lang: Language) -> Result<Service, Unusable> {
     let opened = Service::open_with_replication(settings(matches, lang)?, replication(matches));
-    Ok(opened.map_err(|fault| super::say(&fault, lang))?.with_version(crate::cli::version::label()))
+    Ok(opened.map_err(|fault| super::describe_start_fault(&fault, lang))?.with_version(crate::cli::version::label()))
 }
 
 /// The SMS gateway's URL and the sender's signature.
@@ -394,14 +394,14 @@ pub(super) fn connect_with_link(matches: &ArgMatches, lang: Language) -> Result<
 }
 
 fn open_connection(matches: &ArgMatches, lang: Language) -> Result<(Connection, Link), Unusable> {
-    Connection::open_with_timeout(database(matches), None).map_err(|error| super::say(&error.into(), lang))
+    Connection::open_with_timeout(database(matches), None).map_err(|error| super::describe_start_fault(&error.into(), lang))
 }
 
 /// Runs `yepiao migrate`.
 pub(super) fn migrate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     check_sqlite_files(matches, false, lang)?;
     let (mut connection, _) = open_connection(matches, lang)?;
-    let done = store::migrate(&mut connection).map_err(|fault| super::say(&fault.into(), lang))?;
+    let done = store::migrate(&mut connection).map_err(|fault| super::describe_start_fault(&fault.into(), lang))?;
     let text = if done.is_empty() {
         lang.pick("已经是最新版本\n", "nothing to do\n").to_owned()
     } else {

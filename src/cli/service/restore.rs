@@ -12,7 +12,7 @@ use ring::digest::{SHA256, digest};
 use tempfile::TempPath;
 
 use super::backup::{create_temp_file_beside, describe_backup_fault, sync_and_rename, verify_audit_log};
-use super::{options, say};
+use super::{describe_start_fault, options};
 use crate::api::describe_time;
 use crate::cli::files::{fault, read};
 use crate::cli::terminal::{print, shown};
@@ -44,7 +44,7 @@ fn migrate_and_mark_restored(
     lang: Language,
 ) -> Result<Option<i64>, Unusable> {
     let now = i64::try_from(seconds_since_1970(lang)?).unwrap_or(0).saturating_mul(1000);
-    store::migrate(connection).map_err(|fault| say(&fault.into(), lang))?;
+    store::migrate(connection).map_err(|fault| describe_start_fault(&fault.into(), lang))?;
     let mut bytes = [0; 10];
     rng.fill_bytes(&mut bytes);
     let id = uuid::Builder::from_unix_timestamp_millis(u64::try_from(now).unwrap_or(0), &bytes).into_uuid().to_string();
@@ -52,7 +52,7 @@ fn migrate_and_mark_restored(
         restoration::mark_restored(connection, &id, now, source)?;
         Ok(restoration::latest(connection)?.and_then(|row| row.kept_until))
     });
-    marked.map_err(|error: StoreError| say(&error.into(), lang))
+    marked.map_err(|error: StoreError| describe_start_fault(&error.into(), lang))
 }
 
 /// Describes which changes after `since`, other than votes, a restore may have undone, and how to redo each.

@@ -9,7 +9,7 @@ use clap::ArgMatches;
 use crate::api::BackupFolder;
 use crate::cli::files::fault;
 use crate::cli::service::backup::{copy_sqlite, save_and_report, verify_audit_log};
-use crate::cli::service::{options, say};
+use crate::cli::service::{describe_start_fault, options};
 use crate::cli::terminal::{print, printable, shown};
 use crate::cli::{Exit, Unusable, seconds_since_1970};
 use crate::election::language::Language;
@@ -50,7 +50,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let is_sqlite = store::sqlite_path(url).is_some();
     let path = folder.backup_path(made_at, is_sqlite);
     let mut connection = options::connect(matches, lang)?;
-    let database_id = audit::database_id(&mut connection).map_err(|error| say(&error.into(), lang))?;
+    let database_id = audit::database_id(&mut connection).map_err(|error| describe_start_fault(&error.into(), lang))?;
     if folder.has_foreign_backups(database_id.as_deref()).map_err(to_folder_error)? {
         let what = lang.pick(
             "没有备份，也没有删除：这里的备份是另一个数据库的。原来的数据库丢了的话，请从备份恢复；确实要从头开始，请先把这些备份移到别处",

@@ -3,7 +3,7 @@
 use clap::{Arg, ArgMatches, Command, value_parser};
 use tracing_subscriber::EnvFilter;
 
-use super::{options, say};
+use super::{describe_start_fault, options};
 use crate::cli::terminal::complain;
 use crate::cli::{Exit, Unusable};
 use crate::election::language::Language;
@@ -77,8 +77,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let service = service.with_backup_folder(options::backup_folder(matches)).with_https_ca_file(options::https_ca_file(matches));
     let cache_bytes = matches.get_one::<u64>("cache-mib").map_or(DEFAULT_CACHE_BYTES, |mib| mib.saturating_mul(1 << 20));
     let service = service.with_cache_bytes(cache_bytes);
-    let running = service.start(listen).map_err(|fault| say(&fault, lang))?;
+    let running = service.start(listen).map_err(|fault| describe_start_fault(&fault, lang))?;
     complain(&format!("{} http://{}", lang.pick("正在监听", "listening on"), running.address()));
-    running.wait().map_err(|fault| say(&fault, lang))?;
+    running.wait().map_err(|fault| describe_start_fault(&fault, lang))?;
     Ok(Exit::Good)
 }

@@ -5,7 +5,7 @@ use std::io::{BufRead as _, IsTerminal as _, Read as _};
 use clap::{Arg, ArgMatches, Command};
 use zeroize::Zeroizing;
 
-use super::{options, say};
+use super::{describe_start_fault, options};
 use crate::api::{Keys, Provider, ProviderSettings, Service, SmsFault, SmsSender, StartFault, Way};
 use crate::cli::terminal::{complain, print, printable};
 use crate::cli::{Exit, Unusable};
@@ -76,7 +76,7 @@ fn describe_sms_fault(fault: &SmsFault, lang: Language) -> String {
 }
 
 fn to_settings_error(fault: &SmsFault, lang: Language) -> Unusable {
-    say(&StartFault::Sms(describe_sms_fault(fault, lang)), lang)
+    describe_start_fault(&StartFault::Sms(describe_sms_fault(fault, lang)), lang)
 }
 
 /// Parses the provider selected by `--sms-provider`.
@@ -91,8 +91,8 @@ pub(super) fn connect_provider(service: Service, matches: &ArgMatches, lang: Lan
 
 /// Builds a sender from the options, without a database.
 pub(super) fn build_sender(matches: &ArgMatches, keys: &Keys, lang: Language) -> Result<SmsSender, Unusable> {
-    let mut sender =
-        SmsSender::open(&options::sms(matches), keys, options::public_url(matches)).map_err(|fault| say(&fault, lang))?;
+    let mut sender = SmsSender::open(&options::sms(matches), keys, options::public_url(matches))
+        .map_err(|fault| describe_start_fault(&fault, lang))?;
     sender.set_templates(options::sms_templates(matches));
     sender.set_provider(&provider_settings(matches)).map_err(|fault| to_settings_error(&fault, lang))?;
     Ok(sender)

@@ -7,7 +7,7 @@ use zeroize::Zeroizing;
 use crate::api::{Keys, Provider, ProviderSettings, Sms, SmsFault, SmsLevel, SmsSender};
 use crate::assembly::message::set::{TemplateSet, template_title};
 use crate::assembly::message::signature;
-use crate::cli::service::say;
+use crate::cli::service::describe_start_fault;
 use crate::cli::service::setup::dialogue::Dialogue;
 use crate::cli::service::setup::install::SetupPlan;
 use crate::cli::service::setup::machine::Machine;
@@ -298,7 +298,7 @@ fn open_sender(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<SmsSender, U
     let value = |variable| plan.settings.get(variable).to_owned();
     let sms = Sms { url: Some(value("YEPIAO_SMS_URL")).filter(|url| !url.is_empty()), signature: value("YEPIAO_SMS_SIGNATURE") };
     let sender = SmsSender::open(&sms, &Keys::Text(plan.secrets.clone()), plan.settings.get("YEPIAO_PUBLIC_URL"));
-    let mut sender = sender.map_err(|fault| say(&fault, dialogue.lang))?;
+    let mut sender = sender.map_err(|fault| describe_start_fault(&fault, dialogue.lang))?;
     sender.set_templates(find_template_set(dialogue, &plan.settings)?);
     let settings = ProviderSettings {
         provider: value("YEPIAO_SMS_PROVIDER"),
