@@ -52,9 +52,15 @@ const leadsOn = computed(() => step.value?.take !== restart);
   <div class="demo-bar" @keydown.esc="isOpen = false">
     <div class="banner demo" role="note">
       <span class="demo-tag">{{ say(T.demo) }}</span>
-      <span class="grow" :class="{ crowded: step }">{{ say(T.noVoteCounts) }}<span v-if="service.clock" class="demo-clock">{{ say(T.clock) }} {{ say(short(moment(serviceNow()))) }}</span></span>
-      <button v-if="step" type="button" class="demo-button" :class="{ lit: leadsOn }" @click="step.take"><span>{{ say(step.name) }}<AppIcon v-if="leadsOn" :icon="ArrowRight" /></span></button>
-      <button type="button" class="demo-button" :aria-expanded="isOpen" @click="isOpen = !isOpen"><span>{{ say(T.roles) }}<AppIcon :icon="ChevronDown" /></span></button>
+      <span class="grow" :class="{ crowded: step }"
+        >{{ say(T.noVoteCounts) }}<span v-if="service.clock" class="demo-clock">{{ say(T.clock) }} {{ say(short(moment(serviceNow()))) }}</span></span
+      >
+      <button v-if="step" type="button" class="demo-button" :class="{ lit: leadsOn }" @click="step.take"
+        ><span>{{ say(step.name) }}<AppIcon v-if="leadsOn" :icon="ArrowRight" /></span></button
+      >
+      <button type="button" class="demo-button" :aria-expanded="isOpen" @click="isOpen = !isOpen"
+        ><span>{{ say(T.roles) }}<AppIcon :icon="ChevronDown" /></span></button
+      >
     </div>
     <template v-if="isOpen">
       <div class="demo-veil clear" @click="isOpen = false" />
