@@ -3,7 +3,7 @@
 //! Why a layer without files, clock or network: to believe a result, an auditor reads this module and [`crate::crypto`], and
 //! nothing else. Randomness and time are parameters, so every test is a calculation.
 //!
-//! `docs/architecture.md` says which files an auditor has to read, in which order, and which the audit does not use.
+//! `docs/develop/architecture.md` says which files an auditor has to read, in which order, and which the audit does not use.
 //!
 //! # Modules
 //!

@@ -28,7 +28,7 @@ pub(crate) enum MoveFault {
     )]
     SourceIsBackup,
     #[error(
-        "this database was moved to another PostgreSQL database; use that one, or see \"If the new database is lost\" in docs/move.md"
+        "this database was moved to another PostgreSQL database; use that one, or see \"If the new database is lost\" in docs/operate/move.md"
     )]
     MovedElsewhere,
     #[error("the PostgreSQL database has accounts or estates already; give a new, empty one")]

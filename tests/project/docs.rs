@@ -9,13 +9,20 @@ const FOLDERS: [&str; 8] = ["src/", "tests/", "docs/", "migrations/", "benches/"
 /// Made by a build, so not there in every checkout.
 const BUILT: &str = "src/web/dist";
 
+fn collect_pages(path: &Path, pages: &mut Vec<PathBuf>) {
+    if path.is_dir() {
+        fs::read_dir(path).unwrap().for_each(|entry| collect_pages(&entry.unwrap().path(), pages));
+    } else if path.extension().is_some_and(|extension| extension == "md") {
+        pages.push(path.to_owned());
+    }
+}
+
 fn pages() -> Vec<PathBuf> {
     let readmes = ["README.md", "README.zh-CN.md", "benches/README.md", "tests/released/README.md", "tests/vectors/README.md"];
     let mut pages: Vec<PathBuf> = readmes.map(PathBuf::from).into();
     pages.push("CHANGELOG.md".into());
-    for folder in ["docs", "docs/manual", ".github"] {
-        let files = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
-        pages.extend(files.filter(|path| path.extension().is_some_and(|extension| extension == "md")));
+    for folder in ["docs", ".github"] {
+        collect_pages(Path::new(folder), &mut pages);
     }
     pages.sort();
     pages

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const GLOSSARY: &str = "docs/glossary.md";
+const GLOSSARY: &str = "docs/reference/glossary.md";
 const SEARCHED: [&str; 6] = ["src", "src/web/src", "docs", ".github", "README.md", "README.zh-CN.md"];
 /// Unless `SEARCHED` names something inside.
 const SKIPPED: [&str; 2] = [GLOSSARY, "src/web"];

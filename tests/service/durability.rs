@@ -141,7 +141,7 @@ fn a_copy_of_a_busy_database_is_whole_and_a_restored_one_is_marked() {
     assert!(before.iter().all(|id| kept.contains(id)), "what was acknowledged before the copy began is in it");
 }
 
-/// As docs/backup.md and docs/operate.md say it: pg_dump while the service runs, pg_restore, `yepiao restore`.
+/// As docs/operate/backup.md and docs/operate/operate.md say it: pg_dump while the service runs, pg_restore, `yepiao restore`.
 #[test]
 #[ignore = "needs PostgreSQL"]
 fn a_dump_of_a_busy_postgres_is_whole_and_a_restored_one_is_marked() {

@@ -40,7 +40,7 @@ fn every_page_ends_with_the_numbers_and_the_offline_pages_keep_their_bytes() {
         assert!(without.text.contains("href=\"/privacy\"") && !without.text.contains("beian"), "{path}: {}", without.text);
         assert_ne!(without.etag(), page.etag(), "{path}");
     }
-    // Only the verifier differs from the build: it has the version, inserted as docs/pages.md says.
+    // Only the verifier differs from the build: it has the version, inserted as docs/develop/pages.md says.
     let version = program(&["--version"]).ok();
     let mark = format!("name=\"generator\" content=\"{}\"", version.trim_end());
     assert!(filed.get("/verify").text.contains(&mark));

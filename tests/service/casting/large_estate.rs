@@ -1,5 +1,5 @@
 //! A large estate from its roll to its filing bundle, with the time and the memory of every step, list, print and export. By hand, as
-//! `rate`: docs/performance.md says how.
+//! `rate`: docs/reference/performance.md says how.
 
 use std::cell::RefCell;
 use std::time::{Duration, Instant};

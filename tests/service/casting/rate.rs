@@ -1,5 +1,5 @@
 //! How many ballots a second, with the reference ballot (9 candidates of whom at most 5, and three matters: 19 ciphertexts). By hand,
-//! optimised, on a machine that does nothing else; bounded, and on the loopback only: docs/performance.md says how. The service is the
+//! optimised, on a machine that does nothing else; bounded, and on the loopback only: docs/reference/performance.md says how. The service is the
 //! program itself with everything on; the load runs beside it on the same cores.
 
 use std::io::{Read as _, Write as _};

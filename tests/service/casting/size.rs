@@ -1,4 +1,4 @@
-//! What a request costs in estates of 600, 6,000 and 60,000 flats. By hand, as `rate`: docs/performance.md says how.
+//! What a request costs in estates of 600, 6,000 and 60,000 flats. By hand, as `rate`: docs/reference/performance.md says how.
 
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};

@@ -55,7 +55,7 @@ fn the_clock_jumps(open: &Open<'_>) {
     assert_eq!(open.server.get(open.path("").trim_end_matches('/')).ok(200)["state"], "open");
 }
 
-/// Makes a backup and restores it elsewhere, as docs/backup.md says. Returns the restored database.
+/// Makes a backup and restores it elsewhere, as docs/operate/backup.md says. Returns the restored database.
 fn copy_database(server: &Server, spare: Option<&Database>) -> String {
     let file = server.folder().join("backup").display().to_string();
     let Some(spare) = spare else {

@@ -1,4 +1,4 @@
-/** Measures the owner's way on a slow phone: time to the first button, screens, taps and words. By hand: docs/performance.md. */
+/** Measures the owner's way on a slow phone: time to the first button, screens, taps and words. By hand: docs/reference/performance.md. */
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Program } from './program.ts';

@@ -1,4 +1,4 @@
-//! What many estates on one service cost, beside a few. By hand: `benches/city` runs it, and docs/performance.md says what it measures.
+//! What many estates on one service cost, beside a few. By hand: `benches/city` runs it, and docs/reference/performance.md says what it measures.
 
 mod gauges;
 mod large;

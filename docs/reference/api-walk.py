@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """One election through Yepiao's API, from registering the owners to verifying the signed result.
 
-    docs/api-walk.py
+    docs/reference/api-walk.py
 
 It starts a test service of its own on this machine, in a temporary folder, and removes both at the end. YEPIAO_PROGRAM names the
 program; the default is target/release/yepiao, or else `yepiao` on the PATH. An unexpected answer ends the walk with exit code 1.
@@ -357,7 +357,7 @@ class Client:
 
 
 def find_program():
-    built = Path(__file__).resolve().parent.parent / "target/release/yepiao"
+    built = Path(__file__).resolve().parents[2] / "target/release/yepiao"
     name = os.environ.get("YEPIAO_PROGRAM") or (str(built) if built.exists() else "yepiao")
     path = shutil.which(name)
     if path is None:
