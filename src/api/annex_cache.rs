@@ -7,7 +7,8 @@ use std::sync::Arc;
 use crate::api::counting::CachedFile;
 use crate::api::service::Service;
 use crate::api::{Result, transaction};
-use crate::flows::{Error, annexes, write_error};
+use crate::flows::voting::annexes;
+use crate::flows::{Error, write_error};
 use crate::store::file::File;
 
 /// Returns the content of a public annex.

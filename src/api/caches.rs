@@ -1,7 +1,7 @@
 //! What an instance keeps between requests, within the limit that the operator sets.
 
 use crate::api::open_files;
-use crate::flows::cache::{Cache, LoadSlots};
+use crate::flows::base::cache::{Cache, LoadSlots};
 
 /// Temporary files may take this many times the limit of the memory, because one large record has some hundred megabytes.
 const FILE_BYTES_FACTOR: u64 = 8;

@@ -29,11 +29,13 @@ use crate::api::service::Service;
 use crate::api::uploads::{Upload, Uploader};
 use crate::api::{Result, reply, transaction};
 use crate::election::language::Text;
-use crate::flows::access::{self, Caller};
-use crate::flows::idempotency::{self, IdempotentRequest, Reply};
-use crate::flows::password::{self, Password};
-use crate::flows::submission_limits::Submitter;
-use crate::flows::{Context, Error, Fault, Refusal, casting, files};
+use crate::flows::accounts::access::{self, Caller};
+use crate::flows::accounts::idempotency::{self, IdempotentRequest, Reply};
+use crate::flows::accounts::password::{self, Password};
+use crate::flows::base::files;
+use crate::flows::base::submission_limits::Submitter;
+use crate::flows::voting::casting;
+use crate::flows::{Context, Error, Fault, Refusal};
 use crate::store::StoreError;
 
 /// The `body` argument of [`Call::write_signed_in`] for requests without a body.

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::api::token::TokenService;
 use crate::election::rules::Identification;
-use crate::flows::casting::session::IdentifiedVoter;
+use crate::flows::voting::casting::session::IdentifiedVoter;
 
 /// Lifetime of a token in seconds. The voter gets a new token by proving possession of the credential again.
 const LIFETIME_SECS: i64 = 10 * 60;
@@ -99,7 +99,7 @@ impl TokenService {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::flows::secrets::Secrets;
+    use crate::flows::base::secrets::Secrets;
 
     const NOW: i64 = 1_800_000_000_000;
 

@@ -1,5 +1,5 @@
-//! Identifies voters through a real-name service (实名认证; level `official`). [`crate::flows::casting::official`] decides what
-//! to do with its report.
+//! Identifies voters through a real-name service (实名认证; level `official`). [`crate::flows::voting::casting::official`] decides
+//! what to do with its report.
 //!
 //! The real-name service is reached through an adapter, called the bridge. No provider's library is used, because every provider
 //! has its own interface and each operator uses only one provider. The voter's page links to the bridge with a reference that
@@ -35,7 +35,7 @@ use zeroize::Zeroizing;
 use crate::api::service::{Keys, StartFault};
 use crate::api::signature::{SignatureKeys, SignatureSubject, SignedRequest};
 use crate::api::urls;
-use crate::flows::secrets::Secrets;
+use crate::flows::base::secrets::Secrets;
 
 /// The placeholder for the reference in the configured URL.
 const REFERENCE_PLACEHOLDER: &str = "{reference}";

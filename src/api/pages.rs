@@ -29,7 +29,8 @@ use crate::api::site::privacy::{self, Recipients};
 use crate::api::site::{Site, privacy_path};
 use crate::crypto::hash::Digest;
 use crate::election::language::Language;
-use crate::flows::{communities, polls};
+use crate::flows::accounts::communities;
+use crate::flows::voting::polls;
 
 // Defines `struct Built`, which embeds the folder that `build.rs` chose.
 include!(concat!(env!("OUT_DIR"), "/pages.rs"));

@@ -11,7 +11,7 @@ use crate::api::Result;
 use crate::api::stream::StreamingBody;
 use crate::crypto::hash::Digest;
 use crate::flows::ResultExt as _;
-use crate::flows::idempotency::Reply;
+use crate::flows::accounts::idempotency::Reply;
 
 const PAGE_POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'";
 

@@ -8,13 +8,15 @@ use actix_web::web;
 use crate::api::clock::to_rfc3339;
 use crate::api::service::Service;
 use crate::api::{disk, problem, transaction};
-use crate::flows::casting::reminders;
-use crate::flows::clock::ClockJump;
-use crate::flows::opening::schedule::{self, Timer};
-use crate::flows::opening::voters;
-use crate::flows::retention::erasure;
-use crate::flows::rolls::create;
-use crate::flows::{Error, clock, rehearsals};
+use crate::flows::Error;
+use crate::flows::base::clock;
+use crate::flows::base::clock::ClockJump;
+use crate::flows::owners::rolls::create;
+use crate::flows::upkeep::rehearsals;
+use crate::flows::upkeep::retention::erasure;
+use crate::flows::voting::casting::reminders;
+use crate::flows::voting::opening::schedule::{self, Timer};
+use crate::flows::voting::opening::voters;
 use crate::store::{self, Millis};
 
 /// Pause between two checks.
@@ -92,12 +94,13 @@ fn run_due_jobs(service: &Service, should_log: bool, backlog: &mut Backlog) {
 
 /// Applies the elections that an older program made final, which knew of no terms.
 fn update_terms(service: &Service) {
-    let communities = match transaction::read(service, crate::flows::terms::list_communities_with_unapplied_polls) {
+    let communities = match transaction::read(service, crate::flows::governance::terms::list_communities_with_unapplied_polls) {
         Ok(communities) => communities,
         Err(error) => return tracing::error!(%error, "final elections cannot be read"),
     };
     for community in communities {
-        if let Err(error) = transaction::write(service, |ctx| crate::flows::terms::apply_final_polls(ctx, &community)) {
+        if let Err(error) = transaction::write(service, |ctx| crate::flows::governance::terms::apply_final_polls(ctx, &community))
+        {
             tracing::error!(%community, %error, "a final election cannot be applied to the committee's term");
         }
     }

@@ -27,15 +27,16 @@ use crate::api::{problem, schedule, transaction, urls};
 use crate::assembly::message::set::TemplateSet;
 use crate::election::log::note::Note;
 use crate::election::rules::HolidayTable;
-use crate::flows::cache::DEFAULT_CACHE_BYTES;
-use crate::flows::log::RestoreVerdict;
-use crate::flows::log::continuity::{Replication, WrittenHeads};
-use crate::flows::password::HashCost;
-use crate::flows::retention::estate;
-use crate::flows::roles::Role;
-use crate::flows::secrets::{Secrets, SecretsFault};
-use crate::flows::vault::{Vault, VaultFault};
-use crate::flows::{self, Context, Error, Fault, Refusal, invite};
+use crate::flows::accounts::invite;
+use crate::flows::accounts::password::HashCost;
+use crate::flows::accounts::roles::Role;
+use crate::flows::base::cache::DEFAULT_CACHE_BYTES;
+use crate::flows::base::secrets::{Secrets, SecretsFault};
+use crate::flows::base::vault::{Vault, VaultFault};
+use crate::flows::upkeep::retention::estate;
+use crate::flows::voting::log::RestoreVerdict;
+use crate::flows::voting::log::continuity::{Replication, WrittenHeads};
+use crate::flows::{self, Context, Error, Fault, Refusal};
 use crate::store::{self, Connection, MigrationFault, Pool, StoreError, TextEnum, restoration};
 
 /// How many times a command tries to write if a running service keeps the database busy.
@@ -224,7 +225,7 @@ impl Service {
     pub(crate) fn send_test_sms(&self, phone: &str) -> Result<String, SmsFault> {
         let code = self.sms.send_test(phone, self.now())?;
         // The message is out in any case, and holds also end by themselves.
-        if let Err(fault) = self.run_flow(flows::sms_holds::lift_all) {
+        if let Err(fault) = self.run_flow(flows::owners::sms_holds::lift_all) {
             tracing::error!(%fault, "held messages cannot be released");
         }
         Ok(code)
@@ -315,7 +316,7 @@ impl Service {
         for name in store::migrate(&mut connection)? {
             tracing::info!(name, "migration applied");
         }
-        if let Some([chinese, english]) = flows::moving::find_startup_blocker(&mut connection)? {
+        if let Some([chinese, english]) = flows::upkeep::moving::find_startup_blocker(&mut connection)? {
             return Err(StartFault::Database(format!("{chinese} ({english})")));
         }
         drop(connection);
@@ -428,7 +429,7 @@ impl Service {
         for column in store::sealed::COLUMNS {
             let mut after = String::new();
             loop {
-                let (next, count) = self.run_flow(|ctx| flows::reseal::reseal_column(ctx, *column, &after))?;
+                let (next, count) = self.run_flow(|ctx| flows::upkeep::reseal::reseal_column(ctx, *column, &after))?;
                 changed = changed.saturating_add(count);
                 match next {
                     Some(next) => after = next,
@@ -457,7 +458,7 @@ impl Service {
     /// [`Self::confirm_log`] reports them.
     pub(crate) fn record_proven_losses(&self, notes: &[Note]) -> Result<(), StartFault> {
         for note in notes {
-            self.run_flow(|ctx| match flows::log::record_proven_loss(ctx, note, flows::opening::load_log_key) {
+            self.run_flow(|ctx| match flows::voting::log::record_proven_loss(ctx, note, flows::voting::opening::load_log_key) {
                 Err(Error::Refused(_)) => Ok(()),
                 result => result,
             })?;
@@ -473,12 +474,14 @@ impl Service {
 
     /// Confirms one restored log against its latest signed checkpoint or receipt. Returns the poll's id and the verdict.
     pub(crate) fn confirm_log(&self, checkpoint: &Note, accept_loss: bool) -> Result<(String, RestoreVerdict), StartFault> {
-        self.run_flow_with_message(|ctx| flows::log::confirm_restore(ctx, checkpoint, accept_loss, flows::opening::load_log_key))
+        self.run_flow_with_message(|ctx| {
+            flows::voting::log::confirm_restore(ctx, checkpoint, accept_loss, flows::voting::opening::load_log_key)
+        })
     }
 
     /// Resumes a restored log for which nobody has a checkpoint.
     pub(crate) fn resume_without_checkpoint(&self, poll: &str, accept_loss: bool) -> Result<Option<RestoreVerdict>, StartFault> {
-        self.run_flow_with_message(|ctx| flows::log::resume_without_checkpoint(ctx, poll, accept_loss))
+        self.run_flow_with_message(|ctx| flows::voting::log::resume_without_checkpoint(ctx, poll, accept_loss))
     }
 
     /// Like [`Self::list_unconfirmed_logs`], but it never ends the restore.
@@ -488,12 +491,12 @@ impl Service {
 
     /// Lists the polls whose restored log has not yet been confirmed with a checkpoint.
     pub(crate) fn list_unconfirmed_logs(&self) -> Result<Vec<String>, StartFault> {
-        self.run_flow(flows::log::waiting_polls)
+        self.run_flow(flows::voting::log::waiting_polls)
     }
 
     /// Accepts the machine's time as correct, even if it differs greatly from the latest time that the service has seen.
     pub(crate) fn confirm_clock(&self) -> Result<String, StartFault> {
-        self.run_flow(flows::clock::confirm)?;
+        self.run_flow(flows::base::clock::confirm)?;
         Ok(to_rfc3339(self.now()))
     }
 
@@ -509,9 +512,9 @@ impl Service {
     /// not checked.
     pub(super) fn check_clock(&self, is_starting: bool) -> Result<(), StartFault> {
         if self.clock.is_movable() {
-            return self.run_flow(flows::clock::disable);
+            return self.run_flow(flows::base::clock::disable);
         }
-        if let Some(jump) = self.run_flow(if is_starting { flows::clock::start } else { flows::clock::resume })? {
+        if let Some(jump) = self.run_flow(if is_starting { flows::base::clock::start } else { flows::base::clock::resume })? {
             schedule::log_clock_jump(jump);
         }
         Ok(())

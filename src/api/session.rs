@@ -10,7 +10,7 @@ use crate::api::call::{Answer, Call};
 use crate::api::clock::to_rfc3339;
 use crate::api::problem::Code;
 use crate::api::token::LIFETIME_SECS;
-use crate::flows::session::SessionTokens;
+use crate::flows::accounts::session::SessionTokens;
 
 pub(super) const COOKIE_NAME: &str = "yepiao_refresh";
 const COOKIE_PATH: &str = "/api/v1/sessions";

@@ -11,7 +11,7 @@ use std::sync::Arc;
 use ring::hmac;
 use zeroize::Zeroizing;
 
-use crate::flows::secrets::KeyRing;
+use crate::flows::base::secrets::KeyRing;
 
 /// Maximum difference between a request's timestamp and the clock, in seconds. Requests outside it are refused, to limit replays.
 const MAX_CLOCK_SKEW_SECS: u64 = 300;
@@ -103,7 +103,7 @@ impl<'r> SignedRequest<'r> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::flows::secrets::Secrets;
+    use crate::flows::base::secrets::Secrets;
 
     const NOW: i64 = 1_800_000_000;
 

@@ -13,7 +13,7 @@ use jsonwebtoken::{Algorithm, AlgorithmFamily, DecodingKey, EncodingKey, Header,
 use serde::{Deserialize, Serialize};
 
 use crate::crypto::ed25519::{SigningKey, VerifyingKey};
-use crate::flows::secrets::Secrets;
+use crate::flows::base::secrets::Secrets;
 
 pub(super) const LIFETIME_SECS: i64 = 15 * 60;
 const AUDIENCE: &str = "staff";

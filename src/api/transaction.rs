@@ -9,7 +9,7 @@ use chacha20::ChaCha20Rng;
 use rand_core::SeedableRng as _;
 
 use crate::api::service::Service;
-use crate::flows::log::continuity;
+use crate::flows::voting::log::continuity;
 use crate::flows::{Context, Error, Fault, ResultExt as _};
 use crate::store::identity::Identity;
 use crate::store::{self, Connection, StoreError};

@@ -13,7 +13,7 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 use crate::api::limits::client_network;
 use crate::api::problem::Code;
-use crate::flows::files::SanitisedFile;
+use crate::flows::base::files::SanitisedFile;
 
 /// How long a request waits for an upload slot. Its body is not read while it waits.
 const SLOT_TIMEOUT: Duration = Duration::from_secs(60);

@@ -7,106 +7,30 @@
 //! [`Error::Internal`] is a failure of the program or the machine and is only logged. An error rolls back the transaction, so a
 //! refusal that must be stored (such as a failed sign-in attempt) is returned inside `Ok` instead.
 //!
-//! Only [`access`] checks rights. A flow that reads or changes a community's data takes an [`access::CommunityAccess`], which
-//! only [`access`] can create.
+//! Only [`access`](accounts::access) checks rights. A flow that reads or changes a community's data takes an
+//! [`accounts::access::CommunityAccess`], which only [`access`](accounts::access) can create.
 
-pub(crate) mod access;
-pub(crate) mod annexes;
-pub(crate) mod audit;
-pub(crate) mod audit_list;
-pub(crate) mod board;
-pub(crate) mod buildings;
-pub(crate) mod cache;
-pub(crate) mod card;
-pub(crate) mod casting;
-pub(crate) mod claimed_identity;
-pub(crate) mod claims;
-pub(crate) mod clock;
-pub(crate) mod codes;
-pub(crate) mod column;
-pub(crate) mod committee;
-pub(crate) mod communities;
-pub(crate) mod counting;
-pub(crate) mod demo;
-pub(crate) mod documents;
-pub(crate) mod doors;
-pub(crate) mod duties;
-pub(crate) mod estate_rules;
-mod estate_search;
-pub(crate) mod expiry;
-mod fault;
-pub(crate) mod fields;
-pub(crate) mod files;
-pub(crate) mod filing;
-pub(crate) mod idempotency;
-pub(crate) mod invite;
-pub(crate) mod issues;
-pub(crate) mod join;
-pub(crate) mod law;
-pub(crate) mod limits;
-pub(crate) mod lists;
-pub(crate) mod log;
-pub(crate) mod mandates;
-pub(crate) mod masked_lists;
-pub(crate) mod me;
-pub(crate) mod meetings;
-pub(crate) mod memos;
-mod message_spacing;
-pub(crate) mod messages;
-pub(crate) mod moving;
-pub(crate) mod next_vote;
-pub(crate) mod nominations;
-pub(crate) mod notices;
-pub(crate) mod objections;
-pub(crate) mod offices;
-pub(crate) mod opening;
-pub(crate) mod overview;
+pub(crate) mod accounts;
+pub(crate) mod base;
+pub(crate) mod governance;
 pub(crate) mod owners;
-pub(crate) mod paper;
-pub(crate) mod password;
-pub(crate) mod petitions;
-pub(crate) mod polls;
 mod reactions;
-mod refusal;
-pub(crate) mod rehearsal;
-pub(crate) mod rehearsals;
-pub(crate) mod reseal;
-pub(crate) mod restart;
-pub(crate) mod retention;
-pub(crate) mod review;
-pub(crate) mod roles;
-pub(crate) mod rolls;
-pub(crate) mod secrecy;
-pub(crate) mod secrets;
-pub(crate) mod session;
-pub(crate) mod shares;
-pub(crate) mod sign_in;
-pub(crate) mod sms_holds;
-pub(crate) mod sms_reports;
-pub(crate) mod staff;
-pub(crate) mod statement;
-pub(crate) mod submission_limits;
-pub(crate) mod system;
-pub(crate) mod tasks;
-pub(crate) mod terms;
-pub(crate) mod ties;
-pub(crate) mod timeline;
-mod token;
-pub(crate) mod vault;
+pub(crate) mod upkeep;
+pub(crate) mod voting;
 
 use std::num::TryFromIntError;
 
-pub(crate) use access::CommunityAccess;
-use cache::Cache;
-use chacha20::ChaCha20Rng;
-pub(crate) use fault::{Fault, Faults, ResultExt, write_error};
-use rand_core::Rng as _;
+pub(crate) use accounts::access::CommunityAccess;
+pub(crate) use accounts::roles::Right;
+use base::cache::Cache;
+pub(crate) use base::fault::{Fault, Faults, ResultExt, write_error};
 #[cfg(test)]
-pub(crate) use refusal::Samples;
-pub(crate) use refusal::{Description, Explanation, FieldFault, InvalidField, Refusal, refusals};
-pub(crate) use roles::Right;
-pub(crate) use vault::StorageLocation;
-use vault::{Vault, VaultFault};
+pub(crate) use base::refusal::Samples;
+pub(crate) use base::refusal::{Description, Explanation, FieldFault, InvalidField, Refusal, refusals};
+pub(crate) use base::vault::StorageLocation;
+use base::vault::{Vault, VaultFault};
+use chacha20::ChaCha20Rng;
+use rand_core::Rng as _;
 
 use crate::election::language::Text;
 use crate::election::rules::HolidayTable;
@@ -186,9 +110,9 @@ pub(crate) struct Context<'w> {
     /// What is kept in memory between requests.
     pub(crate) cache: &'w Cache,
     /// Which SMS can be sent.
-    pub(crate) sms: messages::Coverage,
+    pub(crate) sms: owners::messages::Coverage,
     /// The rights that were checked so far in this transaction.
-    pub(crate) checked_rights: Vec<access::CheckedRight>,
+    pub(crate) checked_rights: Vec<accounts::access::CheckedRight>,
 }
 
 impl Context<'_> {
@@ -205,6 +129,15 @@ impl Context<'_> {
 impl<'w> Context<'w> {
     /// A context without a holiday table, which can send codes and notices.
     fn for_test(conn: &'w mut Connection, now: Millis, rng: &'w mut ChaCha20Rng, vault: &'w Vault, cache: &'w Cache) -> Self {
-        Self { conn, now, rng, vault, holidays: None, cache, sms: messages::Coverage::Notices, checked_rights: Vec::new() }
+        Self {
+            conn,
+            now,
+            rng,
+            vault,
+            holidays: None,
+            cache,
+            sms: owners::messages::Coverage::Notices,
+            checked_rights: Vec::new(),
+        }
     }
 }

@@ -2,11 +2,13 @@
 //!
 //! Each function runs inside its caller's transaction, at the place of the call, so the caller decides the order of the locks.
 
-use crate::flows::objections::{self, ObjectionInput};
-use crate::flows::roles::Role;
-use crate::flows::statement::Statement;
-use crate::flows::submission_limits::Submitter;
-use crate::flows::{CommunityAccess, Context, Result, polls, terms};
+use crate::flows::accounts::roles::Role;
+use crate::flows::base::statement::Statement;
+use crate::flows::base::submission_limits::Submitter;
+use crate::flows::governance::terms;
+use crate::flows::voting::objections::{self, ObjectionInput};
+use crate::flows::voting::polls;
+use crate::flows::{CommunityAccess, Context, Result};
 use crate::store::objection::ObjectionTopic;
 
 /// A person is about to lose a role: they are dismissed from the polls in which they have it.

@@ -1,4 +1,4 @@
-//! Rows of the audit log. [`crate::flows::audit`] defines how they are chained.
+//! Rows of the audit log. [`crate::flows::accounts::audit`] defines how they are chained.
 
 use crate::store::prelude::*;
 use crate::store::schema::{audit_entries, chains};

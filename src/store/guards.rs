@@ -2,7 +2,7 @@
 //! defined here and not in `migrations/`, and created again at every start.
 //!
 //! They protect against bugs and careless manual changes. A database administrator can drop them, but the audit log's hash chain
-//! ([`crate::flows::audit`]) then shows the change. Only erasure disables them ([`super::wipe`]).
+//! ([`crate::flows::accounts::audit`]) then shows the change. Only erasure disables them ([`super::wipe`]).
 
 use diesel::connection::SimpleConnection as _;
 use diesel::sql_types::BigInt;

@@ -1,5 +1,5 @@
-//! The public logs: their leaves, the Merkle tree and each voter's participation. [`crate::flows::log`] decides which entries are
-//! allowed.
+//! The public logs: their leaves, the Merkle tree and each voter's participation. [`crate::flows::voting::log`] decides which
+//! entries are allowed.
 
 use std::ops::Range;
 

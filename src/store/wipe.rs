@@ -1,5 +1,5 @@
-//! Permanently deletes the personal data of a poll, or a community with all its data. [`crate::flows::retention`] decides when
-//! this happens.
+//! Permanently deletes the personal data of a poll, or a community with all its data. [`crate::flows::upkeep::retention`] decides
+//! when this happens.
 
 use std::collections::HashSet;
 

@@ -79,7 +79,7 @@ fn git_and_docker_leave_out_secrets_and_dumps() {
         }
         // Git refuses to add what is ignored.
         fs::create_dir_all(folder.path().join("src/flows")).unwrap();
-        fs::write(folder.path().join("src/flows/secrets.rs"), "").unwrap();
-        run_git(folder.path(), &["add", "src/flows/secrets.rs"]);
+        fs::write(folder.path().join("src/flows/base/secrets.rs"), "").unwrap();
+        run_git(folder.path(), &["add", "src/flows/base/secrets.rs"]);
     }
 }

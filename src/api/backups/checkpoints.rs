@@ -15,7 +15,8 @@ use crate::api::service::Service;
 use crate::api::transaction;
 use crate::election::log::checkpoint::Checkpoint;
 use crate::election::log::note::Note;
-use crate::flows::{Error, Refusal, log};
+use crate::flows::voting::log;
+use crate::flows::{Error, Refusal};
 
 /// Pause between two rounds.
 const SAVE_INTERVAL: Duration = Duration::from_secs(5);

@@ -30,8 +30,8 @@ use crate::api::service::Service;
 use crate::api::{Result, transaction};
 use crate::election::ballot::Ballot;
 use crate::election::ballot::hints::{HintedBallot, Submission};
-use crate::flows::casting::cast::IncomingBallot;
-use crate::flows::casting::{self, CastingPoll};
+use crate::flows::voting::casting::cast::IncomingBallot;
+use crate::flows::voting::casting::{self, CastingPoll};
 use crate::flows::{Error, Refusal};
 
 /// Maximum number of waiting ballots. Above this, callers are asked to try again.

@@ -13,9 +13,10 @@ use crate::election::ballot::BallotFault;
 use crate::election::ballot::check::check_listed;
 use crate::election::ballot::hints::admit_batch;
 use crate::election::log::leaf::Leaf;
-use crate::flows::casting::CastingPoll;
-use crate::flows::casting::cast::{self, Locking, PollBallots};
-use crate::flows::{Context, Error, Fault, Refusal, log};
+use crate::flows::voting::casting::CastingPoll;
+use crate::flows::voting::casting::cast::{self, Locking, PollBallots};
+use crate::flows::voting::log;
+use crate::flows::{Context, Error, Fault, Refusal};
 use crate::store::StoreError;
 
 /// Larger batches gain little and delay the first ballot. Waiting helps because each batch, however small, costs a transaction

@@ -8,7 +8,7 @@ use crate::api::checks::{Finding, Setup, Topic};
 use crate::api::clock::describe_time;
 use crate::election::language::Text;
 use crate::election::time::HOUR_MS;
-use crate::flows::audit;
+use crate::flows::accounts::audit;
 use crate::store::{self, Connection, Millis};
 
 /// One night without a backup is forgiven.

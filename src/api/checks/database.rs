@@ -4,9 +4,12 @@ use crate::api::checks::finding::Subject;
 use crate::api::checks::{Finding, Level, Setup, Topic, backup};
 use crate::api::clock::describe_time;
 use crate::election::language::Text;
-use crate::flows::log::continuity::Replication;
-use crate::flows::polls::{self, MissingHolidays};
-use crate::flows::{audit, clock, messages, moving, sms_holds};
+use crate::flows::accounts::audit;
+use crate::flows::base::clock;
+use crate::flows::owners::{messages, sms_holds};
+use crate::flows::upkeep::moving;
+use crate::flows::voting::log::continuity::Replication;
+use crate::flows::voting::polls::{self, MissingHolidays};
 use crate::store::identity::{self, Identity};
 use crate::store::{self, Connection, Link, Millis, StoreError, restoration};
 

@@ -20,7 +20,7 @@ use crate::api::gateway::SmsSender;
 use crate::api::{BackupFolder, Site};
 use crate::election::language::Text;
 use crate::election::rules::HolidayTable;
-use crate::flows::log::continuity::Replication;
+use crate::flows::voting::log::continuity::Replication;
 use crate::store::{Connection, Link, Millis};
 
 /// The advice for a setting that cannot be used.

@@ -4,8 +4,9 @@ use actix_web::http::header;
 
 use crate::api::call::Call;
 use crate::api::problem::Problem;
-use crate::flows::retention::record::{self, Audience};
-use crate::flows::{Refusal, polls};
+use crate::flows::Refusal;
+use crate::flows::upkeep::retention::record::{self, Audience};
+use crate::flows::voting::polls;
 
 /// Returns who may currently download the record of a public poll.
 pub(in crate::api) async fn find_audience(call: &Call, poll: &str) -> Result<Audience, Problem> {

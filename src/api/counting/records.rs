@@ -9,8 +9,8 @@ use std::sync::Arc;
 use crate::api::service::Service;
 use crate::api::{Result, transaction};
 use crate::crypto::hash::{Digest, Hasher};
-use crate::flows::cache::Cached;
-use crate::flows::counting::{self, OutputFiles, RecordStage};
+use crate::flows::base::cache::Cached;
+use crate::flows::voting::counting::{self, OutputFiles, RecordStage};
 use crate::flows::{Error, write_error};
 
 /// Chunk size for reading and hashing a file.

@@ -8,7 +8,7 @@ use actix_web::web;
 use crate::api::counting::records::{RecordFiles, create_temp_files};
 use crate::api::service::Service;
 use crate::api::{Result, transaction};
-use crate::flows::counting::{self, DueStep, RecordStage, Step};
+use crate::flows::voting::counting::{self, DueStep, RecordStage, Step};
 use crate::flows::{Error, Fault, write_error};
 
 /// Pause between two checks.

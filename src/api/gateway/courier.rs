@@ -12,7 +12,7 @@ use crate::api::gateway::{Gateway, outcome_label, reports};
 use crate::api::service::Service;
 use crate::api::transaction;
 use crate::flows::Error;
-use crate::flows::messages::{self, OutgoingMessage, SendOutcome};
+use crate::flows::owners::messages::{self, OutgoingMessage, SendOutcome};
 use crate::store;
 use crate::store::TextEnum;
 

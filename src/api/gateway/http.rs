@@ -7,7 +7,7 @@ use ureq::tls::{Certificate, PemItem, RootCerts, TlsConfig, parse_pem};
 
 use crate::api::gateway::SmsFault;
 
-/// Timeout for a reply. An attempt, with the questions that precede it, ends before [`crate::flows::messages::LEASE_MS`].
+/// Timeout for a reply. An attempt, with the questions that precede it, ends before [`crate::flows::owners::messages::LEASE_MS`].
 const TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Builds a client that trusts these authorities.

@@ -1,4 +1,4 @@
-//! Sends SMS. [`crate::flows::messages`] creates and schedules the messages and handles the results.
+//! Sends SMS. [`crate::flows::owners::messages`] creates and schedules the messages and handles the results.
 //!
 //! Messages go to a built-in [`provider`] or to the operator's own gateway, whose format is in [`webhook`] and below. For the demo
 //! and for tests, where nothing may reach a real phone, the [`outbox`] keeps messages in memory.
@@ -42,8 +42,8 @@ use crate::assembly::message::set::{Registration, TemplateSet};
 use crate::assembly::message::template::Rendered;
 use crate::assembly::message::text::{Text, Values};
 use crate::election::language;
-use crate::flows::messages::{Coverage, OutgoingMessage, SendOutcome, Topic};
-use crate::flows::secrets::{Secrets, SmsKeys};
+use crate::flows::base::secrets::{Secrets, SmsKeys};
+use crate::flows::owners::messages::{Coverage, OutgoingMessage, SendOutcome, Topic};
 
 /// Settings for sending SMS.
 #[derive(Debug, Clone)]

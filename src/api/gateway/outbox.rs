@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use serde::Serialize;
 
 use crate::api::gateway::{Gateway, GatewayMessage};
-use crate::flows::messages::SendOutcome;
+use crate::flows::owners::messages::SendOutcome;
 
 /// Maximum number of stored messages; the oldest are dropped.
 const MAX_MESSAGES: usize = 1000;

@@ -3,8 +3,9 @@
 use crate::api::gateway::provider::ErrorClass;
 use crate::api::service::Service;
 use crate::api::transaction;
-use crate::flows::messages::{OutgoingMessage, SendOutcome};
-use crate::flows::{Error, sms_reports};
+use crate::flows::Error;
+use crate::flows::owners::messages::{OutgoingMessage, SendOutcome};
+use crate::flows::owners::sms_reports;
 use crate::store;
 
 /// Fetches the next report that is due. Returns whether there was anything to do.

@@ -24,7 +24,7 @@ use ureq::http::{HeaderMap, StatusCode, header};
 use crate::api::gateway::{Gateway, GatewayMessage, SecretBytes, SmsFault, Values, http};
 use crate::api::signature::{KEY_HEADER, SIGNATURE_HEADER, SignatureKeys, SignatureSubject, TIMESTAMP_HEADER};
 use crate::api::urls;
-use crate::flows::messages::SendOutcome;
+use crate::flows::owners::messages::SendOutcome;
 
 /// A gateway reached by HTTP.
 pub(super) struct Webhook {

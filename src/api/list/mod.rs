@@ -22,8 +22,8 @@ use crate::api::problem::requested_language;
 use crate::api::{Result, reply};
 use crate::assembly::search::Search;
 use crate::election::language::Text;
-use crate::flows::access::Caller;
-use crate::flows::audit::{self, Action};
+use crate::flows::accounts::access::Caller;
+use crate::flows::accounts::audit::{self, Action};
 use crate::flows::{Context, Error, ResultExt as _};
 use crate::store::Millis;
 

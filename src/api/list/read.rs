@@ -7,8 +7,9 @@ use crate::api::Result;
 use crate::api::list::query::{ListQuery, Selection, invalid_param};
 use crate::api::list::{ListRow, Order, pad_for_sorting};
 use crate::api::problem::Code;
-use crate::flows::audit::Action;
-use crate::flows::{CommunityAccess, Context, Error, communities};
+use crate::flows::accounts::audit::Action;
+use crate::flows::accounts::communities;
+use crate::flows::{CommunityAccess, Context, Error};
 
 /// Number of rows per batch when a whole list is searched.
 const BATCH_SIZE: usize = 2000;

@@ -8,8 +8,8 @@ use std::io::Cursor;
 use image::codecs::jpeg::JpegEncoder;
 use image::{DynamicImage, ImageDecoder as _, ImageError, ImageFormat, ImageReader, Limits, Rgb, RgbImage, Rgba};
 
-use crate::flows::files::{ImageEncoder, MediaType, PictureFault};
-use crate::flows::limits::MAX_PICTURE_PIXELS;
+use crate::flows::base::files::{ImageEncoder, MediaType, PictureFault};
+use crate::flows::base::limits::MAX_PICTURE_PIXELS;
 
 /// Maximum width or height in pixels. No phone camera produces more.
 const MAX_SIDE_PX: u32 = 16_000;

@@ -3,7 +3,7 @@
 use image::{ImageBuffer, ImageEncoder as _, Luma};
 
 use super::*;
-use crate::flows::files::{self, Kind};
+use crate::flows::base::files::{self, Kind};
 
 /// Red on the left, blue on the right, to show how it was rotated.
 fn two_colours(width: u32, height: u32) -> RgbImage {

@@ -4,8 +4,8 @@ use maud::{Markup, html};
 
 use crate::api::print::annexes::Header;
 use crate::api::print::{Document, QrLink, annexes, shorten_digest};
-use crate::flows::annexes::{self as files, PlacedAnnex};
-use crate::flows::polls::Poll;
+use crate::flows::voting::annexes::{self as files, PlacedAnnex};
+use crate::flows::voting::polls::Poll;
 
 /// The sentence that says where printed copies of the annexes are. Empty if the poll has no annexes.
 pub(in crate::api) fn describe_copies(poll: &Poll) -> String {

@@ -6,7 +6,7 @@ use crate::api::print::annexes::Header;
 use crate::api::print::notice::NoticePage;
 use crate::api::print::{Document, QrLink, heading, render_qr, shares};
 use crate::api::service::Service;
-use crate::flows::board::{self, PostedEntry};
+use crate::flows::governance::board::{self, PostedEntry};
 use crate::flows::{Context, Error, Refusal};
 use crate::store::community::Community;
 

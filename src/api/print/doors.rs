@@ -6,10 +6,10 @@ use maud::{Markup, html};
 use crate::api::print::{Document, PAGE_NUMBER_STYLE};
 use crate::election::rules::Calendar;
 use crate::election::weight::SquareMetres;
-use crate::flows::doors::register::RegisterRow;
-use crate::flows::doors::visits::Outcome;
-use crate::flows::doors::{Household, Visit};
-use crate::flows::opening::deliveries::{DeliveryMethod, State};
+use crate::flows::voting::doors::register::RegisterRow;
+use crate::flows::voting::doors::visits::Outcome;
+use crate::flows::voting::doors::{Household, Visit};
+use crate::flows::voting::opening::deliveries::{DeliveryMethod, State};
 
 pub(super) const STYLE: &str = include_str!("styles/doors.css");
 

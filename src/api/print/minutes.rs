@@ -6,7 +6,7 @@ use crate::api::print::report::Report;
 use crate::assembly::meeting::{Attendee, Minutes, words};
 use crate::assembly::notice::draft::spoken;
 use crate::election::rules::Calendar;
-use crate::flows::meetings::Meeting;
+use crate::flows::governance::meetings::Meeting;
 
 pub(in crate::api) fn render_minutes(estate: &str, meeting: &Meeting, minutes: &Minutes) -> Document {
     let (mut sheet, plan) = (Report::new("业主委员会会议记录"), &meeting.plan);

@@ -12,10 +12,11 @@ use crate::api::print::{Document, QrLink, annex_list, ballots, heading, shares};
 use crate::api::service::Service;
 use crate::assembly::notice::draft::spoken;
 use crate::assembly::notice::{Kind, Part};
-use crate::flows::notices::{self, Annex, Audience, Notice};
-use crate::flows::polls::{self, Poll};
-use crate::flows::shares::ShareTable;
-use crate::flows::{Context, Error, Fault, nominations};
+use crate::flows::voting::nominations;
+use crate::flows::voting::notices::{self, Annex, Audience, Notice};
+use crate::flows::voting::polls::{self, Poll};
+use crate::flows::voting::shares::ShareTable;
+use crate::flows::{Context, Error, Fault};
 
 /// Returns the QR code's link and caption. The link opens the part of the public page where owners can respond to the notice.
 fn qr_target(page: &str, kind: Kind) -> QrLink {

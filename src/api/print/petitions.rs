@@ -6,9 +6,10 @@ use crate::api::print::{Document, PAGE_NUMBER_STYLE, QrLink, report, shorten_dig
 use crate::assembly::duties::{Measure, Threshold};
 use crate::assembly::list::table::label_unit;
 use crate::election::weight::{SquareMetres, Weight};
-use crate::flows::lists::lines;
-use crate::flows::petitions::{Petition, PetitionState, signatures, supervision};
-use crate::flows::{Context, Result, communities};
+use crate::flows::accounts::communities;
+use crate::flows::governance::lists::lines;
+use crate::flows::governance::petitions::{Petition, PetitionState, signatures, supervision};
+use crate::flows::{Context, Result};
 use crate::store::community::Community;
 
 const STYLE: &str = include_str!("styles/petitions.css");

@@ -10,8 +10,8 @@ use crate::api::print::{Document, format_ordinal, render_signature_block, shorte
 use crate::election::outcome::Majority;
 use crate::election::package::CommitteeItem;
 use crate::election::weight::{SquareMetres, Weight};
-use crate::flows::filing::figures::{ItemKind, ItemTotals, OptionVotes, Verdict};
-use crate::flows::notices::ResultFigures;
+use crate::flows::voting::filing::figures::{ItemKind, ItemTotals, OptionVotes, Verdict};
+use crate::flows::voting::notices::ResultFigures;
 
 /// Two thirds in hundredths of a percent.
 const TWO_THIRDS: u32 = 6_667;

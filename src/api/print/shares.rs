@@ -9,7 +9,7 @@ use crate::api::print::{Document, PAGE_NUMBER_STYLE};
 use crate::assembly::fund::{Cost, Yuan};
 use crate::election::language::Language;
 use crate::election::weight::SquareMetres;
-use crate::flows::shares::{ShareTable, UnitShares, VoterShare};
+use crate::flows::voting::shares::{ShareTable, UnitShares, VoterShare};
 
 /// Rows that give way to the sentences above the tables, which are longer than those of the roll.
 const INTRODUCTION_ROWS: usize = 6;

@@ -7,7 +7,10 @@ use utoipa::ToSchema;
 use crate::api::download::send_annex;
 use crate::api::uploads::Uploader;
 use crate::api::{Answer, Call, CommunityPath, PathParams, Router, add_routes, reply};
-use crate::flows::{Right, access, annexes, files};
+use crate::flows::Right;
+use crate::flows::accounts::access;
+use crate::flows::base::files;
+use crate::flows::voting::annexes;
 use crate::store::file::StoredMediaType;
 
 pub(super) fn routes(router: &mut Router) {

@@ -7,9 +7,11 @@ use crate::api::{
     Body, Call, CommunityPath, NO_BODY, OfficePath, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes,
     reply, to_rfc3339,
 };
-use crate::flows::communities::CommunitySearch;
-use crate::flows::idempotency::Reply;
-use crate::flows::{Right, access, communities, rehearsals};
+use crate::flows::Right;
+use crate::flows::accounts::communities::CommunitySearch;
+use crate::flows::accounts::idempotency::Reply;
+use crate::flows::accounts::{access, communities};
+use crate::flows::upkeep::rehearsals;
 use crate::store::community;
 
 /// Which communities are listed.

@@ -13,8 +13,9 @@ use crate::api::session::session_response;
 use crate::api::tour::{Job, JobFailure, Tour};
 use crate::api::{Answer, Body, Call, Code, PendingAnswer, Router, reply};
 use crate::assembly::course::{CourseRefusal, Phase};
-use crate::flows::demo::{self, TourStage};
-use crate::flows::{Refusal, sign_in, staff};
+use crate::flows::Refusal;
+use crate::flows::accounts::{sign_in, staff};
+use crate::flows::upkeep::demo::{self, TourStage};
 
 pub(super) fn routes(router: &mut Router, tour: Option<&Arc<Tour>>) {
     router.add_undocumented(Method::GET, "/api/demo/people", list_people);

@@ -3,7 +3,9 @@
 use serde::Deserialize;
 
 use crate::api::{Call, NO_BODY, PathParams, PendingAnswer, Router, add_routes, reply};
-use crate::flows::{Right, access, duties};
+use crate::flows::Right;
+use crate::flows::accounts::access;
+use crate::flows::governance::duties;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, tick_duty, untick_duty);

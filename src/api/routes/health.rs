@@ -6,7 +6,8 @@ use utoipa::ToSchema;
 
 use crate::api::disk::{DiskSpace, FreeSpace};
 use crate::api::{Answer, Call, Code, Router, add_routes, reply};
-use crate::flows::{Error, Fault, clock};
+use crate::flows::base::clock;
+use crate::flows::{Error, Fault};
 use crate::store;
 
 /// The service's state.

@@ -5,8 +5,8 @@ use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
 use crate::api::{Answer, Body, Call, Router, add_routes, reply, to_rfc3339};
-use crate::flows::join::{self, LinkState, NewUser};
-use crate::flows::password::Password;
+use crate::flows::accounts::join::{self, LinkState, NewUser};
+use crate::flows::accounts::password::Password;
 use crate::store::invitation::Grant;
 
 /// The data for creating an account from an invitation link.

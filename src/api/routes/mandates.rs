@@ -11,8 +11,10 @@ use crate::api::{Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, Query
 use crate::assembly::search::Search;
 use crate::election::language::Text;
 use crate::election::roll::masked_name;
-use crate::flows::mandates::{self, Mandate, MandateState, Terms};
-use crate::flows::{Context, Error, Refusal, Right, access, polls};
+use crate::flows::accounts::access;
+use crate::flows::voting::mandates::{self, Mandate, MandateState, Terms};
+use crate::flows::voting::polls;
+use crate::flows::{Context, Error, Refusal, Right};
 use crate::store::mandate::MandateKind;
 
 pub(super) fn routes(router: &mut Router) {

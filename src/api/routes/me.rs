@@ -6,10 +6,10 @@ use zeroize::Zeroizing;
 
 use crate::api::views::offices::OfficeView;
 use crate::api::{Answer, Body, Call, PendingAnswer, Result, Router, add_routes, reply};
-use crate::flows::idempotency::Reply;
-use crate::flows::issues::company;
-use crate::flows::password::Password;
-use crate::flows::{access, me, offices, session, sign_in};
+use crate::flows::accounts::idempotency::Reply;
+use crate::flows::accounts::password::Password;
+use crate::flows::accounts::{access, me, offices, session, sign_in};
+use crate::flows::governance::issues::company;
 use crate::store::membership::Role;
 
 /// The caller's account and roles.

@@ -11,7 +11,9 @@ use crate::api::{
 };
 use crate::assembly::search::Search;
 use crate::election::language::Text;
-use crate::flows::{Right, access, messages};
+use crate::flows::Right;
+use crate::flows::accounts::access;
+use crate::flows::owners::messages;
 use crate::store::{TextEnum, message};
 
 /// Maximum number of reports in one request.

@@ -9,9 +9,11 @@ use crate::api::{
     Body, Call, CommunityPath, NO_BODY, OfficePath, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result, Router,
     add_routes, reply,
 };
-use crate::flows::idempotency::Reply;
-use crate::flows::offices::{self, OfficeInput};
-use crate::flows::{Right, access, fields, invite};
+use crate::flows::Right;
+use crate::flows::accounts::idempotency::Reply;
+use crate::flows::accounts::offices::{self, OfficeInput};
+use crate::flows::accounts::{access, invite};
+use crate::flows::base::fields;
 use crate::store::office::{Office, OfficeAccount};
 
 /// Path parameters of an account of an office's staff.

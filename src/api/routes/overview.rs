@@ -11,9 +11,9 @@ use crate::assembly::course::Phase;
 use crate::assembly::duties::Duty;
 use crate::assembly::search::Search;
 use crate::election::language::Text;
-use crate::flows::casting::turnout::Turnout;
-use crate::flows::overview::{self, ChairState, Deadline, DeadlineKind, EstateOverview, PollOverview};
-use crate::flows::{access, offices};
+use crate::flows::accounts::{access, offices};
+use crate::flows::upkeep::overview::{self, ChairState, Deadline, DeadlineKind, EstateOverview, PollOverview};
+use crate::flows::voting::casting::turnout::Turnout;
 use crate::store::TextEnum as _;
 
 /// The summary includes `figures` by default only up to this number of estates, because it must load every estate.

@@ -6,9 +6,9 @@ use zeroize::Zeroizing;
 
 use crate::api::views::rolls::Unit;
 use crate::api::{Answer, Body, Call, CommunityPath, PathParams, Router, add_routes, reply, to_rfc3339};
-use crate::flows::claimed_identity::ClaimedIdentity;
-use crate::flows::codes::SentCode;
-use crate::flows::owners;
+use crate::flows::owners::claimed_identity::ClaimedIdentity;
+use crate::flows::owners::codes::SentCode;
+use crate::flows::owners::pass;
 
 /// Flat and name of an owner who requests a code.
 #[derive(Deserialize, ToSchema)]
@@ -92,7 +92,7 @@ async fn request_owner_code(call: Call, path: PathParams<CommunityPath>, body: B
     call.check_attempt_limit()?;
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let OwnerCodeRequest { unit, name } = body.read()?;
-        let sent = owners::send_code(ctx, &path.community, &ClaimedIdentity { unit: unit.into(), name }, None)?;
+        let sent = pass::send_code(ctx, &path.community, &ClaimedIdentity { unit: unit.into(), name }, None)?;
         Ok(Ok(reply::json(202, &OwnerCodeSent::from(sent))?))
     })
     .await
@@ -109,7 +109,7 @@ async fn request_owner_code_again(call: Call, path: PathParams<CommunityPath>, b
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let OwnerResendRequest { unit, name, challenge } = body.read()?;
         let identity = ClaimedIdentity { unit: unit.into(), name };
-        let sent = owners::send_code(ctx, &path.community, &identity, Some(challenge.as_str()))?;
+        let sent = pass::send_code(ctx, &path.community, &identity, Some(challenge.as_str()))?;
         Ok(Ok(reply::json(202, &OwnerCodeSent::from(sent))?))
     })
     .await
@@ -126,7 +126,7 @@ async fn create_owner_pass(call: Call, path: PathParams<CommunityPath>, body: Bo
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let OwnerProof { unit, name, challenge, code } = body.read()?;
         let identity = ClaimedIdentity { unit: unit.into(), name };
-        match owners::issue_pass(ctx, &path.community, &identity, (&challenge, &code))? {
+        match pass::issue_pass(ctx, &path.community, &identity, (&challenge, &code))? {
             Ok((secret, until)) => Ok(Ok(reply::json(201, &OwnerPass { secret, expires_at: to_rfc3339(until) })?)),
             Err(refusal) => Ok(Err(refusal)),
         }

@@ -6,10 +6,10 @@ use zeroize::Zeroizing;
 
 use crate::api::views::polls::BilingualText;
 use crate::api::{Body, Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, Router, add_routes, reply, to_rfc3339};
-use crate::flows::access;
-use crate::flows::retention::erasure::{self, ScheduledErasure};
-use crate::flows::retention::table::{DATA_KINDS, DataKind};
-use crate::flows::roles::Right;
+use crate::flows::accounts::access;
+use crate::flows::accounts::roles::Right;
+use crate::flows::upkeep::retention::erasure::{self, ScheduledErasure};
+use crate::flows::upkeep::retention::table::{DATA_KINDS, DataKind};
 use crate::store::erasure::Kind as ErasureKind;
 
 /// How long a community's personal data is kept, and what will be erased next.

@@ -5,7 +5,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::api::{Answer, Call, Router, add_routes, to_rfc3339};
-use crate::flows::messages::Coverage;
+use crate::flows::owners::messages::Coverage;
 
 /// Information about the service.
 #[derive(Serialize, ToSchema)]

@@ -11,8 +11,9 @@ use zeroize::Zeroizing;
 
 use crate::api::session::{COOKIE_NAME, Session, refresh_cookie, session_response};
 use crate::api::{Answer, Body, Call, Code, Router, add_routes};
-use crate::flows::password::Password;
-use crate::flows::{Refusal, session, sign_in};
+use crate::flows::Refusal;
+use crate::flows::accounts::password::Password;
+use crate::flows::accounts::{session, sign_in};
 
 /// A login name and a password.
 #[derive(Deserialize, ToSchema)]

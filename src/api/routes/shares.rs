@@ -13,10 +13,11 @@ use crate::api::{
     Answer, Call, PageQuery, PathParams, PendingAnswer, PollPath, PublicPollPath, QueryParams, Router, add_routes,
     parse_cursor_key, reply,
 };
-use crate::flows::access::{self, Caller};
-use crate::flows::polls::{self, Poll};
-use crate::flows::shares::{self, ShareTable};
-use crate::flows::{Context, Error, Refusal, Right, rolls, write_error};
+use crate::flows::accounts::access::{self, Caller};
+use crate::flows::owners::rolls;
+use crate::flows::voting::polls::{self, Poll};
+use crate::flows::voting::shares::{self, ShareTable};
+use crate::flows::{Context, Error, Refusal, Right, write_error};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, list_public_shares, list_shares, print_shares, export_shares);

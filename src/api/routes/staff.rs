@@ -7,8 +7,10 @@ use crate::api::views::invitations::{Invitation, Link};
 use crate::api::{
     Body, Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes, reply,
 };
-use crate::flows::roles::{Right, Role};
-use crate::flows::{Error, access, fields, invite, staff};
+use crate::flows::Error;
+use crate::flows::accounts::roles::{Right, Role};
+use crate::flows::accounts::{access, invite, staff};
+use crate::flows::base::fields;
 use crate::store::TextEnum;
 use crate::store::invitation::Grant;
 use crate::store::membership::{Membership, StaffRow};

@@ -8,7 +8,9 @@ use crate::api::checks::{self, Finding, Level, Report, Topic};
 use crate::api::enums::inline_schemas;
 use crate::api::views::polls::BilingualText;
 use crate::api::{Answer, Body, Call, Code, QueryParams, Router, SmsFault, add_routes, reply, to_rfc3339};
-use crate::flows::{access, fields, system};
+use crate::flows::accounts::access;
+use crate::flows::base::fields;
+use crate::flows::upkeep::system;
 
 inline_schemas!(Level, Topic);
 

@@ -9,10 +9,10 @@ use crate::api::views::polls::BilingualText;
 use crate::api::{Call, Page, PageQuery, PendingAnswer, QueryParams, Router, add_routes, problem, reply, to_rfc3339};
 use crate::assembly::course::Phase;
 use crate::assembly::duties::Duty;
-use crate::flows::communities::{self, CommunitySearch};
-use crate::flows::duties;
-use crate::flows::roles::Role;
-use crate::flows::tasks::{self, CommunityTasks, PollTasks, TaskKind};
+use crate::flows::accounts::communities::{self, CommunitySearch};
+use crate::flows::accounts::roles::Role;
+use crate::flows::governance::duties;
+use crate::flows::upkeep::tasks::{self, CommunityTasks, PollTasks, TaskKind};
 use crate::flows::{Explanation, Refusal};
 
 /// The default page size. It is large, because older clients do not know that this list has pages.

@@ -8,8 +8,8 @@ use maud::{DOCTYPE, Markup, html};
 
 use crate::api::site::{Site, privacy_path};
 use crate::election::language::{Language, Text};
-use crate::flows::expiry::ERASURE_NOTICE_DAYS;
-use crate::flows::retention::table::{DATA_KINDS, DataKind};
+use crate::flows::base::expiry::ERASURE_NOTICE_DAYS;
+use crate::flows::upkeep::retention::table::{DATA_KINDS, DataKind};
 
 pub(in crate::api) const STYLE: &str = include_str!("privacy.css");
 pub(in crate::api) const STYLE_PATH: &str = "/privacy.css";

@@ -5,8 +5,8 @@ use utoipa::ToSchema;
 
 use crate::api::service::Service;
 use crate::api::to_rfc3339;
-use crate::flows::invite::{self, InvitationLink, InvitationState};
-use crate::flows::staff;
+use crate::flows::accounts::invite::{self, InvitationLink, InvitationState};
+use crate::flows::accounts::staff;
 use crate::store::Millis;
 use crate::store::invitation::{self, Grant};
 

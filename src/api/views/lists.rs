@@ -9,7 +9,7 @@ use crate::api::views::agenda::{Annex, ExtentPart, convert_all};
 use crate::assembly::convener::Convener;
 use crate::assembly::list::{Purpose, Question, QuestionTotals, State, Totals};
 use crate::election::outcome::{Majority, MatterVerdict, Subject};
-use crate::flows::lists::{NamedList, steps, trace};
+use crate::flows::governance::lists::{NamedList, steps, trace};
 use crate::flows::{Context, Result};
 
 /// Path parameters of a named list.

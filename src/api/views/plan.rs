@@ -8,7 +8,7 @@ use crate::api::views::polls::BilingualText;
 use crate::assembly::course::Phase;
 use crate::assembly::notice::Kind as NoticeKind;
 use crate::assembly::plan::Stage;
-use crate::flows::review::{Concern, WarnedStep};
+use crate::flows::voting::review::{Concern, WarnedStep};
 
 /// One phase of a poll with its actual or proposed dates. All dates are local.
 #[derive(Serialize, ToSchema)]

@@ -14,10 +14,10 @@ use crate::election::outcome::{Majority, Subject};
 use crate::election::package::{AgendaItem, CommitteeVote, Scope, Warning};
 use crate::election::rules::CalendarFault;
 use crate::election::strike::{Strike, StrikeCause};
-use crate::flows::idempotency::Reply;
-use crate::flows::polls;
-use crate::flows::polls::Contact;
-use crate::flows::retention::record::Audience;
+use crate::flows::accounts::idempotency::Reply;
+use crate::flows::upkeep::retention::record::Audience;
+use crate::flows::voting::polls;
+use crate::flows::voting::polls::Contact;
 
 /// A human-readable text in Chinese and English.
 #[derive(Serialize, ToSchema)]

@@ -7,7 +7,7 @@ use crate::api::page::Page;
 use crate::api::views::rolls::Address;
 use crate::assembly::fund::Cost;
 use crate::election::roll::{UnitAddress, UnitUse};
-use crate::flows::shares::{ShareTable, UnitShares, VoterShare};
+use crate::flows::voting::shares::{ShareTable, UnitShares, VoterShare};
 
 /// The costs of a poll, and a page of the units over which they are split by area. All shares are estimates.
 #[derive(Serialize, ToSchema)]

@@ -13,7 +13,7 @@ use crate::cli::verify::kept_note;
 use crate::cli::{Exit, Unusable, files};
 use crate::election::language::Language;
 use crate::election::log::note::Note;
-use crate::flows::log::RestoreVerdict;
+use crate::flows::voting::log::RestoreVerdict;
 
 pub(super) fn command(lang: Language) -> Command {
     let invite = options::with_service(Command::new("invite"), lang)

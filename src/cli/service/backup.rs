@@ -12,7 +12,7 @@ use crate::cli::files::fault;
 use crate::cli::terminal::{print, shown};
 use crate::cli::{Exit, Unusable};
 use crate::election::language::Language;
-use crate::flows::audit::{self, ChainStatus};
+use crate::flows::accounts::audit::{self, ChainStatus};
 use crate::store::{self, BackupFault, Connection, identity};
 
 pub(super) fn command(lang: Language) -> Command {

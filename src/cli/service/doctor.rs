@@ -8,7 +8,7 @@ use crate::cli::service::{options, sms};
 use crate::cli::terminal::{print, printable};
 use crate::cli::{Exit, Unusable};
 use crate::election::language::Language;
-use crate::flows::secrets::Secrets;
+use crate::flows::base::secrets::Secrets;
 
 pub(super) fn command(lang: Language) -> Command {
     options::with_service(Command::new("doctor"), lang)

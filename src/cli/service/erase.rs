@@ -7,7 +7,7 @@ use crate::api::Service;
 use crate::cli::terminal::{print, printable};
 use crate::cli::{Exit, Unusable};
 use crate::election::language::{Language, Text};
-use crate::flows::retention::estate::EraseOutcome;
+use crate::flows::upkeep::retention::estate::EraseOutcome;
 
 pub(super) fn command(lang: Language) -> Command {
     let confirm = lang.pick("小区的名称；不写就只看要删什么", "the estate's name; without it, only says what would be erased");

@@ -7,7 +7,7 @@ use super::{describe_start_fault, options};
 use crate::cli::terminal::{print, printable};
 use crate::cli::{Exit, Unusable, random};
 use crate::election::language::Language;
-use crate::flows::moving::{self, MoveFault, MoveOutcome};
+use crate::flows::upkeep::moving::{self, MoveFault, MoveOutcome};
 use crate::store::{self, Connection};
 
 pub(super) fn command(lang: Language) -> Command {

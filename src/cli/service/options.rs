@@ -12,7 +12,7 @@ use crate::cli::terminal::{print, printable, shown};
 use crate::cli::{Exit, Unusable, files};
 use crate::election::language::Language;
 use crate::election::rules::{HolidayTable, RulesFault};
-use crate::flows::log::continuity::Replication;
+use crate::flows::voting::log::continuity::Replication;
 use crate::store::{self, Connection, Link};
 
 /// Adds the option `--database`.

@@ -13,7 +13,7 @@ use crate::cli::service::{describe_start_fault, options};
 use crate::cli::terminal::{print, printable, shown};
 use crate::cli::{Exit, Unusable, seconds_since_1970};
 use crate::election::language::Language;
-use crate::flows::audit;
+use crate::flows::accounts::audit;
 use crate::store::{self, DumpFault, Millis};
 
 const DEFAULT_KEEP_COUNT: usize = 14;

@@ -30,7 +30,7 @@ pub(super) fn command(lang: Language) -> Command {
 pub(super) fn generate(is_test: bool, lang: Language) -> Result<Zeroizing<String>, Unusable> {
     let day = jiff::Timestamp::from_second(i64::try_from(crate::cli::seconds_since_1970(lang)?).unwrap_or(0));
     let id = day.map_or_else(|_| "k1".into(), |day| day.to_string().chars().take(10).collect::<String>());
-    Ok(crate::flows::secrets::generate(&mut random(lang)?, &id, is_test))
+    Ok(crate::flows::base::secrets::generate(&mut random(lang)?, &id, is_test))
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {

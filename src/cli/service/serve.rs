@@ -7,7 +7,7 @@ use super::{describe_start_fault, options};
 use crate::cli::terminal::complain;
 use crate::cli::{Exit, Unusable};
 use crate::election::language::Language;
-use crate::flows::cache::DEFAULT_CACHE_BYTES;
+use crate::flows::base::cache::DEFAULT_CACHE_BYTES;
 
 pub(super) fn command(lang: Language) -> Command {
     options::with_service(Command::new("serve"), lang)

@@ -10,9 +10,10 @@ use crate::assembly::message::kind::Kind;
 use crate::assembly::message::phone::takes_sms;
 use crate::assembly::message::set::template_title;
 use crate::election::language::Text;
-use crate::flows::messages::{OutgoingMessage, SendOutcome, Topic};
-use crate::flows::sms_holds::HoldReason;
-use crate::flows::{codes, fields};
+use crate::flows::base::fields;
+use crate::flows::owners::codes;
+use crate::flows::owners::messages::{OutgoingMessage, SendOutcome, Topic};
+use crate::flows::owners::sms_holds::HoldReason;
 
 /// How much a finding matters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

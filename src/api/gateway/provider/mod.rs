@@ -20,9 +20,9 @@ use zeroize::Zeroizing;
 
 use crate::api::gateway::{Gateway, GatewayMessage, http};
 use crate::election::time::{DAY_MS, HOUR_MS, MINUTE_MS};
-use crate::flows::messages::SendOutcome;
-use crate::flows::secrets::SmsKeys;
-use crate::flows::sms_holds::{HoldCause, HoldReason};
+use crate::flows::base::secrets::SmsKeys;
+use crate::flows::owners::messages::SendOutcome;
+use crate::flows::owners::sms_holds::{HoldCause, HoldReason};
 
 /// Providers count days in Beijing time.
 const BEIJING_OFFSET_MS: i64 = 8 * HOUR_MS;

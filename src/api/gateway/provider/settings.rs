@@ -11,7 +11,7 @@ use crate::api::gateway::{SmsFault, SmsSender, Way, http};
 use crate::api::urls;
 use crate::assembly::message::set;
 use crate::election::language::Text;
-use crate::flows::secrets::SmsKeys;
+use crate::flows::base::secrets::SmsKeys;
 
 const DEFAULT_REGION: &str = "ap-guangzhou";
 /// The name under which 短信认证 gets the one template that it uses for all codes.

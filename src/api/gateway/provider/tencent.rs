@@ -7,7 +7,7 @@ use crate::api::gateway::provider::{
     Endpoint, ErrorClass, LimitPeriod, MINUTE_MS, ProviderApi, ProviderError, SentMessage, Submission, format_time, hmac_sha256,
     list_at, number_at, sha256_hex, text_at,
 };
-use crate::flows::sms_holds::HoldReason;
+use crate::flows::owners::sms_holds::HoldReason;
 
 const ALGORITHM: &str = "TC3-HMAC-SHA256";
 const VERSION: &str = "2021-01-11";

@@ -2,8 +2,8 @@
 //! for each voter who was issued a paper ballot.
 //!
 //! The upper part is cut off and put on the envelope. It has the serial as text and as QR code, the address, and a signature
-//! field. The lower part is the ballot, with the questions and the area. It has neither serial nor name (`flows::paper`), but
-//! tellers may recognise a home by its area, and the ballot warns of this.
+//! field. The lower part is the ballot, with the questions and the area. It has neither serial nor name (`flows::voting::paper`),
+//! but tellers may recognise a home by its area, and the ballot warns of this.
 
 mod sheets;
 mod sizes;
@@ -18,7 +18,7 @@ use crate::assembly::fund::describe_amount;
 use crate::election::package::ask::FAVOUR_AGAINST_ABSTAIN;
 use crate::election::package::{Agenda, AgendaItem, ChoiceItem, CommitteeItem, CommitteeVote};
 use crate::election::weight::SquareMetres;
-use crate::flows::paper::IssuedPaper;
+use crate::flows::voting::paper::IssuedPaper;
 
 /// Data printed on all ballots.
 pub(in crate::api) struct Header<'h> {

@@ -14,9 +14,10 @@ use crate::assembly::list::{Purpose, State};
 use crate::assembly::notice::draft::{beginning, spoken};
 use crate::election::outcome::{Majority, MatterVerdict, Subject};
 use crate::election::rules::Calendar;
-use crate::flows::issues::{self, IssueCount};
-use crate::flows::lists::NamedList;
-use crate::flows::{Context, Error, Refusal, communities};
+use crate::flows::accounts::communities;
+use crate::flows::governance::issues::{self, IssueCount};
+use crate::flows::governance::lists::NamedList;
+use crate::flows::{Context, Error, Refusal};
 use crate::store::{Millis, community};
 
 /// A longer text is not repeated on each sheet, but printed once behind the notice.

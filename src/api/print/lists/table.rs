@@ -14,11 +14,12 @@ use crate::assembly::list::table::{TableRow, label_unit};
 use crate::assembly::list::{Purpose, Totals};
 use crate::election::language::Language;
 use crate::election::weight::Weight;
-use crate::flows::lists::NamedList;
-use crate::flows::lists::comments::{self, Comment};
-use crate::flows::lists::shares::{self, AgreedShare};
-use crate::flows::lists::voters::Electorate;
-use crate::flows::{Context, Error, issues};
+use crate::flows::governance::issues;
+use crate::flows::governance::lists::NamedList;
+use crate::flows::governance::lists::comments::{self, Comment};
+use crate::flows::governance::lists::shares::{self, AgreedShare};
+use crate::flows::governance::lists::voters::Electorate;
+use crate::flows::{Context, Error};
 use crate::store::issue::{Issue, IssueState};
 
 const TITLE: &str = "汇总表";

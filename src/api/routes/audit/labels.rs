@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use crate::election::language::Text;
-use crate::flows::audit::Action;
+use crate::flows::accounts::audit::Action;
 use crate::store::TextEnum as _;
 use crate::store::audit::Entry;
 use crate::store::poll_step::StepAction;

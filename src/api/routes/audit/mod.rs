@@ -11,9 +11,9 @@ use crate::api::views::polls::BilingualText;
 use crate::api::{Call, CommunityPath, PathParams, PendingAnswer, QueryParams, Router, add_routes, parse_cursor_key, to_rfc3339};
 use crate::assembly::search::Search;
 use crate::election::language::Text;
-use crate::flows::access;
-use crate::flows::audit_list::{self, AuditRecord};
-use crate::flows::roles::Right;
+use crate::flows::accounts::access;
+use crate::flows::accounts::roles::Right;
+use crate::flows::upkeep::audit_list::{self, AuditRecord};
 
 /// An entry of the audit log. Each entry contains the digest of the previous one.
 #[derive(Serialize, ToSchema)]

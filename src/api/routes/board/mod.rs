@@ -14,8 +14,11 @@ use crate::api::views::agenda::{Annex, convert_all};
 use crate::api::{Body, Call, CommunityPath, Page, PathParams, PendingAnswer, QueryParams, Router, add_routes, reply};
 use crate::assembly::board::EntryKind;
 use crate::assembly::convener::Convener;
-use crate::flows::board::{self, FinalCost, NewEntry};
-use crate::flows::{Error, Right, access, communities, fields, shares};
+use crate::flows::accounts::{access, communities};
+use crate::flows::base::fields;
+use crate::flows::governance::board::{self, FinalCost, NewEntry};
+use crate::flows::voting::shares;
+use crate::flows::{Error, Right};
 
 /// The size limit of a request body. The longest allowed text fits even if every character is escaped.
 const MAX_ENTRY_BYTES: usize = 256 * 1024;

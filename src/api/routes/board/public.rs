@@ -12,7 +12,11 @@ use crate::api::{
     Answer, Call, CommunityPath, Page, PathParams, PendingAnswer, QueryParams, Router, SearchQuery, add_routes, reply, to_rfc3339,
 };
 use crate::assembly::course::Phase;
-use crate::flows::{Error, board, communities, polls, rolls};
+use crate::flows::Error;
+use crate::flows::accounts::communities;
+use crate::flows::governance::board;
+use crate::flows::owners::rolls;
+use crate::flows::voting::polls;
 use crate::store::Millis;
 use crate::store::community::Community;
 

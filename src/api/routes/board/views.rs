@@ -8,9 +8,10 @@ use crate::api::views::agenda::{Annex, convert_all};
 use crate::api::{Page, PageQuery, Result, parse_cursor_key, to_rfc3339};
 use crate::assembly::board::{Accounts, Content, EntryKind, Settlement};
 use crate::assembly::notice::Window;
-use crate::flows::board::feed::{self, FeedItem, FeedSource};
-use crate::flows::board::{self, PostedEntry};
-use crate::flows::{Context, Error, fields};
+use crate::flows::base::fields;
+use crate::flows::governance::board::feed::{self, FeedItem, FeedSource};
+use crate::flows::governance::board::{self, PostedEntry};
+use crate::flows::{Context, Error};
 use crate::store::Millis;
 use crate::store::board::EntryState;
 

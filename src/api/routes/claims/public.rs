@@ -10,9 +10,9 @@ use crate::api::routes::claims::StoredFile;
 use crate::api::uploads::Uploader;
 use crate::api::views::rolls::Unit;
 use crate::api::{Answer, Body, Call, CommunityPath, PathParams, Router, add_routes, reply, to_rfc3339};
-use crate::flows::claims::{self, ClaimInput};
-use crate::flows::fields;
-use crate::flows::files::Kind;
+use crate::flows::base::fields;
+use crate::flows::base::files::Kind;
+use crate::flows::owners::claims::{self, ClaimInput};
 use crate::store::claim::{ClaimStatus, RejectionReason};
 
 /// Path parameters of a claim.

@@ -11,9 +11,10 @@ use crate::api::{Answer, Body, Call, CommunityPath, NO_BODY, PathParams, Pending
 use crate::assembly::search::Search;
 use crate::election::language::Text;
 use crate::election::roll::{AreaBasis, UnitAddress, UnitUse};
-use crate::flows::claims::{self, DocumentData, RollChange};
-use crate::flows::rolls::{Owner, UnitContent};
-use crate::flows::{Context, Error, FieldFault, Refusal, Right, access};
+use crate::flows::accounts::access;
+use crate::flows::owners::claims::{self, DocumentData, RollChange};
+use crate::flows::owners::rolls::{Owner, UnitContent};
+use crate::flows::{Context, Error, FieldFault, Refusal, Right};
 use crate::store::claim;
 
 /// Path parameters of a claim.

@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 
 use crate::api::views::rolls::{RollVoter, VotersFilter, VotersQuery, Weights};
 use crate::api::{Call, Page, PathParams, PendingAnswer, PublicPollPath, QueryParams, Router, add_routes, reply, to_rfc3339};
-use crate::flows::casting::participants;
+use crate::flows::voting::casting::participants;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, list_participants);

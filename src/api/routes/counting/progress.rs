@@ -6,7 +6,7 @@ use utoipa::ToSchema;
 use crate::api::{Call, PathParams, PendingAnswer, PublicPollPath, Router, add_routes, reply, to_rfc3339};
 use crate::assembly::course::Phase;
 use crate::crypto::hash::Digest;
-use crate::flows::counting::{self, Progress, TrusteeProgress};
+use crate::flows::voting::counting::{self, Progress, TrusteeProgress};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, show_progress);

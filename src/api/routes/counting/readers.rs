@@ -6,8 +6,8 @@ use zeroize::Zeroizing;
 
 use crate::api::views::rolls::Unit;
 use crate::api::{Answer, Body, Call, PathParams, PublicPollPath, Router, add_routes, reply, to_rfc3339};
-use crate::flows::claimed_identity::ClaimedIdentity;
-use crate::flows::retention::record;
+use crate::flows::owners::claimed_identity::ClaimedIdentity;
+use crate::flows::upkeep::retention::record;
 
 /// An owner who requests access to a record.
 #[derive(Deserialize, ToSchema)]

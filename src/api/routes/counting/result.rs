@@ -11,7 +11,7 @@ use crate::api::{Answer, Call, PathParams, PendingAnswer, PublicPollPath, Result
 use crate::assembly::course::Phase;
 use crate::election::outcome::{CommitteeVerdict, Majority, MatterVerdict, Subject};
 use crate::flows::ResultExt as _;
-use crate::flows::counting::{self, CertifiedResult};
+use crate::flows::voting::counting::{self, CertifiedResult};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, show_result, download_certificate);

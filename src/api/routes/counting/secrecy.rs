@@ -5,7 +5,9 @@ use utoipa::ToSchema;
 
 use crate::api::{Answer, Call, PathParams, PollPath, Router, add_routes, reply};
 use crate::election::exposure::{count_unique, is_small};
-use crate::flows::{Right, access, polls, secrecy};
+use crate::flows::Right;
+use crate::flows::accounts::access;
+use crate::flows::voting::{polls, secrecy};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, show_secrecy);

@@ -8,7 +8,7 @@ use zeroize::Zeroizing;
 use crate::api::body::{Body, LARGE_BODY_LIMIT};
 use crate::api::routes::counting::progress::CountProgress;
 use crate::api::{Answer, Call, Router, add_routes, reply};
-use crate::flows::counting::{self, TrusteeCountView};
+use crate::flows::voting::counting::{self, TrusteeCountView};
 
 /// A trustee's link.
 #[derive(Deserialize, ToSchema)]

@@ -10,10 +10,12 @@ use views::HouseholdView;
 
 use crate::api::gateway::host;
 use crate::api::{Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes, reply, to_rfc3339};
-use crate::flows::doors::photos;
-use crate::flows::doors::unreachable::{self, DeliveryNotices};
-use crate::flows::opening::deliveries::Filter;
-use crate::flows::{Right, access, doors, polls};
+use crate::flows::Right;
+use crate::flows::accounts::access;
+use crate::flows::voting::doors::photos;
+use crate::flows::voting::doors::unreachable::{self, DeliveryNotices};
+use crate::flows::voting::opening::deliveries::Filter;
+use crate::flows::voting::{doors, polls};
 use crate::store::visit::PhotoRule;
 
 /// All the data that a phone needs to work offline.

@@ -4,9 +4,11 @@ use serde::Deserialize;
 
 use crate::api::print::{self, heading};
 use crate::api::{Answer, Call, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes, reply};
-use crate::flows::doors::{self, register};
-use crate::flows::opening::deliveries::Filter;
-use crate::flows::{Right, access, communities, polls};
+use crate::flows::Right;
+use crate::flows::accounts::{access, communities};
+use crate::flows::voting::doors::{self, register};
+use crate::flows::voting::opening::deliveries::Filter;
+use crate::flows::voting::polls;
 
 /// Filters households by building and stair.
 #[derive(Debug, Deserialize, utoipa::IntoParams)]

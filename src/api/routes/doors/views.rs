@@ -4,9 +4,9 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::api::to_rfc3339;
-use crate::flows::doors;
-use crate::flows::doors::visits::Outcome;
-use crate::flows::opening::deliveries::State as SlipState;
+use crate::flows::voting::doors;
+use crate::flows::voting::doors::visits::Outcome;
+use crate::flows::voting::opening::deliveries::State as SlipState;
 
 /// A voter's household, with its slip and visits.
 #[derive(Serialize, ToSchema)]

@@ -10,9 +10,12 @@ use crate::api::body::{Body, LARGE_BODY_LIMIT};
 use crate::api::clock::parse_time_field;
 use crate::api::routes::doors::views::HouseholdView;
 use crate::api::{Answer, Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes, reply};
-use crate::flows::doors::photos;
-use crate::flows::doors::visits::{self, Recipient, VisitReport};
-use crate::flows::{FieldFault, Refusal, Right, access, files, polls};
+use crate::flows::accounts::access;
+use crate::flows::base::files;
+use crate::flows::voting::doors::photos;
+use crate::flows::voting::doors::visits::{self, Recipient, VisitReport};
+use crate::flows::voting::polls;
+use crate::flows::{FieldFault, Refusal, Right};
 use crate::store::visit::Outcome;
 
 /// A visit to be recorded.

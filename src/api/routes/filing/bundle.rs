@@ -18,15 +18,15 @@ use crate::api::service::Service;
 use crate::api::{Answer, Call, PathParams, PollPath, Result, Router, add_routes, reply, transaction};
 use crate::crypto::hash::Digest;
 use crate::election::rules::Calendar;
-use crate::flows::audit::{self, Action};
-use crate::flows::doors::{photos, register};
-use crate::flows::files::{self, Kind, Owner};
-use crate::flows::notices::Audience;
-use crate::flows::opening::deliveries::Filter;
-use crate::flows::polls::{self, Poll};
-use crate::flows::{
-    Context, Error, Fault, Right, access, annexes, counting, documents, filing, mandates, notices, paper, shares, write_error,
-};
+use crate::flows::accounts::access;
+use crate::flows::accounts::audit::{self, Action};
+use crate::flows::base::files::{self, Kind, Owner};
+use crate::flows::voting::doors::{photos, register};
+use crate::flows::voting::notices::Audience;
+use crate::flows::voting::opening::deliveries::Filter;
+use crate::flows::voting::polls::{self, Poll};
+use crate::flows::voting::{annexes, counting, documents, filing, mandates, notices, paper, shares};
+use crate::flows::{Context, Error, Fault, Right, write_error};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, download_bundle);

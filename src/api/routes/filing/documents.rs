@@ -6,9 +6,12 @@ use utoipa::ToSchema;
 
 use crate::api::uploads::Uploader;
 use crate::api::{Answer, Call, NO_BODY, PathParams, PendingAnswer, Router, add_routes, reply, to_rfc3339};
-use crate::flows::audit::{self, Action};
-use crate::flows::documents::{self, Operation};
-use crate::flows::{Error, Right, access, files, polls};
+use crate::flows::accounts::access;
+use crate::flows::accounts::audit::{self, Action};
+use crate::flows::base::files;
+use crate::flows::voting::documents::{self, Operation};
+use crate::flows::voting::polls;
+use crate::flows::{Error, Right};
 use crate::store::file::{File, StoredMediaType};
 
 pub(super) fn routes(router: &mut Router) {

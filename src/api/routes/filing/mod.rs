@@ -9,9 +9,11 @@ use utoipa::ToSchema;
 
 use crate::api::clock::{parse_time_field, to_rfc3339};
 use crate::api::{Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes, reply};
-use crate::flows::filing::{self, ChecklistItem, OfficeEvent, OfficeExchange};
-use crate::flows::memos::Memo;
-use crate::flows::{FieldFault, Refusal, Right, access, polls};
+use crate::flows::accounts::access;
+use crate::flows::voting::filing::{self, ChecklistItem, OfficeEvent, OfficeExchange};
+use crate::flows::voting::memos::Memo;
+use crate::flows::voting::polls;
+use crate::flows::{FieldFault, Refusal, Right};
 
 /// The keys that can appear in `gaps`. Clients consider the filing complete if `gaps` is empty, so checks that were added in
 /// later releases are reported in `warnings` instead.
@@ -127,7 +129,7 @@ fn show_filing(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         let poll = polls::load(ctx, &access, &path.poll)?;
         let mut checklist = Vec::new();
         for ChecklistItem { folder, name: [zh, en] } in filing::checklist(ctx, &poll)? {
-            let missing = crate::flows::documents::list(ctx, &poll, &folder)?.is_empty();
+            let missing = crate::flows::voting::documents::list(ctx, &poll, &folder)?.is_empty();
             checklist.push(FilingItem { key: folder, zh, en, missing });
         }
         let gaps = filing::list_missing_steps(ctx, &poll)?.into_iter();

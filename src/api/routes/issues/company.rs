@@ -6,8 +6,9 @@ use utoipa::ToSchema;
 use crate::api::{
     Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes, reply,
 };
-use crate::flows::issues::company;
-use crate::flows::{Right, access};
+use crate::flows::Right;
+use crate::flows::accounts::access;
+use crate::flows::governance::issues::company;
 use crate::store::company_staff::CompanyAccount;
 
 /// Path parameters of an account of the property company.

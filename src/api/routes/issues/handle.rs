@@ -10,12 +10,13 @@ use crate::api::{
     Answer, Body, Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result, Router,
     add_routes, parse_cursor_key, reply,
 };
-use crate::flows::access::{self, IssueAccess};
-use crate::flows::idempotency::Reply;
-use crate::flows::issues::handle::{self, Assignment, ReplyInput};
-use crate::flows::issues::links::{self, Link};
-use crate::flows::issues::{self, IssueProgress, ReporterDetail};
-use crate::flows::{Context, Right, fields};
+use crate::flows::accounts::access::{self, IssueAccess};
+use crate::flows::accounts::idempotency::Reply;
+use crate::flows::base::fields;
+use crate::flows::governance::issues::handle::{self, Assignment, ReplyInput};
+use crate::flows::governance::issues::links::{self, Link};
+use crate::flows::governance::issues::{self, IssueProgress, ReporterDetail};
+use crate::flows::{Context, Right};
 use crate::store::issue::Issue;
 
 /// Path parameters of an issue's photo.

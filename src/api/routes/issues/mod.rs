@@ -9,8 +9,8 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::api::{Page, Router, to_rfc3339};
-use crate::flows::issues::links::{Link, LinkKind, LinkStage, LinkTarget};
-use crate::flows::issues::{self, IssueCount, IssueProgress};
+use crate::flows::governance::issues::links::{Link, LinkKind, LinkStage, LinkTarget};
+use crate::flows::governance::issues::{self, IssueCount, IssueProgress};
 use crate::flows::{Context, Error};
 use crate::store::issue::{Issue, IssueState, Party};
 

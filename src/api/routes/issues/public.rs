@@ -12,11 +12,11 @@ use crate::api::{
     Answer, Body, Call, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes,
     parse_cursor_key, reply,
 };
-use crate::flows::communities;
-use crate::flows::files::Kind;
-use crate::flows::issues::raise::{self, IssueInput};
-use crate::flows::issues::{self, links};
-use crate::flows::statement::Statement;
+use crate::flows::accounts::communities;
+use crate::flows::base::files::Kind;
+use crate::flows::base::statement::Statement;
+use crate::flows::governance::issues::raise::{self, IssueInput};
+use crate::flows::governance::issues::{self, links};
 
 /// Query parameters of the public list of issues.
 #[derive(Debug, Deserialize, utoipa::IntoParams)]

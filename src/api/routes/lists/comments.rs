@@ -6,8 +6,10 @@ use utoipa::ToSchema;
 use crate::api::views::agenda::convert_all;
 use crate::api::views::lists::ListPath;
 use crate::api::{Answer, Body, Call, PathParams, PendingAnswer, Router, add_routes, reply, to_rfc3339};
-use crate::flows::lists::comments::{self, AnswerInput, Comment};
-use crate::flows::{Right, access, lists};
+use crate::flows::Right;
+use crate::flows::accounts::access;
+use crate::flows::governance::lists;
+use crate::flows::governance::lists::comments::{self, AnswerInput, Comment};
 
 /// A comment on a draft, without the owner's name.
 #[derive(Serialize, ToSchema)]

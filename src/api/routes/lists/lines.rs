@@ -11,10 +11,14 @@ use crate::api::views::lists::ListPath;
 use crate::api::views::rolls::Address;
 use crate::api::{Answer, Body, Call, PathParams, PendingAnswer, Router, add_routes, reply, to_rfc3339};
 use crate::assembly::list::{Status, Way};
-use crate::flows::lists::entry::{self, Household, LineEntryOutcome};
-use crate::flows::lists::lines::{self, Evidence, LineContent, LineDetails, NewLine, OwnerComment, RankedLine, Response};
-use crate::flows::lists::{self, scans};
-use crate::flows::{Refusal, Right, access, files};
+use crate::flows::accounts::access;
+use crate::flows::base::files;
+use crate::flows::governance::lists::entry::{self, Household, LineEntryOutcome};
+use crate::flows::governance::lists::lines::{
+    self, Evidence, LineContent, LineDetails, NewLine, OwnerComment, RankedLine, Response,
+};
+use crate::flows::governance::lists::{self, scans};
+use crate::flows::{Refusal, Right};
 use crate::store::Millis;
 use crate::store::file::{File, StoredMediaType};
 

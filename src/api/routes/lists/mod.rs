@@ -17,9 +17,10 @@ use crate::api::{Body, Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, 
 use crate::assembly::convener::Convener;
 use crate::assembly::list::{Content, Purpose};
 use crate::election::outcome::Subject;
-use crate::flows::idempotency::Reply;
-use crate::flows::lists::{self, NamedList, draft, steps};
-use crate::flows::{Context, Refusal, Right, access};
+use crate::flows::accounts::access;
+use crate::flows::accounts::idempotency::Reply;
+use crate::flows::governance::lists::{self, NamedList, draft, steps};
+use crate::flows::{Context, Refusal, Right};
 
 const DEFAULT_DAYS: u16 = 7;
 

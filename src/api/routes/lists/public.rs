@@ -12,9 +12,10 @@ use crate::api::views::lists::{ListPath, ListView};
 use crate::api::views::rolls::Address;
 use crate::api::{Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, reply, to_rfc3339};
 use crate::assembly::list::Way;
-use crate::flows::lists::lines::{OwnerComment, RankedLine, Response};
-use crate::flows::lists::own::{self, Participation};
-use crate::flows::{lists, owners};
+use crate::flows::governance::lists;
+use crate::flows::governance::lists::lines::{OwnerComment, RankedLine, Response};
+use crate::flows::governance::lists::own::{self, Participation};
+use crate::flows::owners::pass;
 
 /// Path parameters of an annex of a list.
 #[derive(Deserialize, utoipa::IntoParams)]
@@ -133,7 +134,7 @@ fn show_own_line(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     let pass = call.secret();
     call.query_anonymous(move |ctx| {
         let list = lists::load_public(ctx, &path.community, &path.list)?;
-        let owner = owners::authenticate(ctx, &path.community, &pass)?;
+        let owner = pass::authenticate(ctx, &path.community, &pass)?;
         reply::json(200, &MyParticipation::from(own::load_participation(ctx, &list, &owner)?))
     })
 }
@@ -150,7 +151,7 @@ async fn add_own_line(call: Call, path: PathParams<ListPath>, body: Body<NewResp
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let list = lists::load_public(ctx, &path.community, &path.list)?;
         let NewResponse { id, answers, comment, withdraw } = body.read()?;
-        let owner = owners::authenticate(ctx, &path.community, &pass)?;
+        let owner = pass::authenticate(ctx, &path.community, &pass)?;
         let statement = Response { answers, comment: comment.map(OwnerComment::from), is_withdrawal: withdraw };
         Ok(Ok(reply::json(200, &MyParticipation::from(own::submit_response(ctx, &list, &owner, id, statement)?))?))
     })

@@ -9,8 +9,10 @@ use crate::api::views::lists::ListPath;
 use crate::api::views::rolls::{Address, Unit};
 use crate::api::{Answer, Body, Call, PathParams, PendingAnswer, Router, add_routes, reply, to_rfc3339};
 use crate::assembly::agreed_shares::{FloorShare, Payer, find_floor};
-use crate::flows::lists::shares::{self, FlatShare, ShareSummary};
-use crate::flows::{Error, Right, access, lists};
+use crate::flows::accounts::access;
+use crate::flows::governance::lists;
+use crate::flows::governance::lists::shares::{self, FlatShare, ShareSummary};
+use crate::flows::{Error, Right};
 
 /// A total cost, and the flats that share it.
 #[derive(Deserialize, ToSchema)]

@@ -8,8 +8,9 @@ use crate::api::print::lists::{ListSheets, TableData};
 use crate::api::service::Service;
 use crate::api::views::lists::ListPath;
 use crate::api::{Answer, Call, PathParams, Result, Router, add_routes, reply};
-use crate::flows::lists::{self, NamedList, table};
-use crate::flows::{CommunityAccess, Context, Right, access, write_error};
+use crate::flows::accounts::access;
+use crate::flows::governance::lists::{self, NamedList, table};
+use crate::flows::{CommunityAccess, Context, Right, write_error};
 
 /// Path parameters of a sheet of a list.
 #[derive(Deserialize, utoipa::IntoParams)]

@@ -10,8 +10,10 @@ use crate::api::views::rolls::Address;
 use crate::api::{Answer, Call, PathParams, Router, add_routes, reply, to_rfc3339};
 use crate::assembly::list::Way;
 use crate::assembly::list::table::TableRow;
-use crate::flows::lists::table::{self, FinalTable};
-use crate::flows::{Right, access, lists};
+use crate::flows::Right;
+use crate::flows::accounts::access;
+use crate::flows::governance::lists;
+use crate::flows::governance::lists::table::{self, FinalTable};
 
 /// The voters with a valid response, in the order of the roll.
 #[derive(Serialize, ToSchema)]

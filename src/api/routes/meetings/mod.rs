@@ -14,10 +14,12 @@ use crate::api::{
     reply,
 };
 use crate::assembly::meeting::Resolution;
-use crate::flows::meetings::minutes::{self, MinutesInput};
-use crate::flows::meetings::plan::{self, PlanInput};
-use crate::flows::meetings::{self, Meeting};
-use crate::flows::{Error, Refusal, Right, access, committee, communities, files};
+use crate::flows::accounts::{access, committee, communities};
+use crate::flows::base::files;
+use crate::flows::governance::meetings::minutes::{self, MinutesInput};
+use crate::flows::governance::meetings::plan::{self, PlanInput};
+use crate::flows::governance::meetings::{self, Meeting};
+use crate::flows::{Error, Refusal, Right};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, list_meetings, create_meeting, show_meeting_attendance, show_meeting, update_meeting, discard_meeting);

@@ -7,9 +7,10 @@ use crate::api::views::law::Citation;
 use crate::api::{Failure, reply};
 use crate::assembly::duties::{Duty, Event, Law};
 use crate::assembly::meeting::{Absence, Attendee, Minutes, Needed, Resolution, Verdict, words};
-use crate::flows::idempotency::Reply;
-use crate::flows::meetings::{self, LawAndDate, Meeting, minutes};
-use crate::flows::{CommunityAccess, Context, committee};
+use crate::flows::accounts::committee;
+use crate::flows::accounts::idempotency::Reply;
+use crate::flows::governance::meetings::{self, LawAndDate, Meeting, minutes};
+use crate::flows::{CommunityAccess, Context};
 use crate::store::file::StoredMediaType;
 use crate::store::meeting::MeetingState;
 

@@ -10,9 +10,11 @@ use crate::api::{Body, Call, PathParams, PendingAnswer, PollPath, Router, add_ro
 use crate::assembly::nomination::order::Doubt;
 use crate::assembly::pasted::clean_line;
 use crate::election::strike::StrikeCause;
-use crate::flows::nominations::order::{self, CandidateDraw, ListedCandidate};
-use crate::flows::nominations::{self, OrderMethod};
-use crate::flows::{Error, FieldFault, Refusal, Right, access, polls};
+use crate::flows::accounts::access;
+use crate::flows::voting::nominations::order::{self, CandidateDraw, ListedCandidate};
+use crate::flows::voting::nominations::{self, OrderMethod};
+use crate::flows::voting::polls;
+use crate::flows::{Error, FieldFault, Refusal, Right};
 
 /// Why sorting names by stroke count (姓氏笔画) does not give a definite order.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

@@ -11,9 +11,11 @@ use crate::api::uploads::Uploader;
 use crate::api::views::rolls::Unit;
 use crate::api::{Answer, Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes, reply};
 use crate::assembly::nomination::Origin;
-use crate::flows::files::Kind;
-use crate::flows::nominations::{self, PaperNomination};
-use crate::flows::{Right, access, polls};
+use crate::flows::Right;
+use crate::flows::accounts::access;
+use crate::flows::base::files::Kind;
+use crate::flows::voting::nominations::{self, PaperNomination};
+use crate::flows::voting::polls;
 
 /// The origin of a nomination.
 #[derive(Deserialize, ToSchema)]

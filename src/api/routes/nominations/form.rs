@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 
 use crate::assembly::nomination::review::Reason;
 use crate::assembly::nomination::{Birth, Form, Nomination, Sex, Statements};
-use crate::flows::nominations::FormInput;
+use crate::flows::voting::nominations::FormInput;
 
 /// Year and month of birth.
 #[derive(Clone, Copy, Serialize, Deserialize, ToSchema)]

@@ -13,8 +13,8 @@ use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
 use crate::api::{Result, Router, reply, to_rfc3339};
-use crate::flows::idempotency::Reply;
-use crate::flows::nominations::{self, StoredNomination};
+use crate::flows::accounts::idempotency::Reply;
+use crate::flows::voting::nominations::{self, StoredNomination};
 use crate::store::nomination::{Nomination as Row, NominationStatus, OriginKind};
 
 pub(super) fn routes(router: &mut Router) {

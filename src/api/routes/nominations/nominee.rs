@@ -12,12 +12,12 @@ use crate::api::uploads::Uploader;
 use crate::api::views::rolls::Unit;
 use crate::api::{Answer, Body, Call, PathParams, PublicPollPath, Result, Router, add_routes, reply, to_rfc3339};
 use crate::assembly::nomination::review::Reason;
-use crate::flows::claimed_identity::ClaimedIdentity;
-use crate::flows::codes::SentCode;
-use crate::flows::files::Kind;
-use crate::flows::idempotency::Reply;
-use crate::flows::nominations::{self, StoredNomination};
-use crate::flows::polls::Poll;
+use crate::flows::accounts::idempotency::Reply;
+use crate::flows::base::files::Kind;
+use crate::flows::owners::claimed_identity::ClaimedIdentity;
+use crate::flows::owners::codes::SentCode;
+use crate::flows::voting::nominations::{self, StoredNomination};
+use crate::flows::voting::polls::Poll;
 use crate::store::nomination::NominationStatus;
 
 /// Path parameter with a nomination's number.

@@ -7,7 +7,7 @@ use utoipa::ToSchema;
 use crate::api::routes::nominations::candidates::Lot;
 use crate::api::views::polls::{Candidate, WarningView, candidate_view};
 use crate::api::{Answer, Call, PathParams, PendingAnswer, PublicPollPath, Router, add_routes, reply, to_rfc3339};
-use crate::flows::nominations::{self, order};
+use crate::flows::voting::nominations::{self, order};
 use crate::store::candidate_order::OrderRule;
 
 /// Path parameters of a published photo.

@@ -14,9 +14,11 @@ use crate::assembly::nomination::review::{Reason, Review, Verdict};
 use crate::assembly::role::Role as Office;
 use crate::assembly::search::Search;
 use crate::election::language::Text;
-use crate::flows::audit::Action;
-use crate::flows::nominations::{self, Content};
-use crate::flows::{Context, Error, Right, access, polls};
+use crate::flows::accounts::access;
+use crate::flows::accounts::audit::Action;
+use crate::flows::voting::nominations::{self, Content};
+use crate::flows::voting::polls;
+use crate::flows::{Context, Error, Right};
 use crate::store::membership::Role;
 use crate::store::nomination::Nomination as Row;
 

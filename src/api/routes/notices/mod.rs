@@ -17,9 +17,11 @@ use crate::api::{
 };
 use crate::assembly::notice::{Kind, PartText, Window};
 use crate::crypto::hash::Digest;
-use crate::flows::idempotency::Reply;
-use crate::flows::notices::Audience;
-use crate::flows::{Context, Right, access, notices, polls};
+use crate::flows::accounts::access;
+use crate::flows::accounts::idempotency::Reply;
+use crate::flows::voting::notices::Audience;
+use crate::flows::voting::{notices, polls};
+use crate::flows::{Context, Right};
 
 /// Path parameters of a notice.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

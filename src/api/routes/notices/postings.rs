@@ -11,7 +11,10 @@ use crate::api::routes::notices::NoticePath;
 use crate::api::uploads::Uploader;
 use crate::api::{Answer, Call, Failure, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes, reply};
 use crate::assembly::notice::posting::Seen;
-use crate::flows::{FieldFault, Refusal, Right, access, files, notices, polls};
+use crate::flows::accounts::access;
+use crate::flows::base::files;
+use crate::flows::voting::{notices, polls};
+use crate::flows::{FieldFault, Refusal, Right};
 use crate::store::notice as rows;
 
 /// Path parameters of a posting record.

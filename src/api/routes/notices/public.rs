@@ -11,8 +11,8 @@ use crate::api::routes::notices::views::{NoticeListItem, PublicNotice};
 use crate::api::{
     Answer, Call, Failure, Page, PageQuery, PathParams, PendingAnswer, PublicPollPath, QueryParams, Router, add_routes, reply,
 };
-use crate::flows::notices::{self, Audience, Notice};
-use crate::flows::polls;
+use crate::flows::voting::notices::{self, Audience, Notice};
+use crate::flows::voting::polls;
 
 /// Path parameter of a frozen notice.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

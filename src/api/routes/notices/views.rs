@@ -8,7 +8,8 @@ use crate::api::{Result, to_rfc3339};
 use crate::assembly::notice;
 use crate::assembly::notice::Kind as NoticeKind;
 use crate::assembly::notice::posting::PostingSummary;
-use crate::flows::{Context, InvalidField, notices, polls};
+use crate::flows::voting::{notices, polls};
+use crate::flows::{Context, InvalidField};
 
 /// A range of days in local time, including the first and the last day.
 #[derive(Serialize, ToSchema)]

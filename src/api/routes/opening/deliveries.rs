@@ -9,10 +9,12 @@ use crate::api::views::voters::SlipListItem;
 use crate::api::{Body, Call, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes, parse_cursor_key, reply};
 use crate::assembly::search::Search;
 use crate::election::language::Text;
-use crate::flows::doors::visits;
-use crate::flows::opening::deliveries::{self, CorrectionReason, DeliveryMethod, DeliveryReport, SlipSummary};
-use crate::flows::opening::format_address;
-use crate::flows::{Right, access, polls};
+use crate::flows::Right;
+use crate::flows::accounts::access;
+use crate::flows::voting::doors::visits;
+use crate::flows::voting::opening::deliveries::{self, CorrectionReason, DeliveryMethod, DeliveryReport, SlipSummary};
+use crate::flows::voting::opening::format_address;
+use crate::flows::voting::polls;
 
 /// A delivery to be recorded.
 #[derive(Deserialize, ToSchema)]

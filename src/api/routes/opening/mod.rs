@@ -13,8 +13,10 @@ use crate::api::clock::{parse_time_field, to_rfc3339};
 use crate::api::counting::readers;
 use crate::api::{Answer, Body, Call, PathParams, PendingAnswer, PollPath, Result, Router, add_routes, reply};
 use crate::crypto::hash::Digest;
-use crate::flows::opening::schedule;
-use crate::flows::{Error, Right, access, opening, polls};
+use crate::flows::accounts::access;
+use crate::flows::voting::opening::schedule;
+use crate::flows::voting::{opening, polls};
+use crate::flows::{Error, Right};
 use crate::store::opening::Opening as Row;
 use crate::store::timer::TimerAction;
 
@@ -96,7 +98,7 @@ pub(super) fn routes(router: &mut Router) {
     deliveries::routes(router);
 }
 
-fn opening_reply(status: u16, row: &Row, timers: Vec<schedule::Timer>) -> Result<crate::flows::idempotency::Reply> {
+fn opening_reply(status: u16, row: &Row, timers: Vec<schedule::Timer>) -> Result<crate::flows::accounts::idempotency::Reply> {
     let to_step = |timer: schedule::Timer| ScheduledStep {
         action: timer.action,
         at: to_rfc3339(timer.due_at),

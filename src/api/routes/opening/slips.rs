@@ -14,13 +14,16 @@ use crate::api::{
 };
 use crate::assembly::notice::draft::beginning;
 use crate::election::rules::Channel;
-use crate::flows::access::{Caller, CommunityAccess};
-use crate::flows::idempotency::Reply;
-use crate::flows::opening::remote;
-use crate::flows::opening::slips::{self, VoidReason};
-use crate::flows::opening::voters::VoterFilter;
-use crate::flows::polls::Poll;
-use crate::flows::{Context, Error, Refusal, ResultExt as _, Right, access, communities, fields, polls, shares};
+use crate::flows::accounts::access::{Caller, CommunityAccess};
+use crate::flows::accounts::idempotency::Reply;
+use crate::flows::accounts::{access, communities};
+use crate::flows::base::fields;
+use crate::flows::voting::opening::remote;
+use crate::flows::voting::opening::slips::{self, VoidReason};
+use crate::flows::voting::opening::voters::VoterFilter;
+use crate::flows::voting::polls::Poll;
+use crate::flows::voting::{polls, shares};
+use crate::flows::{Context, Error, Refusal, ResultExt as _, Right};
 
 /// Selects the slips to print, and sets the contact details printed on them for owners who do not vote by phone. By default, the
 /// slips show the poll's own contact details and ballot boxes.

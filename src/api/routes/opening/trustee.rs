@@ -8,7 +8,7 @@ use zeroize::Zeroizing;
 use crate::api::body::{Body, LARGE_BODY_LIMIT};
 use crate::api::routes::opening::trustees::TrusteeTable;
 use crate::api::{Answer, Call, Router, add_routes, reply};
-use crate::flows::opening::trustees::{self, TrusteeCeremony};
+use crate::flows::voting::opening::trustees::{self, TrusteeCeremony};
 
 /// A trustee's link.
 #[derive(Deserialize, ToSchema)]

@@ -6,8 +6,10 @@ use utoipa::ToSchema;
 use crate::api::service::Service;
 use crate::api::{Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, PublicPollPath, Result, Router, add_routes, reply};
 use crate::crypto::hash::Digest;
-use crate::flows::opening::trustees::{self, CeremonyState, Link};
-use crate::flows::{Error, Right, access, polls};
+use crate::flows::accounts::access;
+use crate::flows::voting::opening::trustees::{self, CeremonyState, Link};
+use crate::flows::voting::polls;
+use crate::flows::{Error, Right};
 
 /// The trustees to appoint for a poll.
 #[derive(Deserialize, ToSchema)]

@@ -11,9 +11,11 @@ use crate::api::{
 };
 use crate::election::log::opening::Maker as CredentialMaker;
 use crate::election::participants::registrar::Points;
-use crate::flows::idempotency::Reply;
-use crate::flows::opening::voters::{self, CredentialSource, FrozenVoters, PreparedVoterList};
-use crate::flows::{Error, Refusal, Right, access, polls};
+use crate::flows::accounts::access;
+use crate::flows::accounts::idempotency::Reply;
+use crate::flows::voting::opening::voters::{self, CredentialSource, FrozenVoters, PreparedVoterList};
+use crate::flows::voting::polls;
+use crate::flows::{Error, Refusal, Right};
 
 /// Maximum size of `points.json`: 16 MiB, enough for 100,000 voters.
 const MAX_POINTS_FILE_BYTES: usize = 16 << 20;

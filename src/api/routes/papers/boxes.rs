@@ -5,8 +5,10 @@ use utoipa::ToSchema;
 
 use crate::api::clock::{parse_time_field, to_rfc3339};
 use crate::api::{Body, Call, PathParams, PendingAnswer, PollPath, Router, add_routes, reply};
-use crate::flows::paper::{boxes, offline, seals};
-use crate::flows::{Right, access, polls};
+use crate::flows::Right;
+use crate::flows::accounts::access;
+use crate::flows::voting::paper::{boxes, offline, seals};
+use crate::flows::voting::polls;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, show_boxes, confirm_box, record_box_opening);

@@ -14,8 +14,11 @@ use crate::api::uploads::Uploader;
 use crate::api::{Answer, Call, Failure, PathParams, PendingAnswer, PollPath, Router, add_routes, reply, to_rfc3339};
 use crate::election::paper::{Pile, QuestionTotals, Serials, Teller};
 use crate::election::weight::Weight;
-use crate::flows::audit::{self, Action};
-use crate::flows::{Right, access, communities, files, paper, polls};
+use crate::flows::Right;
+use crate::flows::accounts::audit::{self, Action};
+use crate::flows::accounts::{access, communities};
+use crate::flows::base::files;
+use crate::flows::voting::{paper, polls};
 
 /// The state of a poll's paper ballots.
 #[derive(Serialize, ToSchema)]

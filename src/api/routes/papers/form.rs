@@ -4,7 +4,9 @@ use crate::api::print::annex_list;
 use crate::api::print::ballots::{Header, html};
 use crate::api::views::voters::VoterQuery;
 use crate::api::{Body, Call, Code, PathParams, PendingAnswer, PollPath, Router, add_routes, reply};
-use crate::flows::{Right, access, communities, paper, polls};
+use crate::flows::Right;
+use crate::flows::accounts::{access, communities};
+use crate::flows::voting::{paper, polls};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, print_forms);

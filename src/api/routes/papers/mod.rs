@@ -16,8 +16,12 @@ use crate::api::{Body, Call, PathParams, PendingAnswer, PollPath, QueryParams, R
 use crate::assembly::search::Search;
 use crate::election::language::Text;
 use crate::election::serial::Serial;
-use crate::flows::paper::{self, EnvelopeVerdict, IssuedPaper, PaperRequest, PaperSummary, ReceivedPaper, Recipients, Verdict};
-use crate::flows::{FieldFault, Refusal, Right, access, polls};
+use crate::flows::accounts::access;
+use crate::flows::voting::paper::{
+    self, EnvelopeVerdict, IssuedPaper, PaperRequest, PaperSummary, ReceivedPaper, Recipients, Verdict,
+};
+use crate::flows::voting::polls;
+use crate::flows::{FieldFault, Refusal, Right};
 use crate::store::paper::{InvalidReason, PaperStatus};
 
 /// A request for more paper ballots.

@@ -6,8 +6,10 @@ use utoipa::ToSchema;
 use crate::api::clock::{parse_time_field, to_rfc3339};
 use crate::api::routes::papers::{PaperSerialBody, ReceivedPaperView};
 use crate::api::{Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes, reply};
-use crate::flows::paper::offline::{self, EntryOutcome};
-use crate::flows::{Right, access, polls};
+use crate::flows::Right;
+use crate::flows::accounts::access;
+use crate::flows::voting::paper::offline::{self, EntryOutcome};
+use crate::flows::voting::polls;
 use crate::store::envelope::EnvelopeVerdict;
 
 pub(super) fn routes(router: &mut Router) {

@@ -4,7 +4,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::election::language::Text;
-use crate::flows::paper::Verdict;
+use crate::flows::voting::paper::Verdict;
 use crate::store::paper::InvalidReason;
 
 /// Short table labels for the reasons why a returned paper is invalid.

@@ -10,9 +10,9 @@ use crate::api::routes::petitions::PetitionPath;
 use crate::api::routes::petitions::views::{PetitionChallenge, PetitionDetails, PetitionPass, PetitionView, ViewerRole};
 use crate::api::views::rolls::Unit;
 use crate::api::{Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, reply};
-use crate::flows::claimed_identity::ClaimedIdentity;
-use crate::flows::petitions::proof::Claimant;
-use crate::flows::petitions::{Petition, initiator};
+use crate::flows::governance::petitions::proof::Claimant;
+use crate::flows::governance::petitions::{Petition, initiator};
+use crate::flows::owners::claimed_identity::ClaimedIdentity;
 use crate::flows::{Context, Result};
 
 /// Path parameters of a signature.

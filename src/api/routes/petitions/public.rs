@@ -14,12 +14,15 @@ use crate::api::{Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, R
 use crate::assembly::list::Way;
 use crate::assembly::petition::PetitionKind;
 use crate::election::weight::Weight;
-use crate::flows::claimed_identity::ClaimedIdentity;
-use crate::flows::petitions::opening::{self, NewPetition};
-use crate::flows::petitions::proof::Claimant;
-use crate::flows::petitions::signing::{self, Signer};
-use crate::flows::petitions::{self, Petition, signatures};
-use crate::flows::{Context, Result, communities, fields, law, rolls};
+use crate::flows::accounts::communities;
+use crate::flows::base::{fields, law};
+use crate::flows::governance::petitions::opening::{self, NewPetition};
+use crate::flows::governance::petitions::proof::Claimant;
+use crate::flows::governance::petitions::signing::{self, Signer};
+use crate::flows::governance::petitions::{self, Petition, signatures};
+use crate::flows::owners::claimed_identity::ClaimedIdentity;
+use crate::flows::owners::rolls;
+use crate::flows::{Context, Result};
 use crate::store::TextEnum as _;
 
 /// The identity that a person claims. It is not verified yet.

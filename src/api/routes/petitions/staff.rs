@@ -7,8 +7,9 @@ use crate::api::print::petitions::render_table;
 use crate::api::routes::petitions::PetitionPath;
 use crate::api::routes::petitions::views::{PetitionDetails, PetitionView, ViewerRole};
 use crate::api::{Answer, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, reply};
-use crate::flows::petitions::supervision;
-use crate::flows::{Right, access};
+use crate::flows::Right;
+use crate::flows::accounts::access;
+use crate::flows::governance::petitions::supervision;
 
 /// The petitions that the caller may see.
 #[derive(Serialize, ToSchema)]

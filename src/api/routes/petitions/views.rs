@@ -14,8 +14,8 @@ use crate::assembly::list::Way;
 use crate::assembly::petition::{PetitionKind, round_area};
 use crate::election::rules::Ruled;
 use crate::election::weight::Weight;
-use crate::flows::lists::table;
-use crate::flows::petitions::{Petition, PetitionState, initiator, signatures, supervision};
+use crate::flows::governance::lists::table;
+use crate::flows::governance::petitions::{Petition, PetitionState, initiator, signatures, supervision};
 use crate::flows::{Context, Result};
 use crate::store::Millis;
 

@@ -3,8 +3,8 @@
 use crate::api::routes::polls::lock_for_update;
 use crate::api::views::polls::{Poll, PollContact, poll_reply};
 use crate::api::{Body, Call, PathParams, PendingAnswer, PollPath, Router, add_routes};
-use crate::flows::polls;
-use crate::flows::roles::Right;
+use crate::flows::accounts::roles::Right;
+use crate::flows::voting::polls;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, set_contact);

@@ -28,8 +28,10 @@ use crate::assembly::convener::Convener;
 use crate::assembly::course::Phase;
 use crate::election::outcome::Subject;
 use crate::election::package::{AgendaMatter, ChoiceItem};
-use crate::flows::access::{Caller, CommunityAccess};
-use crate::flows::{Context, Right, access, polls};
+use crate::flows::accounts::access;
+use crate::flows::accounts::access::{Caller, CommunityAccess};
+use crate::flows::voting::polls;
+use crate::flows::{Context, Right};
 
 /// A poll's texts and questions.
 #[derive(Deserialize, ToSchema)]

@@ -9,9 +9,10 @@ use crate::api::routes::polls::rules::EstateRules;
 use crate::api::views::polls::{Poll, PollContact, poll_reply};
 use crate::api::{Call, PathParams, PendingAnswer, PollPath, Result, Router, add_routes, reply};
 use crate::assembly::convener::Convener;
-use crate::flows::access::{self, Caller, CommunityAccess};
-use crate::flows::roles::Role;
-use crate::flows::{Context, Right, next_vote, polls};
+use crate::flows::accounts::access::{self, Caller, CommunityAccess};
+use crate::flows::accounts::roles::Role;
+use crate::flows::voting::{next_vote, polls};
+use crate::flows::{Context, Right};
 
 /// What a vote that begins from a poll takes over.
 #[derive(Serialize, ToSchema)]

@@ -15,9 +15,11 @@ use crate::assembly::course::Phase;
 use crate::assembly::search::Search;
 use crate::election::language::Text;
 use crate::election::weight::Weight;
-use crate::flows::objections::{self, ObjectionInput, is_after_announcement};
-use crate::flows::statement::Statement;
-use crate::flows::{Context, Error, Right, access, polls};
+use crate::flows::accounts::access;
+use crate::flows::base::statement::Statement;
+use crate::flows::voting::objections::{self, ObjectionInput, is_after_announcement};
+use crate::flows::voting::polls;
+use crate::flows::{Context, Error, Right};
 use crate::store::TextEnum;
 use crate::store::objection::{Objection, ObjectionDecision, ObjectionTopic};
 

@@ -13,9 +13,10 @@ use crate::api::views::{NoticePart, to_notice_parts};
 use crate::api::{Body, Call, PathParams, PendingAnswer, PollPath, Router, add_routes, reply};
 use crate::assembly::course::Phase;
 use crate::assembly::notice::Kind;
-use crate::flows::polls::Meeting;
-use crate::flows::review::ReviewOptions;
-use crate::flows::{Error, Right, notices, polls, review};
+use crate::flows::voting::polls::Meeting;
+use crate::flows::voting::review::ReviewOptions;
+use crate::flows::voting::{notices, polls, review};
+use crate::flows::{Error, Right};
 
 /// The step to preview, with the same fields as the request that performs it.
 #[derive(Deserialize, ToSchema)]

@@ -12,7 +12,8 @@ use crate::api::{
 };
 use crate::assembly::course::Phase;
 use crate::election::roll::Change;
-use crate::flows::{log, polls, retention};
+use crate::flows::upkeep::retention;
+use crate::flows::voting::{log, polls};
 use crate::store::poll;
 
 /// An entry in the list of public polls across all communities.

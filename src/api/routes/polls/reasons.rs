@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 
 use crate::assembly::course::LegalPeriod;
 use crate::assembly::pasted::clean_text;
-use crate::flows::polls::WaiverReasons;
+use crate::flows::voting::polls::WaiverReasons;
 
 /// A reason for each legally required period that is shortened. All reasons are published.
 #[derive(Default, Deserialize, ToSchema)]

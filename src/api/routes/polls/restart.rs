@@ -2,7 +2,9 @@
 
 use crate::api::views::polls::{Poll, poll_reply};
 use crate::api::{Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes, reply};
-use crate::flows::{Right, access, polls, restart};
+use crate::flows::Right;
+use crate::flows::accounts::access;
+use crate::flows::voting::{polls, restart};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, begin_again);

@@ -2,7 +2,9 @@
 
 use crate::api::views::polls::{Poll, poll_reply};
 use crate::api::{Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes};
-use crate::flows::{Right, access, polls, ties};
+use crate::flows::Right;
+use crate::flows::accounts::access;
+use crate::flows::voting::{polls, ties};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, create_revote, create_run_off);

@@ -11,7 +11,9 @@ use crate::api::{
 };
 use crate::assembly::pasted::clean_text;
 use crate::election::rules::{Adjustment, Basis, Cited, cited};
-use crate::flows::{Error, Fault, Right, access, communities, estate_rules, polls};
+use crate::flows::accounts::{access, communities, estate_rules};
+use crate::flows::voting::polls;
+use crate::flows::{Error, Fault, Right};
 
 /// The rule set of a poll.
 #[derive(Serialize, ToSchema)]

@@ -6,7 +6,9 @@ use utoipa::ToSchema;
 use crate::api::{
     Call, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes, reply, to_rfc3339,
 };
-use crate::flows::{Right, access, polls};
+use crate::flows::Right;
+use crate::flows::accounts::access;
+use crate::flows::voting::polls;
 use crate::store::membership::Role;
 use crate::store::poll_staff::Appointment;
 

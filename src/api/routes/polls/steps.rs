@@ -12,9 +12,12 @@ use crate::api::{
     parse_cursor_key, reply,
 };
 use crate::assembly::course::Phase;
-use crate::flows::opening::schedule;
-use crate::flows::polls::{Meeting, WaiverReasons};
-use crate::flows::{Right, access, polls, terms};
+use crate::flows::Right;
+use crate::flows::accounts::access;
+use crate::flows::governance::terms;
+use crate::flows::voting::opening::schedule;
+use crate::flows::voting::polls;
+use crate::flows::voting::polls::{Meeting, WaiverReasons};
 use crate::store::poll_step::{Step, StepAction};
 
 /// The request body for a step that is allowed only after a legally required period has ended.

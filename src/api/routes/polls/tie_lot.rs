@@ -5,8 +5,10 @@ use utoipa::ToSchema;
 
 use crate::api::views::{NewLot, NewSeed};
 use crate::api::{Body, Call, PathParams, PendingAnswer, PollPath, PublicPollPath, Router, add_routes, reply, to_rfc3339};
-use crate::flows::ties::{TieDrawState, TieResult};
-use crate::flows::{Right, access, polls, ties};
+use crate::flows::Right;
+use crate::flows::accounts::access;
+use crate::flows::voting::ties::{TieDrawState, TieResult};
+use crate::flows::voting::{polls, ties};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, announce_lot, enter_seed, show_lot);

@@ -8,11 +8,13 @@ use crate::api::views::plan::{PlanStage, StepWarning};
 use crate::api::views::polls::BilingualText;
 use crate::api::{Call, PathParams, PendingAnswer, PollPath, Router, add_routes, problem, reply, to_rfc3339};
 use crate::assembly::course::{LegalPeriod, Obstacle, Phase};
-use crate::flows::casting::turnout::Turnout;
-use crate::flows::polls::{CalendarPlan, Milestone, Poll};
-use crate::flows::review::ReviewOptions;
-use crate::flows::timeline::{PhaseProgress, Timeline, UpcomingStep};
-use crate::flows::{Refusal, Right, access, polls, review, timeline};
+use crate::flows::accounts::access;
+use crate::flows::voting::casting::turnout::Turnout;
+use crate::flows::voting::polls::{CalendarPlan, Milestone, Poll};
+use crate::flows::voting::review::ReviewOptions;
+use crate::flows::voting::timeline::{PhaseProgress, Timeline, UpcomingStep};
+use crate::flows::voting::{polls, review, timeline};
+use crate::flows::{Refusal, Right};
 use crate::store::poll_step::StepAction;
 
 /// The timeline of a poll.

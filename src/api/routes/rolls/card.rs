@@ -9,9 +9,9 @@ use crate::api::views::voters::{Claim, PaperListItem, SlipListItem};
 use crate::api::{Call, CommunityPath, PathParams, PendingAnswer, QueryParams, Router, add_routes, reply};
 use crate::assembly::course::Phase;
 use crate::election::log::opening::Maker;
-use crate::flows::access;
-use crate::flows::card::{self, FlatPollStatus};
-use crate::flows::roles::Right;
+use crate::flows::accounts::access;
+use crate::flows::accounts::roles::Right;
+use crate::flows::voting::card::{self, FlatPollStatus};
 
 /// Selects a flat by its address.
 #[derive(Debug, Deserialize, utoipa::IntoParams)]

@@ -16,9 +16,10 @@ use crate::api::{
     Answer, Call, Code, Page, PageQuery, PathParams, QueryParams, Router, add_routes, parse_cursor_key, reply, to_rfc3339,
 };
 use crate::assembly::roll_import::{Field, Preview, RowPosition};
-use crate::flows::rolls::decide_batch::{self, NewBatchDecision};
-use crate::flows::rolls::import::{self, ImportDraft, RecordedDecision};
-use crate::flows::{FieldFault, Refusal, Right, access};
+use crate::flows::accounts::access;
+use crate::flows::owners::rolls::decide_batch::{self, NewBatchDecision};
+use crate::flows::owners::rolls::import::{self, ImportDraft, RecordedDecision};
+use crate::flows::{FieldFault, Refusal, Right};
 
 /// Maximum number of actions in one decision.
 const MAX_ACTIONS: usize = 8;

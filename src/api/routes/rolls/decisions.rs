@@ -9,9 +9,9 @@ use crate::api::routes::rolls::views::ColumnMapping;
 use crate::api::views::rolls::serde_name;
 use crate::api::{Answer, Body, Call, Failure, NO_BODY, PathParams, PendingAnswer, Result, Router, add_routes, reply};
 use crate::assembly::roll_import::{self, Field, RowCode, RowPosition};
-use crate::flows::access::{self, Caller};
-use crate::flows::rolls::decide;
-use crate::flows::rolls::import::{self, ImportDraft};
+use crate::flows::accounts::access::{self, Caller};
+use crate::flows::owners::rolls::decide;
+use crate::flows::owners::rolls::import::{self, ImportDraft};
 use crate::flows::{FieldFault, Refusal, Right};
 
 /// Path parameters of a decision.

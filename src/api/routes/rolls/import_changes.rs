@@ -8,8 +8,9 @@ use crate::api::routes::rolls::rows::load_preview;
 use crate::api::views::rolls::RollChange;
 use crate::api::{Answer, Call, Page, PageQuery, PathParams, QueryParams, Router, add_routes, parse_cursor_key, reply};
 use crate::election::roll::Change;
-use crate::flows::rolls::import_changes::compare_with_latest;
-use crate::flows::{FieldFault, Refusal, Right, access};
+use crate::flows::accounts::access;
+use crate::flows::owners::rolls::import_changes::compare_with_latest;
+use crate::flows::{FieldFault, Refusal, Right};
 
 /// Query parameters for listing an import's changes.
 #[derive(Debug, Deserialize, utoipa::IntoParams)]

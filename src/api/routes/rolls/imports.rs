@@ -18,12 +18,13 @@ use crate::api::{
 };
 use crate::assembly::roll_import::{self, Note, Preview, RowPosition as Row};
 use crate::election::roll::Finding;
-use crate::flows::idempotency::Reply;
-use crate::flows::rolls::complete::{CheckedImport, PreparedImport, ReplaceOptions};
-use crate::flows::rolls::create::SavedVersion;
-use crate::flows::rolls::import::{self, ImportDraft};
-use crate::flows::rolls::{complete, upload};
-use crate::flows::{Error, Refusal, Right, access};
+use crate::flows::accounts::access;
+use crate::flows::accounts::idempotency::Reply;
+use crate::flows::owners::rolls::complete::{CheckedImport, PreparedImport, ReplaceOptions};
+use crate::flows::owners::rolls::create::SavedVersion;
+use crate::flows::owners::rolls::import::{self, ImportDraft};
+use crate::flows::owners::rolls::{complete, upload};
+use crate::flows::{Error, Refusal, Right};
 use crate::store::TextEnum;
 use crate::store::roll_import::{Import, ImportStatus, ImportSummary};
 

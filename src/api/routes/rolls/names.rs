@@ -4,10 +4,10 @@ use crate::api::routes::rolls::imports::ImportPath;
 use crate::api::routes::rolls::rows::load_preview;
 use crate::api::{Answer, Call, Result};
 use crate::assembly::roll_import::{Field, Preview, discreet, discreet_name};
-use crate::flows::access;
-use crate::flows::idempotency::Reply;
-use crate::flows::roles::Right;
-use crate::flows::rolls::import::{self, ImportDraft};
+use crate::flows::accounts::access;
+use crate::flows::accounts::idempotency::Reply;
+use crate::flows::accounts::roles::Right;
+use crate::flows::owners::rolls::import::{self, ImportDraft};
 
 /// Masks the names in one response, and counts the names that it leaves unmasked.
 pub(super) struct NameMasker {

@@ -12,8 +12,9 @@ use crate::api::routes::rolls::imports::ImportPath;
 use crate::api::routes::rolls::rows::rows_with_cause;
 use crate::api::{Answer, Call, PathParams, QueryParams, Router, add_routes, reply};
 use crate::assembly::roll_import::{self, RowPosition};
-use crate::flows::rolls::{decide_batch, import};
-use crate::flows::{ResultExt as _, Right, access};
+use crate::flows::accounts::access;
+use crate::flows::owners::rolls::{decide_batch, import};
+use crate::flows::{ResultExt as _, Right};
 
 /// Query parameters that select the rows for the workbook.
 #[derive(Debug, Deserialize, utoipa::IntoParams)]

@@ -12,9 +12,10 @@ use crate::api::{
     Answer, Body, Call, Page, PageQuery, PathParams, QueryParams, Result, Router, add_routes, parse_cursor_key, reply,
 };
 use crate::assembly::roll_import::{self, Preview, RowPosition as Row};
-use crate::flows::idempotency::Reply;
-use crate::flows::rolls::import::{self, ImportDraft};
-use crate::flows::{FieldFault, Refusal, Right, access};
+use crate::flows::accounts::access;
+use crate::flows::accounts::idempotency::Reply;
+use crate::flows::owners::rolls::import::{self, ImportDraft};
+use crate::flows::{FieldFault, Refusal, Right};
 
 /// Query parameters for filtering rows.
 #[derive(Debug, Deserialize, utoipa::IntoParams)]

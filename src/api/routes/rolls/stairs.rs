@@ -5,8 +5,9 @@ use utoipa::ToSchema;
 
 use crate::api::{Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, reply};
 use crate::assembly::extent::FEW_VOTERS;
-use crate::flows::rolls::stairs::{self, Stair};
-use crate::flows::{Right, access};
+use crate::flows::Right;
+use crate::flows::accounts::access;
+use crate::flows::owners::rolls::stairs::{self, Stair};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, list_stairs);

@@ -12,9 +12,10 @@ use crate::api::{Body, Call, CommunityPath, PathParams, PendingAnswer, QueryPara
 use crate::assembly::search::Search;
 use crate::election::language::Text;
 use crate::election::roll::{AreaBasis, IdentityKind, UnitUse};
-use crate::flows::rolls::correct::{CorrectedOwner, Correction, correct};
-use crate::flows::rolls::units::{self, UnitSummary};
-use crate::flows::{Context, Error, Right, access};
+use crate::flows::accounts::access;
+use crate::flows::owners::rolls::correct::{CorrectedOwner, Correction, correct};
+use crate::flows::owners::rolls::units::{self, UnitSummary};
+use crate::flows::{Context, Error, Right};
 use crate::store::TextEnum;
 
 /// Path parameters of a unit.

@@ -10,10 +10,12 @@ use crate::api::{
 };
 use crate::election::language::Text;
 use crate::election::roll::{Change, Finding};
-use crate::flows::rolls::create::SavedVersion;
-use crate::flows::rolls::version::{self, Version};
-use crate::flows::rolls::{overlaps, restore};
-use crate::flows::{Right, access, rolls};
+use crate::flows::Right;
+use crate::flows::accounts::access;
+use crate::flows::owners::rolls;
+use crate::flows::owners::rolls::create::SavedVersion;
+use crate::flows::owners::rolls::version::{self, Version};
+use crate::flows::owners::rolls::{overlaps, restore};
 use crate::store::roll::RollOrigin;
 
 /// Path parameters of a roll version.

@@ -9,7 +9,7 @@ use crate::api::enums::inline_schemas;
 use crate::api::to_rfc3339;
 use crate::api::views::rolls::serde_name;
 use crate::assembly::roll_import::{Action, Column, Field, Layout, RowPosition};
-use crate::flows::rolls::import::RecordedDecision;
+use crate::flows::owners::rolls::import::RecordedDecision;
 
 /// What a decision does with a row.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

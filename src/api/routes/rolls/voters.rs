@@ -8,8 +8,9 @@ use crate::api::views::rolls::RollVoter;
 use crate::api::{Call, PathParams, PendingAnswer, QueryParams, Router, add_routes, parse_cursor_key};
 use crate::assembly::search::Search;
 use crate::election::language::Text;
-use crate::flows::rolls::voters::{VoterPager, VoterSummary};
-use crate::flows::{Context, Error, Right, access};
+use crate::flows::accounts::access;
+use crate::flows::owners::rolls::voters::{VoterPager, VoterSummary};
+use crate::flows::{Context, Error, Right};
 
 /// The number of units that count towards a voter's weight.
 fn counted_unit_count(voter: &VoterSummary) -> usize {

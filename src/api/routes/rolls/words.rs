@@ -4,9 +4,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::api::{Call, Code, CommunityPath, NO_BODY, PathParams, PendingAnswer, Router, add_routes, reply};
-use crate::flows::access;
-use crate::flows::roles::Right;
-use crate::flows::rolls::words;
+use crate::flows::accounts::access;
+use crate::flows::accounts::roles::Right;
+use crate::flows::owners::rolls::words;
 
 /// Path parameters of a saved word replacement.
 #[derive(Debug, Deserialize, utoipa::IntoParams)]

@@ -18,10 +18,10 @@ use crate::api::{
     parse_cursor_key, reply, to_rfc3339,
 };
 use crate::assembly::term::{EventKind, Office};
-use crate::flows::access::{self, Caller, CommunityAccess};
-use crate::flows::committee::{self, PollPurpose, StoredTerm};
-use crate::flows::idempotency::Reply;
-use crate::flows::terms::{self, CommitteePollRequest, NewMember};
+use crate::flows::accounts::access::{self, Caller, CommunityAccess};
+use crate::flows::accounts::committee::{self, PollPurpose, StoredTerm};
+use crate::flows::accounts::idempotency::Reply;
+use crate::flows::governance::terms::{self, CommitteePollRequest, NewMember};
 use crate::flows::{Context, Error, Refusal, Right};
 
 /// Path parameters of a term.

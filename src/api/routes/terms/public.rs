@@ -6,7 +6,7 @@ use utoipa::ToSchema;
 use crate::api::routes::terms::views::build_photo_url;
 use crate::api::{Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, reply};
 use crate::assembly::term::{Member, Office};
-use crate::flows::{committee, communities};
+use crate::flows::accounts::{committee, communities};
 
 #[derive(Serialize, ToSchema)]
 struct PublicCommittee {

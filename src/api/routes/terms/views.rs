@@ -8,8 +8,9 @@ use crate::api::views::law::Citation;
 use crate::api::views::rolls::Address;
 use crate::assembly::duties::Duty;
 use crate::assembly::term::{Event, EventKind, Member, Office, Standing};
-use crate::flows::committee::{self, PollPurpose, RunningPoll, StoredTerm};
-use crate::flows::{Context, Error, terms};
+use crate::flows::accounts::committee::{self, PollPurpose, RunningPoll, StoredTerm};
+use crate::flows::governance::terms;
+use crate::flows::{Context, Error};
 use crate::store::membership;
 
 /// The term of a committee (一届业主委员会).

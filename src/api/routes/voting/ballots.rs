@@ -8,8 +8,9 @@ use crate::api::{Answer, Call, Code, PathParams, PublicPollPath, Result, Router,
 use crate::assembly::short_code::ShortCode;
 use crate::crypto::hash::Digest;
 use crate::election::ballot::Ballot;
-use crate::flows::casting::cast::{self, IncomingBallot};
-use crate::flows::{Error, FieldFault, Refusal, expiry};
+use crate::flows::base::expiry;
+use crate::flows::voting::casting::cast::{self, IncomingBallot};
+use crate::flows::{Error, FieldFault, Refusal};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, cast_ballot, find_receipt, find_trackers);
@@ -100,7 +101,7 @@ async fn find_receipt(call: Call, path: PathParams<TrackerPath>) -> Answer {
     call.query_anonymous(move |ctx| {
         let digest = Digest::from_base64(&tracker).ok_or(Code::NotFound)?;
         expiry::check_not_erased(ctx, poll.poll_id())?;
-        crate::flows::log::check_may_sign(ctx, poll.poll_id())?;
+        crate::flows::voting::log::check_may_sign(ctx, poll.poll_id())?;
         let leaf = cast::find_leaf(ctx, poll.poll_id(), &digest)?.ok_or(Error::NotFound)?;
         let receipt = cast::sign_receipt(&poll, leaf)?.to_string();
         reply::json(200, &Receipt { receipt, tracker: tracker.clone() }).map(reply::with_immutable_cache)

@@ -10,8 +10,8 @@ use crate::api::{
     Answer, Call, Code, Page, PageQuery, PathParams, PendingAnswer, PublicPollPath, QueryParams, Router, add_routes,
     parse_cursor_key, reply,
 };
-use crate::flows::log;
-use crate::flows::retention::record::Audience;
+use crate::flows::upkeep::retention::record::Audience;
+use crate::flows::voting::log;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, show_checkpoint, prove_inclusion, prove_consistency, list_entries, list_keys);

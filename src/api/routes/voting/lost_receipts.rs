@@ -4,8 +4,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::api::{Answer, Body, Call, PathParams, PublicPollPath, Router, add_routes, reply};
-use crate::flows::log::lost_receipts::{self, AcceptedReceipt};
-use crate::flows::{Context, polls};
+use crate::flows::Context;
+use crate::flows::voting::log::lost_receipts::{self, AcceptedReceipt};
+use crate::flows::voting::polls;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, hand_in_receipt);

@@ -8,7 +8,7 @@ use crate::api::routes::voting::sessions::SessionBody;
 use crate::api::signature::SignedRequest;
 use crate::api::{Answer, Body, Call, Code, PathParams, PublicPollPath, Router, add_routes, reply, to_rfc3339};
 use crate::flows::Refusal;
-use crate::flows::casting::official::{self, IdentifiedPerson};
+use crate::flows::voting::casting::official::{self, IdentifiedPerson};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, refer_to_service, report_person);

@@ -7,8 +7,10 @@ use crate::api::routes::voting::sessions::SessionBody;
 use crate::api::{
     Answer, Body, Call, PathParams, PendingAnswer, PollPath, PublicPollPath, Router, add_routes, reply, to_rfc3339,
 };
-use crate::flows::casting::reminders;
-use crate::flows::{Right, access, polls};
+use crate::flows::Right;
+use crate::flows::accounts::access;
+use crate::flows::voting::casting::reminders;
+use crate::flows::voting::polls;
 
 /// A voter's reminder.
 #[derive(Serialize, ToSchema)]

@@ -7,7 +7,7 @@ use zeroize::Zeroizing;
 
 use crate::api::routes::voting::sessions::CodeSent;
 use crate::api::{Answer, Body, Call, Router, add_routes, reply};
-use crate::flows::casting::remote::{self, ReleaseInput};
+use crate::flows::voting::casting::remote::{self, ReleaseInput};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, request_code, release_credential);

@@ -12,8 +12,10 @@ use crate::api::{
 use crate::assembly::search::Search;
 use crate::election::language::Text;
 use crate::election::roll::UnitAddress;
-use crate::flows::casting::requests::{self, PendingRequest, RequestKind};
-use crate::flows::{Right, access, polls};
+use crate::flows::Right;
+use crate::flows::accounts::access;
+use crate::flows::voting::casting::requests::{self, PendingRequest, RequestKind};
+use crate::flows::voting::polls;
 
 /// Path parameters of a voter's request.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

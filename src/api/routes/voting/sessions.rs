@@ -11,9 +11,9 @@ use crate::crypto::hash::Digest;
 use crate::crypto::proof::Proof;
 use crate::election::rules::{Identification, Revote};
 use crate::flows::Context;
-use crate::flows::casting::session::{IdentifiedVoter, PossessionProofInput};
-use crate::flows::casting::{self, factor, session};
-use crate::flows::codes::SentCode;
+use crate::flows::owners::codes::SentCode;
+use crate::flows::voting::casting::session::{IdentifiedVoter, PossessionProofInput};
+use crate::flows::voting::casting::{self, factor, session};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, create_challenge, begin_session, send_code, confirm_code, renew_token);

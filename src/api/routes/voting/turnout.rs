@@ -8,8 +8,10 @@ use crate::api::views::PeopleAndArea;
 use crate::api::{Answer, Call, PathParams, PendingAnswer, PollPath, PublicPollPath, Router, add_routes, reply};
 use crate::assembly::search::Search;
 use crate::election::language::Text;
-use crate::flows::casting::turnout::{self, Turnout};
-use crate::flows::{Right, access, log, staff};
+use crate::flows::Right;
+use crate::flows::accounts::{access, staff};
+use crate::flows::voting::casting::turnout::{self, Turnout};
+use crate::flows::voting::log;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, show_turnout, count_by_stair, count_by_day);

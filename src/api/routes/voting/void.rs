@@ -4,8 +4,10 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::api::{Body, Call, PathParams, PendingAnswer, Router, add_routes, reply};
-use crate::flows::casting::void;
-use crate::flows::{Right, access, polls};
+use crate::flows::Right;
+use crate::flows::accounts::access;
+use crate::flows::voting::casting::void;
+use crate::flows::voting::polls;
 
 /// Path parameters of a voter.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

@@ -4,9 +4,9 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 
 use crate::api::{Answer, Body, Call, Failure, PathParams, PollPath, Router, add_routes, reply};
-use crate::flows::access;
-use crate::flows::casting::factor;
-use crate::flows::roles::Right;
+use crate::flows::accounts::access;
+use crate::flows::accounts::roles::Right;
+use crate::flows::voting::casting::factor;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, attest_voter);

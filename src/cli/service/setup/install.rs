@@ -11,7 +11,7 @@ use crate::cli::service::setup::settings_file::SettingsFile;
 use crate::cli::service::setup::typed::Domain;
 use crate::cli::{Unusable, files};
 use crate::election::language::Language;
-use crate::flows::secrets::Secrets;
+use crate::flows::base::secrets::Secrets;
 use crate::store;
 
 const SETTINGS: &str = "/etc/yepiao/yepiao.env";

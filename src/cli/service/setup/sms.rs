@@ -16,7 +16,7 @@ use crate::cli::service::setup::typed;
 use crate::cli::terminal::{print, printable};
 use crate::cli::{Unusable, files, seconds_since_1970};
 use crate::election::language::Text;
-use crate::flows::secrets::Secrets;
+use crate::flows::base::secrets::Secrets;
 
 const LATER_LABEL: Text = ["以后再说", "later"];
 const PROVIDER_CHOICES: [(&str, Text); 5] = [

@@ -5,8 +5,9 @@ use crate::api::routes::filing::sheets::result::{SECRECY_CAVEAT, format_weight};
 use crate::api::routes::filing::sheets::{Report, SheetContext};
 use crate::assembly::course::LegalPeriod;
 use crate::assembly::fund::list_costs;
-use crate::flows::filing::{self, ChecklistItem, OfficeEvent, OfficeExchange, figures};
-use crate::flows::{Context, Error, Fault, counting, documents};
+use crate::flows::voting::filing::{self, ChecklistItem, OfficeEvent, OfficeExchange, figures};
+use crate::flows::voting::{counting, documents};
+use crate::flows::{Context, Error, Fault};
 
 /// Builds the filing checklist, which also shows the missing documents.
 pub(super) fn build_checklist(ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<Report, Error> {

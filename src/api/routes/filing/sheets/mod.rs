@@ -14,10 +14,11 @@ use crate::api::print::{Document, heading};
 use crate::api::service::Service;
 use crate::api::{Answer, Call, PathParams, Router, add_routes, reply};
 use crate::election::outcome::Subject;
-use crate::flows::access::{self, CommunityAccess};
-use crate::flows::audit::{self, Action};
-use crate::flows::polls::{self, Poll};
-use crate::flows::{Context, Error, Right, communities};
+use crate::flows::accounts::access::{self, CommunityAccess};
+use crate::flows::accounts::audit::{self, Action};
+use crate::flows::accounts::communities;
+use crate::flows::voting::polls::{self, Poll};
+use crate::flows::{Context, Error, Right};
 use crate::store::Millis;
 
 pub(super) fn routes(router: &mut Router) {

@@ -7,10 +7,11 @@ use crate::api::routes::filing::sheets::{Report, SheetContext};
 use crate::api::views::MANDATE_KIND_LABELS;
 use crate::election::language::Text;
 use crate::election::paper::Serials;
-use crate::flows::filing::{self, figures};
-use crate::flows::mandates::{self, Mandate, Terms};
-use crate::flows::paper::boxes::{self, BoxOpening};
-use crate::flows::{Context, Error, notices, objections, paper, polls};
+use crate::flows::voting::filing::{self, figures};
+use crate::flows::voting::mandates::{self, Mandate, Terms};
+use crate::flows::voting::paper::boxes::{self, BoxOpening};
+use crate::flows::voting::{notices, objections, paper, polls};
+use crate::flows::{Context, Error};
 use crate::store::mandate::MandateKind;
 use crate::store::poll_step::StepAction;
 

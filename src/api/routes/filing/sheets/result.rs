@@ -11,9 +11,10 @@ use crate::election::language::Text;
 use crate::election::outcome::Subject;
 use crate::election::package::AgendaItem;
 use crate::election::weight::{SquareMetres, Weight};
-use crate::flows::filing::figures::{self, ItemKind, ItemOutcome, ItemTotals, OptionVotes, Verdict, VoterTableRow};
-use crate::flows::ties::TieResult;
-use crate::flows::{Context, Error, ties};
+use crate::flows::voting::filing::figures::{self, ItemKind, ItemOutcome, ItemTotals, OptionVotes, Verdict, VoterTableRow};
+use crate::flows::voting::ties;
+use crate::flows::voting::ties::TieResult;
+use crate::flows::{Context, Error};
 
 const ANSWER_LABELS: &[(&str, Text)] =
     &[("favour", ["同意", "For"]), ("against", ["反对", "Against"]), ("abstain", ["弃权", "Abstention"])];

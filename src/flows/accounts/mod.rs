@@ -1,0 +1,20 @@
+//! Flows for accounts, communities, their staff, and who may do what.
+
+pub(crate) mod access;
+pub(crate) mod audit;
+pub(crate) mod buildings;
+pub(crate) mod committee;
+pub(crate) mod communities;
+pub(crate) mod estate_rules;
+pub(super) mod estate_search;
+pub(crate) mod idempotency;
+pub(crate) mod invite;
+pub(crate) mod join;
+pub(crate) mod me;
+pub(crate) mod offices;
+pub(crate) mod password;
+pub(crate) mod rehearsal;
+pub(crate) mod roles;
+pub(crate) mod session;
+pub(crate) mod sign_in;
+pub(crate) mod staff;

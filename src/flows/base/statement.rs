@@ -1,0 +1,80 @@
+//! What somebody without an account tells the staff in an objection or an issue: who they are, and their text.
+//!
+//! The sender is not looked up on the roll: the response would reveal who is on it, and people who are missing from it must be
+//! heard too. Senders often mention neighbours and numbers, so both parts are sealed and only a summary is published.
+
+use serde::{Deserialize, Serialize};
+use zeroize::{Zeroize, ZeroizeOnDrop, Zeroizing};
+
+use crate::election::roll::masked_name;
+use crate::flows::base::fields;
+use crate::flows::{Context, Result, StorageLocation};
+
+/// Maximum number of statements of one kind that wait for the staff.
+pub(in crate::flows) const MAX_UNANSWERED: i64 = 1000;
+/// How many of the newest waiting statements are decrypted to check a new one for duplicates.
+pub(in crate::flows) const DUPLICATE_CHECK_LIMIT: i64 = 200;
+/// Maximum length of a published summary, in characters.
+pub(in crate::flows) const MAX_SUMMARY_LEN: usize = 200;
+/// Maximum length of a statement's text and of an answer, in characters.
+pub(in crate::flows) const MAX_TEXT_LEN: usize = 2000;
+
+/// The sender's details, as they entered them.
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Zeroize, ZeroizeOnDrop)]
+pub(crate) struct Objector {
+    /// The sender's name (姓名).
+    pub(crate) name: String,
+    /// Room number (房号).
+    pub(crate) room: String,
+    /// A phone number or another way to contact the sender.
+    pub(crate) contact: String,
+}
+
+#[derive(Clone, PartialEq, Eq)]
+pub(crate) struct Statement {
+    pub(crate) person: Objector,
+    pub(crate) text: Zeroizing<String>,
+}
+
+/// Where a statement's person and text are stored.
+pub(in crate::flows) type Locations<'l> = [StorageLocation<'l>; 2];
+
+impl Statement {
+    pub(crate) fn new(name: &str, room: &str, contact: &str, text: Zeroizing<String>) -> Self {
+        Self { person: Objector { name: name.to_owned(), room: room.to_owned(), contact: contact.to_owned() }, text }
+    }
+
+    /// What replaces a statement when its retention period is over.
+    pub(in crate::flows) fn erased() -> Self {
+        Self { person: Objector::default(), text: Zeroizing::new("（保存期限已满，已删除）".to_owned()) }
+    }
+
+    /// Returns the cleaned statement, or an error that lists all invalid fields.
+    pub(in crate::flows) fn validate(&self) -> Result<Self> {
+        let Objector { name, room, contact } = &self.person;
+        let (name, room) = (fields::line("name", name, 40), fields::line("room", room, 60));
+        let contact = fields::line("contact", contact, 100);
+        let text = fields::text("text", &self.text, MAX_TEXT_LEN).map(Zeroizing::new);
+        fields::accept_all!(name, room, contact, text);
+        Ok(Self { person: Objector { name, room, contact }, text })
+    }
+
+    /// The sender's name as lists show it, such as `王**`.
+    pub(in crate::flows) fn masked_name(&self) -> String {
+        masked_name(&self.person.name, None)
+    }
+
+    /// Returns the sealed person and the sealed text.
+    pub(in crate::flows) fn seal(&self, ctx: &mut Context<'_>, [person_at, text_at]: Locations<'_>) -> Result<[String; 2]> {
+        Ok([ctx.vault.seal_json(ctx.rng, person_at, &self.person)?, ctx.vault.seal(ctx.rng, text_at, self.text.as_bytes())?])
+    }
+
+    pub(in crate::flows) fn open(
+        ctx: &Context<'_>,
+        [person_at, text_at]: Locations<'_>,
+        person: &str,
+        text: &str,
+    ) -> Result<Self> {
+        Ok(Self { person: ctx.vault.open_json(person_at, person)?, text: ctx.vault.open_text(text_at, text)? })
+    }
+}

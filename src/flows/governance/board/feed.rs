@@ -1,0 +1,81 @@
+//! Lists an estate's notice board, newest first: the board's own entries and the notices of the estate's polls.
+
+use std::collections::HashSet;
+
+use crate::assembly::board::EntryKind;
+use crate::assembly::notice::{Kind, Part};
+use crate::flows::voting::notices;
+use crate::flows::{Context, Error, Result};
+use crate::store::board::{self, BoardEntryRow};
+use crate::store::{Millis, notice};
+
+/// One item on the board: an entry or a poll's notice.
+pub(crate) struct FeedItem {
+    /// The sort key: the time of posting, then a string that breaks ties.
+    pub(crate) key: (Millis, String),
+    pub(crate) title: String,
+    pub(crate) is_corrected: bool,
+    pub(crate) source: FeedSource,
+}
+
+pub(crate) enum FeedSource {
+    Entry(Box<BoardEntryRow>),
+    /// A poll's notice. `poll` is set once the poll has a public page.
+    Notice {
+        digest: String,
+        poll: Option<String>,
+    },
+}
+
+/// Returns up to `limit` items that are older than the key `before`. The notices of polls count as the kind `notice`.
+pub(crate) fn list_feed_page(
+    ctx: &mut Context<'_>,
+    community: &str,
+    kind: Option<EntryKind>,
+    before: &(Millis, String),
+    limit: usize,
+) -> Result<Vec<FeedItem>> {
+    let rows = board::list(ctx.conn, community)?;
+    let corrected_ids: HashSet<String> = rows.iter().filter_map(|row| row.corrects.clone()).collect();
+    let to_item = |row: BoardEntryRow| FeedItem {
+        key: (row.posted_at, format!("{:010}", row.number)),
+        title: row.title.clone(),
+        is_corrected: corrected_ids.contains(&row.id),
+        source: FeedSource::Entry(Box::new(row)),
+    };
+    let mut items: Vec<FeedItem> = rows.into_iter().filter(|row| kind.is_none_or(|kind| kind == row.kind)).map(to_item).collect();
+    if matches!(kind, None | Some(EntryKind::Notice)) {
+        for frozen_notice in notice::list_frozen(ctx.conn, community)? {
+            let source = FeedSource::Notice {
+                digest: frozen_notice.digest,
+                poll: frozen_notice.public_since.map(|_| frozen_notice.poll_id),
+            };
+            items.push(FeedItem {
+                key: (frozen_notice.frozen_at, frozen_notice.id),
+                title: String::new(),
+                is_corrected: false,
+                source,
+            });
+        }
+    }
+    items.retain(|item| item.key < *before);
+    items.sort_by(|one, other| other.key.cmp(&one.key));
+    items.truncate(limit);
+    // Load the titles last, so that only the notices on this page are read.
+    for item in &mut items {
+        if let FeedSource::Notice { digest, .. } = &item.source {
+            let notice = match notices::load_public(ctx, digest) {
+                // The candidates' notice is public only while their details are public. Afterwards, show a generic title.
+                Err(Error::Refused(_)) => {
+                    let [name, _] = Kind::Candidates.names();
+                    item.title = name.into();
+                    continue;
+                }
+                loaded => loaded?,
+            };
+            item.is_corrected = !notice.corrected_by.is_empty();
+            item.title = notice.text.parts.into_iter().filter(|part| part.part == Part::Title).map(|part| part.text).collect();
+        }
+    }
+    Ok(items)
+}

@@ -1,0 +1,237 @@
+//! Posts entries on the board, and takes them down.
+
+use jiff::civil::Date;
+
+use crate::assembly::board::{Accounts, Content, EntryKind, Settlement};
+use crate::assembly::convener::Convener;
+use crate::assembly::notice::Window;
+use crate::assembly::notice::draft::spoken;
+use crate::assembly::pasted::clean_line;
+use crate::crypto::hash::Digest;
+use crate::election::package::Annex;
+use crate::election::time::DAY_MS;
+use crate::flows::accounts::audit::{self, Action};
+use crate::flows::accounts::communities;
+use crate::flows::base::fields::invalid_field;
+use crate::flows::base::limits::MAX_BOARD_ENTRIES_PER_DAY;
+use crate::flows::base::{column, fields};
+use crate::flows::governance::board::{
+    CONTENT_COLUMN, PostedEntry, find_correction, list_current_entries, list_financial_accounts, load_entry,
+};
+use crate::flows::voting::{annexes, polls, shares};
+use crate::flows::{CommunityAccess, Context, Error, Refusal, Result};
+use crate::store::board::{self, BoardEntryRow, EntryState};
+use crate::store::community;
+
+/// Maximum length of a title, in characters.
+const MAX_TITLE_LEN: usize = 200;
+const MAX_TEXT_LEN: usize = 20_000;
+
+/// The input for a new board entry.
+pub(crate) struct NewEntry {
+    pub(crate) kind: EntryKind,
+    pub(crate) title: String,
+    /// The text, with one paragraph per line. Greeting, signature and date are added.
+    pub(crate) text: String,
+    pub(crate) signer: Convener,
+    pub(crate) period: Option<Window>,
+    pub(crate) annexes: Vec<Annex>,
+    /// The digests of the documents that the entry refers to. They are printed below the text.
+    pub(crate) names: Vec<Digest>,
+    /// A route on the estate's page that shows more details, without the leading `#/`.
+    pub(crate) link: Option<String>,
+    /// The id of the entry that this one replaces.
+    pub(crate) corrects: Option<String>,
+    pub(crate) accounts: Option<Accounts>,
+    pub(crate) final_sum: Option<FinalCost>,
+}
+
+/// The final cost of a project that a poll's item approved, in fen (0.01 yuan).
+pub(crate) struct FinalCost {
+    pub(crate) poll: String,
+    pub(crate) item: u16,
+    pub(crate) amount: u64,
+}
+
+impl NewEntry {
+    /// Creates a text-only entry, signed by the owners' committee.
+    pub(crate) fn new(kind: EntryKind, title: impl Into<String>, text: impl Into<String>) -> Self {
+        Self {
+            kind,
+            title: title.into(),
+            text: text.into(),
+            signer: Convener::OwnersCommittee,
+            period: None,
+            annexes: Vec::new(),
+            names: Vec::new(),
+            link: None,
+            corrects: None,
+            accounts: None,
+            final_sum: None,
+        }
+    }
+}
+
+/// Validates an entry and posts it on the board. The caller must have checked the permission; `account` is only for the audit
+/// log.
+pub(crate) fn post_entry(
+    ctx: &mut Context<'_>,
+    community: &str,
+    account: Option<&str>,
+    mut entry: NewEntry,
+) -> Result<PostedEntry> {
+    for annex in &mut entry.annexes {
+        annex.title = clean_line(&annex.title);
+    }
+    let title = fields::line("title", &entry.title, MAX_TITLE_LEN);
+    let may_be_empty = !entry.annexes.is_empty() || entry.accounts.is_some() || entry.final_sum.is_some();
+    let check_text = if may_be_empty { fields::text_or_empty } else { fields::text };
+    let text = check_text("text", &entry.text, MAX_TEXT_LEN);
+    fields::accept_all!(title, text);
+    if entry.period.is_some_and(|period| period.until < period.from) {
+        return Err(invalid_field(
+            "period/until",
+            "period_order",
+            ["截止日期不能早于开始日期", "The period ends before it begins"],
+        ));
+    }
+    community::lock(ctx.conn, community)?;
+    let estate = community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
+    let (today, rows) = (communities::local_date(&estate, ctx.now)?, board::list(ctx.conn, community)?);
+    let corrects = entry.corrects.as_deref().map(|id| check_correction(&rows, id, entry.kind)).transpose()?;
+    check_accounts(ctx, community, &entry, today)?;
+    let settlement = entry.final_sum.as_ref().map(|sum| build_settlement(ctx, community, &entry, sum)).transpose()?;
+    annexes::check_named(ctx, community, &entry.annexes, "/annexes")?;
+    let number = rows.first().map_or(0, |newest| newest.number).saturating_add(1);
+    let content = Content {
+        version: 1,
+        community: community.to_owned(),
+        number: u32::try_from(number)?,
+        kind: entry.kind,
+        title: title.clone(),
+        text,
+        signature: entry.signer.signature(&estate.name),
+        date: spoken(today),
+        period: entry.period,
+        annexes: entry.annexes,
+        names: entry.names,
+        link: entry.link,
+        corrects,
+        accounts: entry.accounts,
+        settlement,
+    };
+    let content_json = column::to_jcs(CONTENT_COLUMN, &content)?;
+    let row = BoardEntryRow {
+        id: ctx.new_id(),
+        community_id: community.to_owned(),
+        number,
+        kind: entry.kind,
+        state: EntryState::Posted,
+        title,
+        digest: Digest::of(content_json.as_bytes()).to_string(),
+        corrects: entry.corrects,
+        posted_at: ctx.now,
+        taken_down_at: None,
+    };
+    board::add(ctx.conn, &row, &content_json)?;
+    audit::record(ctx, community, account, Action::BoardPosted, &row.id, &[("digest", row.digest.as_str().into())])?;
+    Ok(PostedEntry { row, content: Some(content), corrected_by: None })
+}
+
+/// Posts an entry for a staff member, unless the daily limit is reached.
+pub(crate) fn post_staff_entry(ctx: &mut Context<'_>, access: &CommunityAccess, entry: NewEntry) -> Result<PostedEntry> {
+    let since = ctx.now.saturating_sub(DAY_MS);
+    if board::list(ctx.conn, access.community())?.iter().filter(|row| row.posted_at > since).count() >= MAX_BOARD_ENTRIES_PER_DAY
+    {
+        return Err(Refusal::BoardDayFull.into());
+    }
+    post_entry(ctx, access.community(), Some(&access.caller().account), entry)
+}
+
+/// Checks that the entry `id` can be corrected, and returns its number.
+fn check_correction(rows: &[BoardEntryRow], id: &str, kind: EntryKind) -> Result<u32> {
+    let Some(corrected_entry) = rows.iter().find(|row| row.id == id && row.kind == kind) else {
+        let messages = [
+            "公告栏上没有这一类的这份公告；更正不能改变类别",
+            "The board has no such entry of this kind; a correction keeps the kind",
+        ];
+        return Err(invalid_field("corrects", "entry_unknown", messages));
+    };
+    if find_correction(rows, id).is_some() {
+        let messages = ["这份公告已经更正过，请更正最新的那一份", "This entry is corrected already; correct the newest one"];
+        return Err(invalid_field("corrects", "corrected_already", messages));
+    }
+    Ok(u32::try_from(corrected_entry.number)?)
+}
+
+fn check_accounts(ctx: &mut Context<'_>, community: &str, entry: &NewEntry, today: Date) -> Result<()> {
+    if entry.accounts.is_some() != (entry.kind == EntryKind::Accounts) {
+        let messages = ["公共收益的账目要填四个数，别的公告不填", "Accounts have the four figures, and no other entry has"];
+        return Err(invalid_field("accounts", "accounts_kind", messages));
+    }
+    let Some(accounts) = entry.accounts else { return Ok(()) };
+    let Some(period) = entry.period else {
+        return Err(invalid_field(
+            "period/from",
+            "empty",
+            ["请填这一期的起止日期", "Give the first and the last day of the period"],
+        ));
+    };
+    let others = list_financial_accounts(ctx, community)?.into_iter().filter(|(id, _)| entry.corrects.as_ref() != Some(id));
+    let others: Vec<_> = others.map(|(_, accounts)| accounts).collect();
+    accounts.check(period, &others, today).map_err(|fault| Error::field(fault.pointer(), "accounts_wrong", fault.words()))?;
+    if entry.annexes.is_empty() {
+        return Err(invalid_field(
+            "annexes",
+            "empty",
+            ["请附上收支明细（PDF 或照片）", "Attach the detailed accounts (PDF or photo)"],
+        ));
+    }
+    Ok(())
+}
+
+/// Checks a project's final cost against the approved amount. A project can have only one final cost; otherwise several entries
+/// could add up to more than was approved.
+fn build_settlement(ctx: &mut Context<'_>, community: &str, entry: &NewEntry, sum: &FinalCost) -> Result<Settlement> {
+    let poll = match polls::load_public(ctx, &sum.poll) {
+        Ok((poll, estate)) if estate.id == community && entry.kind == EntryKind::Fund => poll,
+        Ok(_) | Err(Error::NotFound) => return Err(Refusal::CostNotCarried.into()),
+        Err(error) => return Err(error),
+    };
+    let cost = shares::find_carried_cost(ctx, &poll, sum.item.into())?.ok_or(Refusal::CostNotCarried)?;
+    shares::split_final_sum(ctx, &poll, sum.item.into(), sum.amount)?;
+    let is_same_work = |other: &Settlement| other.poll == sum.poll && other.item == sum.item;
+    let fund_entries = list_current_entries(ctx, community, EntryKind::Fund)?;
+    if fund_entries
+        .iter()
+        .any(|(id, other)| entry.corrects.as_ref() != Some(id) && other.settlement.as_ref().is_some_and(is_same_work))
+    {
+        let messages = [
+            "这一项的结算已经公示过。要改，请更正那一份",
+            "This work's final sum is posted already. To change it, correct that entry",
+        ];
+        return Err(invalid_field("final_sum", "settled_already", messages));
+    }
+    Ok(Settlement { poll: sum.poll.clone(), item: sum.item, name: cost.name, voted_sum: cost.amount, final_sum: sum.amount })
+}
+
+/// Takes down a whole entry or only its files, to remove personal data. Its number, kind, date and digest stay on the board.
+pub(crate) fn take_down_entry(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+    only_files: bool,
+) -> Result<PostedEntry> {
+    community::lock(ctx.conn, access.community())?;
+    let entry = load_entry(ctx, access.community(), id)?;
+    match (entry.row.state, only_files) {
+        (EntryState::Posted, true) if entry.content.as_ref().is_some_and(|content| !content.annexes.is_empty()) => {
+            board::take_files_down(ctx.conn, id, ctx.now)?;
+        }
+        (EntryState::Posted | EntryState::FilesTakenDown, false) => board::take_down(ctx.conn, id, ctx.now)?,
+        // There is nothing left to take down.
+        _ => return Ok(entry),
+    }
+    audit::record_in_community(ctx, access, Action::BoardTakenDown, id, &[("only_files", only_files.into())])?;
+    load_entry(ctx, access.community(), id)
+}

@@ -1,0 +1,192 @@
+//! Lets the staff and the property company read, assign and answer issues.
+
+use jiff::civil::Date;
+use serde_json::Value;
+use zeroize::Zeroizing;
+
+use crate::assembly::duties::Offset;
+use crate::election::rules::Ruled;
+use crate::flows::accounts::access::IssueAccess;
+use crate::flows::accounts::audit::{self, Action};
+use crate::flows::accounts::communities;
+use crate::flows::base::files::{self, Kind, Owner};
+use crate::flows::base::statement::{MAX_SUMMARY_LEN, MAX_TEXT_LEN, Statement};
+use crate::flows::base::{expiry, fields, law};
+use crate::flows::governance::issues::{
+    HandlingRecord, PublishedReply, ReporterDetail, company, decrypt_statement, find_issue, load_today,
+};
+use crate::flows::{CommunityAccess, Context, Error, FieldFault, Refusal, Result};
+use crate::store::community;
+use crate::store::file::File;
+use crate::store::issue::{self, Issue, IssueState, Party};
+
+/// Maximum number of replies to one issue. One more is allowed if it closes the issue.
+const MAX_REPLIES: usize = 50;
+
+/// The decrypted part of an issue, limited to what the caller may see.
+pub(crate) struct IssueDetails {
+    /// Details that the caller may not see are empty.
+    pub(crate) statement: Statement,
+    pub(crate) shares: Vec<ReporterDetail>,
+    pub(crate) photos: Vec<File>,
+    /// The deadline that applies if the issue disputes information which the property company has disclosed.
+    pub(crate) disclosure_due: Option<Ruled<Date>>,
+}
+
+pub(crate) struct Assignment {
+    /// A summary without names. It is published.
+    pub(crate) summary: String,
+    pub(crate) party: String,
+    /// The deadline as `YYYY-MM-DD`. `None` keeps the current deadline.
+    pub(crate) due: Option<String>,
+}
+
+pub(crate) struct ReplyInput {
+    pub(crate) text: String,
+    /// The party that gives the reply. `None` means the responsible party.
+    pub(crate) party: Option<String>,
+    pub(crate) closes: bool,
+}
+
+fn log_action(
+    ctx: &mut Context<'_>,
+    access: &IssueAccess,
+    action: Action,
+    row: &Issue,
+    extra_details: &[(&str, Value)],
+) -> Result<()> {
+    let details = [&[("number", Value::from(row.number))], extra_details].concat();
+    audit::record(ctx, access.community(), Some(access.account()), action, &row.id, &details)
+}
+
+/// Locks the community until the transaction ends, and returns the issue.
+pub(crate) fn lock_issue(ctx: &mut Context<'_>, access: &IssueAccess, number: i64) -> Result<Issue> {
+    community::lock(ctx.conn, access.community())?;
+    find_issue(ctx, access, number)
+}
+
+/// Saves a locked issue and writes an audit entry. Each change restarts the retention period.
+pub(super) fn save_and_log(
+    ctx: &mut Context<'_>,
+    access: &IssueAccess,
+    mut row: Issue,
+    action: Action,
+    details: &[(&str, Value)],
+) -> Result<Issue> {
+    row.erase_at = row.erase_at.map(|_| expiry::issue_erasure_time(ctx.now));
+    issue::save(ctx.conn, &row)?;
+    row.version = row.version.saturating_add(1);
+    log_action(ctx, access, action, &row, details)?;
+    Ok(row)
+}
+
+/// Refuses the property company once the issue is closed, so that a later company learns nothing about earlier reporters.
+fn check_company_access(access: &IssueAccess, row: &Issue) -> Result<()> {
+    if access.is_company() && row.state == IssueState::Closed { Err(Refusal::IssueClosed.into()) } else { Ok(()) }
+}
+
+/// Returns the reporter's details, the text and the list of photos. The access is recorded in the audit log first.
+pub(crate) fn load_details_and_log_access(ctx: &mut Context<'_>, access: &IssueAccess, number: i64) -> Result<IssueDetails> {
+    let row = find_issue(ctx, access, number)?;
+    check_company_access(access, &row)?;
+    log_action(ctx, access, Action::LookedAtIssue, &row, &[])?;
+    let (original, shares) = (decrypt_statement(ctx, &row)?, HandlingRecord::parse(&row)?.shares);
+    let statement = if access.is_company() { company::redact_statement(&original, &shares) } else { original };
+    let photos = files::list(ctx, Owner(Kind::Issue, &row.id))?;
+    Ok(IssueDetails { statement, shares, photos, disclosure_due: find_disclosure_deadline(ctx, &row)? })
+}
+
+fn find_disclosure_deadline(ctx: &mut Context<'_>, row: &Issue) -> Result<Option<Ruled<Date>>> {
+    let estate = community::by_id(ctx.conn, &row.community_id)?.ok_or(Error::NotFound)?;
+    let raised_on = communities::local_date(&estate, row.at)?;
+    let days = law::of_community(&estate)?.disclosure_answer_days.as_ref().filter(|_| row.list_id.is_none());
+    Ok(days.and_then(|days| {
+        Some(Ruled { value: Offset::Days(days.value).add_to(raised_on)?, basis: days.basis, source: days.source.clone() })
+    }))
+}
+
+/// Returns a photo. The access is recorded in the audit log.
+pub(crate) fn load_photo_and_log_access(
+    ctx: &mut Context<'_>,
+    access: &IssueAccess,
+    number: i64,
+    id: &str,
+) -> Result<(File, Zeroizing<Vec<u8>>)> {
+    let row = find_issue(ctx, access, number)?;
+    check_company_access(access, &row)?;
+    let photo = files::open(ctx, Owner(Kind::Issue, &row.id), id)?;
+    log_action(ctx, access, Action::LookedAtIssue, &row, &[("file", id.into())])?;
+    Ok(photo)
+}
+
+/// Parses the party for an issue. An objection to a list cannot go to the property company, because objectors are promised that
+/// the company will not read it.
+fn parse_party(row: &Issue, word: &str) -> Result<Party, Refusal> {
+    let party = fields::parse_enum("party", word)?;
+    if party == Party::PropertyCompany && row.list_id.is_some() {
+        return Err(Refusal::Field { field: "party", reason: FieldFault::Unknown });
+    }
+    Ok(party)
+}
+
+/// Parses a new deadline. It must not be in the past, unless it is the issue's current deadline.
+fn parse_deadline(row: &Issue, text: Option<&str>, today: Date) -> Result<String, Refusal> {
+    let Some(text) = text.filter(|text| *text != row.due) else { return Ok(row.due.clone()) };
+    match text.parse::<Date>() {
+        Ok(day) if day >= today => Ok(day.to_string()),
+        Ok(_) => Err(Refusal::Field { field: "due", reason: FieldFault::Past }),
+        Err(_) => Err(Refusal::Field { field: "due", reason: FieldFault::Unknown }),
+    }
+}
+
+/// Accepts a locked issue, or changes its summary, party or deadline. Refused if the issue has changed since `version`.
+pub(crate) fn assign_issue(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    mut row: Issue,
+    version: i64,
+    input: &Assignment,
+) -> Result<Issue> {
+    if row.version != version {
+        return Err(Refusal::Stale.into());
+    }
+    let (summary, party) = (fields::line("summary", &input.summary, MAX_SUMMARY_LEN), parse_party(&row, &input.party));
+    let due = parse_deadline(&row, input.due.as_deref(), load_today(ctx, access.community())?);
+    fields::accept_all!(summary, party, due);
+    let details = [("party", party.as_str().into()), ("due", due.as_str().into())];
+    (row.summary, row.party, row.due) = (Some(summary), Some(party), due);
+    if row.state == IssueState::New {
+        row.state = IssueState::Open;
+    }
+    save_and_log(ctx, &access.into(), row, Action::IssueAssigned, &details)
+}
+
+/// Publishes a reply to a locked issue. If the staff reply to a closed issue without `closes`, the issue is reopened.
+pub(crate) fn add_reply(ctx: &mut Context<'_>, access: &IssueAccess, mut row: Issue, input: &ReplyInput) -> Result<Issue> {
+    check_company_access(access, &row)?;
+    let responsible = row.party.ok_or(Refusal::IssueNotAssigned)?;
+    let party = input.party.as_deref().map_or(Ok(responsible), |word| parse_party(&row, word));
+    let text = fields::text("text", &input.text, MAX_TEXT_LEN);
+    fields::accept_all!(party, text);
+    if access.is_company() && party != Party::PropertyCompany {
+        return Err(Refusal::Forbidden.into());
+    }
+    let mut handling = HandlingRecord::parse(&row)?;
+    if handling.replies.len() >= MAX_REPLIES && (!input.closes || row.state == IssueState::Closed) {
+        return Err(Refusal::TooManyReplies.into());
+    }
+    let is_relayed = party == Party::PropertyCompany && !access.is_company();
+    handling.replies.push(PublishedReply { at: ctx.now, party, is_relayed, text: Some(text), closes: input.closes });
+    row.handling = handling.to_json()?;
+    row.state = if input.closes { IssueState::Closed } else { IssueState::Open };
+    save_and_log(ctx, access, row, Action::IssueAnswered, &[("party", party.as_str().into()), ("closes", input.closes.into())])
+}
+
+/// Removes the text of a reply to a locked issue, for example because it names a person. `position` counts from 1. The reply
+/// stays in the public list without its text.
+pub(crate) fn take_down_reply(ctx: &mut Context<'_>, access: &CommunityAccess, mut row: Issue, position: usize) -> Result<Issue> {
+    let mut handling = HandlingRecord::parse(&row)?;
+    position.checked_sub(1).and_then(|index| handling.replies.get_mut(index)).ok_or(Error::NotFound)?.text = None;
+    row.handling = handling.to_json()?;
+    save_and_log(ctx, &access.into(), row, Action::IssueReplyTakenDown, &[("reply", position.into())])
+}

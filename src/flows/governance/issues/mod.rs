@@ -1,0 +1,193 @@
+//! Issues (议事厅): problems and objections that concern the estate rather than one poll. Anybody can [`raise`] one. The staff
+//! [`handle`] it: they publish a summary, a responsible party and a deadline, and that party answers in public. An issue blocks
+//! nothing, and can lead to a meeting, a survey or a vote ([`links`]). The property company sees only the issues assigned to it
+//! ([`company`]).
+//!
+//! An objection to a named list is an issue with that list's id. It never changes the list's verdict.
+//!
+//! Unlike a poll's objections, issues are published without a surname. A surname and, say, the location of a leak would identify
+//! the reporter.
+
+pub(crate) mod company;
+pub(crate) mod handle;
+pub(crate) mod links;
+pub(crate) mod raise;
+
+use jiff::civil::Date;
+use serde::{Deserialize, Serialize};
+
+use crate::flows::accounts::access::IssueAccess;
+use crate::flows::accounts::communities;
+use crate::flows::base::column;
+use crate::flows::base::files::{self, Kind, Owner};
+use crate::flows::base::statement::{Locations, Statement};
+use crate::flows::{Context, Error, Result, StorageLocation};
+use crate::store::issue::{self, Issue, IssueScope, IssueState, Party};
+use crate::store::{Millis, TextEnum as _, community, text_enum};
+
+const PERSON_COLUMN: &str = "issues.person";
+const TEXT_COLUMN: &str = "issues.text";
+const HANDLING_COLUMN: &str = "issues.handling";
+
+text_enum! {
+    /// A personal detail that the reporter can share with the property company.
+    pub(crate) enum ReporterDetail { Name, Room, Contact }
+}
+
+/// A public progress report or the final answer.
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) struct PublishedReply {
+    pub(crate) at: Millis,
+    /// The party that gave the reply.
+    pub(crate) party: Party,
+    /// Whether the staff entered the reply on behalf of the property company.
+    pub(crate) is_relayed: bool,
+    /// `None` if the staff took the text down.
+    pub(crate) text: Option<String>,
+    /// Whether this reply closed the issue.
+    pub(crate) closes: bool,
+}
+
+/// The JSON in the column `issues.handling`: the shared details, the replies and the links.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub(crate) struct HandlingRecord {
+    /// The details that the reporter agreed to share with the property company.
+    pub(crate) shares: Vec<ReporterDetail>,
+    /// Oldest first.
+    pub(crate) replies: Vec<PublishedReply>,
+    pub(crate) links: Vec<links::Link>,
+}
+
+impl HandlingRecord {
+    fn parse(issue: &Issue) -> Result<Self> {
+        Ok(column::from_json(HANDLING_COLUMN, &issue.handling)?)
+    }
+
+    fn to_json(&self) -> Result<String> {
+        Ok(column::to_json(HANDLING_COLUMN, self)?)
+    }
+}
+
+/// An issue with its replies and links. The reporter's details and text stay encrypted.
+pub(crate) struct IssueProgress {
+    pub(crate) row: Issue,
+    pub(crate) is_overdue: bool,
+    pub(crate) replies: Vec<PublishedReply>,
+    pub(crate) links: Vec<(links::Link, links::LinkTarget)>,
+}
+
+/// The number of issues in each state.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct IssueCount {
+    /// The issues that are not closed. For objections, this means unresolved.
+    pub(crate) open: i64,
+    /// The issues that the staff have not accepted yet. `open` includes them.
+    pub(crate) waiting: i64,
+    pub(crate) closed: i64,
+}
+
+fn storage_locations(id: &str) -> Locations<'_> {
+    [StorageLocation(PERSON_COLUMN, id), StorageLocation(TEXT_COLUMN, id)]
+}
+
+fn decrypt_statement(ctx: &Context<'_>, issue: &Issue) -> Result<Statement> {
+    Statement::open(ctx, storage_locations(&issue.id), &issue.person, &issue.text)
+}
+
+fn load_today(ctx: &mut Context<'_>, community_id: &str) -> Result<Date> {
+    let community = community::by_id(ctx.conn, community_id)?.ok_or(Error::NotFound)?;
+    communities::local_date(&community, ctx.now)
+}
+
+/// Selects the objections to `list`, or the estate's general issues if `list` is `None`.
+fn public_scope(list: Option<&str>) -> IssueScope<'_> {
+    list.map_or(IssueScope::Estate, IssueScope::List)
+}
+
+/// Counts the objections to `list`, or the estate's general issues if `list` is `None`.
+pub(crate) fn count_issues(ctx: &mut Context<'_>, community: &str, list: Option<&str>) -> Result<IssueCount> {
+    count_in_scope(ctx, community, public_scope(list))
+}
+
+fn count_in_scope(ctx: &mut Context<'_>, community: &str, scope: IssueScope<'_>) -> Result<IssueCount> {
+    let mut count_state = |state| issue::load_backlog(ctx.conn, community, scope, state).map(|(count, _)| count);
+    let (waiting, in_progress) = (count_state(IssueState::New)?, count_state(IssueState::Open)?);
+    Ok(IssueCount { open: waiting.saturating_add(in_progress), waiting, closed: count_state(IssueState::Closed)? })
+}
+
+/// One page of the objections to `list`, or of the estate's general issues, with numbers below `before`, newest first. Issues
+/// that are not accepted yet are left out: they have no public text, and a flood of them would hide the others.
+pub(crate) fn list_public_page(
+    ctx: &mut Context<'_>,
+    community: &str,
+    list: Option<&str>,
+    before: i64,
+    limit: i64,
+) -> Result<Vec<Issue>> {
+    Ok(issue::page(ctx.conn, community, (public_scope(list), &[IssueState::Open, IssueState::Closed]), before, limit)?)
+}
+
+/// One page of issues for the staff or the property company, with the counts. Without `list`, the staff also get the objections
+/// to all lists.
+pub(crate) fn list_staff_page(
+    ctx: &mut Context<'_>,
+    access: &IssueAccess,
+    (list, is_closed): (Option<&str>, Option<bool>),
+    before: i64,
+    limit: i64,
+) -> Result<(Vec<Issue>, IssueCount)> {
+    let scope = match list {
+        None if access.is_company() => IssueScope::Party(Party::PropertyCompany),
+        Some(_) if access.is_company() => return Err(Error::NotFound),
+        None => IssueScope::All,
+        Some(list) => IssueScope::List(list),
+    };
+    let is_wanted = |state: &IssueState| is_closed.is_none_or(|is_closed| is_closed == (*state == IssueState::Closed));
+    let states: Vec<IssueState> = IssueState::ALL.iter().copied().filter(is_wanted).collect();
+    let rows = issue::page(ctx.conn, access.community(), (scope, &states), before, limit)?;
+    Ok((rows, count_in_scope(ctx, access.community(), scope)?))
+}
+
+/// Returns an issue for the public, in any state.
+pub(crate) fn find_public_issue(ctx: &mut Context<'_>, community: &str, number: i64) -> Result<Issue> {
+    communities::load_public(ctx, community)?;
+    issue::by_number(ctx.conn, community, number)?.ok_or(Error::NotFound)
+}
+
+/// Returns an issue. The property company gets [`Error::NotFound`] for issues that are not assigned to it.
+pub(crate) fn find_issue(ctx: &mut Context<'_>, access: &IssueAccess, number: i64) -> Result<Issue> {
+    let row = issue::by_number(ctx.conn, access.community(), number)?;
+    row.filter(|row| !access.is_company() || row.party == Some(Party::PropertyCompany)).ok_or(Error::NotFound)
+}
+
+pub(crate) fn load_progress(ctx: &mut Context<'_>, row: Issue) -> Result<IssueProgress> {
+    let HandlingRecord { replies, links, .. } = HandlingRecord::parse(&row)?;
+    // The same condition as in `issue::load_overdue_backlog`.
+    let awaits_answer = row.state == IssueState::New || (row.state == IssueState::Open && row.list_id.is_none());
+    let is_overdue = awaits_answer && row.due < load_today(ctx, &row.community_id)?.to_string();
+    let mut links_with_targets = Vec::new();
+    for link in links {
+        // Skip links to drafts that were deleted.
+        if let Some(target) = links::find_target(ctx, &row.community_id, &link)? {
+            links_with_targets.push((link, target));
+        }
+    }
+    Ok(IssueProgress { row, is_overdue, replies, links: links_with_targets })
+}
+
+/// The three backlogs for the staff's task list (今天): new issues, issues in progress, and overdue issues.
+pub(in crate::flows) fn load_backlogs(ctx: &mut Context<'_>, community: &str) -> Result<[crate::store::task::Backlog; 3]> {
+    let today = load_today(ctx, community)?.to_string();
+    Ok([
+        issue::load_backlog(ctx.conn, community, IssueScope::All, IssueState::New)?,
+        issue::load_backlog(ctx.conn, community, IssueScope::Estate, IssueState::Open)?,
+        issue::load_overdue_backlog(ctx.conn, community, &today)?,
+    ])
+}
+
+/// Erases the reporter's details, text and photos. The published summary and replies are kept.
+pub(in crate::flows) fn erase_personal_data(ctx: &mut Context<'_>, id: &str) -> Result<()> {
+    let [person, text] = Statement::erased().seal(ctx, storage_locations(id))?;
+    issue::erase(ctx.conn, id, &person, &text)?;
+    files::delete_all(ctx, Owner(Kind::Issue, id))
+}

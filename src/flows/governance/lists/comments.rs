@@ -1,0 +1,110 @@
+//! Owners' comments on a draft document. A comment is published only after it is answered, and without the owner's name.
+
+use std::collections::HashMap;
+
+use serde::{Deserialize, Serialize};
+
+use crate::flows::accounts::audit::Action;
+use crate::flows::base::{column, fields};
+use crate::flows::governance::lists::{NamedList, lines, trace};
+use crate::flows::{CommunityAccess, Context, Error, Refusal, Result};
+use crate::store::Millis;
+use crate::store::named_list::{self, CommentRow};
+
+const ANSWER_COLUMN: &str = "list_comments.answer";
+const MAX_ANSWER_LEN: usize = 1_000;
+
+/// The public answer to a comment.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct CommentAnswer {
+    /// Whether the comment was adopted (采纳).
+    pub(crate) is_adopted: bool,
+    pub(crate) reason: Option<String>,
+    /// The published text of the comment: the original, or a summary if the original names a person.
+    pub(crate) text: String,
+    pub(crate) at: Millis,
+}
+
+pub(crate) struct Comment {
+    pub(crate) row: CommentRow,
+    /// The original text, or the published text if the caller may not read the original.
+    pub(crate) text: String,
+    pub(crate) answer: Option<CommentAnswer>,
+}
+
+/// Loads all comments with their published text. That text is empty until the comment is answered.
+fn load_comments(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<Comment>> {
+    let mut comments = Vec::new();
+    for row in named_list::list_comments_in_order(ctx.conn, &list.row.id)? {
+        let answer: Option<CommentAnswer> =
+            row.answer.as_deref().map(|text| column::from_json(ANSWER_COLUMN, text)).transpose()?;
+        comments.push(Comment { row, text: answer.as_ref().map(|answer| answer.text.clone()).unwrap_or_default(), answer });
+    }
+    Ok(comments)
+}
+
+/// Loads all comments with their original text. After erasure, only the published text remains.
+pub(super) fn load_originals(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<Comment>> {
+    let mut comments = load_comments(ctx, list)?;
+    if comments.is_empty() {
+        return Ok(comments);
+    }
+    let rows: HashMap<i64, _> =
+        named_list::list_lines_in_order(ctx.conn, &list.row.id)?.into_iter().map(|row| (row.number, row)).collect();
+    for comment in &mut comments {
+        if let Some(row) = rows.get(&comment.row.number)
+            && let Some(remark) = lines::decrypt_content(ctx, row)?.statement.comment
+        {
+            comment.text = remark.text;
+        }
+    }
+    Ok(comments)
+}
+
+/// Returns the original comments for the staff, and records the access in the audit log.
+pub(crate) fn load_and_log_access(ctx: &mut Context<'_>, access: &CommunityAccess, list: &NamedList) -> Result<Vec<Comment>> {
+    let comments = load_originals(ctx, list)?;
+    if !comments.is_empty() {
+        trace::log_action(ctx, access, list, Action::LookedAtLines, &[("what", "comments".into())])?;
+    }
+    Ok(comments)
+}
+
+/// Returns the number of comments received, and the comments that have an answer.
+pub(crate) fn list_published(ctx: &mut Context<'_>, list: &NamedList) -> Result<(usize, Vec<Comment>)> {
+    let comments = load_comments(ctx, list)?;
+    Ok((comments.len(), comments.into_iter().filter(|comment| comment.answer.is_some()).collect()))
+}
+
+/// The staff's answer to a comment, before validation.
+pub(crate) struct AnswerInput {
+    pub(crate) is_adopted: bool,
+    pub(crate) reason: String,
+    pub(crate) summary: String,
+}
+
+/// Answers a comment on a locked list. An answer can be replaced, for example to remove a name that was published by mistake.
+pub(crate) fn answer_comment(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    list: &NamedList,
+    number: i64,
+    input: &AnswerInput,
+) -> Result<Comment> {
+    list.check_not_erased(ctx)?;
+    let comment = load_originals(ctx, list)?.into_iter().find(|comment| comment.row.number == number).ok_or(Error::NotFound)?;
+    let validate = |field, text: &str, is_needed: bool| -> Result<Option<String>, Refusal> {
+        (is_needed || !fields::is_blank(text)).then(|| fields::text(field, text, MAX_ANSWER_LEN)).transpose()
+    };
+    let (reason, summary) = (validate("reason", &input.reason, !input.is_adopted), validate("summary", &input.summary, false));
+    fields::accept_all!(reason, summary);
+    let answer = CommentAnswer {
+        is_adopted: input.is_adopted,
+        reason,
+        text: summary.unwrap_or_else(|| comment.text.clone()),
+        at: ctx.now,
+    };
+    named_list::set_answer(ctx.conn, &comment.row.id, &column::to_json(ANSWER_COLUMN, &answer)?)?;
+    trace::log_action(ctx, access, list, Action::CommentAnswered, &[("number", number.into())])?;
+    Ok(Comment { answer: Some(answer), ..comment })
+}

@@ -1,0 +1,142 @@
+//! Lets the staff enter responses (lines) for owners: at the door, from paper, or from a proxy. Canvassers are limited to their
+//! own buildings.
+
+use std::collections::HashMap;
+
+use crate::assembly::list::{Purpose, Status, Way};
+use crate::election::roll::UnitAddress;
+use crate::flows::accounts::audit::Action;
+use crate::flows::base::fields;
+use crate::flows::governance::lists::lines::{self, Evidence, NewLine, RankedLine};
+use crate::flows::governance::lists::voters::{Electorate, ListVoter};
+use crate::flows::governance::lists::{NamedList, scans, trace};
+use crate::flows::owners::rolls;
+use crate::flows::voting::doors::visits::check_signature;
+use crate::flows::{CommunityAccess, Context, Refusal, Result};
+use crate::store::Millis;
+
+/// A voter as shown to canvassers. It says whether the voter has responded, but not the answers.
+pub(crate) struct Household {
+    pub(crate) key: String,
+    /// The voter's units in the caller's buildings. There is at least one.
+    pub(crate) units: Vec<UnitAddress>,
+    pub(crate) masked_name: String,
+    pub(crate) area: u64,
+    pub(crate) has_phone: bool,
+    /// How and when the voter's valid response was given, if there is one.
+    pub(crate) answered: Option<(Way, Millis)>,
+}
+
+/// The result of entering a line.
+pub(crate) struct LineEntryOutcome {
+    /// Whether the line counts. False if the owner has a line that was signed later.
+    pub(crate) counts: bool,
+    /// Whether this call queued an SMS to the owner.
+    pub(crate) is_owner_notified: bool,
+    pub(crate) household: Household,
+}
+
+/// The voters of a list in the caller's buildings.
+pub(crate) fn list_households(ctx: &mut Context<'_>, access: &CommunityAccess, list: &NamedList) -> Result<Vec<Household>> {
+    let electorate = Electorate::for_list(ctx, list)?;
+    let ranked_lines = lines::load_ranked_lines(ctx, list, &electorate)?;
+    let voters: Vec<_> = electorate.voters.iter().enumerate().filter(|(_, voter)| may_visit_voter(access, voter)).collect();
+    build_households(ctx, access, &voters, &ranked_lines)
+}
+
+fn may_visit_voter(access: &CommunityAccess, voter: &ListVoter) -> bool {
+    voter.units.iter().any(|unit| access.may_work_in(&unit.building))
+}
+
+fn build_households(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    voters: &[(usize, &ListVoter)],
+    lines: &[RankedLine],
+) -> Result<Vec<Household>> {
+    let holders: Vec<String> = voters.iter().flat_map(|(_, voter)| voter.holders.iter().cloned()).collect();
+    let phones = rolls::load_sms_numbers(ctx, access.community(), &holders)?;
+    let valid_lines: HashMap<Option<usize>, &RankedLine> =
+        lines.iter().filter(|line| line.status == Status::Counts).map(|line| (line.voter, line)).collect();
+    let to_household = |&(position, voter): &(usize, &ListVoter)| Household {
+        key: voter.key.clone(),
+        units: voter.units.iter().filter(|unit| access.may_work_in(&unit.building)).cloned().collect(),
+        masked_name: voter.masked_name.clone(),
+        area: voter.area,
+        has_phone: voter.holders.iter().any(|holder| matches!(phones.get(holder), Some(Ok(Some(_))))),
+        answered: valid_lines.get(&Some(position)).map(|line| (line.content.way, line.row.signed_at)),
+    };
+    Ok(voters.iter().map(to_household).collect())
+}
+
+/// Enters a line for the voter with this key, and notifies the owner by SMS. The list must be locked. A correction overrides the
+/// voter's latest line only if the staff copied that line from paper; a choice that the owner made on a screen cannot be a typing
+/// error.
+pub(crate) fn enter_line(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    list: &NamedList,
+    key: &str,
+    mut new: NewLine,
+    is_correction: bool,
+) -> Result<LineEntryOutcome> {
+    let electorate = Electorate::for_list(ctx, list)?;
+    let (position, voter) = electorate.find_by_key(key).ok_or(Refusal::VoterGone)?;
+    if !may_visit_voter(access, voter) {
+        return Err(Refusal::Forbidden.into());
+    }
+    new.evidence = validate_evidence(ctx, list, new.way, new.evidence)?;
+    let is_early = list.row.opens_at.is_some_and(|opens_at| new.at < opens_at && opens_at <= ctx.now);
+    // A line from the door is not refused: the phone had already loaded the open list, so an early time means that its clock is
+    // wrong.
+    if is_early && list.row.purpose == Purpose::SignedVote && new.way != Way::Door {
+        let messages = [
+            "表决开始以前签的不能算，请业主重新签一份",
+            "This was signed before the vote began and cannot count; ask the owner to sign again",
+        ];
+        return Err(fields::invalid_field("at", "too_early", messages));
+    }
+    new.entered_by = Some(access.caller().account.clone());
+    if is_correction {
+        let last = lines::load_ranked_lines(ctx, list, &electorate)?
+            .into_iter()
+            .find(|line| line.voter == Some(position) && line.is_latest());
+        new.corrects = last.filter(|line| matches!(line.content.way, Way::Paper | Way::Mandate)).map(|line| line.row.number);
+    }
+    let append_outcome = lines::append_line(ctx, list, voter, new)?;
+    let mut is_owner_notified = false;
+    if append_outcome.is_new {
+        trace::log_action(ctx, access, list, Action::LineEntered, &[("line", append_outcome.id.as_str().into())])?;
+        is_owner_notified = trace::notify_owner(ctx, list, voter)?;
+    }
+    let ranked_lines = lines::load_ranked_lines(ctx, list, &electorate)?;
+    let counts = list.row.purpose == Purpose::Comments
+        || ranked_lines.iter().any(|line| line.row.id == append_outcome.id && line.is_latest());
+    let household = build_households(ctx, access, &[(position, voter)], &ranked_lines)?.pop().ok_or(Refusal::VoterGone)?;
+    Ok(LineEntryOutcome { counts, is_owner_notified, household })
+}
+
+fn validate_evidence(ctx: &mut Context<'_>, list: &NamedList, way: Way, evidence: Evidence) -> Result<Evidence> {
+    let Evidence { signature, scan, agent } = evidence;
+    match way {
+        Way::Phone => {
+            let messages = ["用手机答复只能业主自己操作", "Only the owner can answer by phone"];
+            Err(fields::invalid_field("way", "unknown", messages))
+        }
+        Way::Door => {
+            let messages = ["请业主在屏幕上签名", "Ask the owner to sign on the screen"];
+            let path = signature.ok_or_else(|| fields::invalid_field("signature", "empty", messages))?;
+            check_signature("signature", &path)?;
+            Ok(Evidence { signature: Some(path), scan: None, agent: None })
+        }
+        Way::Paper | Way::Mandate => {
+            let stored_scans = scans::list_scans(ctx, list)?;
+            if !stored_scans.iter().any(|file| Some(&file.id) == scan.as_ref()) {
+                let messages = ["请先上传有签名的那张纸的照片或扫描件", "Upload a photo or a scan of the signed paper first"];
+                return Err(fields::invalid_field("scan", "empty", messages));
+            }
+            let agent = (way == Way::Mandate).then(|| fields::line("agent", &agent.unwrap_or_default(), fields::MAX_NAME_LEN));
+            Ok(Evidence { signature: None, scan, agent: agent.transpose()? })
+        }
+    }
+}

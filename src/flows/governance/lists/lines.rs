@@ -1,0 +1,282 @@
+//! The lines of a list. A line is one response of one voter. This module appends lines, and decides by the roll which of them
+//! count.
+
+use std::collections::{HashMap, HashSet};
+
+use serde::{Deserialize, Serialize};
+
+use crate::assembly::list::{self, Line, Purpose, Signer, Status, Totals, Way};
+use crate::election::roll::UnitAddress;
+use crate::flows::accounts::audit::Action;
+use crate::flows::base::fields;
+use crate::flows::base::limits::MAX_LINES_PER_VOTER;
+use crate::flows::governance::lists::voters::{Electorate, ListVoter};
+use crate::flows::governance::lists::{NamedList, steps, trace};
+use crate::flows::{CommunityAccess, Context, FieldFault, Refusal, Result, ResultExt as _, StorageLocation};
+use crate::store::named_list::{self, CommentRow, LineRow};
+use crate::store::{Millis, account};
+
+const LINE_COLUMN: &str = "list_lines.content";
+const EVIDENCE_COLUMN: &str = "list_lines.evidence";
+const MAX_COMMENT_LEN: usize = 1_000;
+
+/// A free-text comment by an owner.
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) struct OwnerComment {
+    /// The number of the draft's paragraph, from 1. `None` if the comment is about the whole text.
+    pub(crate) paragraph: Option<u32>,
+    pub(crate) text: String,
+}
+
+/// An owner's response: answers, a comment, or a withdrawal.
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub(crate) struct Response {
+    /// For each question, the index of the chosen option.
+    pub(crate) answers: Vec<Option<usize>>,
+    pub(crate) comment: Option<OwnerComment>,
+    pub(crate) is_withdrawal: bool,
+}
+
+/// The proof that a line entered by somebody else really comes from the owner.
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct Evidence {
+    /// The signature drawn on the screen, as an SVG path in a 600 × 300 box.
+    pub(crate) signature: Option<String>,
+    /// The id of the scan of the signed sheet or the proxy's mandate.
+    pub(crate) scan: Option<String>,
+    /// The name of the proxy who signed for the owner.
+    pub(crate) agent: Option<String>,
+}
+
+/// The input for a new line (one response of one voter).
+pub(crate) struct NewLine {
+    /// A random id from the client, as 32 hexadecimal digits. It makes retries safe.
+    pub(crate) id: String,
+    pub(crate) way: Way,
+    /// When the owner signed.
+    pub(crate) at: Millis,
+    pub(crate) statement: Response,
+    pub(crate) evidence: Evidence,
+    /// The staff account that entered the line.
+    pub(crate) entered_by: Option<String>,
+    /// The number of the same voter's earlier line, if this line corrects a typing error in it.
+    pub(crate) corrects: Option<i64>,
+}
+
+/// The encrypted part of a line. It copies the voter's names and flats from the roll, so that the line stays readable after a
+/// flat is sold.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct LineContent {
+    pub(crate) units: Vec<UnitAddress>,
+    pub(crate) names: Vec<String>,
+    pub(crate) area: u64,
+    pub(crate) way: Way,
+    pub(crate) statement: Response,
+    corrects: Option<i64>,
+}
+
+/// A decrypted line, matched to a voter, with its status: counted, replaced or lapsed.
+pub(crate) struct RankedLine {
+    pub(crate) row: LineRow,
+    pub(crate) content: LineContent,
+    /// The signer's index in the electorate. `None` if the signer is no longer a voter.
+    pub(crate) voter: Option<usize>,
+    pub(crate) status: Status,
+    is_mistyped: bool,
+}
+
+impl RankedLine {
+    fn to_line(&self) -> Line<'_> {
+        let statement = &self.content.statement;
+        Line {
+            signer: self.voter.map_or(Signer::Gone(&self.row.voter), Signer::Voter),
+            // The date itself may be the typing error, so treat this line as older than all the voter's other lines.
+            signed_at: if self.is_mistyped { Millis::MIN } else { self.row.signed_at },
+            number: self.row.number,
+            answers: (!statement.is_withdrawal).then_some(statement.answers.as_slice()),
+        }
+    }
+
+    /// Whether this is the voter's latest line.
+    pub(crate) fn is_latest(&self) -> bool {
+        self.status != Status::Replaced
+    }
+}
+
+/// The id of a stored line, and whether this call created it.
+pub(crate) struct AppendOutcome {
+    pub(crate) id: String,
+    pub(crate) is_new: bool,
+}
+
+/// Appends a line to a locked list. Sending an existing line again succeeds and changes nothing, even after the list has ended.
+pub(crate) fn append_line(ctx: &mut Context<'_>, list: &NamedList, voter: &ListVoter, new: NewLine) -> Result<AppendOutcome> {
+    let NewLine { id, way, at, statement, evidence, entered_by, corrects } = new;
+    if id.len() != 32 || !id.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f')) {
+        return Err(Refusal::Field { field: "id", reason: FieldFault::Characters }.into());
+    }
+    let list_id = &list.row.id;
+    let id = ctx.vault.keyed_digest("list_line", &[list_id, &voter.key, &id]);
+    if named_list::has_line(ctx.conn, &id)? {
+        return Ok(AppendOutcome { id, is_new: false });
+    }
+    steps::check_is_open(list, ctx.now)?;
+    let signed_at = at.min(ctx.now).max(list.row.opens_at.unwrap_or(Millis::MIN));
+    if !list.accepts_responses(signed_at) {
+        return Err(Refusal::ListEnded.into());
+    }
+    let statement = validate_response(list, statement)?;
+    let entering_accounts = named_list::list_entering_accounts(ctx.conn, list_id, &voter.key)?;
+    if entering_accounts.iter().filter(|entered_by_name| entered_by_name.is_some() == entered_by.is_some()).count()
+        >= MAX_LINES_PER_VOTER
+    {
+        return Err(Refusal::TooManyLines.into());
+    }
+    let number = named_list::count_lines(ctx.conn, list_id)?.saturating_add(1);
+    if list.row.purpose == Purpose::Comments {
+        let comment = CommentRow {
+            id: id.clone(),
+            list_id: list_id.clone(),
+            community_id: list.row.community_id.clone(),
+            number,
+            paragraph: statement.comment.as_ref().and_then(|comment| comment.paragraph).map(i64::from),
+            created_at: ctx.now,
+            answer: None,
+        };
+        named_list::add_comment(ctx.conn, &comment)?;
+    }
+    let content =
+        LineContent { units: voter.units.clone(), names: voter.names.clone(), area: voter.area, way, statement, corrects };
+    let content = ctx.vault.seal_json(ctx.rng, StorageLocation(LINE_COLUMN, &id), &content)?;
+    let evidence = ctx.vault.seal_json(ctx.rng, StorageLocation(EVIDENCE_COLUMN, &id), &evidence)?;
+    let (list_id, voter, recorded_at) = (list_id.clone(), voter.key.clone(), ctx.now);
+    let row = LineRow { id, list_id, number, voter, content, entered_by, signed_at, recorded_at };
+    named_list::add_line(ctx.conn, &row, &evidence)?;
+    Ok(AppendOutcome { id: row.id, is_new: true })
+}
+
+fn validate_response(list: &NamedList, Response { mut answers, comment, is_withdrawal }: Response) -> Result<Response> {
+    let (purpose, questions) = (list.row.purpose, &list.content.questions);
+    if is_withdrawal {
+        if purpose == Purpose::Comments {
+            let messages = ["提过的意见不能撤回，可以再补充一条", "A comment cannot be withdrawn; add another one"];
+            return Err(fields::invalid_field("withdraw", "unknown", messages));
+        }
+        return Ok(Response { is_withdrawal, ..Response::default() });
+    }
+    let is_unknown = |(index, answer): (usize, &Option<usize>)| {
+        questions.get(index).is_none_or(|question| answer.is_some_and(|option| option >= question.options.len()))
+    };
+    if answers.iter().enumerate().any(is_unknown) {
+        return Err(Refusal::Field { field: "answers", reason: FieldFault::Unknown }.into());
+    }
+    answers.resize(questions.len(), None);
+    let comment = match comment.filter(|comment| !fields::is_blank(&comment.text)) {
+        Some(OwnerComment { paragraph, text }) => {
+            let paragraphs = if purpose == Purpose::Comments { list.content.paragraphs().count() } else { 0 };
+            if paragraph.is_some_and(|number| !usize::try_from(number).is_ok_and(|number| (1..=paragraphs).contains(&number))) {
+                return Err(Refusal::Field { field: "comment/paragraph", reason: FieldFault::Unknown }.into());
+            }
+            Some(OwnerComment { paragraph, text: fields::text("comment/text", &text, MAX_COMMENT_LEN)? })
+        }
+        None => None,
+    };
+    let has_answer = answers.iter().any(Option::is_some);
+    let is_empty = match purpose {
+        Purpose::Comments if comment.is_none() => {
+            return Err(Refusal::Field { field: "comment/text", reason: FieldFault::Empty }.into());
+        }
+        Purpose::Comments | Purpose::Petition => false,
+        Purpose::Opinion => !has_answer && comment.is_none(),
+        Purpose::SignedVote => !has_answer,
+    };
+    if is_empty {
+        return Err(fields::invalid_field("answers", "empty", ["还没有选，请选一项", "Nothing is chosen; choose an answer"]));
+    }
+    Ok(Response { answers, comment, is_withdrawal })
+}
+
+pub(super) fn decrypt_content(ctx: &Context<'_>, row: &LineRow) -> Result<LineContent> {
+    Ok(ctx.vault.open_json(StorageLocation(LINE_COLUMN, &row.id), &row.content)?)
+}
+
+/// Decrypts all lines of a list, in order of arrival, and sets the status of each. The caller must have checked the permission.
+pub(crate) fn load_ranked_lines(ctx: &mut Context<'_>, list: &NamedList, electorate: &Electorate) -> Result<Vec<RankedLine>> {
+    let mut lines = Vec::new();
+    for row in named_list::list_lines_in_order(ctx.conn, &list.row.id)? {
+        let content = decrypt_content(ctx, &row)?;
+        let voter = electorate.find_signer(&row.voter, &content.units, &content.names);
+        lines.push(RankedLine { row, content, voter, status: Status::Replaced, is_mistyped: false });
+    }
+    let mistyped_numbers: HashSet<i64> = lines.iter().filter_map(|line| line.content.corrects).collect();
+    for line in &mut lines {
+        line.is_mistyped = mistyped_numbers.contains(&line.row.number);
+    }
+    let statuses = list::rank(&lines.iter().map(RankedLine::to_line).collect::<Vec<_>>());
+    for (line, status) in lines.iter_mut().zip(statuses) {
+        line.status = status;
+    }
+    Ok(lines)
+}
+
+/// Adds up the lines that count. The totals have no verdict.
+pub(crate) fn count_totals(list: &NamedList, electorate: &Electorate, lines: &[RankedLine]) -> Result<Totals> {
+    let areas: Vec<u64> = electorate.voters.iter().map(|voter| voter.area).collect();
+    let lines: Vec<Line<'_>> = lines.iter().map(RankedLine::to_line).collect();
+    Ok(list::count(&list.content.questions, &areas, &lines).or_fault("a roll that is too large to count")?)
+}
+
+/// Returns the list's current totals, without a verdict.
+pub(crate) fn load_current_totals(ctx: &mut Context<'_>, list: &NamedList) -> Result<Totals> {
+    if let Some(totals) = &list.figures.totals {
+        return Ok(Totals { verdict: None, ..totals.clone() });
+    }
+    let electorate = Electorate::for_list(ctx, list)?;
+    let ranked_lines = load_ranked_lines(ctx, list, &electorate)?;
+    count_totals(list, &electorate, &ranked_lines)
+}
+
+/// Returns the evidence of each line, by line id. The caller must have checked the permission.
+pub(crate) fn load_evidence(ctx: &mut Context<'_>, list: &NamedList) -> Result<HashMap<String, Evidence>> {
+    let mut evidence_by_line = HashMap::new();
+    for (id, sealed) in named_list::list_evidence(ctx.conn, &list.row.id)? {
+        let evidence = ctx.vault.open_json(StorageLocation(EVIDENCE_COLUMN, &id), &sealed)?;
+        evidence_by_line.insert(id, evidence);
+    }
+    Ok(evidence_by_line)
+}
+
+/// A line with the details that the staff can see.
+pub(crate) struct LineDetails {
+    pub(crate) line: RankedLine,
+    /// The voter's current key.
+    pub(crate) voter_key: String,
+    pub(crate) evidence: Evidence,
+    /// The name of the staff member who entered the line.
+    pub(crate) entered_by_name: Option<String>,
+}
+
+/// Returns all lines with names and evidence, and records the access in the audit log.
+pub(crate) fn load_and_log_access(ctx: &mut Context<'_>, access: &CommunityAccess, list: &NamedList) -> Result<Vec<LineDetails>> {
+    let electorate = Electorate::for_list(ctx, list)?;
+    let lines = load_ranked_lines(ctx, list, &electorate)?;
+    let mut accounts: Vec<&str> = lines.iter().filter_map(|line| line.row.entered_by.as_deref()).collect();
+    accounts.sort_unstable();
+    accounts.dedup();
+    let names: HashMap<String, String> = account::names(ctx.conn, &accounts)?.into_iter().collect();
+    let mut evidence_by_line = load_evidence(ctx, list)?;
+    let mut details = Vec::new();
+    for mut line in lines {
+        // A comment does not replace an earlier one.
+        if list.row.purpose == Purpose::Comments {
+            line.status = if line.voter.is_some() { Status::Counts } else { Status::Lapsed };
+        }
+        let evidence = evidence_by_line.remove(&line.row.id).unwrap_or_default();
+        let voter_key =
+            line.voter.and_then(|voter| electorate.voters.get(voter)).map_or(&line.row.voter, |voter| &voter.key).clone();
+        let entered_by_name = line.row.entered_by.as_ref().and_then(|account| names.get(account)).cloned();
+        details.push(LineDetails { line, voter_key, evidence, entered_by_name });
+    }
+    trace::log_action(ctx, access, list, Action::LookedAtLines, &[("what", "lines".into())])?;
+    Ok(details)
+}

@@ -1,0 +1,204 @@
+//! Named lists (签名册): owners respond under their own names, without encryption keys or voting slips. Each response is called a
+//! line. Only totals are published.
+//!
+//! A petition is stored as a list too, but it is often directed against the staff. So [`load_for_staff`], [`lock_for_staff`] and the functions for
+//! the public treat petitions as not found, and [`trace`] writes no audit entry or message for them.
+
+pub(crate) mod comments;
+pub(crate) mod draft;
+pub(crate) mod entry;
+pub(crate) mod lines;
+pub(crate) mod own;
+pub(crate) mod scans;
+pub(crate) mod shares;
+pub(crate) mod steps;
+pub(crate) mod table;
+pub(crate) mod trace;
+pub(crate) mod voters;
+
+use std::collections::HashSet;
+
+use serde::{Deserialize, Serialize};
+
+use crate::assembly::list::{Content, Purpose, State, Totals};
+use crate::crypto::hash::Digest;
+use crate::election::weight::Weight;
+use crate::flows::accounts::communities;
+use crate::flows::base::{column, expiry};
+use crate::flows::voting::annexes;
+use crate::flows::{CommunityAccess, Context, Error, Result};
+use crate::store::file::File;
+use crate::store::named_list::{self, ListRow, StoredListState};
+use crate::store::{Millis, list_share};
+
+const CONTENT_COLUMN: &str = "named_lists.content";
+const FIGURES_COLUMN: &str = "named_lists.figures";
+/// Maximum number of lists returned. The newest are kept.
+const MAX_LISTS_SHOWN: usize = 200;
+
+/// The published totals of a list, and the digest of its table.
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct PublishedTotals {
+    /// The number and area of the eligible voters.
+    pub(crate) entitled: Option<Weight>,
+    /// Set only when the list is closed, because changes in a running total of area would reveal how each owner answered.
+    pub(crate) totals: Option<Totals>,
+    /// SHA-256 of the table's CSV file.
+    pub(crate) digest: Option<Digest>,
+}
+
+/// A list with its JSON columns parsed.
+pub(crate) struct NamedList {
+    pub(crate) row: ListRow,
+    pub(crate) content: Content,
+    pub(crate) figures: PublishedTotals,
+}
+
+impl NamedList {
+    pub(crate) fn from_row(row: ListRow) -> Result<Self> {
+        let figures: Option<PublishedTotals> =
+            row.figures.as_deref().map(|text| column::from_json(FIGURES_COLUMN, text)).transpose()?;
+        Ok(Self { content: column::from_json(CONTENT_COLUMN, &row.content)?, figures: figures.unwrap_or_default(), row })
+    }
+
+    pub(crate) fn state(&self, now: Millis) -> State {
+        match self.row.state {
+            StoredListState::Draft => State::Draft,
+            StoredListState::Published if self.row.opens_at.is_some_and(|at| at <= now) => State::Open,
+            StoredListState::Published => State::Published,
+            StoredListState::Closed => State::Closed,
+            StoredListState::Cancelled => State::Cancelled,
+        }
+    }
+
+    /// Whether an owner can answer now.
+    pub(crate) fn accepts_responses(&self, now: Millis) -> bool {
+        self.state(now) == State::Open && self.row.closes_at.is_some_and(|at| now < at)
+    }
+
+    /// Stores the changes as the next version. The list must be locked.
+    pub(crate) fn save(&mut self, ctx: &mut Context<'_>) -> Result<()> {
+        self.row.version = self.row.version.saturating_add(1);
+        self.row.content = column::to_json(CONTENT_COLUMN, &self.content)?;
+        self.row.figures = Some(column::to_json(FIGURES_COLUMN, &self.figures)?);
+        Ok(named_list::save(ctx.conn, &self.row)?)
+    }
+
+    /// Refuses if the list's personal data were erased.
+    pub(crate) fn check_not_erased(&self, ctx: &mut Context<'_>) -> Result<()> {
+        expiry::check_not_erased(ctx, &self.row.id)
+    }
+}
+
+/// Stores a new draft. The caller must have validated the content.
+pub(crate) fn insert_draft(
+    ctx: &mut Context<'_>,
+    community: &str,
+    purpose: Purpose,
+    content: Content,
+    created_by: Option<&str>,
+) -> Result<NamedList> {
+    let row = ListRow {
+        id: ctx.new_id(),
+        community_id: community.to_owned(),
+        version: 1,
+        purpose,
+        state: StoredListState::Draft,
+        content: column::to_json(CONTENT_COLUMN, &content)?,
+        roll_id: None,
+        opens_at: None,
+        closes_at: None,
+        created_by: created_by.map(str::to_owned),
+        created_at: ctx.now,
+        published_at: None,
+        ended_at: None,
+        figures: None,
+        cancel_reason: None,
+    };
+    named_list::add(ctx.conn, &row)?;
+    Ok(NamedList { row, content, figures: PublishedTotals::default() })
+}
+
+/// Loads a list of any purpose, including a petition. It checks no permission.
+pub(crate) fn load_unchecked(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<NamedList> {
+    NamedList::from_row(named_list::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?)
+}
+
+/// Like [`load_unchecked`], and locks the list until the transaction ends.
+pub(crate) fn lock_unchecked(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<NamedList> {
+    named_list::lock(ctx.conn, community, id)?;
+    load_unchecked(ctx, community, id)
+}
+
+fn is_visible_to_staff(row: &ListRow) -> bool {
+    row.purpose != Purpose::Petition
+}
+
+fn is_public(row: &ListRow) -> bool {
+    is_visible_to_staff(row) && row.published_at.is_some()
+}
+
+fn require_visible(list: NamedList, is_visible: fn(&ListRow) -> bool) -> Result<NamedList> {
+    if is_visible(&list.row) { Ok(list) } else { Err(Error::NotFound) }
+}
+
+/// Loads a list for the staff.
+pub(crate) fn load_for_staff(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<NamedList> {
+    require_visible(load_unchecked(ctx, access.community(), id)?, is_visible_to_staff)
+}
+
+/// Like [`load_for_staff`], and locks the list until the transaction ends.
+pub(crate) fn lock_for_staff(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<NamedList> {
+    require_visible(lock_unchecked(ctx, access.community(), id)?, is_visible_to_staff)
+}
+
+/// Loads a list that everybody may see.
+pub(crate) fn load_public(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<NamedList> {
+    communities::load_public(ctx, community)?;
+    require_visible(load_unchecked(ctx, community, id)?, is_public)
+}
+
+fn list_newest(ctx: &mut Context<'_>, community: &str, is_visible: fn(&ListRow) -> bool) -> Result<Vec<NamedList>> {
+    named_list::list_by_community(ctx.conn, community)?
+        .into_iter()
+        .filter(is_visible)
+        .take(MAX_LISTS_SHOWN)
+        .map(NamedList::from_row)
+        .collect()
+}
+
+/// The staff's lists, newest first.
+pub(crate) fn list_for_staff(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Vec<NamedList>> {
+    list_newest(ctx, access.community(), is_visible_to_staff)
+}
+
+/// The lists that everybody may see, newest first.
+pub(crate) fn list_public(ctx: &mut Context<'_>, community: &str) -> Result<Vec<NamedList>> {
+    communities::load_public(ctx, community)?;
+    list_newest(ctx, community, is_public)
+}
+
+/// Returns the title and the file of an annex of a public list.
+pub(crate) fn find_public_annex(ctx: &mut Context<'_>, community: &str, id: &str, digest: &str) -> Result<(String, File)> {
+    let list = load_public(ctx, community, id)?;
+    let annex = list.content.annexes.iter().find(|annex| annex.sha256.to_string() == digest).ok_or(Error::NotFound)?;
+    list.check_not_erased(ctx)?;
+    Ok((annex.title.clone(), annexes::find_file(ctx, community, digest)?.ok_or(Error::NotFound)?))
+}
+
+/// The digests of all lists' annexes, except for the lists whose ids are in `erased`.
+pub(crate) fn list_annex_digests(ctx: &mut Context<'_>, community: &str, erased: &HashSet<String>) -> Result<HashSet<String>> {
+    let mut digests = HashSet::new();
+    for row in named_list::list_by_community(ctx.conn, community)?.into_iter().filter(|row| !erased.contains(&row.id)) {
+        digests.extend(NamedList::from_row(row)?.content.annexes.iter().map(|annex| annex.sha256.to_string()));
+    }
+    Ok(digests)
+}
+
+/// Erases the names, signatures and scans of a list. Its text, its totals and the published comments stay.
+pub(crate) fn erase_personal_data(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<()> {
+    named_list::lock(ctx.conn, community, id)?;
+    list_share::erase_payers(ctx.conn, id)?;
+    scans::delete_all(ctx, id)?;
+    Ok(named_list::erase_names(ctx.conn, id)?)
+}

@@ -1,0 +1,75 @@
+//! The final table of a list, which is handed to the authorities. It is stored when the list is closed, and never changes.
+
+use rand_core::Rng as _;
+use serde::{Deserialize, Serialize};
+
+use crate::assembly::extent::add_to_title;
+use crate::assembly::list::Status;
+use crate::assembly::list::table::{TableRow, write_csv};
+use crate::crypto::hash::Digest;
+use crate::flows::accounts::audit::Action;
+use crate::flows::accounts::communities;
+use crate::flows::governance::lists::lines::RankedLine;
+use crate::flows::governance::lists::voters::Electorate;
+use crate::flows::governance::lists::{NamedList, trace};
+use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, StorageLocation};
+use crate::store::{community, named_list};
+
+const TABLE_COLUMN: &str = "list_tables.sealed";
+
+#[derive(Serialize, Deserialize)]
+pub(crate) struct FinalTable {
+    /// One row for each voter with a valid response, in the order of the roll.
+    pub(crate) rows: Vec<TableRow>,
+    /// The CSV file whose digest is published. It is stored rather than regenerated, so that a later version of the program
+    /// cannot change it.
+    pub(crate) csv: String,
+}
+
+/// Builds and stores the table, and returns the digest of its CSV file.
+pub(super) fn store_table(
+    ctx: &mut Context<'_>,
+    list: &NamedList,
+    electorate: &Electorate,
+    lines: &[RankedLine],
+) -> Result<Digest> {
+    let mut valid_lines: Vec<&RankedLine> = lines.iter().filter(|line| line.status == Status::Counts).collect();
+    valid_lines.sort_by_key(|line| line.voter);
+    let to_row = |line: &RankedLine| {
+        let voter = electorate.voters.get(line.voter?)?;
+        Some(TableRow {
+            units: voter.units.clone(),
+            name: voter.names.join("、"),
+            area: voter.area,
+            answers: line.content.statement.answers.clone(),
+            at: line.row.signed_at,
+            way: line.content.way,
+        })
+    };
+    let rows: Vec<TableRow> = valid_lines.into_iter().filter_map(to_row).collect();
+    let community = community::by_id(ctx.conn, &list.row.community_id)?.ok_or(Error::NotFound)?;
+    let rows_with_dates =
+        rows.iter().map(|row| Ok((row, communities::local_date(&community, row.at)?))).collect::<Result<Vec<_>>>()?;
+    let mut salt = [0_u8; 16];
+    ctx.rng.fill_bytes(&mut salt);
+    let title = format!("{} {}", community.name, add_to_title(&list.content.title, &list.content.extent));
+    let csv = write_csv(&title, &list.content.questions, &rows_with_dates, &hex::encode(salt));
+    let digest = Digest::of(csv.as_bytes());
+    let sealed = ctx.vault.seal_json(ctx.rng, StorageLocation(TABLE_COLUMN, &list.row.id), &FinalTable { rows, csv })?;
+    named_list::add_table(ctx.conn, &list.row.id, &sealed)?;
+    Ok(digest)
+}
+
+/// Returns the table of a closed list. The caller must have checked the permission.
+pub(crate) fn load_table(ctx: &mut Context<'_>, list: &NamedList) -> Result<FinalTable> {
+    list.check_not_erased(ctx)?;
+    let sealed = named_list::find_table(ctx.conn, &list.row.id)?.ok_or(Refusal::ListNotClosed)?;
+    Ok(ctx.vault.open_json(StorageLocation(TABLE_COLUMN, &list.row.id), &sealed)?)
+}
+
+/// Like [`load_table`], and records the access in the audit log.
+pub(crate) fn load_and_log_access(ctx: &mut Context<'_>, access: &CommunityAccess, list: &NamedList) -> Result<FinalTable> {
+    let table = load_table(ctx, list)?;
+    trace::log_action(ctx, access, list, Action::LookedAtLines, &[("what", "table".into())])?;
+    Ok(table)
+}

@@ -1,0 +1,52 @@
+//! Writes all audit entries and SMS about lists. The staff can read both, so nothing is written here for a petition.
+
+use serde_json::Value;
+
+use crate::assembly::list::Purpose;
+use crate::assembly::message::set::Decision;
+use crate::flows::accounts::audit::{self, Action};
+use crate::flows::governance::lists::NamedList;
+use crate::flows::governance::lists::voters::ListVoter;
+use crate::flows::owners::messages::{self, Coverage, NewMessage, Topic};
+use crate::flows::owners::{rolls, sms_holds};
+use crate::flows::{CommunityAccess, Context, Result};
+
+/// Writes an audit entry for a staff member's action on a list, unless the list is a petition.
+pub(crate) fn log_action(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    list: &NamedList,
+    action: Action,
+    details: &[(&str, Value)],
+) -> Result<()> {
+    if list.row.purpose == Purpose::Petition {
+        return Ok(());
+    }
+    audit::record_in_community(ctx, access, action, &list.row.id, details)
+}
+
+const LINE_ENTERED: Topic = Topic::Decision(Decision::LineEntered);
+
+/// Whether the SMS about an entered line can be sent now. Its text exists only in template set 3, which the SMS provider may not
+/// have approved yet.
+pub(crate) fn can_notify_owners(ctx: &mut Context<'_>) -> Result<bool> {
+    Ok(ctx.sms == Coverage::Everything && !sms_holds::list(ctx.conn, ctx.now)?.iter().any(|hold| hold.covers(LINE_ENTERED)))
+}
+
+/// Sends an SMS to each of a voter's right holders, saying that somebody entered a line for them, so that they can notice a
+/// forgery. Returns whether any SMS was queued.
+pub(crate) fn notify_owner(ctx: &mut Context<'_>, list: &NamedList, voter: &ListVoter) -> Result<bool> {
+    if list.row.purpose == Purpose::Petition || ctx.sms != Coverage::Everything {
+        return Ok(false);
+    }
+    let numbers = rolls::load_sms_numbers(ctx, &list.row.community_id, &voter.holders)?;
+    let mut phones: Vec<&str> = numbers.values().flatten().flatten().map(|phone| phone.as_str()).collect();
+    phones.sort_unstable();
+    phones.dedup();
+    let kind = LINE_ENTERED;
+    let new: Vec<NewMessage<'_>> = phones
+        .into_iter()
+        .map(|phone| NewMessage { kind, phone: Some(phone), values: &[], recipient: None, not_before: 0, expires_at: None })
+        .collect();
+    Ok(!new.is_empty() && !messages::queue_all(ctx, &list.row.community_id, &new)?.is_empty())
+}

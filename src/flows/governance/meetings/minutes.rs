@@ -1,0 +1,175 @@
+//! The steps after a meeting: entering the minutes, storing signed scans, and posting the resolutions.
+
+use zeroize::Zeroizing;
+
+use crate::assembly::board::EntryKind;
+use crate::assembly::duties::Offset;
+use crate::assembly::meeting::{Absence, Attendee, Minutes, Needed, Resolution, words};
+use crate::flows::accounts::audit::{self, Action};
+use crate::flows::accounts::committee::StoredTerm;
+use crate::flows::base::fields::{self, invalid_field};
+use crate::flows::base::files::{self, Kind, Owner, SanitisedFile};
+use crate::flows::governance::board::{self, NewEntry};
+use crate::flows::governance::meetings::plan::{MAX_AGENDA_ITEMS, attach_json_pointer};
+use crate::flows::governance::meetings::{
+    LawAndDate, Meeting, decode_meeting, list_members, load_law_and_date, load_meeting, load_term_in_office, lock_meeting,
+    save_and_log,
+};
+use crate::flows::{CommunityAccess, Context, Error, Refusal, Result};
+use crate::store::file::File;
+use crate::store::meeting::{self, MeetingState};
+
+/// Maximum length of a resolution, in characters.
+const MAX_RESOLUTION_LEN: usize = 500;
+const MAX_GUESTS_LEN: usize = 200;
+
+/// The minutes as entered, before validation.
+pub(crate) struct MinutesInput {
+    /// The ids of the members who attended.
+    pub(crate) present: Vec<String>,
+    pub(crate) guests: String,
+    pub(crate) resolutions: Vec<Resolution>,
+}
+
+fn check_resolution(index: usize, resolution: &Resolution, members: &[Attendee]) -> Result<Resolution> {
+    let text = fields::text("text", &resolution.text, MAX_RESOLUTION_LEN)
+        .map_err(|refusal| attach_json_pointer(format!("/resolutions/{index}/text"), refusal))?;
+    let present = members.iter().filter(|member| member.is_present).map(|member| &member.id);
+    let agreed: Vec<String> = present.filter(|id| resolution.agreed.contains(id)).cloned().collect();
+    if resolution.agreed.iter().any(|id| !agreed.contains(id)) {
+        let messages = ["只有到会的委员可以表决，不能委托别人", "Only members who came can agree; nobody can send a proxy"];
+        return Err(Error::field(format!("/resolutions/{index}/agreed"), "not_present", messages));
+    }
+    Ok(Resolution { text, agreed })
+}
+
+/// Enters or corrects the minutes.
+pub(crate) fn record_minutes(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+    version: i64,
+    input: &MinutesInput,
+) -> Result<Meeting> {
+    let mut meeting =
+        lock_meeting(ctx, access, id, Some(version), &[MeetingState::Draft, MeetingState::Called, MeetingState::Held])?;
+    let LawAndDate { today, law } = load_law_and_date(ctx, access)?;
+    if today < meeting.day {
+        return Err(Refusal::MeetingNotYet.into());
+    }
+    check_minutes_unsigned(ctx, &meeting)?;
+    let term = load_term_in_office(ctx, &meeting.row, meeting.day)?;
+    let mut members = list_members(&term, meeting.day);
+    if input.present.iter().any(|id| members.iter().all(|member| member.id != *id)) {
+        let messages = [
+            "其中有人在开会那天不是委员；候补委员和其他人请写在列席里",
+            "Somebody had no seat on that day; name alternates and others as guests",
+        ];
+        return Err(invalid_field("present", "no_member", messages));
+    }
+    for member in &mut members {
+        member.is_present = input.present.contains(&member.id);
+    }
+    if input.resolutions.len() > MAX_AGENDA_ITEMS {
+        let messages = [
+            format!("一次会议最多记 {MAX_AGENDA_ITEMS} 项决定"),
+            format!("A meeting has at most {MAX_AGENDA_ITEMS} resolutions"),
+        ];
+        return Err(Error::field("/resolutions", "too_long", messages));
+    }
+    let guests =
+        if fields::is_blank(&input.guests) { String::new() } else { fields::line("guests", &input.guests, MAX_GUESTS_LEN)? };
+    let resolutions = input
+        .resolutions
+        .iter()
+        .enumerate()
+        .map(|(index, resolution)| check_resolution(index, resolution, &members))
+        .collect::<Result<_>>()?;
+    let seats = usize::from(term.seats);
+    meeting.minutes = Some(Minutes { seats, needed: Needed::new(law, members.len(), seats), members, guests, resolutions });
+    meeting.row.state = MeetingState::Held;
+    save_and_log(ctx, access, meeting, Action::MeetingRecorded)
+}
+
+/// Posts the resolutions on the board. The minutes cannot be changed afterwards.
+pub(crate) fn post_resolutions(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, version: i64) -> Result<Meeting> {
+    let mut meeting = lock_meeting(ctx, access, id, Some(version), &[MeetingState::Held])?;
+    let minutes = meeting.minutes.as_ref().ok_or(Refusal::MeetingState)?;
+    if minutes.has_passed_any() && list_scans(ctx, &meeting)?.is_empty() {
+        return Err(Refusal::MinutesUnsigned.into());
+    }
+    let title = format!("{}{}", words::title(meeting.day), if minutes.has_passed_any() { "决定" } else { "情况" });
+    let text = words::report(meeting.day, &meeting.plan, minutes);
+    let entry = board::post_staff_entry(ctx, access, NewEntry::new(EntryKind::Committee, title, text))?;
+    (meeting.row.state, meeting.row.notice_entry) = (MeetingState::Posted, Some(entry.row.id));
+    save_and_log(ctx, access, meeting, Action::MeetingPosted)
+}
+
+fn scan_folder(meeting: &str) -> String {
+    format!("meetings/{meeting}")
+}
+
+/// The scans of the signed minutes, oldest first.
+pub(crate) fn list_scans(ctx: &mut Context<'_>, meeting: &Meeting) -> Result<Vec<File>> {
+    files::list(ctx, Owner(Kind::Document, &scan_folder(&meeting.row.id)))
+}
+
+/// Refuses if a signed scan exists, because the stored minutes must match what the members signed.
+pub(super) fn check_minutes_unsigned(ctx: &mut Context<'_>, meeting: &Meeting) -> Result<()> {
+    if list_scans(ctx, meeting)?.is_empty() { Ok(()) } else { Err(Refusal::MinutesSigned.into()) }
+}
+
+/// Adds a scan of the signed minutes. Uploading the same file again changes nothing.
+pub(crate) fn add_scan(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, upload: &SanitisedFile) -> Result<Meeting> {
+    let meeting = lock_meeting(ctx, access, id, None, &[MeetingState::Held, MeetingState::Posted])?;
+    let digest = upload.digest();
+    if list_scans(ctx, &meeting)?.iter().all(|file| file.digest != digest) {
+        let file = files::save(ctx, access.community(), Owner(Kind::Document, &scan_folder(id)), upload, None)?;
+        audit::record_in_community(
+            ctx,
+            access,
+            Action::DocumentAdded,
+            id,
+            &[("file", file.id.into()), ("digest", digest.into())],
+        )?;
+    }
+    Ok(meeting)
+}
+
+pub(crate) fn load_scan_and_log_access(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+    file: &str,
+) -> Result<(File, Zeroizing<Vec<u8>>)> {
+    let meeting = load_meeting(ctx, access, id)?;
+    let scan = files::open(ctx, Owner(Kind::Document, &scan_folder(&meeting.row.id)), file)?;
+    audit::record_in_community(ctx, access, Action::LookedAtDocument, id, &[("file", file.into())])?;
+    Ok(scan)
+}
+
+pub(crate) fn remove_scan(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, file: &str) -> Result<()> {
+    lock_meeting(ctx, access, id, None, &[MeetingState::Held])?;
+    files::delete(ctx, Owner(Kind::Document, &scan_folder(id)), file)?;
+    audit::record_in_community(ctx, access, Action::DocumentRemoved, id, &[("file", file.into())])
+}
+
+/// Counts the meetings of this term that each member missed in the last twelve months.
+pub(crate) fn count_absences(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    stored_term: &StoredTerm,
+    law_and_date: &LawAndDate,
+) -> Result<Vec<(Attendee, Absence)>> {
+    let year_ago = Offset::Months(-12).add_to(law_and_date.today).unwrap_or(law_and_date.today);
+    let mut past_minutes = Vec::new();
+    for row in meeting::list_held(ctx.conn, access.community(), &stored_term.id, &year_ago.to_string())? {
+        past_minutes.extend(decode_meeting(ctx, row)?.minutes);
+    }
+    let day = law_and_date.today.min(stored_term.term.ends_on).max(stored_term.term.starts_on);
+    let with_absence = |member: Attendee| {
+        let absence = Absence::count(&member.id, &past_minutes);
+        (member, absence)
+    };
+    Ok(list_members(&stored_term.term, day).into_iter().map(with_absence).collect())
+}

@@ -1,0 +1,220 @@
+//! Lets a petition's initiator sign in again, enter signatures collected on paper or at the door, and hand the petition in.
+//!
+//! The initiator is identified by the phone number that opened the petition. So there is no secret link to lose or to forward by
+//! mistake, and no change to the roll can make somebody else the initiator.
+
+use std::collections::HashMap;
+
+use serde::{Deserialize, Serialize};
+use zeroize::Zeroizing;
+
+use crate::assembly::list::Way;
+use crate::assembly::message::set::Decision;
+use crate::assembly::roll_import::typed;
+use crate::election::time::{DAY_MS, HOUR_MS};
+use crate::flows::accounts::communities;
+use crate::flows::governance::lists::lines::{Evidence, RankedLine};
+use crate::flows::governance::lists::voters::{Electorate, ListVoter};
+use crate::flows::governance::lists::{steps, trace};
+use crate::flows::governance::petitions::directory::PhoneDirectory;
+use crate::flows::governance::petitions::opening::OPEN_DAYS;
+use crate::flows::governance::petitions::proof::{self, Claimant};
+use crate::flows::governance::petitions::{self, Petition, signatures};
+use crate::flows::owners::messages::{self, NewMessage, Topic};
+use crate::flows::owners::pass;
+use crate::flows::voting::doors::visits::check_signature;
+use crate::flows::{Context, Error, Refusal, Result};
+use crate::store::named_list::StoredListState;
+use crate::store::petition::{self, PetitionRow};
+use crate::store::{Millis, account};
+
+/// The lifetime of a returning initiator's pass: enough for a day of collecting signatures, but short because the computer may be
+/// borrowed.
+const PASS_TTL_MS: Millis = 12 * HOUR_MS;
+/// The lifetime in days of the pass issued when a petition is opened: the petition's whole period, plus a month to print its
+/// table.
+const OPENING_PASS_DAYS: u16 = OPEN_DAYS + 30;
+
+/// An initiator's identity: the keyed digest of their phone number.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Initiator(String);
+
+impl Initiator {
+    pub(super) fn from_phone(ctx: &Context<'_>, community: &str, phone: &str) -> Self {
+        Self(ctx.vault.keyed_digest("petition_initiator", &[community, phone]))
+    }
+
+    pub(super) fn digest(&self) -> &str {
+        &self.0
+    }
+
+    pub(super) fn has_opened(&self, row: &PetitionRow) -> bool {
+        row.initiator.as_deref() == Some(self.digest())
+    }
+
+    /// Returns a new pass and its expiry time.
+    pub(crate) fn write_pass(&self, ctx: &Context<'_>, community: &str) -> Result<(Zeroizing<String>, Millis)> {
+        let until = ctx.now.saturating_add(PASS_TTL_MS);
+        Ok((pass::write_pass(ctx, &pass_scope(community), self, until)?, until))
+    }
+
+    /// Like [`Self::write_pass`], but long-lived, for the browser that opened the petition. Anybody can exhaust a phone's quota
+    /// of SMS codes, so handing in must not depend on a new code.
+    pub(crate) fn write_long_lived_pass(&self, ctx: &Context<'_>, community: &str) -> Result<(Zeroizing<String>, Millis)> {
+        let until = ctx.now.saturating_add(DAY_MS.saturating_mul(OPENING_PASS_DAYS.into()));
+        Ok((pass::write_pass(ctx, &pass_scope(community), self, until)?, until))
+    }
+}
+
+fn pass_scope(community: &str) -> String {
+    format!("initiator|{community}")
+}
+
+/// Sends an SMS code if this phone has opened a petition, and returns the challenge. The result looks the same if it has not.
+pub(crate) fn send_code(ctx: &mut Context<'_>, community: &str, phone: &str) -> Result<Zeroizing<String>> {
+    communities::load_public(ctx, community)?;
+    let phone = proof::parse_phone(phone)?;
+    let initiator = Initiator::from_phone(ctx, community, &phone);
+    let is_known = petition::list_by_community(ctx.conn, community)?.iter().any(|row| initiator.has_opened(row));
+    proof::send_code(ctx, community, initiator.digest(), is_known.then_some(phone.as_str()))
+}
+
+/// Checks the SMS code for a phone. A refusal is returned inside `Ok`, so that the transaction commits and the attempt is
+/// counted.
+pub(crate) fn verify_phone(
+    ctx: &mut Context<'_>,
+    community: &str,
+    phone: &str,
+    code: (&str, &str),
+) -> Result<Result<Initiator, Refusal>> {
+    let initiator = Initiator::from_phone(ctx, community, &proof::parse_phone(phone)?);
+    let checked = proof::check_code(ctx, community, initiator.digest(), code)?;
+    Ok(checked.map(|()| initiator))
+}
+
+/// The petitions opened by the holder of this pass, newest first.
+pub(crate) fn list_own_petitions(ctx: &mut Context<'_>, community: &str, pass: &str) -> Result<Vec<Petition>> {
+    let initiator: Initiator = pass::read_pass(ctx, &pass_scope(community), pass)?;
+    let rows = petition::list_by_community(ctx.conn, community)?.into_iter().filter(|row| initiator.has_opened(row)).collect();
+    petitions::load_newest(ctx, rows)
+}
+
+/// Loads a petition if the pass belongs to its initiator. The functions below rely on this check.
+pub(crate) fn load_own_petition(ctx: &mut Context<'_>, community: &str, id: &str, pass: &str) -> Result<Petition> {
+    let initiator: Initiator = pass::read_pass(ctx, &pass_scope(community), pass)?;
+    Some(petitions::load_petition(ctx, community, id)?)
+        .filter(|petition| initiator.has_opened(&petition.row))
+        .ok_or(Error::NotFound)
+}
+
+/// The name of each supervisor who has read the signers' names, with the time of their latest access.
+pub(crate) fn list_readers(ctx: &mut Context<'_>, petition: &Petition) -> Result<Vec<(String, Millis)>> {
+    let accesses = petition::list_name_accesses(ctx.conn, &petition.row.id)?;
+    let accounts: Vec<&str> = accesses.iter().map(|(account, _)| account.as_str()).collect();
+    let names: HashMap<String, String> = account::names(ctx.conn, &accounts)?.into_iter().collect();
+    Ok(accesses.iter().map(|(account, at)| (names.get(account).cloned().unwrap_or_default(), *at)).collect())
+}
+
+/// Whether owners get an SMS when the initiator enters a signature for them.
+pub(crate) fn can_notify_owners(ctx: &mut Context<'_>, petition: &Petition) -> Result<bool> {
+    Ok(petition.has_roll() && trace::can_notify_owners(ctx)?)
+}
+
+/// Enters a signature that the initiator collected. `drawn_signature` is the signature from the touch screen, or `None` for a paper sheet
+/// that the initiator keeps. Returns false if the owner has already signed.
+pub(crate) fn enter_signature(
+    ctx: &mut Context<'_>,
+    petition: &mut Petition,
+    claimant: &Claimant,
+    drawn_signature: Option<String>,
+) -> Result<bool> {
+    petition.check_is_open(ctx.now)?;
+    let identity = claimant.identity.validate()?;
+    if let Some(path) = &drawn_signature {
+        check_signature("signature", path)?;
+    }
+    let way = if drawn_signature.is_some() { Way::Door } else { Way::Paper };
+    let evidence = Evidence { signature: drawn_signature, ..Evidence::default() };
+    if !petition.has_roll() {
+        let flat = typed::full_address(&identity.unit).sort_key();
+        let voter = proof::build_declared_voter(ctx, &petition.row.id, &flat, &identity, claimant.validate_declared_area()?);
+        petition.lock_if_open(ctx)?;
+        let has_signed = signatures::list_valid_signatures(ctx, petition)?.iter().any(|line| line.content.units == voter.units);
+        return Ok(!has_signed && signatures::add_signature(ctx, petition, &voter, way, evidence)?);
+    }
+    let directory = PhoneDirectory::open(ctx, petition)?;
+    let owner = directory.find_owner(ctx, &petition.row.community_id, &identity)?.ok_or(Refusal::PetitionerUnknown)?;
+    let electorate = Electorate::for_list(ctx, &petition.list)?;
+    let (_, voter) = electorate.find_owner(&owner).ok_or(Refusal::PetitionerUnknown)?;
+    petition.lock_if_open(ctx)?;
+    let is_new = signatures::add_signature(ctx, petition, voter, way, evidence)?;
+    if is_new {
+        notify_owner(ctx, petition, &directory, voter)?;
+    }
+    Ok(is_new)
+}
+
+/// Sends an SMS to each right holder, saying that somebody entered their signature, so that they can notice a forgery.
+fn notify_owner(ctx: &mut Context<'_>, petition: &Petition, directory: &PhoneDirectory, voter: &ListVoter) -> Result<()> {
+    let mut phones: Vec<&str> = voter.holders.iter().filter_map(|holder| directory.phone(holder)).collect();
+    phones.sort_unstable();
+    phones.dedup();
+    let kind = Topic::Decision(Decision::LineEntered);
+    for phone in phones {
+        let new = NewMessage { kind, phone: Some(phone), values: &[], recipient: None, not_before: 0, expires_at: None };
+        messages::queue_unlisted(ctx, &petition.row.community_id, &new)?;
+    }
+    Ok(())
+}
+
+/// Whether the initiator may remove a signature: either the initiator entered it, or the petition has no roll to verify it.
+pub(crate) fn may_remove_signature(petition: &Petition, signature: &RankedLine) -> bool {
+    signature.content.way != Way::Phone || !petition.has_roll()
+}
+
+pub(crate) fn remove_signature(ctx: &mut Context<'_>, petition: &mut Petition, id: &str) -> Result<()> {
+    petition.lock_if_open(ctx)?;
+    let signature =
+        signatures::list_valid_signatures(ctx, petition)?.into_iter().find(|line| line.row.id == id).ok_or(Error::NotFound)?;
+    if !may_remove_signature(petition, &signature) {
+        return Err(Refusal::Forbidden.into());
+    }
+    signatures::withdraw_signature(ctx, petition, &signature, Way::Paper)
+}
+
+/// Hands in a petition that has reached its threshold. It can no longer change, the committee can see its totals, and the period
+/// for the answer begins.
+pub(crate) fn hand_in_petition(ctx: &mut Context<'_>, petition: &mut Petition) -> Result<()> {
+    petition.lock_if_open(ctx)?;
+    let entitled = petition.entitled();
+    if !petition.reaches_threshold(signatures::count_signers(ctx, petition)?, entitled)? {
+        return Err(Refusal::PetitionShort.into());
+    }
+    let electorate =
+        if petition.has_roll() { Electorate::for_list(ctx, &petition.list)? } else { build_declared_electorate(ctx, petition)? };
+    steps::store_final_result(ctx, &mut petition.list, &electorate)?;
+    // Restore the total of all owners. Closing the list replaced it with the sum of its voters, which without a roll are only the
+    // signers.
+    petition.list.figures.entitled = Some(entitled);
+    petition.list.save(ctx)?;
+    petition.row.handed_in_at = Some(ctx.now);
+    Ok(petition::mark_handed_in(ctx.conn, &petition.row.id, ctx.now)?)
+}
+
+/// Builds the electorate of a petition without a roll from its valid signers and those who withdrew. People who withdrew get no
+/// flat, because a valid signer may have the same flat.
+fn build_declared_electorate(ctx: &mut Context<'_>, petition: &Petition) -> Result<Electorate> {
+    let mut voters: Vec<ListVoter> = signatures::list_valid_signatures(ctx, petition)?.iter().map(signatures::to_voter).collect();
+    let lines = signatures::list_latest_lines(ctx, petition)?;
+    let withdrawals = lines.iter().filter(|line| !signatures::is_signature(line));
+    voters.extend(withdrawals.map(|line| ListVoter { units: Vec::new(), ..signatures::to_voter(line) }));
+    Ok(Electorate::new(None, voters, petition.entitled()))
+}
+
+/// Abandons a petition. The committee never sees it.
+pub(crate) fn abandon_petition(ctx: &mut Context<'_>, petition: &mut Petition) -> Result<()> {
+    petition.lock_if_open(ctx)?;
+    petition.list.row.state = StoredListState::Cancelled;
+    petition.list.row.ended_at = Some(ctx.now);
+    petition.list.save(ctx)
+}

@@ -1,0 +1,123 @@
+//! Petitions (联名). A petition is a named list that an owner opens, often against the committee, whose members are the staff.
+//!
+//! So nothing here may depend on data that the staff can change. A petition keeps the roll, the phone numbers and the local law
+//! from the moment it began. It writes no audit entries, and its SMS are hidden from the staff. Only the initiator and
+//! supervisors can read the signers' names. The committee sees a petition only after it is handed in, and then only its text and
+//! totals.
+//!
+//! An estate without a roll can have petitions too. Their totals, names and areas are self-declared. A roll that is added later
+//! is only compared with them ([`supervision`]), so it cannot invalidate signatures.
+
+mod directory;
+pub(crate) mod erasure;
+pub(crate) mod initiator;
+pub(crate) mod opening;
+pub(crate) mod proof;
+pub(crate) mod signatures;
+pub(crate) mod signing;
+pub(crate) mod supervision;
+
+use jiff::civil::Date;
+
+use crate::assembly::duties::{Law, find_law};
+use crate::election::weight::Weight;
+use crate::flows::accounts::communities;
+use crate::flows::governance::lists::{self, NamedList};
+use crate::flows::{Context, Error, Fault, Refusal, Result};
+use crate::store::named_list::StoredListState;
+use crate::store::petition::{self, PetitionRow};
+use crate::store::{Millis, community, text_enum};
+
+/// Maximum number of petitions returned. The newest are kept.
+const MAX_PETITIONS_SHOWN: usize = 100;
+
+text_enum! {
+    /// The state of a petition.
+    pub(crate) enum PetitionState {
+        Open,
+        HandedIn,
+        /// The initiator abandoned the petition.
+        Abandoned,
+        /// The petition was not handed in before its deadline.
+        Lapsed,
+    }
+}
+
+/// A petition with its list.
+pub(crate) struct Petition {
+    pub(crate) row: PetitionRow,
+    pub(crate) list: NamedList,
+}
+
+impl Petition {
+    fn from_row(ctx: &mut Context<'_>, row: PetitionRow) -> Result<Self> {
+        Ok(Self { list: lists::load_unchecked(ctx, &row.community_id, &row.id)?, row })
+    }
+
+    pub(crate) fn state(&self, now: Millis) -> PetitionState {
+        match self.list.row.state {
+            StoredListState::Closed => PetitionState::HandedIn,
+            StoredListState::Cancelled => PetitionState::Abandoned,
+            StoredListState::Draft | StoredListState::Published if self.list.accepts_responses(now) => PetitionState::Open,
+            StoredListState::Draft | StoredListState::Published => PetitionState::Lapsed,
+        }
+    }
+
+    /// Whether signers are checked against a roll as they sign.
+    pub(crate) const fn has_roll(&self) -> bool {
+        self.list.row.roll_id.is_some()
+    }
+
+    /// The number and area of all owners, from the roll or as declared by the initiator.
+    pub(crate) fn entitled(&self) -> Weight {
+        self.list.figures.entitled.unwrap_or_default()
+    }
+
+    pub(crate) fn law(&self) -> Result<&'static Law> {
+        Ok(find_law(&self.row.place).ok_or(Fault::Impossible("a petition in a place without its law"))?)
+    }
+
+    /// Whether `signed` reaches the legal threshold, given that `entitled` is the total of all owners.
+    pub(crate) fn reaches_threshold(&self, signed: Weight, entitled: Weight) -> Result<bool> {
+        let threshold = self.row.kind.threshold(self.law()?).value;
+        Ok(threshold.is_reached((signed.people, signed.area), (entitled.people, entitled.area)))
+    }
+
+    /// The deadline for answering the petition. `None` until it is handed in.
+    pub(crate) fn find_due_day(&self, ctx: &mut Context<'_>) -> Result<Option<Date>> {
+        let Some(at) = self.row.handed_in_at else { return Ok(None) };
+        let community = community::by_id(ctx.conn, &self.row.community_id)?.ok_or(Error::NotFound)?;
+        Ok(self.law()?.due(self.row.kind.duty(), communities::local_date(&community, at)?))
+    }
+
+    fn check_is_open(&self, now: Millis) -> Result<(), Refusal> {
+        if self.state(now) == PetitionState::Open { Ok(()) } else { Err(Refusal::PetitionEnded) }
+    }
+
+    fn check_not_erased(&self) -> Result<(), Refusal> {
+        if self.row.initiator.is_some() { Ok(()) } else { Err(Refusal::Erased) }
+    }
+
+    /// Locks the petition until the transaction ends, and refuses unless it is still open.
+    fn lock_if_open(&mut self, ctx: &mut Context<'_>) -> Result<()> {
+        self.list = lists::lock_unchecked(ctx, &self.row.community_id, &self.row.id)?;
+        Ok(self.check_is_open(ctx.now)?)
+    }
+}
+
+/// Loads a petition without checking any permission, because anybody who has its link may see its text.
+pub(crate) fn load_petition(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<Petition> {
+    let row = petition::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?;
+    Petition::from_row(ctx, row)
+}
+
+fn load_newest(ctx: &mut Context<'_>, rows: Vec<PetitionRow>) -> Result<Vec<Petition>> {
+    rows.into_iter().take(MAX_PETITIONS_SHOWN).map(|row| Petition::from_row(ctx, row)).collect()
+}
+
+/// The petitions for the estate's public page: those that were handed in. Petitions without a roll are left out, because anybody
+/// could fake one.
+pub(crate) fn list_public(ctx: &mut Context<'_>, community: &str) -> Result<Vec<Petition>> {
+    let rows = petition::list_handed_in(ctx.conn, community)?;
+    Ok(load_newest(ctx, rows)?.into_iter().filter(Petition::has_roll).collect())
+}

@@ -1,0 +1,193 @@
+//! An owner opens a petition, and is its first signer.
+
+use zeroize::Zeroizing;
+
+use crate::assembly::convener::Convener;
+use crate::assembly::list::{Content, Purpose, Way};
+use crate::assembly::petition::PetitionKind;
+use crate::election::time::DAY_MS;
+use crate::election::weight::Weight;
+use crate::flows::accounts::communities;
+use crate::flows::base::fields;
+use crate::flows::base::submission_limits::Submitter;
+use crate::flows::governance::lists;
+use crate::flows::governance::lists::lines::Evidence;
+use crate::flows::governance::lists::steps;
+use crate::flows::governance::lists::voters::Electorate;
+use crate::flows::governance::petitions::directory::PhoneDirectory;
+use crate::flows::governance::petitions::initiator::Initiator;
+use crate::flows::governance::petitions::proof::{self, Claimant};
+use crate::flows::governance::petitions::{Petition, signatures};
+use crate::flows::owners::claimed_identity::ClaimedIdentity;
+use crate::flows::owners::pass::Owner;
+use crate::flows::owners::rolls;
+use crate::flows::{Context, Refusal, Result};
+use crate::store::petition::{self, PetitionRow};
+
+/// The number of days during which a petition can be signed and handed in. The law sets no limit, but the petition's copy of the
+/// roll becomes outdated.
+pub(crate) const OPEN_DAYS: u16 = 180;
+const MAX_TEXT_LEN: usize = 1_000;
+/// Maximum number of stored petitions for one phone number. Petitions that have a roll and were handed in do not count.
+const MAX_PETITIONS_PER_INITIATOR: usize = 5;
+/// Once an estate has this many petitions that are not handed in, it refuses new ones from IP addresses that have opened many.
+const MAX_PENDING_PER_ESTATE: i64 = 20;
+/// The allowed range for the declared number of owners in an estate without a roll.
+const DECLARED_OWNERS_RANGE: std::ops::RangeInclusive<u64> = 10..=100_000;
+/// The allowed range for the declared area per owner, in 0.01 m².
+const DECLARED_MEAN_AREA_RANGE: std::ops::RangeInclusive<u64> = 1_000..=100_000;
+
+pub(crate) struct NewPetition {
+    pub(crate) kind: PetitionKind,
+    pub(crate) text: String,
+    /// The declared number and area of all owners. Only for an estate without a roll.
+    pub(crate) entitled: Option<Weight>,
+}
+
+/// A person who wants to open a petition, with their data from the newest roll if there is one.
+struct Applicant {
+    identity: ClaimedIdentity,
+    roll_id: Option<String>,
+    holder: Option<String>,
+    phone: Option<Zeroizing<String>>,
+}
+
+impl Applicant {
+    fn find(ctx: &mut Context<'_>, community: &str, claimant: &Claimant) -> Result<Self> {
+        let identity = claimant.identity.validate()?;
+        let Some(version) = rolls::latest(ctx, community)? else {
+            claimant.validate_declared_area()?;
+            return Ok(Self { identity, roll_id: None, holder: None, phone: Some(claimant.parse_declared_phone()?) });
+        };
+        let (holder, phone) = identity.find_holder(ctx, community)?.unzip();
+        Ok(Self { identity, roll_id: Some(version.id), holder, phone: phone.flatten() })
+    }
+
+    fn phone(&self) -> Option<&str> {
+        self.phone.as_deref().map(String::as_str)
+    }
+
+    /// The subject of the SMS code. It includes the phone number, so that a number changed after the code was sent cannot become
+    /// the initiator's.
+    fn code_subject(&self) -> String {
+        format!("{}|{}", self.identity.subject("opening"), self.phone().unwrap_or_default())
+    }
+}
+
+/// Sends the SMS code for opening a petition, and returns its challenge.
+pub(crate) fn send_code(ctx: &mut Context<'_>, community: &str, claimant: &Claimant) -> Result<Zeroizing<String>> {
+    communities::load_public(ctx, community)?;
+    let applicant = Applicant::find(ctx, community, claimant)?;
+    if applicant.roll_id.is_none() {
+        proof::consume_unverified_sms_quota(ctx, community)?;
+    }
+    proof::send_code(ctx, community, &applicant.code_subject(), applicant.phone())
+}
+
+/// Opens a petition. The refusal of a wrong code is returned inside `Ok`, so that the transaction commits and the attempt is
+/// counted.
+pub(crate) fn open_petition(
+    ctx: &mut Context<'_>,
+    community: &str,
+    (claimant, submitter): (&Claimant, Submitter),
+    code: (&str, &str),
+    new: &NewPetition,
+) -> Result<Result<(Petition, Initiator), Refusal>> {
+    let place = communities::load_public(ctx, community)?.rules;
+    let applicant = Applicant::find(ctx, community, claimant)?;
+    let content = build_content(new, applicant.roll_id.is_some())?;
+    let declared_totals = if applicant.roll_id.is_some() { Weight::ZERO } else { validate_declared_totals(new.entitled)? };
+    if let Err(refusal) = proof::check_code(ctx, community, &applicant.code_subject(), code)? {
+        return Ok(Err(refusal));
+    }
+    // No code is sent without a phone number, so a matching code must be a guess.
+    let Some(phone) = applicant.phone() else { return Ok(Err(Refusal::PetitionCodeWrong)) };
+    let initiator = Initiator::from_phone(ctx, community, phone);
+    check_limits(ctx, community, &initiator, submitter)?;
+
+    let electorate = match &applicant.roll_id {
+        Some(version) => Electorate::load(ctx, community, version, &[])?,
+        None => Electorate::new(None, Vec::new(), declared_totals),
+    };
+    let mut list = lists::insert_draft(ctx, community, Purpose::Petition, content, None)?;
+    let (opens_at, closes_at) = (ctx.now, ctx.now.saturating_add(DAY_MS.saturating_mul(OPEN_DAYS.into())));
+    steps::mark_published(ctx, &mut list, opens_at, closes_at, Some(&electorate))?;
+    let (id, community_id) = (list.row.id.clone(), community.to_owned());
+    let directory = PhoneDirectory::copy(ctx, community, &electorate)?.map(|directory| directory.seal(ctx, &id)).transpose()?;
+    let row = PetitionRow {
+        id,
+        community_id,
+        kind: new.kind,
+        place,
+        initiator: Some(initiator.digest().to_owned()),
+        handed_in_at: None,
+    };
+    petition::add(ctx.conn, &row, directory.as_deref())?;
+    let petition = Petition { row, list };
+
+    let declared_voter;
+    let voter = if let Some(holder) = applicant.holder.clone() {
+        let unit = rolls::normalize_address(ctx, community, &applicant.identity.unit)?;
+        electorate.find_owner(&Owner { holder, unit, name: applicant.identity.name.clone() }).ok_or(Refusal::NotOnList)?.1
+    } else {
+        declared_voter =
+            proof::build_declared_voter(ctx, &petition.row.id, phone, &applicant.identity, claimant.validate_declared_area()?);
+        &declared_voter
+    };
+    signatures::add_signature(ctx, &petition, voter, Way::Phone, Evidence::default())?;
+    Ok(Ok((petition, initiator)))
+}
+
+fn build_content(new: &NewPetition, has_roll: bool) -> Result<Content> {
+    // A petition for a first assembly needs only its title. The other kinds must state a purpose, or whom to recall.
+    let text = if new.kind == PetitionKind::FirstMeeting && fields::is_blank(&new.text) {
+        String::new()
+    } else {
+        fields::text("text", &new.text, MAX_TEXT_LEN)?
+    };
+    Ok(Content {
+        title: format!("{}{}", new.kind.title(), if has_roll { "" } else { "（未核对）" }),
+        text,
+        extent: Vec::new(),
+        annexes: Vec::new(),
+        questions: Vec::new(),
+        subject: None,
+        // Every list needs a convener, but a petition's convener is never shown.
+        convener: Convener::StreetOffice,
+        days: OPEN_DAYS,
+    })
+}
+
+fn validate_declared_totals(entitled: Option<Weight>) -> Result<Weight> {
+    let Weight { people, area } = entitled.unwrap_or_default();
+    if !DECLARED_OWNERS_RANGE.contains(&people) {
+        let messages = ["请填全小区的业主人数，10 到 100000 之间", "Enter the number of all owners, from 10 to 100,000"];
+        return Err(fields::invalid_field("entitled/people", "unknown", messages));
+    }
+    if area.checked_div(people).is_none_or(|mean| !DECLARED_MEAN_AREA_RANGE.contains(&mean)) {
+        let messages = [
+            "总面积和业主人数对不上；请填全小区各户面积的总和，单位是平方米",
+            "This area does not fit the number of owners; enter the sum of all flats in m²",
+        ];
+        return Err(fields::invalid_field("entitled/area", "unknown", messages));
+    }
+    Ok(Weight { people, area })
+}
+
+fn check_limits(ctx: &mut Context<'_>, community: &str, initiator: &Initiator, submitter: Submitter) -> Result<()> {
+    let rows = petition::list_by_community(ctx.conn, community)?;
+    let mut own_count = 0_usize;
+    for row in rows.iter().filter(|row| initiator.has_opened(row)) {
+        // Petitions without a roll count even after they are handed in, because anybody can reach a threshold based on
+        // self-declared totals.
+        let counts_towards_limit =
+            row.handed_in_at.is_none() || lists::load_unchecked(ctx, community, &row.id)?.row.roll_id.is_none();
+        own_count = own_count.saturating_add(usize::from(counts_towards_limit));
+    }
+    let pending = i64::try_from(rows.iter().filter(|row| row.handed_in_at.is_none()).count())?;
+    if own_count < MAX_PETITIONS_PER_INITIATOR && submitter.may_submit(pending, MAX_PENDING_PER_ESTATE) {
+        Ok(())
+    } else {
+        Err(Refusal::TooManyPetitions.into())
+    }
+}

@@ -1,0 +1,79 @@
+//! The staff's view of petitions. Supervisors see all petitions with the signers' names. The committee sees only those that were
+//! handed in, without names.
+
+use std::collections::HashSet;
+
+use crate::election::weight::Weight;
+use crate::flows::accounts::offices;
+use crate::flows::accounts::roles::Role;
+use crate::flows::governance::lists::lines::RankedLine;
+use crate::flows::governance::lists::voters::Electorate;
+use crate::flows::governance::petitions::{self, Petition, signatures};
+use crate::flows::owners::pass::Owner;
+use crate::flows::owners::rolls;
+use crate::flows::{CommunityAccess, Context, Refusal, Result, Right};
+use crate::store::{membership, petition};
+
+/// The result of comparing a petition's self-declared signatures with the newest roll.
+pub(crate) struct RollComparison {
+    /// For each signature, whether the roll has that name in that flat.
+    pub(crate) is_on_roll: Vec<bool>,
+    /// The signers who are on the roll. Each is counted once, with the area from the roll.
+    pub(crate) signed: Weight,
+    pub(crate) entitled: Weight,
+}
+
+/// Whether the caller may read the signers' names. A supervisor who is also on the committee may not, because the petition may be
+/// against them.
+pub(crate) fn may_read_names(access: &CommunityAccess) -> bool {
+    access.has_right(Right::SeePetitioners) && !access.roles().iter().any(|role| matches!(role, Role::Chair | Role::Member))
+}
+
+pub(crate) fn has_supervisor(ctx: &mut Context<'_>, petition: &Petition) -> Result<bool> {
+    let community = &petition.list.row.community_id;
+    Ok(membership::count(ctx.conn, community, Role::Supervisor)? > 0 || offices::has_staff_above(ctx, community)?)
+}
+
+/// The petitions that the caller may see, newest first.
+pub(crate) fn list_visible_petitions(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Vec<Petition>> {
+    let list_rows = if may_read_names(access) { petition::list_by_community } else { petition::list_handed_in };
+    let rows = list_rows(ctx.conn, access.community())?;
+    petitions::load_newest(ctx, rows)
+}
+
+/// Loads a petition so that the caller can read the signers' names. The access is recorded and shown to the initiator.
+pub(crate) fn load_and_record_access(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<Petition> {
+    if !may_read_names(access) {
+        return Err(Refusal::Forbidden.into());
+    }
+    let petition = petitions::load_petition(ctx, access.community(), id)?;
+    petition.check_not_erased()?;
+    petition::record_name_access(ctx.conn, id, &access.caller().account, ctx.now)?;
+    Ok(petition)
+}
+
+/// Compares self-declared signatures with the newest roll. Returns `None` if the petition has its own roll, or if the estate
+/// still has no roll.
+pub(crate) fn check_against_roll(
+    ctx: &mut Context<'_>,
+    petition: &Petition,
+    lines: &[RankedLine],
+) -> Result<Option<RollComparison>> {
+    let community = &petition.row.community_id;
+    let Some(version) = rolls::latest(ctx, community)?.filter(|_| !petition.has_roll()) else { return Ok(None) };
+    let electorate = Electorate::load(ctx, community, &version.id, &[])?;
+    let (mut is_on_roll, mut voters) = (Vec::new(), HashSet::new());
+    for line in lines {
+        let voter = find_owner(ctx, community, line)?.and_then(|owner| electorate.find_owner(&owner));
+        is_on_roll.push(voter.is_some());
+        voters.extend(voter.map(|(position, voter)| (position, voter.area)));
+    }
+    let signed = signatures::sum_people_and_area(voters.into_iter().map(|(_, area)| area))?;
+    Ok(Some(RollComparison { is_on_roll, signed, entitled: electorate.total }))
+}
+
+fn find_owner(ctx: &mut Context<'_>, community: &str, line: &RankedLine) -> Result<Option<Owner>> {
+    let (Some(unit), Some(name)) = (line.content.units.first(), line.content.names.first()) else { return Ok(None) };
+    let Some(holder) = rolls::find_holder(ctx, community, unit, name, None)? else { return Ok(None) };
+    Ok(Some(Owner { holder, unit: rolls::normalize_address(ctx, community, unit)?, name: name.clone().into() }))
+}

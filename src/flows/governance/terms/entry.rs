@@ -1,0 +1,253 @@
+//! Enters a committee that was elected outside this service, and changes a term's dates, offices and members' details.
+
+use jiff::civil::Date;
+
+use crate::assembly::duties::Law;
+use crate::assembly::term::{EventKind, Member, Office, Standing, Term, add_years, notices};
+use crate::election::roll::UnitAddress;
+use crate::flows::accounts::audit::{self, Action};
+use crate::flows::accounts::committee::{StoredTerm, guards, insert_term, load_law_and_today, lock_current, roles};
+use crate::flows::base::fields;
+use crate::flows::base::fields::MAX_NAME_LEN;
+use crate::flows::governance::terms::events::convert_fault;
+use crate::flows::governance::terms::{Announcement, post_announcement, record_event, sales};
+use crate::flows::owners::claims;
+use crate::flows::{CommunityAccess, Context, Error, FieldFault, Refusal, Result};
+use crate::store::roll;
+
+/// Maximum number of seats, and of alternates.
+const MAX_SEATS: u16 = 25;
+/// Maximum number of people in one term, including former members.
+const MAX_MEMBERS: usize = 200;
+
+/// A member or an alternate as entered, before validation.
+pub(crate) struct NewMember {
+    pub(crate) name: String,
+    /// The member's flat. If `None`, the flat is looked up by name.
+    pub(crate) unit: Option<UnitAddress>,
+    pub(crate) office: Office,
+}
+
+pub(crate) struct NewTerm {
+    pub(crate) starts_on: Date,
+    pub(crate) ends_on: Date,
+    pub(crate) seats: u16,
+    pub(crate) members: Vec<NewMember>,
+    /// The alternates, in the order in which they fill vacancies.
+    pub(crate) alternates: Vec<NewMember>,
+}
+
+pub(crate) struct TermUpdate {
+    pub(crate) starts_on: Date,
+    pub(crate) ends_on: Date,
+    /// The member id of the director. `deputies` holds member ids too.
+    pub(crate) director: Option<String>,
+    pub(crate) deputies: Vec<String>,
+}
+
+fn check_dates(law: &Law, today: Date, starts_on: Date, ends_on: Date) -> Result<()> {
+    if add_years(today, 1).is_none_or(|limit| starts_on > limit) {
+        let messages = ["任期的第一天太远了，请核对年份", "The first day is too far ahead; check the year"];
+        return Err(Error::field("/starts_on", "future", messages));
+    }
+    let years = law.term_years.value.max;
+    if ends_on > starts_on && add_years(starts_on, years).is_some_and(|latest| ends_on <= latest) {
+        return Ok(());
+    }
+    let messages = [
+        format!("任期的最后一天要晚于第一天，一届最长 {years} 年"),
+        format!("The last day has to be after the first, and a term lasts at most {years} years"),
+    ];
+    Err(Error::field("/ends_on", "term_length", messages))
+}
+
+/// Validates a member. `pointer` is the member's JSON pointer in the request, and `others` is the rest of the committee.
+fn build_member(ctx: &mut Context<'_>, community: &str, pointer: &str, new: &NewMember, others: &[Member]) -> Result<Member> {
+    let name = fields::line("name", &new.name, MAX_NAME_LEN).map_err(|refusal| match refusal {
+        Refusal::Field { reason, .. } => Error::field(format!("{pointer}/name"), reason.code(), reason.messages()),
+        other => other.into(),
+    })?;
+    if others.iter().any(|other| other.left_on.is_none() && other.name == name) {
+        let messages = [
+            format!("“{name}”写了两次。同名的两位，请在姓名后面加上楼栋，如“{name}（3栋）”"),
+            format!("“{name}” appears twice. For namesakes, add the building in brackets after the name"),
+        ];
+        return Err(Error::field(format!("{pointer}/name"), "namesake", messages));
+    }
+    let holding = match &new.unit {
+        None => None,
+        Some(unit) => {
+            let (unit, number) = (claims::validate_unit(unit)?, roll::latest_version_number(ctx.conn, community)?);
+            let name_on_roll = name.split(['（', '(']).next().unwrap_or(&name);
+            let messages = [
+                format!("名册上 {unit} 没有叫“{name_on_roll}”的业主。请核对姓名和房号，或者不填房号"),
+                format!("The roll has no owner “{name_on_roll}” at {unit}. Check both, or leave the flat out"),
+            ];
+            let holding = sales::find_holding(ctx, (community, number), &unit, name_on_roll)?;
+            Some(holding.ok_or_else(|| Error::field(format!("{pointer}/unit"), "not_on_roll", messages))?)
+        }
+    };
+    Ok(Member { id: ctx.new_id(), name, holding, ..Member::default() })
+}
+
+/// Posts the committee's members, their offices and the term's dates on the board.
+fn announce_members(ctx: &mut Context<'_>, access: &CommunityAccess, term: &mut Term) -> Result<()> {
+    let (law, _) = load_law_and_today(ctx, access.community())?;
+    let announcement =
+        Announcement { title_and_text: notices::describe_members(term), days: law.members_notice_days.value, corrects: None };
+    term.notice = Some(post_announcement(ctx, access.community(), Some(&access.caller().account), announcement)?);
+    Ok(())
+}
+
+fn check_member_counts(new: &NewTerm) -> Result<()> {
+    if !(1..=MAX_SEATS).contains(&new.seats) || new.members.len() > usize::from(new.seats) {
+        let messages = [
+            format!("委员名额不能少于填写的委员人数，最多 {MAX_SEATS} 名"),
+            format!("There have to be at least as many seats as members, and at most {MAX_SEATS}"),
+        ];
+        return Err(Error::field("/seats", "seats", messages));
+    }
+    if new.members.iter().filter(|member| member.office == Office::Director).count() > 1 {
+        return Err(Error::field("/members", "directors", ["主任只能有一位", "There can be only one director"]));
+    }
+    fields::check_all(&[
+        new.members.is_empty().then_some(Refusal::Field { field: "members", reason: FieldFault::Empty }),
+        (new.alternates.len() > usize::from(MAX_SEATS))
+            .then_some(Refusal::Field { field: "alternates", reason: FieldFault::Long }),
+    ])
+}
+
+/// Enters a committee that was elected outside this service. It replaces the current one.
+pub(crate) fn create_term(ctx: &mut Context<'_>, access: &CommunityAccess, new: &NewTerm) -> Result<StoredTerm> {
+    let community = access.community();
+    let previous = lock_current(ctx, community)?;
+    let (law, today) = load_law_and_today(ctx, community)?;
+    if let Some(previous) = &previous {
+        guards::check_no_own_recall(ctx, access, previous)?;
+        // Otherwise a committee whose term has ended could give itself a new term.
+        if previous.term.has_ended(today) && !roles::is_supervisor(access) && !roles::is_caretaker(access, previous) {
+            return Err(Refusal::TermEnded.into());
+        }
+    }
+    check_dates(law, today, new.starts_on, new.ends_on)?;
+    check_member_counts(new)?;
+    let mut term = Term::new(new.starts_on, new.ends_on, new.seats, None);
+    for (index, entry) in new.members.iter().enumerate() {
+        let member = build_member(ctx, community, &format!("/members/{index}"), entry, &term.members)?;
+        term.members.push(Member { office: entry.office, seated_on: Some(new.starts_on), ..member });
+    }
+    for (index, entry) in new.alternates.iter().enumerate() {
+        let alternate = build_member(ctx, community, &format!("/alternates/{index}"), entry, &term.members)?;
+        term.members.push(alternate);
+    }
+    sales::match_flats_by_name(ctx, community, &mut term.members)?;
+    announce_members(ctx, access, &mut term)?;
+    let stored_term = insert_term(ctx, community, previous, term)?;
+    audit::record_in_community(ctx, access, Action::TermBegun, &stored_term.id, &[])?;
+    Ok(stored_term)
+}
+
+/// Saves a changed term and updates the members' roles. Posts a new list of members if its title and text differ from `before`.
+fn save_change(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    stored_term: &mut StoredTerm,
+    before: &(String, String),
+) -> Result<()> {
+    if notices::describe_members(&stored_term.term) != *before {
+        announce_members(ctx, access, &mut stored_term.term)?;
+    }
+    roles::sync_roles_with_offices(ctx, stored_term, Some(&access.caller().account))?;
+    audit::record_in_community(ctx, access, Action::TermChanged, &stored_term.id, &[])?;
+    stored_term.save(ctx)
+}
+
+/// Sets a term's dates, director and deputy directors.
+pub(crate) fn update_term(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    stored_term: &mut StoredTerm,
+    change: &TermUpdate,
+) -> Result<()> {
+    let (law, today) = load_law_and_today(ctx, access.community())?;
+    // Otherwise a committee could extend a term that has already ended.
+    if stored_term.term.has_ended(today) && !roles::is_supervisor(access) {
+        return Err(Refusal::TermEnded.into());
+    }
+    if stored_term.term.director().is_some_and(|old| old.account.is_some() && change.director.as_ref() != Some(&old.id)) {
+        roles::check_may_replace_account(ctx, access, stored_term)?;
+    }
+    if stored_term.term.poll.is_some() && change.starts_on != stored_term.term.starts_on {
+        let messages = ["任期从选举结果生效的那天算起，不能改", "The term begins on the day when the election became final"];
+        return Err(Error::field("/starts_on", "fixed", messages));
+    }
+    check_dates(law, today, change.starts_on, change.ends_on)?;
+    let (before, old_director) =
+        (notices::describe_members(&stored_term.term), stored_term.term.director().map(|member| member.id.clone()));
+    if stored_term.term.set_dates(change.starts_on, change.ends_on).is_err() {
+        let messages =
+            ["已经登记的变动要在任期之内，请核对这两个日期", "The recorded changes have to be within the term; check both days"];
+        return Err(Error::field("/ends_on", "outside_term", messages));
+    }
+    stored_term.term.set_offices(change.director.as_deref(), &change.deputies).map_err(convert_fault)?;
+    if old_director != change.director {
+        // Cancel the invitations of the old and the new director, because they would grant the roles of their previous offices.
+        for id in old_director.iter().chain(&change.director) {
+            if let Some(member) = stored_term.term.find_member_mut(id) {
+                roles::withdraw_invitation(ctx, access.community(), member)?;
+            }
+        }
+    }
+    save_change(ctx, access, stored_term, &before)
+}
+
+/// Corrects a member's name and flat, which also clears any doubt about their ownership. `account` links the member to an
+/// existing staff account.
+pub(crate) fn update_member(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    stored_term: &mut StoredTerm,
+    (id, account): (&str, Option<&str>),
+    new: &NewMember,
+) -> Result<()> {
+    let old = stored_term.term.find_member(id).cloned().ok_or(Error::NotFound)?;
+    if old.standing() == Standing::Left {
+        return Err(Refusal::NotSitting.into());
+    }
+    let others: Vec<Member> = stored_term.term.members.iter().filter(|member| member.id != id).cloned().collect();
+    let mut corrected_member = build_member(ctx, access.community(), "", new, &others)?;
+    sales::match_flats_by_name(ctx, access.community(), std::slice::from_mut(&mut corrected_member))?;
+    if corrected_member.name != old.name && guards::is_being_recalled(ctx, stored_term, &old)? {
+        let messages = [
+            "罢免这位委员的表决还没有结束，现在不能改姓名",
+            "The name cannot change while the member's recall is being voted on",
+        ];
+        return Err(Error::field("/name", "fixed", messages));
+    }
+    let before = notices::describe_members(&stored_term.term);
+    if let Some(member) = stored_term.term.find_member_mut(id) {
+        (member.name, member.holding) = (corrected_member.name, corrected_member.holding);
+    }
+    if let Some(account) = account.filter(|account| old.account.as_deref() != Some(*account)) {
+        roles::link_staff_account(ctx, access, stored_term, id, account)?;
+    }
+    save_change(ctx, access, stored_term, &before)
+}
+
+/// Adds the winner of a by-election that was held outside this service.
+pub(crate) fn add_member(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    stored_term: &mut StoredTerm,
+    new: &NewMember,
+    day: Option<Date>,
+) -> Result<()> {
+    if stored_term.term.members.len() >= MAX_MEMBERS {
+        return Err(Refusal::NoVacancy.into());
+    }
+    let mut member = build_member(ctx, access.community(), "", new, &stored_term.term.members)?;
+    sales::match_flats_by_name(ctx, access.community(), std::slice::from_mut(&mut member))?;
+    let id = member.id.clone();
+    stored_term.term.members.push(member);
+    record_event(ctx, access, stored_term, (EventKind::Elected, &id), day)
+}

@@ -1,0 +1,60 @@
+//! Changes the terms of an estate's committees. The rules are in [`crate::assembly::term`], and
+//! [`committee`](crate::flows::accounts::committee) loads and stores a term.
+
+mod elections;
+mod entry;
+mod events;
+mod next_polls;
+mod sales;
+
+pub(crate) use elections::{apply_final_polls, apply_tie_draw, list_communities_with_unapplied_polls};
+pub(crate) use entry::{NewMember, NewTerm, TermUpdate, add_member, create_term, update_member, update_term};
+pub(crate) use events::{record_event, withdraw_event};
+pub(crate) use next_polls::{CommitteePollRequest, Recall, create_poll_draft};
+pub(crate) use sales::compare_with_roll;
+
+use crate::assembly::board::EntryKind;
+use crate::assembly::notice::Window;
+use crate::assembly::plan::add_days;
+use crate::assembly::term::TermDuty;
+use crate::flows::accounts::committee::{StoredTerm, list_running_polls, load_law_and_today};
+use crate::flows::governance::board::{self, NewEntry};
+use crate::flows::{Context, Result, ResultExt as _};
+use crate::store::TextEnum as _;
+use crate::store::duty_tick::{self, DutyHolder};
+
+/// The open duties of the current term. A public, running election fulfils the duties caused by a vacancy or by the end of the
+/// term.
+pub(crate) fn list_duties(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<Vec<TermDuty>> {
+    let (law, today) = load_law_and_today(ctx, &stored_term.community)?;
+    let running_polls = list_running_polls(ctx, stored_term)?;
+    let mut duties = stored_term.term.list_duties(law, today);
+    duties.retain(|open| !running_polls.iter().any(|poll| poll.is_public && poll.purpose.fulfils(open.duty)));
+    let ticks = duty_tick::list(ctx.conn, &stored_term.community, DutyHolder::Committee)?;
+    duties.retain(|open| !ticks.iter().any(|(duty, subject)| duty == open.duty.as_str() && open.event.as_ref() == Some(subject)));
+    Ok(duties)
+}
+
+/// A notice about the committee.
+struct Announcement {
+    title_and_text: (String, String),
+    /// The number of days for which the notice must be displayed.
+    days: u16,
+    /// The id of the earlier notice that this one corrects.
+    corrects: Option<String>,
+}
+
+/// Posts a notice on the estate's board, and returns its id. `actor` is the account that caused it.
+fn post_announcement(ctx: &mut Context<'_>, community: &str, actor: Option<&str>, announcement: Announcement) -> Result<String> {
+    let Announcement { title_and_text: (title, text), days, corrects } = announcement;
+    let (_, today) = load_law_and_today(ctx, community)?;
+    let until = add_days(today, days.into()).or_fault("a day beyond the calendar")?;
+    // An entry can be corrected only once, and the staff may already have corrected this one manually.
+    let corrects = match corrects {
+        Some(id) => board::find_correction(&crate::store::board::list(ctx.conn, community)?, &id).is_none().then_some(id),
+        None => None,
+    };
+    let (period, link) = (Some(Window { from: today, until }), Some("committee".to_owned()));
+    let entry = NewEntry { period, link, corrects, ..NewEntry::new(EntryKind::Committee, title, text) };
+    Ok(board::post_entry(ctx, community, actor, entry)?.row.id)
+}

@@ -1,0 +1,129 @@
+//! Drafts the polls that change a committee: a recall (罢免), a by-election (补选) and the election of the next committee (换届).
+
+use crate::assembly::convener::Convener;
+use crate::assembly::course::Phase;
+use crate::assembly::term::Office;
+use crate::election::outcome::Subject;
+use crate::election::package::{AgendaMatter, Annex, Scope};
+use crate::election::rules::RuleSet;
+use crate::flows::accounts::committee::{PollPurpose, StoredTerm, list_running_polls, load_law_and_today};
+use crate::flows::accounts::{communities, estate_rules};
+use crate::flows::base::fields;
+use crate::flows::voting::next_vote;
+use crate::flows::voting::polls::{self, NewItem, Poll, PollContent};
+use crate::flows::{CommunityAccess, Context, Faults, FieldFault, Refusal, Result, ResultExt as _};
+use crate::store::{Millis, poll};
+
+/// The recall of one member.
+pub(crate) struct Recall {
+    pub(crate) member: String,
+    /// The grounds for the recall. If empty, the draft gets a placeholder.
+    pub(crate) grounds: String,
+    /// The member's defence, and other documents.
+    pub(crate) annexes: Vec<Annex>,
+}
+
+pub(crate) enum CommitteePollRequest {
+    Recall(Vec<Recall>),
+    ByElection,
+    Renewal,
+}
+
+/// Creates the poll's draft, copying the settings of the estate's latest poll if there is one.
+pub(crate) fn create_poll_draft(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    stored_term: &StoredTerm,
+    next: CommitteePollRequest,
+) -> Result<Poll> {
+    let community = communities::get(ctx, access)?;
+    let (law, today) = load_law_and_today(ctx, &community.id)?;
+    if stored_term.term.has_ended(today) && !matches!(next, CommitteePollRequest::Renewal) {
+        return Err(Refusal::TermEnded.into());
+    }
+    let (running_polls, last) = (list_running_polls(ctx, stored_term)?, find_last_poll(ctx, &community.id)?);
+    let is_already_running = running_polls.iter().any(|poll| match &next {
+        CommitteePollRequest::Recall(recalls) => recalls.iter().any(|recall| poll.recalled.contains(&recall.member)),
+        CommitteePollRequest::ByElection => poll.purpose == PollPurpose::ByElection,
+        CommitteePollRequest::Renewal => poll.purpose == PollPurpose::Renewal,
+    });
+    if is_already_running {
+        return Err(Refusal::TermPollRuns.into());
+    }
+    // The residents' committee convenes the poll if the owners' committee has too few members, or if its director is to be
+    // recalled.
+    let choose_convener = |has_conflict_of_interest: bool| {
+        if has_conflict_of_interest || stored_term.term.has_too_few(law) {
+            Convener::ResidentsCommittee
+        } else {
+            Convener::OwnersCommittee
+        }
+    };
+    let (subject, convener, items) = match next {
+        CommitteePollRequest::Recall(recalls) => {
+            let is_director = |recall: &Recall| {
+                stored_term.term.find_member(&recall.member).is_some_and(|member| member.office == Office::Director)
+            };
+            let convener = choose_convener(recalls.iter().any(is_director));
+            ("罢免业主委员会委员", convener, build_recalls(stored_term, recalls)?)
+        }
+        CommitteePollRequest::ByElection => {
+            let seats = Some(stored_term.term.count_vacancies()).filter(|count| *count > 0).ok_or(Refusal::NoVacancy)?;
+            let text = format!(
+                "当选委员的任期到本届任期届满（{}）为止。",
+                crate::assembly::notice::draft::spoken(stored_term.term.ends_on)
+            );
+            let (title, seats) = ("补选业主委员会委员".to_owned(), u16::try_from(seats)?);
+            let item = NewItem::Committee { title, text, scope: Scope::Vacancies, seats, alternates: 0 };
+            ("补选业主委员会委员", choose_convener(false), vec![item])
+        }
+        CommitteePollRequest::Renewal => {
+            let last_rules = last.as_ref().map(|last| last.row.rules.as_str());
+            let rules = estate_rules::load_starting_rules(ctx, &community, last_rules)?.text;
+            let rules = RuleSet::parse(rules.as_bytes()).map_err(Faults).or_fault("an estate's rules that cannot be read")?;
+            ("业主委员会换届选举", Convener::RenewalGroup, vec![build_renewal(stored_term, &rules)])
+        }
+    };
+    let title = format!("{}{}年{subject}", community.name, today.year());
+    let content =
+        PollContent { convener: Some(convener), title, text: String::new(), items, extent: Vec::new(), annexes: Vec::new() };
+    match last {
+        Some(last) => next_vote::begin(ctx, access, &last, content),
+        None => polls::create(ctx, access, content, None),
+    }
+}
+
+/// The newest poll that was public and not cancelled.
+fn find_last_poll(ctx: &mut Context<'_>, community: &str) -> Result<Option<Poll>> {
+    let rows = poll::page(ctx.conn, community, true, (Millis::MIN, ""), i64::MAX)?;
+    rows.into_iter().rfind(|row| row.state != Phase::Cancelled).map(|row| Poll::read(ctx, row)).transpose()
+}
+
+fn build_recalls(stored_term: &StoredTerm, recalls: Vec<Recall>) -> Result<Vec<NewItem>> {
+    if recalls.is_empty() {
+        return Err(Refusal::Field { field: "recalls", reason: FieldFault::Empty }.into());
+    }
+    let to_item = |Recall { member, grounds, annexes }| {
+        let member = stored_term.term.sitting().find(|sitting| sitting.id == member).ok_or(Refusal::NotSitting)?;
+        let text = if fields::is_blank(&grounds) { "【请填写：罢免的理由】".to_owned() } else { grounds };
+        let matter = AgendaMatter { subject: Subject::Committee, title: member.recall_title(), text, amount: None, annexes };
+        Ok(NewItem::Matter(matter))
+    };
+    recalls.into_iter().map(to_item).collect()
+}
+
+/// Builds the election of the next committee. It keeps the current number of seats, made odd and limited to the rules' range,
+/// because a manually entered committee may not follow the rules.
+fn build_renewal(stored_term: &StoredTerm, rules: &RuleSet) -> NewItem {
+    let (bounds, seats) = (rules.rules().seats.value, stored_term.term.seats | 1);
+    let seats = if seats == bounds.small_seats { seats } else { seats.max(bounds.min).min(bounds.max) };
+    let most_alternates = rules.rules().alternates.value.most(seats.into());
+    let alternates = u16::try_from(most_alternates).unwrap_or(0).min(seats.div_euclid(2));
+    NewItem::Committee {
+        title: "选举新一届业主委员会委员".to_owned(),
+        text: String::new(),
+        scope: Scope::Whole,
+        seats,
+        alternates,
+    }
+}

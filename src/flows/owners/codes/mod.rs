@@ -1,0 +1,310 @@
+//! One-time codes by SMS. Entering the right code proves access to the phone that it was sent to.
+//!
+//! Codes never reveal who is on the roll. If no phone number is known, the caller passes `None` to [`send`]: a code is generated
+//! but not sent, and the reply, limits and refusals are the same. So callers must always call [`send`], even after an earlier
+//! check has failed, if reporting that failure would reveal something.
+//!
+//! A code has six digits and is bound to a community, a purpose and a subject. It is single-use, expires after ten minutes and
+//! allows five attempts. One resend is allowed after a minute; the first code stays valid, because it may arrive late. The
+//! database stores only keyed digests of codes, and not the key. The counters of attempts and sent codes are incremented before
+//! they are checked. With ten codes a day and five attempts each, the chance of guessing a code is 1 in 20,000.
+//!
+//! Codes to the same phone are throttled ([`crate::assembly::message::turn`]), because carriers drop messages that come too fast.
+//! Voters who have shown a slip are told when their code will be sent or when they can ask again, so that they do not wait in
+//! vain. A caller who only names a person is not told about delays, because that would reveal whose phone it is. Their code is
+//! dropped if the delay would be too long.
+
+pub(crate) use crate::store::code::Purpose;
+
+#[cfg(test)]
+mod tests;
+
+use chacha20::ChaCha20Rng;
+use rand_core::Rng as _;
+use subtle::ConstantTimeEq as _;
+use zeroize::Zeroizing;
+
+use crate::assembly::message::kind::Kind;
+use crate::assembly::message::phone::takes_sms;
+use crate::assembly::message::text::ESTATE_PURPOSE;
+use crate::assembly::message::turn::{KEPT, next_turn};
+use crate::election::serial::typed_characters;
+use crate::election::time::DAY_MS;
+use crate::flows::base::{column, fields, token};
+use crate::flows::owners::messages::{self, NewMessage};
+use crate::flows::{Context, Error, Refusal};
+use crate::store::Millis;
+use crate::store::code::{self, OneTimeCode, RateLimit};
+
+/// How long a code is valid, in milliseconds. The message template states the same time.
+const CODE_TTL_MS: Millis = 10 * 60_000;
+/// Maximum number of attempts per code request.
+const MAX_ATTEMPTS: i64 = 5;
+/// Minimum time between two codes for the same subject, in milliseconds.
+const MIN_INTERVAL_MS: Millis = 60_000;
+/// The rate limit for codes per subject. Exceeding it can be reported to the caller, because that reveals nothing about the roll.
+const SUBJECT_RATE_LIMIT: RateLimit = RateLimit { max: 10, period: DAY_MS, min_interval: MIN_INTERVAL_MS };
+/// Maximum time that a code may wait until it can be sent to the phone, in milliseconds. Users would not wait longer.
+const MAX_SEND_DELAY_MS: Millis = 5 * 60_000;
+
+impl Purpose {
+    /// Whether this purpose requires a slip. If so, it is safe to tell the caller the time at which the code will be sent.
+    const fn requires_slip(self) -> bool {
+        matches!(self, Self::Cast | Self::Release)
+    }
+
+    /// The name of this purpose, as shown in the SMS.
+    const fn display_name(self) -> &'static str {
+        match self {
+            Self::SelfNomination => "候选人自荐",
+            Self::Consent => "同意被推荐",
+            Self::Cast => "业主大会投票",
+            Self::Release => "打开您的电子选票",
+            Self::Record => "下载选举档案",
+            Self::Owner | Self::Petition => ESTATE_PURPOSE,
+        }
+    }
+}
+
+/// The action and person that a code is bound to.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct CodeScope<'a> {
+    pub(crate) community: &'a str,
+    /// The action that the code authorises.
+    pub(crate) purpose: Purpose,
+    /// The person or object that the code is for. It is built from the caller's input (poll, unit, name …), so there is a subject
+    /// even for somebody who is not on the roll.
+    pub(crate) subject: &'a str,
+}
+
+impl CodeScope<'_> {
+    fn digest(&self, ctx: &Context<'_>) -> String {
+        ctx.vault.keyed_digest("code_subject", &[self.community, self.purpose.as_str(), self.subject])
+    }
+}
+
+/// The reply to a code request. It does not reveal whether a message was sent.
+pub(crate) struct SentCode {
+    /// A secret that the client must send back with the code, so that nobody can use up another person's attempts.
+    pub(crate) challenge: Zeroizing<String>,
+    pub(crate) expires_at: Millis,
+    /// The earliest time for a resend. Only one resend is allowed.
+    pub(crate) resend_at: Millis,
+    /// The send time that is reported to the caller. A delay due to throttling is included only if the caller has a slip.
+    pub(crate) sent_at: Millis,
+    /// Milliseconds until the code is sent.
+    pub(crate) delay_ms: Millis,
+}
+
+/// Generates a uniformly random six-digit code.
+pub(crate) fn generate_code(rng: &mut ChaCha20Rng) -> Zeroizing<String> {
+    const POSSIBLE_CODES: u32 = 1_000_000;
+    // The largest multiple of `POSSIBLE_CODES` below 2^32. Values from this limit up are rejected to avoid modulo bias.
+    const UNBIASED_LIMIT: u32 = u32::MAX - u32::MAX % POSSIBLE_CODES;
+    loop {
+        let random = rng.next_u32();
+        if random < UNBIASED_LIMIT {
+            return Zeroizing::new(format!("{:06}", random.rem_euclid(POSSIBLE_CODES)));
+        }
+    }
+}
+
+/// Sends a code to `phone`. Pass `None` if no number is known. The reply is the same with and without a number.
+pub(crate) fn send(ctx: &mut Context<'_>, scope: CodeScope<'_>, phone: Option<&str>) -> Result<SentCode, Error> {
+    let subject_digest = scope.digest(ctx);
+    consume_rate_limit(ctx, &subject_digest)?;
+    let challenge = token::generate(ctx.rng);
+    let id = token::sha256_hex(&challenge);
+    let recipient = reserve_slot(ctx, scope, phone)?;
+    let delay_ms =
+        recipient.as_ref().filter(|_| scope.purpose.requires_slip()).map_or(0, |(_, send_at)| send_at.saturating_sub(ctx.now));
+    let sent_at = ctx.now.saturating_add(delay_ms);
+    let expires_at = sent_at.saturating_add(CODE_TTL_MS);
+    let digest = generate_and_send_code(ctx, scope, &id, recipient, expires_at)?;
+    let row = OneTimeCode {
+        id,
+        community_id: scope.community.to_owned(),
+        purpose: scope.purpose,
+        subject_digest,
+        digest,
+        again_digest: None,
+        attempts: 0,
+        sent_at,
+        expires_at,
+        used_at: None,
+    };
+    delete_expired(ctx)?;
+    code::add(ctx.conn, &row)?;
+    Ok(SentCode { challenge, expires_at, resend_at: sent_at.saturating_add(MIN_INTERVAL_MS), sent_at, delay_ms })
+}
+
+/// Deletes expired codes, and rate limit counters that are older than a day.
+pub(crate) fn delete_expired(ctx: &mut Context<'_>) -> Result<(), Error> {
+    code::delete_expired(ctx.conn, ctx.now)?;
+    Ok(code::delete_old_counters(ctx.conn, ctx.now.saturating_sub(DAY_MS))?)
+}
+
+/// Sends a second code for the same request. This is allowed once, at least a minute later. The expiry does not change.
+pub(crate) fn resend(
+    ctx: &mut Context<'_>,
+    scope: CodeScope<'_>,
+    challenge: &str,
+    phone: Option<&str>,
+) -> Result<SentCode, Error> {
+    let id = token::sha256_hex(challenge);
+    let subject_digest = scope.digest(ctx);
+    let row = code::by_id(ctx.conn, &id)?.filter(|row| matches_scope(row, scope, &subject_digest));
+    // Both codes share the same attempts, so a second code would be useless if no attempts are left.
+    let is_valid = |row: &OneTimeCode| row.expires_at > ctx.now && row.attempts < MAX_ATTEMPTS;
+    let expires_at = row.filter(is_valid).ok_or(Refusal::CodeWorthless)?.expires_at;
+    consume_rate_limit(ctx, &subject_digest)?;
+    let recipient = reserve_slot(ctx, scope, phone)?;
+    let digest = generate_and_send_code(ctx, scope, &id, recipient, expires_at)?;
+    let sent_before = ctx.now.saturating_sub(MIN_INTERVAL_MS);
+    let expires_at = code::add_second_code(ctx.conn, &id, ctx.now, sent_before, &digest)?.ok_or(Refusal::CodeSentTwice)?;
+    Ok(SentCode {
+        challenge: Zeroizing::new(challenge.to_owned()),
+        expires_at,
+        resend_at: expires_at,
+        sent_at: ctx.now,
+        delay_ms: 0,
+    })
+}
+
+/// Checks a code and consumes it if it is correct. A refusal is returned inside `Ok`, so that the transaction commits and the
+/// attempt is counted.
+pub(crate) fn check(
+    ctx: &mut Context<'_>,
+    scope: CodeScope<'_>,
+    challenge: &str,
+    input: &str,
+) -> Result<Result<(), Refusal>, Error> {
+    check_with_condition(ctx, scope, challenge, input, |_| Ok(Ok(())))
+}
+
+/// Like [`check`], with an extra condition that is evaluated only if the code is correct. If the condition fails, the code stays
+/// valid, so that a typo in another field does not require a new code.
+pub(crate) fn check_with_condition<'w>(
+    ctx: &mut Context<'w>,
+    scope: CodeScope<'_>,
+    challenge: &str,
+    input: &str,
+    extra_check: impl FnOnce(&mut Context<'w>) -> Result<Result<(), Refusal>, Error>,
+) -> Result<Result<(), Refusal>, Error> {
+    check_stored_code(ctx, scope, &token::sha256_hex(challenge), input, extra_check)
+}
+
+/// Like [`check`], but without the challenge: it tries every valid code of the subject. Use it for callers who have already
+/// proved that they may act for the subject. They may have reloaded the page since requesting the code, or received an earlier
+/// code late.
+///
+/// Each tried code uses up one attempt, so guessing is no easier than with the challenge.
+pub(crate) fn check_without_challenge(
+    ctx: &mut Context<'_>,
+    scope: CodeScope<'_>,
+    input: &str,
+) -> Result<Result<(), Refusal>, Error> {
+    let subject_digest = scope.digest(ctx);
+    let mut refusal = Refusal::CodeWorthless;
+    for id in code::valid_ids(ctx.conn, &subject_digest, ctx.now)? {
+        match check_stored_code(ctx, scope, &id, input, |_| Ok(Ok(())))? {
+            Ok(()) => return Ok(Ok(())),
+            Err(Refusal::CodeWrong) => refusal = Refusal::CodeWrong,
+            Err(_) => {}
+        }
+    }
+    Ok(Err(refusal))
+}
+
+fn check_stored_code<'w>(
+    ctx: &mut Context<'w>,
+    scope: CodeScope<'_>,
+    id: &str,
+    input: &str,
+    extra_check: impl FnOnce(&mut Context<'w>) -> Result<Result<(), Refusal>, Error>,
+) -> Result<Result<(), Refusal>, Error> {
+    let subject_digest = scope.digest(ctx);
+    let Some(row) = code::increment_attempts(ctx.conn, id, ctx.now, MAX_ATTEMPTS)? else {
+        return Ok(Err(Refusal::CodeWorthless));
+    };
+    if !matches_scope(&row, scope, &subject_digest) {
+        return Ok(Err(Refusal::CodeWorthless));
+    }
+    let input = Zeroizing::new(typed_characters(input).collect::<String>());
+    let input_digest = code_digest(ctx, id, &input);
+    let is_match = |stored: &str| bool::from(stored.as_bytes().ct_eq(input_digest.as_bytes()));
+    if !(is_match(&row.digest) | row.again_digest.as_deref().is_some_and(is_match)) {
+        return Ok(Err(Refusal::CodeWrong));
+    }
+    if let Err(refusal) = extra_check(ctx)? {
+        return Ok(Err(refusal));
+    }
+    Ok(if code::mark_used(ctx.conn, id, ctx.now)? { Ok(()) } else { Err(Refusal::CodeWorthless) })
+}
+
+fn matches_scope(row: &OneTimeCode, scope: CodeScope<'_>, subject_digest: &str) -> bool {
+    row.community_id == scope.community && row.purpose == scope.purpose && row.subject_digest == subject_digest
+}
+
+fn code_digest(ctx: &Context<'_>, id: &str, code: &str) -> String {
+    ctx.vault.keyed_digest("code", &[id, code])
+}
+
+fn consume_rate_limit(ctx: &mut Context<'_>, subject_digest: &str) -> Result<(), Error> {
+    match code::consume_rate_limit(ctx.conn, subject_digest, ctx.now, SUBJECT_RATE_LIMIT)? {
+        None => Ok(()),
+        Some(until) => Err(Refusal::CodeTooSoon { until }.into()),
+    }
+}
+
+/// A phone number and the time at which a code can be sent to it.
+type SendSlot = (Zeroizing<String>, Millis);
+
+/// Reserves the next time at which a code can be sent to the phone. `None` if it cannot get SMS or the wait is too long.
+fn reserve_slot(ctx: &mut Context<'_>, scope: CodeScope<'_>, phone: Option<&str>) -> Result<Option<SendSlot>, Error> {
+    // Treat a number that cannot receive SMS as missing, because an error would reveal that a number is stored.
+    let phone = phone.and_then(|phone| fields::phone(phone).ok()).map(Zeroizing::new).filter(|phone| takes_sms(phone));
+    let Some(phone) = phone else { return Ok(None) };
+    let key = ctx.vault.keyed_digest("code_phone", &[&phone]);
+    let previous = code::find_phone_counter(ctx.conn, &key)?;
+    let mut send_times: Vec<Millis> = match previous.as_ref().map(|row| (&row.turns, row.last_at)) {
+        Some((Some(slots), _)) => column::from_json("code_limits.turns", slots)?,
+        Some((None, last)) => vec![last],
+        None => Vec::new(),
+    };
+    let send_at = next_turn(&send_times, ctx.now);
+    if send_at.saturating_sub(ctx.now) > MAX_SEND_DELAY_MS {
+        return if scope.purpose.requires_slip() { Err(Refusal::PhoneBusy { until: send_at }.into()) } else { Ok(None) };
+    }
+    send_times.push(send_at);
+    send_times.drain(..send_times.len().saturating_sub(KEPT));
+    let text = column::to_json("code_limits.turns", &send_times)?;
+    code::reserve_slot(ctx.conn, &key, previous.as_ref(), (send_at, &text))?;
+    Ok(Some((phone, send_at)))
+}
+
+/// Generates a code and sends it if there is a recipient. Returns its digest.
+fn generate_and_send_code(
+    ctx: &mut Context<'_>,
+    scope: CodeScope<'_>,
+    id: &str,
+    recipient: Option<SendSlot>,
+    expires_at: Millis,
+) -> Result<String, Error> {
+    let code = generate_code(ctx.rng);
+    if let Some((phone, send_at)) = recipient {
+        let values = [("purpose", scope.purpose.display_name()), ("code", code.as_str())];
+        let new = NewMessage {
+            values: &values,
+            not_before: send_at,
+            expires_at: Some(expires_at),
+            ..NewMessage::without_values(Kind::Code, Some(&phone))
+        };
+        if scope.purpose == Purpose::Petition {
+            messages::queue_unlisted(ctx, scope.community, &new)?;
+        } else {
+            messages::queue(ctx, scope.community, &new)?;
+        }
+    }
+    Ok(code_digest(ctx, id, &code))
+}

@@ -1,0 +1,12 @@
+//! Flows for the roll of owners, their claims, and the messages to their phones.
+
+pub(crate) mod claimed_identity;
+pub(crate) mod claims;
+pub(crate) mod codes;
+pub(crate) mod masked_lists;
+pub(super) mod message_spacing;
+pub(crate) mod messages;
+pub(crate) mod pass;
+pub(crate) mod rolls;
+pub(crate) mod sms_holds;
+pub(crate) mod sms_reports;

@@ -1,0 +1,95 @@
+//! How an owner without an account proves who they are on the estate's page: flat, name and a code to the phone on the newest roll
+//! give a pass. Until the code is entered, no reply reveals whether somebody is on the roll.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use subtle::ConstantTimeEq as _;
+use zeroize::Zeroizing;
+
+use crate::election::roll::UnitAddress;
+use crate::flows::accounts::communities;
+use crate::flows::base::column;
+use crate::flows::owners::claimed_identity::ClaimedIdentity;
+use crate::flows::owners::codes::{self, CodeScope, Purpose, SentCode};
+use crate::flows::owners::rolls;
+use crate::flows::{Context, Refusal, Result};
+use crate::store::Millis;
+
+/// How long a pass is valid: an hour, enough to read a draft and to comment on it.
+pub(crate) const PASS_TTL_MS: Millis = 60 * 60 * 1000;
+
+/// An owner who has entered the code.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Owner {
+    /// The right holder's lookup key.
+    pub(crate) holder: String,
+    /// The flat that the owner named, as the roll spells it.
+    pub(crate) unit: UnitAddress,
+    pub(crate) name: Zeroizing<String>,
+}
+
+/// Sends a code to the owner's phone, if the roll has one. With the `challenge` of an earlier request, sends its second code.
+pub(crate) fn send_code(
+    ctx: &mut Context<'_>,
+    community: &str,
+    identity: &ClaimedIdentity,
+    challenge: Option<&str>,
+) -> Result<SentCode> {
+    communities::load_public(ctx, community)?;
+    let identity = identity.validate()?;
+    let phone = identity.find_holder(ctx, community)?.and_then(|(_, phone)| phone);
+    let phone = phone.as_deref().map(String::as_str);
+    let scope = CodeScope { community, purpose: Purpose::Owner, subject: &identity.subject(community) };
+    match challenge {
+        Some(challenge) => codes::resend(ctx, scope, challenge, phone),
+        None => codes::send(ctx, scope, phone),
+    }
+}
+
+/// Checks the code, and returns a pass with the time at which it ends. A refusal is returned inside `Ok`, so that the transaction
+/// commits and the attempt is counted.
+pub(crate) fn issue_pass(
+    ctx: &mut Context<'_>,
+    community: &str,
+    identity: &ClaimedIdentity,
+    (challenge, code): (&str, &str),
+) -> Result<Result<(Zeroizing<String>, Millis), Refusal>> {
+    communities::load_public(ctx, community)?;
+    let identity = identity.validate()?;
+    let scope = CodeScope { community, purpose: Purpose::Owner, subject: &identity.subject(community) };
+    if let Err(refusal) = codes::check(ctx, scope, challenge, code)? {
+        return Ok(Err(refusal));
+    }
+    // Without a phone no code was sent, so this one was guessed.
+    let Some((holder, Some(_))) = identity.find_holder(ctx, community)? else { return Ok(Err(Refusal::CodeWorthless)) };
+    let owner = Owner { holder, unit: rolls::normalize_address(ctx, community, &identity.unit)?, name: identity.name };
+    let until = ctx.now.saturating_add(PASS_TTL_MS);
+    Ok(Ok((write_pass(ctx, community, &owner, until)?, until)))
+}
+
+/// Returns the owner to whom a pass was issued.
+pub(crate) fn authenticate(ctx: &Context<'_>, community: &str, pass: &str) -> Result<Owner> {
+    read_pass(ctx, community, pass)
+}
+
+/// Writes a pass that names `holder` until a time. It is good only where it is read with the same `scope`.
+pub(crate) fn write_pass<T: Serialize>(ctx: &Context<'_>, scope: &str, holder: &T, until: Millis) -> Result<Zeroizing<String>> {
+    let claims = URL_SAFE_NO_PAD.encode(column::to_json("an owner's pass", &(holder, until))?);
+    Ok(Zeroizing::new(format!("{claims}.{}", sign(ctx, scope, &claims))))
+}
+
+/// Returns whom a pass names, unless it is forged, of another scope, or too old.
+pub(crate) fn read_pass<T: DeserializeOwned>(ctx: &Context<'_>, scope: &str, pass: &str) -> Result<T> {
+    let is_signed = |(claims, signature): &(&str, &str)| sign(ctx, scope, claims).as_bytes().ct_eq(signature.as_bytes()).into();
+    let claims = pass.split_once('.').filter(is_signed).and_then(|(claims, _)| URL_SAFE_NO_PAD.decode(claims).ok());
+    match claims.and_then(|claims| serde_json::from_slice::<(T, Millis)>(&claims).ok()) {
+        Some((holder, until)) if ctx.now < until => Ok(holder),
+        _ => Err(Refusal::OwnerPassEnded.into()),
+    }
+}
+
+fn sign(ctx: &Context<'_>, scope: &str, claims: &str) -> String {
+    ctx.vault.keyed_digest("owner_pass", &[scope, claims])
+}

@@ -1,0 +1,75 @@
+//! Amends the roll: creates a version that differs from the previous one in a few units, after a confirmed claim or a justified
+//! objection.
+
+use crate::election::roll::UnitAddress;
+use crate::flows::accounts::audit::{self, Action};
+use crate::flows::base::fields;
+use crate::flows::owners::rolls::content::{Unit, UnitContent};
+use crate::flows::owners::rolls::create::{NewVersion, RemovalLimit, SavedVersion, create_version};
+use crate::flows::owners::rolls::version::{self, Version};
+use crate::flows::{CommunityAccess, Context, FieldFault, Refusal, Result};
+use crate::store::roll::RollOrigin;
+use crate::store::roll_unit;
+
+pub(crate) struct UnitChange {
+    /// The unit's address, as typed.
+    pub(crate) unit: UnitAddress,
+    /// The unit's new content; `None` removes the unit.
+    pub(crate) new_content: Option<UnitContent>,
+}
+
+/// Maximum length of the reason for a change, in characters.
+pub(super) const MAX_REASON_LEN: usize = 1000;
+
+/// Finds a unit in the newest version of the roll.
+pub(crate) fn find_unit(ctx: &mut Context<'_>, community: &str, address: &UnitAddress) -> Result<Option<UnitContent>> {
+    let address = super::normalize_address(ctx, community, address)?;
+    let Some(row) = roll_unit::by_sort_key(ctx.conn, community, &address.sort_key())? else { return Ok(None) };
+    Ok(Some(Unit::open(ctx.vault, &row)?.content))
+}
+
+/// Creates the next version with these changes. `base` is the version that the caller has seen. Fails with [`Refusal::Stale`] if
+/// it is no longer the newest. If nothing changes, returns `base`.
+pub(crate) fn amend(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    base: &str,
+    changes: Vec<UnitChange>,
+    reason: &str,
+) -> Result<Version> {
+    let reason = fields::line("reason", reason, MAX_REASON_LEN)?;
+    let previous =
+        version::lock_latest_version(ctx, access.community())?.filter(|latest| latest.id == base).ok_or(Refusal::Stale)?;
+    let units = Unit::list_by_version(ctx, access.community(), previous.number)?;
+    let mut units: Vec<Unit> = units.into_iter().map(|(_, unit)| unit).collect();
+    for UnitChange { unit, new_content } in changes {
+        let address = super::normalize_address(ctx, access.community(), &unit)?;
+        let parts = [&address.building, &address.stair, &address.room];
+        if parts.into_iter().any(|part| part.chars().count() > 40) || address.room.is_empty() {
+            return Err(Refusal::Field { field: "unit", reason: FieldFault::Characters }.into());
+        }
+        units.retain(|unit| unit.address != address);
+        if let Some(mut content) = new_content {
+            content.owners.sort();
+            units.push(Unit { address, content });
+        }
+    }
+    let counting = previous.counting();
+    let new = NewVersion {
+        id: ctx.new_id(),
+        previous: Some(previous),
+        origin: RollOrigin::Amendment,
+        reason: Some(&reason),
+        counting,
+        units,
+        removal_limit: RemovalLimit::Any,
+    };
+    match create_version(ctx, access, new)? {
+        SavedVersion::Created(version) => {
+            let details = [("number", version.number.into()), ("digest", version.digest.as_str().into())];
+            audit::record_in_community(ctx, access, Action::RollAmended, &version.id, &details)?;
+            Ok(version)
+        }
+        SavedVersion::Unchanged(version) => Ok(version),
+    }
+}

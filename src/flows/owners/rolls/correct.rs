@@ -1,0 +1,123 @@
+//! Corrects one unit of the newest roll version directly, without importing a file.
+
+use zeroize::Zeroizing;
+
+use crate::assembly::roll_import::typed;
+use crate::election::roll::{AreaBasis, UnitUse};
+use crate::flows::base::fields;
+use crate::flows::owners::rolls::amend::{UnitChange, amend};
+use crate::flows::owners::rolls::contact;
+use crate::flows::owners::rolls::content::{Owner, Unit, UnitContent};
+use crate::flows::owners::rolls::version::{Version, lock_latest_version};
+use crate::flows::{CommunityAccess, Context, Error, FieldFault, Refusal, Result};
+use crate::store::roll_unit;
+
+/// Largest area accepted for a unit, in 0.01 m²: a hundred thousand square metres.
+const MAX_AREA_CENTI_M2: u64 = 10_000_000;
+/// Maximum number of right holders of a unit.
+const MAX_OWNERS: usize = 50;
+
+/// The new data of a unit. Fields that are `None` stay unchanged.
+pub(crate) struct Correction {
+    /// What the unit is used for (用途).
+    pub(crate) purpose: Option<UnitUse>,
+    /// Area in 0.01 m².
+    pub(crate) area: Option<u64>,
+    /// The source of the area figure (面积依据).
+    pub(crate) area_basis: Option<AreaBasis>,
+    /// The complete new list of the unit's right holders.
+    pub(crate) owners: Option<Vec<CorrectedOwner>>,
+}
+
+/// A right holder of a corrected unit.
+pub(crate) struct CorrectedOwner {
+    /// Full name (姓名).
+    pub(crate) name: Zeroizing<String>,
+    /// ID number; `None` keeps the number of the existing right holder with this name.
+    pub(crate) id_number: Option<Zeroizing<String>>,
+    /// Phone number; `None` keeps the stored numbers.
+    pub(crate) phone: Option<Zeroizing<String>>,
+}
+
+const fn field_refusal(field: &'static str, reason: FieldFault) -> Refusal {
+    Refusal::Field { field, reason }
+}
+
+/// Corrects a unit, or removes it if `correction` is `None`. `id` is the unit's row id, which changes with every edit, so a
+/// concurrent change gives [`Refusal::Stale`].
+pub(crate) fn correct(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+    correction: Option<&Correction>,
+    reason: &str,
+) -> Result<Version> {
+    let community = access.community();
+    let base = lock_latest_version(ctx, community)?.ok_or(Error::NotFound)?;
+    let Some(row) = roll_unit::by_id(ctx.conn, community, id)? else {
+        let is_outdated = !roll_unit::addresses(ctx.conn, community, &[id])?.is_empty();
+        return Err(if is_outdated { Refusal::Stale.into() } else { Error::NotFound });
+    };
+    let Unit { address, content } = Unit::open(ctx.vault, &row)?;
+    let Some(correction) = correction else {
+        return amend(ctx, access, &base.id, vec![UnitChange { unit: address, new_content: None }], reason);
+    };
+    let mut new_content = UnitContent {
+        purpose: correction.purpose.unwrap_or(content.purpose),
+        area: correction.area.unwrap_or(content.area),
+        area_basis: correction.area_basis.unwrap_or(content.area_basis),
+        ..content
+    };
+    let mut faults = vec![
+        (!(1..=MAX_AREA_CENTI_M2).contains(&new_content.area)).then_some(field_refusal("area_centi_m2", FieldFault::Unknown)),
+    ];
+    let mut phones = Vec::new();
+    if let Some(owners) = &correction.owners {
+        if owners.is_empty() || owners.len() > MAX_OWNERS {
+            return Err(field_refusal("owners", FieldFault::Empty).into());
+        }
+        let old_owners = std::mem::take(&mut new_content.owners);
+        for corrected in owners {
+            let owner = build_corrected_owner(ctx, community, &old_owners, corrected);
+            faults.extend([owner.as_ref().err().copied(), corrected.phone.as_ref().and_then(|phone| fields::phone(phone).err())]);
+            let Ok(owner) = owner else { continue };
+            if let Some(phone) = &corrected.phone {
+                phones.push((owner.key(ctx.vault, community, &address), phone));
+            }
+            new_content.owners.push(owner);
+        }
+        // If an owner was removed, the unit counts as sold. Clear the developer flag and the owners' voting representative.
+        let is_still_owner =
+            |owner: &Owner| new_content.owners.iter().any(|new_owner| typed::name(&new_owner.name) == typed::name(&owner.name));
+        if !old_owners.iter().all(is_still_owner) {
+            (new_content.developer, new_content.representative) = (None, None);
+        }
+    }
+    faults.push(fields::line("reason", reason, super::amend::MAX_REASON_LEN).err());
+    fields::check_all(&faults)?;
+    let version = amend(ctx, access, &base.id, vec![UnitChange { unit: address, new_content: Some(new_content) }], reason)?;
+    for (holder, phone) in phones {
+        contact::add_verified_phone(ctx, community, &holder, phone)?;
+    }
+    Ok(version)
+}
+
+/// Returns the existing right holder with this name, or a new one. If an ID number is given, it replaces the old one.
+fn build_corrected_owner(
+    ctx: &Context<'_>,
+    community: &str,
+    old_owners: &[Owner],
+    corrected: &CorrectedOwner,
+) -> Result<Owner, Refusal> {
+    let name = typed::name(&fields::line("owners/name", &corrected.name, 60)?);
+    let existing = old_owners.iter().find(|owner| typed::name(&owner.name) == name);
+    let Some(number) = &corrected.id_number else {
+        return Ok(existing.cloned().unwrap_or_else(|| Owner::new(ctx.vault, community, name, None)));
+    };
+    let number = typed::number(number).ok_or(field_refusal("owners/id_number", FieldFault::Characters))?;
+    let owner = Owner::new(ctx.vault, community, name, Some(&number));
+    Ok(match existing {
+        Some(existing) => owner.with_documents_from(existing),
+        None => owner,
+    })
+}

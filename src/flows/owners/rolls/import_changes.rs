@@ -1,0 +1,38 @@
+//! What an import would change in the roll.
+
+use crate::assembly::roll_import::Preview;
+use crate::election::roll::{Change, Counting};
+use crate::flows::owners::rolls::content::Unit;
+use crate::flows::owners::rolls::version::{Version, latest, load_roll};
+use crate::flows::{CommunityAccess, Context, Refusal, Result};
+
+/// The differences between the newest version of the roll and an import's accepted rows.
+pub(crate) struct ImportChanges {
+    /// The newest version; `None` if there is none.
+    pub(crate) base: Option<Version>,
+    /// Number of units in the newest version.
+    pub(crate) units_before: usize,
+    /// The changes, ordered by building, stair and room. A unit with an undecided row does not count as removed.
+    pub(crate) changes: Vec<Change>,
+}
+
+/// Compares an import with the newest version of the roll.
+pub(crate) fn compare_with_latest(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    preview: &Preview,
+    counting: Counting,
+) -> Result<ImportChanges> {
+    let community = access.community();
+    let Some(base) = latest(ctx, community)? else {
+        return Ok(ImportChanges { base: None, units_before: 0, changes: Vec::new() });
+    };
+    // Hash the import's ID numbers, so that they can be compared with the keyed digests in the stored roll.
+    let units = Unit::from_rows(ctx.vault, community, preview.taken.iter().map(|holder| holder.row.clone()));
+    let new = Unit::build_roll(&units, counting).map_err(|_| Refusal::RollContradicts)?;
+    let old = load_roll(ctx, community, &base.id)?.1;
+    let waiting_units: std::collections::BTreeSet<String> = preview.rows.iter().map(|row| row.unit.sort_key()).collect();
+    let mut changes = new.changes_since(&old);
+    changes.retain(|change| change.after.is_some() || !waiting_units.contains(&change.address.sort_key()));
+    Ok(ImportChanges { base: Some(base), units_before: old.units().len(), changes })
+}

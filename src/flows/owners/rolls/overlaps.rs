@@ -1,0 +1,102 @@
+//! Voters who share some right holders, but not all. For example, A owns one unit alone and another together with B.
+//!
+//! Units belong to one voter only if they have exactly the same right holders, so such voters stay separate. Staff must check
+//! each case, and either record why this is correct or correct the roll.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::crypto::hash::Digest;
+use crate::election::roll::{Finding, MaskedVoter, masked_name};
+use crate::flows::accounts::audit::{self, Action};
+use crate::flows::base::fields;
+use crate::flows::owners::rolls::version::StoredRoll;
+use crate::flows::{CommunityAccess, Context, Error, Result, ResultExt as _, StorageLocation};
+use crate::store::Millis;
+use crate::store::roll_overlap::{self, OverlapDecisionRow};
+
+const REASON_COLUMN: &str = "roll_overlaps.reason";
+
+/// Two voters who share right holders.
+pub(crate) struct Overlap {
+    /// Digest of both sets of right holders. It is the same in every roll version that contains them.
+    pub(crate) pair: String,
+    /// The two voters as they appear on the masked roll, ordered by voter number.
+    pub(crate) voters: Vec<MaskedVoter>,
+    /// Masked names of the shared right holders.
+    pub(crate) shared: Vec<String>,
+    /// The latest decision.
+    pub(crate) decision: Option<OverlapDecision>,
+}
+
+/// The decision that the two voters stay separate.
+#[derive(Clone)]
+pub(crate) struct OverlapDecision {
+    /// The reason why the voters stay separate.
+    pub(crate) reason: String,
+    pub(crate) decided_by: String,
+    pub(crate) decided_at: Millis,
+}
+
+/// All overlaps of a version, ordered by voter.
+pub(crate) fn list(ctx: &mut Context<'_>, access: &CommunityAccess, stored: &StoredRoll) -> Result<Vec<Overlap>> {
+    let mut decisions: BTreeMap<String, OverlapDecision> = BTreeMap::new();
+    for row in roll_overlap::all(ctx.conn, access.community())? {
+        let reason = ctx.vault.open_text(StorageLocation(REASON_COLUMN, &row.id), &row.reason)?.to_string();
+        decisions.insert(row.pair, OverlapDecision { reason, decided_by: row.decided_by, decided_at: row.decided_at });
+    }
+    let mut overlaps = Vec::new();
+    for finding in stored.roll.findings() {
+        let Finding::PartialOverlap { voters, shared } = finding else { continue };
+        let pair = pair_digest(stored, *voters)?;
+        let masked = voters.iter().filter_map(|number| find_voter(&stored.masked.voters, *number)).cloned().collect();
+        overlaps.push(Overlap {
+            decision: decisions.get(&pair).cloned(),
+            pair,
+            voters: masked,
+            shared: shared.iter().map(|name| masked_name(name, None)).collect(),
+        });
+    }
+    Ok(overlaps)
+}
+
+/// Returns the voter with this number. Voter numbers follow the order of the roll and start at 1.
+fn find_voter<V>(voters: &[V], number: u32) -> Option<&V> {
+    voters.get(usize::try_from(number).ok()?.checked_sub(1)?)
+}
+
+/// Hashes both sets of right holders. The inputs are already keyed digests, so the result does not identify anybody.
+fn pair_digest(stored: &StoredRoll, voters: [u32; 2]) -> Result<String> {
+    let holders_of_voter = |number: u32| -> BTreeSet<&str> {
+        let voter = find_voter(stored.roll.voters(), number);
+        let holders = voter.into_iter().flat_map(|voter| &voter.holders);
+        holders.filter_map(|holder| stored.holder_key(*holder)).collect()
+    };
+    let holder_sets: BTreeSet<BTreeSet<&str>> = voters.into_iter().map(holders_of_voter).collect();
+    let text = serde_json::to_vec(&holder_sets).or_fault("texts without JSON")?;
+    Ok(Digest::of_parts(&[b"yepiao/overlap/v1|", &text]).to_string())
+}
+
+/// Records the reason why two overlapping voters stay separate.
+pub(crate) fn decide(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    stored: &StoredRoll,
+    pair: &str,
+    reason: &str,
+) -> Result<Overlap> {
+    let reason = fields::line("reason", reason, 500)?;
+    let mut overlap = list(ctx, access, stored)?.into_iter().find(|overlap| overlap.pair == pair).ok_or(Error::NotFound)?;
+    let id = ctx.new_id();
+    let row = OverlapDecisionRow {
+        community_id: access.community().to_owned(),
+        pair: pair.to_owned(),
+        reason: ctx.vault.seal(ctx.rng, StorageLocation(REASON_COLUMN, &id), reason.as_bytes())?,
+        decided_by: access.caller().account.clone(),
+        decided_at: ctx.now,
+        id,
+    };
+    roll_overlap::add(ctx.conn, &row)?;
+    audit::record_in_community(ctx, access, Action::OverlapDecided, &stored.version.id, &[("pair", pair.into())])?;
+    overlap.decision = Some(OverlapDecision { reason, decided_by: row.decided_by, decided_at: row.decided_at });
+    Ok(overlap)
+}

@@ -1,0 +1,160 @@
+//! Holds messages back while the SMS provider refuses them for a reason that only the operator can remove.
+//!
+//! A fault of the account holds all messages. A fault of a template holds the messages of that template, so that an unapproved
+//! reminder does not keep voters from their codes. Holds are stored, so that all instances obey them and can say why. Once a
+//! minute a message is tried, and the hold ends when the provider takes one.
+
+use crate::assembly::message::set::template_title;
+use crate::election::language::Text;
+use crate::election::time::DAY_MS;
+use crate::flows::{Context, Result};
+use crate::store::message::Topic;
+pub(crate) use crate::store::sms_hold::{Hold, HoldReason};
+use crate::store::{Connection, Millis, StoreError, TextEnum, sms_hold};
+
+/// The pause before a held message is tried again.
+pub(crate) const RETRY_MS: Millis = 60_000;
+/// A hold that no message has confirmed for three days is no longer reported, because no message waits longer.
+const STALE_MS: Millis = 3 * DAY_MS;
+
+/// Why the provider does not take a message now.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct HoldCause {
+    pub(crate) reason: HoldReason,
+    /// The name of the message's template.
+    pub(crate) template: &'static str,
+    /// The provider's error code; empty if the provider was not asked.
+    pub(crate) code: String,
+}
+
+impl HoldReason {
+    const fn concerns_one_template(self) -> bool {
+        matches!(self, Self::Template | Self::NoTemplateId)
+    }
+
+    /// Says what is wrong and what to do, in Chinese and English. `detail` is the provider's error code or names templates.
+    pub(crate) fn explain(self, detail: &str) -> Text<String> {
+        let [[zh, zh_advice], [en, en_advice]] = match self {
+            Self::Balance => [
+                ["短信账户的余额不足", "请到短信公司的网站充值"],
+                ["the SMS account is empty", "Top it up on the provider's website"],
+            ],
+            Self::Account => [
+                ["短信服务没有开通、已经停用，或者应用编号不对", "请到短信公司的网站查看"],
+                [
+                    "the SMS service is not activated or is suspended, or the application id is wrong",
+                    "Look at the provider's website",
+                ],
+            ],
+            Self::Keys => [
+                ["短信公司不认这对密钥", "请用 sudo yepiao setup 重新填写（或者改密钥文件里的 [sms]，再重启服务）"],
+                [
+                    "the provider does not accept the keys",
+                    "Enter them again with sudo yepiao setup (or correct [sms] in the secrets file and restart the service)",
+                ],
+            ],
+            Self::Permission => [
+                ["这对密钥或这台服务器没有权限", "请到短信公司的网站授权"],
+                ["these keys or this server lack a permission", "Grant it on the provider's website"],
+            ],
+            Self::Clock => [["服务器的时间不准", "请校准时间"], ["the server's clock is wrong", "Set it"]],
+            Self::DailyLimit => [
+                ["已经达到账户的发送上限", "请到短信公司的网站调高上限"],
+                ["the account's limit of messages is reached", "Raise it on the provider's website"],
+            ],
+            Self::Signature => [
+                [
+                    "短信签名没有通过审核，或者写错了",
+                    "请到短信公司的网站核对；写错的，用 sudo yepiao setup 改正（或者改 --sms-signature）",
+                ],
+                [
+                    "the signature is not approved or is misspelt",
+                    "Compare it with the provider's website, and correct it with sudo yepiao setup (or in --sms-signature)",
+                ],
+            ],
+            Self::Template => [
+                [
+                    "模板没有通过审核，或者编号、变量不对",
+                    "请到短信公司的网站核对；编号填错的，用 sudo yepiao setup 改正（或者改 --sms-template-ids）",
+                ],
+                [
+                    "the template is not approved, or its id or variables are wrong",
+                    "Compare it with the provider's website, and correct the id with sudo yepiao setup (or in --sms-template-ids)",
+                ],
+            ],
+            Self::NoTemplateId => [
+                ["有模板还没有填编号", "审核通过后，请用 sudo yepiao setup 填上（或者改 --sms-template-ids，再重启服务）"],
+                [
+                    "the template has no id yet",
+                    "Once it is approved, enter the id with sudo yepiao setup (or in --sms-template-ids, and restart the service)",
+                ],
+            ],
+        };
+        if detail.is_empty() {
+            [format!("{zh}。{zh_advice}"), format!("{en}. {en_advice}")]
+        } else {
+            [format!("{zh}（{detail}）。{zh_advice}"), format!("{en} ({detail}). {en_advice}")]
+        }
+    }
+}
+
+impl Hold {
+    pub(crate) fn covers(&self, topic: Topic) -> bool {
+        self.template.is_empty() || self.topic.as_deref() == Some(topic.as_str())
+    }
+
+    /// Says which messages wait, why, and what to do, in Chinese and English.
+    pub(crate) fn describe(&self) -> Text<String> {
+        let ([zh, en], template) = (self.reason.explain(&self.code), &self.template);
+        // If the waiting messages have expired, nothing else shows that the cause is gone.
+        let zh = format!("{zh}。办好以后，短信会自动接着发；发一条测试短信，可以马上解除暂停");
+        let en = format!("{en}. Messages then go on by themselves; a test message ends the hold at once");
+        if template.is_empty() {
+            [format!("所有短信暂停发送：{zh}"), format!("all messages are held: {en}")]
+        } else {
+            let title = template_title(template);
+            [format!("模板“{title}”的短信暂停发送：{zh}"), format!("messages of the template {template} are held: {en}")]
+        }
+    }
+}
+
+/// Returns the holds that the operator should know of.
+pub(crate) fn list(conn: &mut Connection, now: Millis) -> Result<Vec<Hold>, StoreError> {
+    sms_hold::list(conn, now.saturating_sub(STALE_MS))
+}
+
+/// Returns the kinds of messages that may be tried now.
+pub(in crate::flows) fn sendable_topics(conn: &mut Connection, now: Millis) -> Result<Vec<Topic>, StoreError> {
+    let holds = sms_hold::list(conn, now)?;
+    Ok(Topic::ALL.iter().copied().filter(|topic| !holds.iter().any(|hold| hold.covers(*topic))).collect())
+}
+
+/// Begins or renews a hold. `topic` is `None` for a code: codes of several templates share one topic, so each is tried by itself.
+pub(in crate::flows) fn place(ctx: &mut Context<'_>, cause: &HoldCause, topic: Option<Topic>) -> Result<()> {
+    let (template, topic) = if cause.reason.concerns_one_template() { (cause.template, topic) } else { ("", None) };
+    let hold = Hold {
+        template: template.to_owned(),
+        topic: topic.map(|topic| topic.as_str().to_owned()),
+        reason: cause.reason,
+        code: cause.code.clone(),
+        since: ctx.now,
+        retry_at: ctx.now.saturating_add(RETRY_MS),
+    };
+    sms_hold::save(ctx.conn, &hold)?;
+    let [_, description] = hold.describe();
+    tracing::error!("{description}");
+    Ok(())
+}
+
+/// Ends the holds that an accepted message of this template disproves.
+pub(in crate::flows) fn lift(ctx: &mut Context<'_>, template: &str) -> Result<()> {
+    if sms_hold::delete(ctx.conn, template)? > 0 {
+        tracing::info!(template, "the SMS provider takes messages again");
+    }
+    Ok(())
+}
+
+/// Ends all holds, after a good test message. One whose cause remains begins again with the next message.
+pub(crate) fn lift_all(ctx: &mut Context<'_>) -> Result<()> {
+    Ok(sms_hold::delete_all(ctx.conn)?)
+}

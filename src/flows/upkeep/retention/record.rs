@@ -1,0 +1,109 @@
+//! Decides who may read a poll's record. Some time after the poll ends, access is limited to the estate's staff and owners. An
+//! owner must enter a code sent to their phone number on the roll. Until they do, no response reveals whether they are on the
+//! roll.
+
+use subtle::ConstantTimeEq as _;
+use zeroize::Zeroizing;
+
+use crate::flows::accounts::access::{self, Caller};
+use crate::flows::accounts::audit::{self, Action};
+use crate::flows::owners::claimed_identity::ClaimedIdentity;
+use crate::flows::owners::codes::{self, CodeScope, Purpose, SentCode};
+use crate::flows::owners::rolls;
+use crate::flows::voting::polls::{self, Poll};
+use crate::flows::{Context, Error, Refusal, Result, Right};
+use crate::store::{Millis, erasure, roll_unit};
+
+/// How long an owner's download token is valid: an hour, enough for a large file on a slow connection.
+const DOWNLOAD_TOKEN_TTL_MS: Millis = 60 * 60 * 1000;
+
+/// Who may download a record.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Audience {
+    Public,
+    StaffAndOwners,
+    /// Nobody may download the record, because it was erased.
+    Nobody,
+}
+
+/// Who may download a poll's record now.
+pub(crate) fn audience(ctx: &mut Context<'_>, poll: &Poll) -> Result<Audience> {
+    Ok(match polls::retention_deadlines(ctx, poll)? {
+        Some(_) if erasure::is_erased(ctx.conn, &poll.row.id)? => Audience::Nobody,
+        Some(limits) if limits.record_until <= ctx.now => Audience::StaffAndOwners,
+        _ => Audience::Public,
+    })
+}
+
+/// Allows a staff member to download a file of a record that is no longer public. Logs the download.
+pub(crate) fn authorize_staff(ctx: &mut Context<'_>, caller: &Caller, poll: &str, file: &str) -> Result<()> {
+    let (_, community) = polls::load_public(ctx, poll)?;
+    let access = match access::authorize_poll(ctx, caller, &community.id, poll, Right::ReadRecord) {
+        Err(Error::NotFound | Error::Refused(_)) => return Err(Refusal::RecordNotPublic.into()),
+        access => access?,
+    };
+    audit::record_in_community(ctx, &access, Action::RecordDownloaded, poll, &[("file", file.into())])
+}
+
+/// Like [`authorize_staff`], but for an owner who has a download token from [`issue_download_token`].
+pub(crate) fn authorize_owner(ctx: &mut Context<'_>, download_token: &str, poll: &str, file: &str) -> Result<()> {
+    let (_, community) = polls::load_public(ctx, poll)?;
+    let mut parts = download_token.split('.');
+    let (unit, until) = (parts.next().unwrap_or_default(), parts.next().and_then(|until| until.parse().ok()).unwrap_or(0));
+    if until <= ctx.now || !bool::from(sign_download_token(ctx, poll, unit, until).as_bytes().ct_eq(download_token.as_bytes())) {
+        return Err(Refusal::RecordNotPublic.into());
+    }
+    audit::record(
+        ctx,
+        &community.id,
+        None,
+        Action::RecordDownloadedByOwner,
+        unit,
+        &[("poll", poll.into()), ("file", file.into())],
+    )
+}
+
+fn sign_download_token(ctx: &Context<'_>, poll: &str, unit: &str, until: Millis) -> Zeroizing<String> {
+    Zeroizing::new(format!("{unit}.{until}.{}", ctx.vault.keyed_digest("record_pass", &[poll, unit, &until.to_string()])))
+}
+
+/// Returns the poll's community id if its record is restricted to staff and owners; refuses otherwise.
+fn check_record_restricted(ctx: &mut Context<'_>, poll: &str) -> Result<String> {
+    let (poll, community) = polls::load_public(ctx, poll)?;
+    match audience(ctx, &poll)? {
+        Audience::Public => Err(Refusal::RecordStillPublic.into()),
+        Audience::StaffAndOwners => Ok(community.id),
+        Audience::Nobody => Err(Refusal::Erased.into()),
+    }
+}
+
+/// Sends a code to the owner, if the newest roll has a phone number for them.
+pub(crate) fn send_code(ctx: &mut Context<'_>, poll: &str, identity: &ClaimedIdentity) -> Result<SentCode> {
+    let (community, identity) = (check_record_restricted(ctx, poll)?, identity.validate()?);
+    let phone = identity.find_holder(ctx, &community)?.and_then(|(_, phone)| phone);
+    let scope = CodeScope { community: &community, purpose: Purpose::Record, subject: &identity.subject(poll) };
+    codes::send(ctx, scope, phone.as_deref().map(String::as_str))
+}
+
+/// Checks the code, and returns a download token with its expiry time. A refusal is returned as a value, not an error, so that
+/// the transaction commits and the failed attempt is counted.
+pub(crate) fn issue_download_token(
+    ctx: &mut Context<'_>,
+    poll: &str,
+    identity: &ClaimedIdentity,
+    (challenge, code): (&str, &str),
+) -> Result<Result<(Zeroizing<String>, Millis), Refusal>> {
+    let (community, identity) = (check_record_restricted(ctx, poll)?, identity.validate()?);
+    let scope = CodeScope { community: &community, purpose: Purpose::Record, subject: &identity.subject(poll) };
+    if let Err(refusal) = codes::check(ctx, scope, challenge, code)? {
+        return Ok(Err(refusal));
+    }
+    let sort_key = rolls::normalize_address(ctx, &community, &identity.unit)?.sort_key();
+    let (Some((_, Some(_))), Some(unit)) =
+        (identity.find_holder(ctx, &community)?, roll_unit::by_sort_key(ctx.conn, &community, &sort_key)?)
+    else {
+        return Ok(Err(Refusal::CodeWorthless));
+    };
+    let until = ctx.now.saturating_add(DOWNLOAD_TOKEN_TTL_MS);
+    Ok(Ok((sign_download_token(ctx, poll, &unit.id, until), until)))
+}

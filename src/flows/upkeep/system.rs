@@ -1,0 +1,11 @@
+//! Operators' actions that concern the whole service.
+
+use crate::flows::accounts::access::{self, Caller};
+use crate::flows::accounts::audit::{self, Action};
+use crate::flows::{Context, Result};
+
+/// Logs that an operator sends a test message. The phone number is left out, because the log cannot be erased.
+pub(crate) fn record_test_message(ctx: &mut Context<'_>, caller: &Caller) -> Result<()> {
+    access::require_operator(caller)?;
+    audit::record(ctx, audit::SERVICE_CHAIN, Some(&caller.account), Action::MessageTried, &caller.account, &[])
+}

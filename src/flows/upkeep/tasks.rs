@@ -1,0 +1,363 @@
+//! The open tasks of a staff member in all their communities and polls, with their count, age and deadline.
+//!
+//! The list must load quickly, because a street office may supervise twenty estates and opens it every morning. So it uses only
+//! database counts and loads no roll or package. [`timeline::load_timeline`] shows what blocks a poll's next step.
+
+use crate::assembly::course::{LegalPeriod, Phase};
+use crate::assembly::duties::Law;
+use crate::assembly::plan::Stage;
+use crate::election::time::DAY_MS;
+use crate::flows::accounts::access::{self, Caller, CommunityAccess};
+use crate::flows::accounts::roles::{Right, Role};
+use crate::flows::accounts::{committee, communities};
+use crate::flows::base::law;
+use crate::flows::governance::duties::{self, OpenDuty};
+use crate::flows::owners::rolls;
+use crate::flows::upkeep::retention;
+use crate::flows::voting::casting::requests;
+use crate::flows::voting::doors::visits;
+use crate::flows::voting::notices::{self, PostingStatus};
+use crate::flows::voting::opening::deliveries;
+use crate::flows::voting::paper::offline;
+use crate::flows::voting::polls::{self, Poll};
+use crate::flows::voting::{ties, timeline};
+use crate::flows::{Context, Explanation, Refusal, Result};
+use crate::store::community::Community;
+use crate::store::task::{self, Backlog};
+use crate::store::{Millis, erasure, membership, named_list, paper, poll, restoration, text_enum, voter};
+
+/// Maximum number of polls per community.
+const MAX_POLLS_PER_COMMUNITY: i64 = 200;
+/// How long a failed message is shown as a task, in milliseconds.
+const FAILED_MESSAGE_TTL_MS: Millis = 7 * DAY_MS;
+/// How long after a restore the chair is asked to check what was lost, in milliseconds.
+const RESTORE_TASK_TTL_MS: Millis = 7 * DAY_MS;
+
+text_enum! {
+    pub(crate) enum TaskKind {
+        /// Nobody leads the preparatory group yet.
+        ChairMissing,
+        /// The chair is the only member of the preparatory group, but each nomination must be reviewed by two people.
+        MemberMissing,
+        /// There is no roll yet.
+        RollMissing,
+        /// There are roll imports to complete.
+        Imports,
+        /// Owners' claims are waiting for a decision.
+        Claims,
+        /// New issues, or objections to named lists, are waiting for staff to accept them.
+        IssuesNew,
+        /// Issues are being handled and are not closed yet.
+        IssuesOpen,
+        /// Some new or open issues are past their reply deadline.
+        IssuesOverdue,
+        /// A committee member is no longer on the roll. Staff must confirm whether the member has sold their flat.
+        MembersInDoubt,
+        /// Comments on a draft are waiting for an answer.
+        ListComments,
+        /// Named lists are past their deadline and must be closed.
+        ListsToClose,
+        /// There is no poll yet.
+        PollMissing,
+        /// The next step of a poll has to be started.
+        NextStep,
+        /// Objections are waiting for an answer.
+        Objections,
+        /// There are nominations to review.
+        Nominations,
+        /// The voting will not start on time, because a preparation step is missing.
+        OpeningBlocked,
+        /// Some notices are due but not yet written.
+        NoticesToWrite,
+        /// There are draft notices to finalize.
+        NoticeDrafts,
+        /// Frozen notices have to be printed, posted and photographed.
+        NoticesToPost,
+        /// There are slips to deliver.
+        Deliveries,
+        /// Owners are waiting for a paper ballot or a new slip that they requested.
+        VoterRequests,
+        /// During home visits, owners asked for a paper ballot or for help with voting.
+        HouseholdRequests = "door_wishes",
+        /// Envelopes in the ballot boxes must be entered before the count.
+        Envelopes,
+        /// Paper ballots have to be counted.
+        PaperCount,
+        /// The count sheet of the paper ballots has to be sealed.
+        PaperSeal,
+        /// Some messages could not be sent.
+        FailedMessages,
+        /// The database was restored from a backup, so the work done after that backup may have to be repeated.
+        Restored,
+        /// After a restore, the log accepts no entries until the operator has confirmed it.
+        LogUnconfirmed = "log_waits",
+        /// Personal data are scheduled for erasure.
+        Erasures,
+        /// Erasure is on hold. The hold must be lifted when the dispute ends.
+        ErasureHeld,
+        /// No offer won a majority, so a run-off poll can be created.
+        RunOff,
+    }
+}
+
+/// An open task of the caller.
+#[derive(Debug)]
+pub(crate) struct Task {
+    pub(crate) kind: TaskKind,
+    /// Number of pending items.
+    pub(crate) count: i64,
+    /// The time since which the oldest item has been waiting.
+    pub(crate) oldest_at: Option<Millis>,
+    /// The task's deadline: when the first erasure is due, or until when envelopes can be entered.
+    pub(crate) due: Option<Millis>,
+}
+
+pub(crate) struct PollTasks {
+    pub(crate) id: String,
+    pub(crate) title: String,
+    /// The poll's state.
+    pub(crate) phase: Phase,
+    /// When the current legal period or the nomination period ends.
+    pub(crate) until: Option<Millis>,
+    /// What prevents the voting from beginning at its announced time, with explanations for this poll.
+    pub(crate) opening_blockers: Vec<(Refusal, Option<Explanation>)>,
+    pub(crate) tasks: Vec<Task>,
+    duties: Vec<OpenDuty>,
+}
+
+pub(crate) struct CommunityTasks {
+    pub(crate) community: Community,
+    /// The preparatory group's deadline for holding the first assembly.
+    pub(crate) group_deadline: Option<jiff::civil::Date>,
+    /// The proposed schedule of the first poll; empty once a poll exists.
+    pub(crate) plan: Vec<Stage>,
+    /// The caller's roles in this community.
+    pub(crate) roles: Vec<Role>,
+    /// Whether the caller supervises this community as a staff member of an office.
+    pub(crate) is_office_staff: bool,
+    /// The open tasks that belong to no poll.
+    pub(crate) tasks: Vec<Task>,
+    /// The open legal duties, earliest deadline first.
+    pub(crate) duties: Vec<OpenDuty>,
+    /// The active polls, oldest first.
+    pub(crate) polls: Vec<PollTasks>,
+}
+
+/// Collects tasks, and skips those with a count of zero.
+#[derive(Default)]
+struct TaskCollector(Vec<Task>);
+
+impl TaskCollector {
+    fn add(&mut self, kind: TaskKind, (count, oldest): Backlog) {
+        if count > 0 {
+            self.0.push(Task { kind, count, oldest_at: oldest, due: None });
+        }
+    }
+}
+
+/// Returns the caller's open tasks in each of these communities.
+pub(crate) fn list(ctx: &mut Context<'_>, caller: &Caller, estates: Vec<Community>) -> Result<Vec<CommunityTasks>> {
+    let mut result = Vec::new();
+    for community in estates {
+        let access = access::authorize(ctx, caller, &community.id, Right::See)?;
+        let roles = access.roles().to_vec();
+        let ids = task::active_poll_ids(ctx.conn, &community.id, MAX_POLLS_PER_COMMUNITY)?;
+        let all_polls = poll::page(ctx.conn, &community.id, false, (0, ""), MAX_POLLS_PER_COMMUNITY)?;
+        // After a community has filed a poll, starting another one is optional.
+        let has_filed = all_polls.iter().any(|row| row.state == Phase::Filed);
+        let mut tasks = list_community_tasks(ctx, &access, ids.is_empty() && !has_filed)?;
+        if access.has_right(Right::Conduct) {
+            tasks.extend(find_restore_task(ctx, &community)?);
+        }
+        // An operator does not see the polls of an estate in which they have no role.
+        let ids = if roles.is_empty() { Vec::new() } else { ids };
+        let law = law::of_community(&community)?;
+        let polls: Vec<PollTasks> = ids.iter().map(|id| load_poll_tasks(ctx, &access, law, id)).collect::<Result<_, _>>()?;
+        let duties =
+            duties::list_open_duties(ctx, &access, &community, polls.iter().flat_map(|poll| poll.duties.clone()).collect())?;
+        let group_deadline = communities::group_deadline(&community)?;
+        let plan = if all_polls.is_empty() { polls::plan_first_assembly(ctx, &community)? } else { Vec::new() };
+        let is_office_staff = access.is_office_staff();
+        result.push(CommunityTasks { community, group_deadline, plan, roles, is_office_staff, tasks, duties, polls });
+    }
+    Ok(result)
+}
+
+fn list_community_tasks(ctx: &mut Context<'_>, access: &CommunityAccess, needs_poll: bool) -> Result<Vec<Task>> {
+    let (community, mut tasks) = (access.community(), TaskCollector::default());
+    let one_task_if = |missing: bool| (i64::from(missing), None);
+    if access.caller().is_operator || access.is_office_staff() {
+        let chair_count = membership::count(ctx.conn, community, Role::Chair)?;
+        tasks.add(TaskKind::ChairMissing, one_task_if(chair_count == 0));
+    }
+    if access.has_right(Right::ImportRoll) {
+        let (imports, roll) = (task::import_backlog(ctx.conn, community)?, rolls::latest(ctx, community)?);
+        tasks.add(TaskKind::RollMissing, one_task_if(imports.0 == 0 && roll.is_none()));
+        tasks.add(TaskKind::Imports, imports);
+    }
+    if access.has_right(Right::DecideClaims) {
+        tasks.add(TaskKind::Claims, task::claim_backlog(ctx.conn, community)?);
+    }
+    if access.has_right(Right::HandleIssues) {
+        let [new, open, overdue] = crate::flows::governance::issues::load_backlogs(ctx, community)?;
+        tasks.add(TaskKind::IssuesOverdue, overdue);
+        tasks.add(TaskKind::IssuesNew, new);
+        tasks.add(TaskKind::IssuesOpen, open);
+    }
+    let current_term = if access.has_right(Right::KeepTerm) { committee::find_current(ctx, community)? } else { None };
+    if let Some(stored) = &current_term {
+        let doubt_count = stored.term.members.iter().filter(|member| member.is_in_doubt()).count();
+        tasks.add(TaskKind::MembersInDoubt, (i64::try_from(doubt_count)?, None));
+    }
+    if access.has_right(Right::Prepare) {
+        tasks.add(TaskKind::ListComments, named_list::load_comment_backlog(ctx.conn, community)?);
+        tasks.add(TaskKind::ListsToClose, named_list::load_overdue_backlog(ctx.conn, community, ctx.now)?);
+    }
+    if access.has_right(Right::Conduct) {
+        let chair_count = membership::count(ctx.conn, community, Role::Chair)?;
+        let member_count = membership::count(ctx.conn, community, Role::Member)?;
+        tasks.add(TaskKind::MemberMissing, one_task_if(chair_count < 2 && member_count == 0 && current_term.is_none()));
+        tasks.add(TaskKind::PollMissing, one_task_if(needs_poll && current_term.is_none()));
+    }
+    if access.has_right(Right::SeeMessages) && access.has_right(Right::TryMessages) {
+        let cutoff = ctx.now.saturating_sub(FAILED_MESSAGE_TTL_MS);
+        tasks.add(TaskKind::FailedMessages, task::failed_message_backlog(ctx.conn, community, cutoff)?);
+    }
+    if access.has_right(Right::SeeErasures) {
+        let upcoming = retention::erasure::list_upcoming_erasures(ctx, access)?;
+        let count = upcoming.iter().map(|entry| entry.count).fold(0, i64::saturating_add);
+        tasks.0.extend(upcoming.first().map(|first| Task {
+            kind: TaskKind::Erasures,
+            count,
+            oldest_at: None,
+            due: Some(first.due_at),
+        }));
+        let held_since = erasure::find_hold(ctx.conn, community)?.map(|hold| hold.placed_at);
+        tasks.add(TaskKind::ErasureHeld, (i64::from(held_since.is_some()), held_since));
+    }
+    Ok(tasks.0)
+}
+
+/// Returns the task that is shown after a restore from a backup. Changes made after its `oldest_at` may have been lost.
+fn find_restore_task(ctx: &mut Context<'_>, community: &Community) -> Result<Option<Task>> {
+    let latest = restoration::latest(ctx.conn)?;
+    let recent_restoration =
+        latest.filter(|row| row.cleared_at.is_none_or(|at| ctx.now.saturating_sub(at) < RESTORE_TASK_TTL_MS));
+    let since = recent_restoration.and_then(|row| row.kept_until).filter(|since| community.created_at <= *since);
+    Ok(since.map(|since| Task { kind: TaskKind::Restored, count: 1, oldest_at: Some(since), due: None }))
+}
+
+fn load_poll_tasks(ctx: &mut Context<'_>, access: &CommunityAccess, law: &Law, id: &str) -> Result<PollTasks> {
+    let access = &access.restrict_to_poll(ctx, id)?;
+    let roles = access.roles();
+    let poll = polls::load(ctx, access, id)?;
+    let mut tasks = TaskCollector::default();
+    if access.has_right(Right::Conduct) {
+        tasks.add(TaskKind::NextStep, (1, None));
+        tasks.add(TaskKind::RunOff, (i64::from(ties::awaits_run_off(ctx, &poll)?), None));
+        tasks.add(TaskKind::LogUnconfirmed, (i64::from(restoration::awaits_checkpoint(ctx.conn, id)?), None));
+    }
+    let explain = |refusal: Refusal| match refusal {
+        Refusal::Course(course) => (refusal, polls::explanation(&poll, course)),
+        _ => (refusal, None),
+    };
+    let opening_blockers: Vec<_> = timeline::list_opening_blockers(ctx, &poll)?.into_iter().map(explain).collect();
+    if access.has_right(Right::Conduct) {
+        tasks.add(TaskKind::OpeningBlocked, (i64::try_from(opening_blockers.len()).unwrap_or(i64::MAX), None));
+    }
+    if access.has_right(Right::AnswerObjections) {
+        tasks.add(TaskKind::Objections, task::objection_backlog(ctx.conn, id)?);
+    }
+    if access.has_right(Right::ReviewNominations) && poll.phase() == Phase::Nominating {
+        tasks.add(TaskKind::Nominations, task::nomination_backlog(ctx.conn, id)?);
+    }
+    let required_notices =
+        if access.has_right(Right::PostNotices) { notices::list_required_notices(ctx, &poll)? } else { Vec::new() };
+    let count = |predicate: fn(&PostingStatus) -> bool| {
+        i64::try_from(required_notices.iter().filter(|required| predicate(&required.status)).count()).unwrap_or(i64::MAX)
+    };
+    if access.has_right(Right::Prepare) {
+        tasks.add(TaskKind::NoticesToWrite, (count(|status| *status == PostingStatus::Unwritten), None));
+        tasks.add(TaskKind::NoticeDrafts, task::draft_notice_backlog(ctx.conn, id)?);
+    }
+    if access.has_right(Right::PostNotices) {
+        let (unposted, oldest) = task::unposted_notice_backlog(ctx.conn, id)?;
+        let partly_posted_count = count(|status| matches!(status, PostingStatus::Unposted { has_photos: true, .. }));
+        tasks.add(TaskKind::NoticesToPost, (unposted.saturating_add(partly_posted_count), oldest));
+    }
+    if roles.contains(&Role::Canvasser) {
+        tasks.add(TaskKind::Deliveries, (count_undelivered_slips(ctx, access, &poll)?, None));
+    }
+    if access.has_right(Right::DeliverSlips) {
+        let pending = requests::list(ctx, access, &poll)?;
+        let oldest = pending.iter().map(|request| request.requested_at).min();
+        tasks.add(TaskKind::VoterRequests, (i64::try_from(pending.len()).unwrap_or(i64::MAX), oldest));
+    }
+    if access.has_right(Right::DeliverSlips) && matches!(poll.phase(), Phase::Announced | Phase::Open) {
+        let request_times = visits::pending_request_times(ctx, access, id)?;
+        tasks.add(
+            TaskKind::HouseholdRequests,
+            (i64::try_from(request_times.len()).unwrap_or(i64::MAX), request_times.into_iter().min()),
+        );
+    }
+    if roles.contains(&Role::Teller) && poll.phase() == Phase::Closed {
+        tasks.0.extend(next_teller_task(ctx, access, &poll)?);
+    }
+    let nomination_end = polls::find_nomination_end(ctx, &poll)?.filter(|end| *end > ctx.now);
+    let until = current_period_end(&poll, ctx.now).or(nomination_end);
+    Ok(PollTasks {
+        duties: duties::list_poll_duties(law, &poll)?,
+        phase: poll.phase(),
+        title: poll.title_with_extent(),
+        id: poll.row.id,
+        until,
+        opening_blockers,
+        tasks: tasks.0,
+    })
+}
+
+/// When the current state's legal period ends. `None` if it has ended, or if the rule set has no holidays for that year.
+pub(in crate::flows) fn current_period_end(poll: &Poll, now: Millis) -> Option<Millis> {
+    // Periods overlap: the filing period begins with the count, and ends after the result's publication period.
+    let period = match poll.phase() {
+        Phase::RollPublished => LegalPeriod::Roll,
+        Phase::CandidatesPublished => LegalPeriod::Candidates,
+        Phase::Announced => LegalPeriod::Notice,
+        Phase::Open => LegalPeriod::VoteWindow,
+        Phase::Counted => LegalPeriod::ResultPublish,
+        Phase::Published => LegalPeriod::ResultComment,
+        Phase::Final => LegalPeriod::Filing,
+        Phase::Draft | Phase::Nominating | Phase::Closed | Phase::Filed | Phase::Cancelled => return None,
+    };
+    let dates = poll.timetable().into_iter().find(|dates| dates.period == period && dates.began <= now)?;
+    dates.ends.ok().map(|(_, end)| end).filter(|end| *end > now)
+}
+
+/// Number of slips that the caller still has to deliver.
+fn count_undelivered_slips(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<i64> {
+    let id = poll.row.id.as_str();
+    if !matches!(poll.phase(), Phase::Announced | Phase::Open) || voter::find_voter_list(ctx.conn, id)?.is_none() {
+        return Ok(0);
+    }
+    let stairs = deliveries::count_slips_by_stair(ctx, access, poll)?;
+    let waiting = stairs.values().fold(0_u64, |sum, stair| sum.saturating_add(stair.waiting));
+    Ok(i64::try_from(waiting).unwrap_or(i64::MAX))
+}
+
+/// A teller's next task after the voting: enter the envelopes from the boxes, then count, then seal the sheet.
+fn next_teller_task(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<Option<Task>> {
+    let (id, account) = (poll.row.id.as_str(), access.caller().account.as_str());
+    if !access.is_appointed(ctx, id, &[Role::Teller])? {
+        return Ok(None);
+    }
+    let due = offline::envelope_deadline(ctx, poll)?;
+    let (kind, is_pending) = match paper::find_count(ctx.conn, id)? {
+        _ if due.is_some() => (TaskKind::Envelopes, true),
+        Some(count) if count.agreed => (TaskKind::PaperSeal, count.sealed_at.is_none()),
+        count => {
+            let tallies = paper::tallies(ctx.conn, id, count.map_or(1, |count| count.round))?;
+            (TaskKind::PaperCount, paper::count(ctx.conn, id)? > 0 && tallies.iter().all(|tally| tally.account_id != account))
+        }
+    };
+    Ok(is_pending.then_some(Task { kind, count: 1, oldest_at: None, due }))
+}

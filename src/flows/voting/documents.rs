@@ -1,0 +1,117 @@
+//! Scans and photos that belong to a poll, in named folders. Each folder has its own rules for who may view and change it, and
+//! until when.
+
+use zeroize::Zeroizing;
+
+use crate::assembly::course::Phase;
+use crate::flows::accounts::audit::{self, Action};
+use crate::flows::base::files::{self, Kind, Owner, SanitisedFile};
+use crate::flows::voting::polls::Poll;
+use crate::flows::voting::{filing, mandates, paper};
+use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, Right};
+use crate::store::file::File;
+
+/// The folder for photos taken when the ballot boxes are opened.
+pub(crate) const BALLOT_BOX_FOLDER: &str = "boxes";
+/// The folder for the signed forms that tellers filled in while the network was down.
+pub(crate) const OFFLINE_FORMS_FOLDER: &str = "offline";
+
+/// An operation on a folder.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Operation {
+    View,
+    Add,
+    Remove,
+}
+
+/// Checks that the caller may perform this operation on the folder now.
+pub(crate) fn check_access(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    folder: &str,
+    operation: Operation,
+) -> Result<()> {
+    let require_right = |view_right, edit_right| {
+        if access.has_right(if operation == Operation::View { view_right } else { edit_right }) {
+            Ok(())
+        } else {
+            Err(Refusal::Forbidden)
+        }
+    };
+    let is_locked = if let Some(id) = folder.strip_prefix(mandates::FOLDER_PREFIX) {
+        require_right(Right::SeeMandates, Right::HandOverPapers)?;
+        let mandate = mandates::load(ctx, access, poll, id)?;
+        if operation != Operation::View {
+            mandates::check_appointed(ctx, access, poll)?;
+        }
+        // An assisted voter can vote before the mandate's form is scanned, so the folder stays editable until it contains a scan.
+        poll.phase() > Phase::Closed || !mandate.is_open() && !mandate.scans.is_empty()
+    } else if folder == BALLOT_BOX_FOLDER || folder == OFFLINE_FORMS_FOLDER {
+        require_right(Right::SeePapers, Right::HandlePapers)?;
+        if operation != Operation::View {
+            paper::check_teller(ctx, access, poll)?;
+        }
+        // The offline form is the evidence for the envelopes entered from it, so its scans can never be removed.
+        poll.phase() >= Phase::Filed
+            || operation == Operation::Remove && (folder == OFFLINE_FORMS_FOLDER || poll.phase() > Phase::Closed)
+    } else {
+        require_right(Right::SeeFiling, Right::Prepare)?;
+        if folder != filing::ANSWER_FOLDER && !filing::checklist(ctx, poll)?.iter().any(|item| item.folder == folder) {
+            return Err(Error::NotFound);
+        }
+        operation == Operation::Remove && poll.phase() == Phase::Filed
+    };
+    if is_locked && operation != Operation::View { Err(Refusal::DocumentsFixed.into()) } else { Ok(()) }
+}
+
+fn owner_id(poll: &str, folder: &str) -> String {
+    format!("{poll}/{folder}")
+}
+
+/// Lists a folder's files, oldest first. The caller must already have checked that the user may see the folder.
+pub(crate) fn list(ctx: &mut Context<'_>, poll: &Poll, folder: &str) -> Result<Vec<File>> {
+    files::list(ctx, Owner(Kind::Document, &owner_id(&poll.row.id, folder)))
+}
+
+/// Whether a poll's folder contains any files.
+pub(in crate::flows) fn has_files(ctx: &mut Context<'_>, poll: &str, folder: &str) -> Result<bool> {
+    Ok(!files::list(ctx, Owner(Kind::Document, &owner_id(poll, folder)))?.is_empty())
+}
+
+/// Returns a file with its content. The caller must first check that the user may see it, and must log the access.
+pub(crate) fn open(ctx: &mut Context<'_>, poll: &Poll, folder: &str, id: &str) -> Result<(File, Zeroizing<Vec<u8>>)> {
+    files::open(ctx, Owner(Kind::Document, &owner_id(&poll.row.id, folder)), id)
+}
+
+/// Adds a file, unless the folder already contains an identical one. The caller must have locked the poll.
+pub(crate) fn add(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    folder: &str,
+    upload: &SanitisedFile,
+) -> Result<File> {
+    check_access(ctx, access, poll, folder, Operation::Add)?;
+    let digest = upload.digest();
+    if let Some(existing) = list(ctx, poll, folder)?.into_iter().find(|file| file.digest == digest) {
+        return Ok(existing);
+    }
+    let file = files::save(ctx, access.community(), Owner(Kind::Document, &owner_id(&poll.row.id, folder)), upload, None)?;
+    let details = [("folder", folder.into()), ("file", file.id.as_str().into()), ("digest", digest.into())];
+    audit::record_in_community(ctx, access, Action::DocumentAdded, &poll.row.id, &details)?;
+    Ok(file)
+}
+
+/// Deletes a file. The caller must have locked the poll.
+pub(crate) fn remove(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, folder: &str, id: &str) -> Result<()> {
+    check_access(ctx, access, poll, folder, Operation::Remove)?;
+    files::delete(ctx, Owner(Kind::Document, &owner_id(&poll.row.id, folder)), id)?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::DocumentRemoved,
+        &poll.row.id,
+        &[("folder", folder.into()), ("file", id.into())],
+    )
+}

@@ -1,0 +1,130 @@
+//! Door-to-door visits (上门). [`list`] gives a phone all the data it needs offline, and [`visits`] records the reports that the
+//! phone uploads later. [`unreachable`](mod@unreachable) handles delivery by public notice to owners who were not reached.
+//! [`register`] documents both kinds of delivery.
+//!
+//! This module never reveals who has voted.
+
+pub(crate) mod photos;
+pub(crate) mod register;
+pub(crate) mod unreachable;
+pub(crate) mod visits;
+
+use std::collections::{BTreeSet, HashMap};
+
+use visits::Outcome;
+
+use crate::assembly::course::Phase;
+use crate::flows::voting::opening::deliveries::{self, Filter, SlipSummary};
+use crate::flows::voting::opening::slips;
+use crate::flows::voting::polls::Poll;
+use crate::flows::{CommunityAccess, Context, Error, Result};
+use crate::store::slip::{self, Slip};
+use crate::store::{account, visit};
+
+/// Number of households read per query.
+const BATCH_SIZE: i64 = 1000;
+
+/// A voter's household, with its slip and visits.
+pub(crate) struct Household {
+    /// The voter, the state of the slip and its deliveries.
+    pub(crate) summary: SlipSummary,
+    /// The id of the valid printed slip.
+    pub(crate) slip: Option<String>,
+    /// The slip's serial. The serial of a replacement slip is hidden until the voting ends, because somebody who has the lost
+    /// slip could use it together with the new serial.
+    pub(crate) serial: Option<String>,
+    /// The name of the person who delivered the slip.
+    pub(crate) deliverer: Option<String>,
+    /// The visits that were not withdrawn, oldest first.
+    pub(crate) visits: Vec<Visit>,
+}
+
+/// A visit to a household.
+pub(crate) struct Visit {
+    pub(crate) row: visit::Visit,
+    pub(crate) outcome: Outcome,
+    pub(crate) visitor: String,
+    /// Whether the visit contradicts the recorded delivery: the slip was handed over again, or was refused after its delivery.
+    pub(crate) has_conflict: bool,
+}
+
+/// Lists the households in the order of the roll, which is also the order of the visits. A canvasser sees only their assigned
+/// buildings.
+pub(crate) fn list(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, filter: Filter<'_>) -> Result<Vec<Household>> {
+    let mut households: Vec<Household> = Vec::new();
+    loop {
+        let after = households.last().map_or(0, |household| household.summary.number);
+        let page = deliveries::list(ctx, access, poll, filter, (after, BATCH_SIZE))?;
+        if page.is_empty() {
+            return Ok(households);
+        }
+        households.extend(load_households(ctx, poll, page)?);
+    }
+}
+
+/// Loads one household. Fails if the caller is a canvasser who is not assigned to its building.
+fn load(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, number: i64) -> Result<Household> {
+    let Some(summary) = deliveries::find_by_voter(ctx, access, poll, number)? else {
+        return Err(if access.allowed_buildings().is_some() {
+            crate::flows::Refusal::OtherBuilding.into()
+        } else {
+            Error::NotFound
+        });
+    };
+    load_households(ctx, poll, vec![summary])?.pop().ok_or(Error::NotFound)
+}
+
+fn group_by_voter<T>(rows: Vec<T>, number: impl Fn(&T) -> i64) -> HashMap<i64, Vec<T>> {
+    let mut groups: HashMap<i64, Vec<T>> = HashMap::new();
+    for row in rows {
+        groups.entry(number(&row)).or_default().push(row);
+    }
+    groups
+}
+
+/// Adds slips, visits and names to a page of voters. The page must be in the order of the roll.
+fn load_households(ctx: &mut Context<'_>, poll: &Poll, page: Vec<SlipSummary>) -> Result<Vec<Household>> {
+    let (Some(first), Some(last)) = (page.first(), page.last()) else { return Ok(Vec::new()) };
+    let (id, numbers) = (&poll.row.id, (first.number, last.number));
+    let visits = visit::list_in_range(ctx.conn, id, numbers)?;
+    let deliverers = page.iter().filter_map(SlipSummary::delivery).map(|record| record.row.handed_by.as_str());
+    let account_ids: BTreeSet<&str> = visits.iter().map(|row| row.visited_by.as_str()).chain(deliverers).collect();
+    let names: HashMap<String, String> = account::names(ctx.conn, &Vec::from_iter(account_ids))?.into_iter().collect();
+    let mut visits = group_by_voter(visits, |row| row.number);
+    let mut issued = group_by_voter(slip::list_in_range(ctx.conn, id, numbers)?, |row| row.number);
+    let to_household = |summary: SlipSummary| -> Result<Household> {
+        let issued_slips = issued.remove(&summary.number).unwrap_or_default();
+        let valid_slip = issued_slips.iter().find(|slip| slip.void_at.is_none() && slip.sent.is_none());
+        let slip_with_visible_serial = valid_slip.filter(|_| issued_slips.len() == 1 || poll.phase() > Phase::Open);
+        let rows = visits.remove(&summary.number).unwrap_or_default().into_iter().filter(|row| is_valid_visit(row, &summary));
+        let to_visit = |row: visit::Visit| -> Result<Visit> {
+            let outcome = row.outcome;
+            let visitor = names.get(&row.visited_by).cloned().unwrap_or_default();
+            Ok(Visit { has_conflict: has_conflict(&row, outcome, &summary, valid_slip), row, outcome, visitor })
+        };
+        Ok(Household {
+            slip: valid_slip.map(|slip| slip.id.clone()),
+            serial: slip_with_visible_serial
+                .map(|slip| slips::decrypt_serial(ctx, slip))
+                .transpose()?
+                .map(|serial| serial.grouped()),
+            deliverer: summary.delivery().and_then(|record| names.get(&record.row.handed_by).cloned()),
+            visits: rows.map(to_visit).collect::<Result<_, _>>()?,
+            summary,
+        })
+    };
+    page.into_iter().map(to_household).collect()
+}
+
+/// Whether a visit is still valid: neither the visit nor its delivery record was withdrawn.
+fn is_valid_visit(visit: &visit::Visit, summary: &SlipSummary) -> bool {
+    let mut retracted_records = summary.records.iter().filter(|record| record.retraction_reason.is_some());
+    visit.withdrawn_at.is_none() && retracted_records.all(|record| visit.delivery_id.as_ref() != Some(&record.row.id))
+}
+
+fn has_conflict(visit: &visit::Visit, outcome: Outcome, summary: &SlipSummary, valid: Option<&Slip>) -> bool {
+    if outcome == Outcome::Refused {
+        return summary.delivery().is_some_and(|record| record.row.handed_at < visit.visited_at);
+    }
+    visit.delivery_id.is_none() && valid.is_some_and(|slip| visit.slip_id.as_ref() == Some(&slip.id))
+}

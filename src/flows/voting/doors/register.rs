@@ -1,0 +1,76 @@
+//! The register of deliveries (送达登记表). For each voter, it shows how and to whom the slip was delivered, or the failed
+//! attempts.
+
+use std::collections::{BTreeSet, HashMap, HashSet};
+
+use crate::assembly::course::Phase;
+use crate::election::roll::UnitAddress;
+use crate::flows::accounts::audit::{self, Action};
+use crate::flows::voting::casting::participants;
+use crate::flows::voting::doors::Household;
+use crate::flows::voting::doors::photos::{self, PhotoRule};
+use crate::flows::voting::doors::unreachable::DeliveryNotices;
+use crate::flows::voting::doors::visits::Recipient;
+use crate::flows::voting::opening::deliveries::{self, Filter, State};
+use crate::flows::voting::polls::Poll;
+use crate::flows::{CommunityAccess, Context, Result};
+use crate::store::{Millis, account, paper};
+
+/// One voter's row in the delivery register.
+pub(crate) struct RegisterRow {
+    /// The household with its visits.
+    pub(crate) household: Household,
+    /// The person who received the slip, if recorded.
+    pub(crate) recipient: Recipient,
+    /// Whether the photo rule requires a photo of this delivery and there is none.
+    pub(crate) lacks_photo: bool,
+    /// If a public notice lists this flat: since when that notice has been posted.
+    pub(crate) notice_posted_since: Option<Millis>,
+    /// When the voter received a paper ballot, and the name of the person who handed it over.
+    pub(crate) paper_handover: Option<(Millis, String)>,
+}
+
+/// Returns when and by which account each voter was handed a paper. It must not show returned papers, as they reveal who voted.
+fn load_paper_handouts(ctx: &mut Context<'_>, poll: &Poll) -> Result<HashMap<i64, (Millis, String)>> {
+    let papers = paper::all(ctx.conn, &poll.row.id)?.into_iter();
+    Ok(papers.filter_map(|paper| paper.number.zip(paper.handed_at.zip(paper.handed_by))).collect())
+}
+
+/// Counts the voters who have no recorded delivery. After the count, voters who took part are excluded, because they clearly had
+/// their slip. Before the count they are included, because otherwise the number would tell staff who has voted.
+pub(crate) fn count_unreached_voters(ctx: &mut Context<'_>, poll: &Poll) -> Result<usize> {
+    let (notices, papers, mut count) = (DeliveryNotices::read(ctx, poll)?, load_paper_handouts(ctx, poll)?, 0_usize);
+    let voted =
+        if poll.phase() >= Phase::Counted { participants::participant_numbers(ctx, &poll.row.id)? } else { HashSet::new() };
+    deliveries::for_each_voter_unfiltered(ctx, &poll.row.id, |voter, state| {
+        let has_paper_or_voted = papers.contains_key(&voter.number) || voted.contains(&voter.number);
+        if matches!(state, State::Waiting | State::NotSent) && !has_paper_or_voted {
+            let unit = UnitAddress { building: voter.building, stair: voter.stair, room: voter.room };
+            count = count.saturating_add(notices.posted_since(&unit).is_none().into());
+        }
+        Ok(())
+    })?;
+    Ok(count)
+}
+
+/// Reads the register. The access is logged, because it shows names and signatures.
+pub(crate) fn read(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, filter: Filter<'_>) -> Result<Vec<RegisterRow>> {
+    let households = super::list(ctx, access, poll, filter)?;
+    let (notices, rule) = (DeliveryNotices::read(ctx, poll)?, photos::read_rule(ctx, poll)?);
+    let papers = load_paper_handouts(ctx, poll)?;
+    let accounts: BTreeSet<&str> = papers.values().map(|(_, account)| account.as_str()).collect();
+    let names: HashMap<String, String> = account::names(ctx.conn, &Vec::from_iter(accounts))?.into_iter().collect();
+    audit::record_in_community(ctx, access, Action::LookedAtDeliveries, &poll.row.id, &[("voters", households.len().into())])?;
+    let to_row = |household: Household| -> Result<RegisterRow> {
+        let delivery = household.summary.delivery().map(|record| &record.row.id);
+        let visit = delivery.and_then(|id| household.visits.iter().find(|visit| visit.row.delivery_id.as_ref() == Some(id)));
+        let recipient = visit.map(|visit| Recipient::decrypt(ctx, &visit.row)).transpose()?.unwrap_or_default();
+        let photo_required = rule == PhotoRule::Always || rule == PhotoRule::Unsigned && !recipient.has_signed();
+        let lacks_photo = delivery.is_some() && photo_required && visit.is_none_or(|visit| !visit.row.has_photo);
+        let notice_posted_since = notices.posted_since(&household.summary.unit);
+        let paper_handover =
+            papers.get(&household.summary.number).map(|(at, by)| (*at, names.get(by).cloned().unwrap_or_default()));
+        Ok(RegisterRow { household, recipient, lacks_photo, notice_posted_since, paper_handover })
+    };
+    households.into_iter().map(to_row).collect()
+}

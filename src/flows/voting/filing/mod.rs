@@ -1,0 +1,163 @@
+//! Filing a result (备案): the checklist, the minutes, and the communication between the staff and the filing office.
+
+pub(crate) mod figures;
+
+use serde::{Deserialize, Serialize};
+
+use crate::assembly::course::Phase;
+use crate::assembly::filing::list_papers;
+use crate::assembly::notice::Kind;
+use crate::election::language::Text;
+use crate::flows::accounts::audit::{self, Action};
+use crate::flows::base::fields;
+use crate::flows::voting::memos::{self, Memo, MemoContent};
+use crate::flows::voting::polls::{self, Poll};
+use crate::flows::voting::{documents, notices, paper, review};
+use crate::flows::{CommunityAccess, Context, Error, Refusal, Result};
+use crate::store::memo::MemoKind;
+use crate::store::{Millis, count, memo};
+
+/// The folder with the office's written answers.
+pub(crate) const ANSWER_FOLDER: &str = "answer";
+
+/// The parts of the minutes that staff enter by hand.
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct Minutes {
+    /// Who chaired the meeting.
+    pub(crate) host: String,
+    /// Who wrote the minutes.
+    pub(crate) recorder: String,
+    /// The guests who attended on behalf of the subdistrict office, the community and other bodies.
+    pub(crate) guests: String,
+    pub(crate) remarks: String,
+}
+
+impl MemoContent for Minutes {
+    const KIND: MemoKind = MemoKind::Minutes;
+    const ACTION: Action = Action::MinutesWritten;
+}
+
+/// The kind of interaction with the filing office.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum OfficeEvent {
+    /// The office asks for another document, which is added to the checklist.
+    Asked,
+    HandedIn,
+    /// The office returned the filing for correction (退回补正).
+    Returned,
+    Accepted,
+    Refused,
+}
+
+/// One interaction with the filing office: a request from the office, a submission to it, or its decision.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct OfficeExchange {
+    pub(crate) event: OfficeEvent,
+    pub(crate) at: Millis,
+    pub(crate) office: String,
+    /// Depending on the event: the requested document, the office's reason, or the number of the office's receipt.
+    pub(crate) text: String,
+}
+
+impl MemoContent for OfficeExchange {
+    const KIND: MemoKind = MemoKind::Office;
+    const ACTION: Action = Action::DealingRecorded;
+}
+
+pub(crate) struct ChecklistItem {
+    /// The folder to which the document is uploaded.
+    pub(crate) folder: String,
+    /// The document's name in Chinese and English.
+    pub(crate) name: Text<String>,
+}
+
+/// The checklist: the documents that the items and the rule set require, then those that the office asked for.
+pub(crate) fn checklist(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<ChecklistItem>> {
+    let standard_docs = list_papers(&poll.items, poll.rules.rules()).into_iter();
+    let standard_docs =
+        standard_docs.map(|paper| ChecklistItem { folder: paper.key.to_owned(), name: paper.name.map(str::to_owned) });
+    let office_requests = list_office_exchanges(ctx, poll)?.into_iter().filter(|memo| memo.content.event == OfficeEvent::Asked);
+    let requested_items =
+        office_requests.map(|memo| ChecklistItem { folder: memo.id, name: [memo.content.text.clone(), memo.content.text] });
+    Ok(standard_docs.chain(requested_items).collect())
+}
+
+/// Lists the steps still needed for filing, other than the checklist's documents. Each has a code and a Chinese and English text.
+pub(crate) fn list_missing_steps(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<(&'static str, Text<String>)>> {
+    let mut is_result_posted = false;
+    for notice in notices::page(ctx, poll, "", i64::MAX)?.iter().filter(|notice| notice.text.kind == Kind::Result) {
+        is_result_posted |= !notices::list_postings(ctx, notice, "", 1)?.is_empty();
+    }
+    let lacks_box_record = paper::state(ctx, poll)?.serials.returned > 0
+        && (paper::boxes::list(ctx, poll)?.is_empty() || documents::list(ctx, poll, documents::BALLOT_BOX_FOLDER)?.is_empty());
+    let checks = [
+        (!matches!(poll.phase(), Phase::Final | Phase::Filed), "not_final", ["结果还没有生效", "The result is not final yet"]),
+        (!is_result_posted, "result_not_posted", ["结果公告还没有张贴照片", "The notice of the result has no photo yet"]),
+        (polls::count_open_objections(ctx, poll)? > 0, "objections", ["还有异议没有答复", "Objections are unanswered"]),
+        (lacks_box_record, "boxes", ["缺开箱记录或开箱照片", "The opening of the boxes has no record or no photo"]),
+    ];
+    let checks =
+        checks.into_iter().filter_map(|(applies, code, messages)| applies.then_some((code, messages.map(str::to_owned))));
+    let findings = review::review(ctx, poll, review::ReviewOptions::default())?.into_iter().map(|concern| concern.finding);
+    // A result notice without any photo is already reported as `result_not_posted`.
+    let findings = findings.filter(|finding| is_result_posted || finding.notice() != Some(Kind::Result));
+    Ok(checks.chain(findings.map(|finding| (finding.code(), finding.words()))).collect())
+}
+
+/// The latest version of the minutes.
+pub(crate) fn read_minutes(ctx: &mut Context<'_>, poll: &Poll) -> Result<Minutes> {
+    Ok(memos::list(ctx, poll)?.pop().map(|memo| memo.content).unwrap_or_default())
+}
+
+/// Stores the minutes. Earlier versions are kept.
+pub(crate) fn write_minutes(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, new: &Minutes) -> Result<()> {
+    let (host, recorder) =
+        (fields::line("host", &new.host, fields::MAX_NAME_LEN), fields::line("recorder", &new.recorder, fields::MAX_NAME_LEN));
+    let (guests, remarks) =
+        (fields::text_or_empty("guests", &new.guests, 500), fields::text_or_empty("remarks", &new.remarks, 4_000));
+    fields::accept_all!(host, recorder, guests, remarks);
+    memos::add(ctx, access, poll, &Minutes { host, recorder, guests, remarks })
+}
+
+/// Lists the exchanges with the filing office, in the order in which they were recorded.
+pub(crate) fn list_office_exchanges(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Memo<OfficeExchange>>> {
+    memos::list(ctx, poll)
+}
+
+/// Records an exchange with the filing office. This is also allowed after filing, because the office can revoke a filing. Before
+/// the poll has a result, only requests for documents can be recorded.
+pub(crate) fn record_office_exchange(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    new: &OfficeExchange,
+) -> Result<()> {
+    let office = fields::line("office", &new.office, 100);
+    let text = match new.event {
+        OfficeEvent::Asked => fields::line("text", &new.text, 60),
+        OfficeEvent::Returned | OfficeEvent::Refused => fields::text("text", &new.text, 1_000),
+        OfficeEvent::HandedIn | OfficeEvent::Accepted => fields::text_or_empty("text", &new.text, 1_000),
+    };
+    fields::accept_all!(office, text);
+    if !(0..=ctx.now).contains(&new.at) {
+        return Err(fields::invalid_field("at", "unknown", ["请填今天或以前的日期", "This must be today or an earlier day"]));
+    }
+    if new.event != OfficeEvent::Asked && count::outcome(ctx.conn, &poll.row.id)?.is_none() {
+        return Err(Refusal::NotCounted.into());
+    }
+    memos::add(ctx, access, poll, &OfficeExchange { office, text, ..*new })
+}
+
+/// Deletes a wrongly recorded exchange with the filing office, and its uploads. Fails once the result is filed.
+pub(crate) fn remove_office_exchange(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, id: &str) -> Result<()> {
+    list_office_exchanges(ctx, poll)?.iter().find(|memo| memo.id == id).ok_or(Error::NotFound)?;
+    if poll.phase() == Phase::Filed {
+        return Err(Refusal::DocumentsFixed.into());
+    }
+    for file in documents::list(ctx, poll, id)? {
+        documents::remove(ctx, access, poll, id, &file.id)?;
+    }
+    memo::remove(ctx.conn, id)?;
+    audit::record_in_community(ctx, access, Action::DealingRemoved, &poll.row.id, &[("memo", id.into())])
+}

@@ -1,0 +1,150 @@
+//! Review of nominations (资格审查) by the preparatory group.
+
+use zeroize::Zeroizing;
+
+use crate::assembly::course::Actor;
+use crate::assembly::message::set::Decision;
+use crate::assembly::nomination::review::{Person, Reason, Review, Verdict};
+use crate::assembly::pasted::clean_text;
+use crate::assembly::role::Role as Office;
+use crate::assembly::roll_import::typed;
+use crate::election::roll::UnitAddress;
+use crate::flows::accounts::audit::{self, Action};
+use crate::flows::base::files::{self, Kind, Owner};
+use crate::flows::owners::messages;
+use crate::flows::voting::nominations::entry::lock;
+use crate::flows::voting::nominations::offices::{nominee_accounts, staff_by_phones};
+use crate::flows::voting::nominations::{StoredNomination, convert_refusal, load};
+use crate::flows::voting::polls;
+use crate::flows::{CommunityAccess, Context, FieldFault, Refusal, Result};
+use crate::store::file::File;
+use crate::store::membership;
+use crate::store::membership::Role;
+use crate::store::nomination::{self, Nomination as Row, NominationStatus};
+
+/// A page of a poll's nominations without personal data, oldest first.
+pub(crate) fn page(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &str, after: &str, limit: i64) -> Result<Vec<Row>> {
+    let poll = polls::load(ctx, access, poll)?;
+    Ok(nomination::page(ctx.conn, &poll.row.id, after, limit)?)
+}
+
+/// The nominee's name and flat; `None` once erased.
+pub(crate) fn nominee(ctx: &Context<'_>, row: &Row) -> Result<Option<(Zeroizing<String>, UnitAddress)>> {
+    let content = StoredNomination::open(ctx, row.clone())?.content;
+    let form = content.as_ref().map(|content| content.nomination.form());
+    Ok(form.map(|form| (Zeroizing::new(form.name.clone()), form.unit.clone())))
+}
+
+/// The nominee's name, for searching; `None` once erased.
+pub(crate) fn nominee_name(ctx: &Context<'_>, row: &Row) -> Result<Option<Zeroizing<String>>> {
+    Ok(nominee(ctx, row)?.map(|(name, _)| Zeroizing::new(typed::name(&name))))
+}
+
+/// A nomination with all the information needed to review it.
+pub(crate) struct NominationDetails {
+    pub(crate) stored: StoredNomination,
+    /// The positions that the nominee currently holds and must give up. They are found by phone number.
+    pub(crate) offices: Vec<Office>,
+    /// The roles of staff members who have the same name as the nominee and could be the same person.
+    pub(crate) same_name_roles: Vec<Role>,
+    pub(crate) photos: Vec<File>,
+}
+
+/// Returns everything about a nomination. The access is recorded in the audit log.
+pub(crate) fn get_details(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &str, id: &str) -> Result<NominationDetails> {
+    let poll = polls::load(ctx, access, poll)?;
+    let stored = load(ctx, &poll, id)?;
+    audit::record_in_community(ctx, access, Action::LookedAtNomination, id, &[("poll", poll.row.id.as_str().into())])?;
+    let phone = stored.content.as_ref().and_then(|content| content.phone.clone());
+    let matching_staff = match &phone {
+        Some(phone) => staff_by_phones(ctx, access.community(), &[phone.as_str()])?,
+        None => Vec::new(),
+    };
+    let offices = matching_staff.into_iter().flat_map(|member| member.offices).collect();
+    let name = stored.content.as_ref().map(|content| content.nomination.form().name.clone());
+    let staff = membership::page(ctx.conn, access.community(), ("", ""), 1000)?;
+    let same_name = staff.into_iter().filter(|member| Some(&member.name) == name.as_ref());
+    let same_name = same_name.map(|member| member.membership.role).collect();
+    let photos = files::list(ctx, Owner(Kind::Nomination, id))?;
+    Ok(NominationDetails { stored, offices, same_name_roles: same_name, photos })
+}
+
+/// Returns a photo. The access is recorded in the audit log.
+pub(crate) fn get_photo(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &str,
+    (id, photo): (&str, &str),
+) -> Result<(File, Zeroizing<Vec<u8>>)> {
+    let poll = polls::load(ctx, access, poll)?;
+    load(ctx, &poll, id)?;
+    let file_and_bytes = files::open(ctx, Owner(Kind::Nomination, id), photo)?;
+    let details = [("poll", poll.row.id.as_str().into()), ("photo", photo.into())];
+    audit::record_in_community(ctx, access, Action::LookedAtNomination, id, &details)?;
+    Ok(file_and_bytes)
+}
+
+fn parse_reason(name: &str) -> Result<Reason, Refusal> {
+    let parsed = serde_json::from_value(name.into());
+    parsed.map_err(|_| Refusal::Field { field: "reasons", reason: FieldFault::Unknown })
+}
+
+/// Adds a review. A review that accepts the nomination has no reasons. A review that rejects it needs at least one.
+pub(crate) fn review(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &str,
+    nomination: (&str, i64),
+    (accepts, reasons, note): (bool, &[String], &str),
+) -> Result<StoredNomination> {
+    let (mut stored, poll) = lock(ctx, access, poll, nomination)?;
+    let mut content = stored.content()?;
+    if !content.identified.is_sufficient() {
+        return Err(Refusal::NotIdentified.into());
+    }
+    let reasons = reasons.iter().map(|name| parse_reason(name)).collect::<Result<Vec<Reason>, Refusal>>()?;
+    let verdict = match (accepts, reasons.is_empty()) {
+        (true, true) => Verdict::Accept,
+        (true, false) => return Err(Refusal::Field { field: "reasons", reason: FieldFault::Unknown }.into()),
+        (false, _) => Verdict::Reject(reasons),
+    };
+    let Actor::Person(role) = access.actor() else { return Err(Refusal::Forbidden.into()) };
+    let review = Review { by: Person(access.caller().account.clone()), role, at: ctx.now, verdict, note: clean_text(note) };
+    let nominees: Vec<Person> = nominee_accounts(ctx, &poll)?.into_iter().map(Person).collect();
+    content.nomination = content.nomination.review(review, &nominees, poll.phase()).map_err(convert_refusal)?;
+    let (previous_status, phone) = (stored.row.standing, content.phone.clone());
+    stored.save_content(ctx, content)?;
+    let decision = match stored.row.standing {
+        status if status == previous_status => None,
+        NominationStatus::Accepted => Some(Decision::NominationAccepted),
+        NominationStatus::Rejected => Some(Decision::NominationRejected),
+        NominationStatus::AwaitsConsent | NominationStatus::InReview | NominationStatus::Withdrawn => None,
+    };
+    if let Some((decision, phone)) = decision.zip(phone) {
+        messages::notify_of_decision(ctx, access.community(), decision, &phone, &[])?;
+    }
+    let details = [("poll", poll.row.id.as_str().into()), ("accepts", accepts.into())];
+    audit::record_in_community(ctx, access, Action::NominationReviewed, &stored.row.id, &details)?;
+    Ok(stored)
+}
+
+/// Resets a nomination's reviews. This is used after an objection or when new facts become known.
+pub(crate) fn reset_reviews(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &str,
+    nomination: (&str, i64),
+) -> Result<StoredNomination> {
+    let (mut stored, poll) = lock(ctx, access, poll, nomination)?;
+    let mut content = stored.content()?;
+    content.nomination = content.nomination.reopen(poll.phase()).map_err(convert_refusal)?;
+    stored.save_content(ctx, content)?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::NominationReopened,
+        &stored.row.id,
+        &[("poll", poll.row.id.as_str().into())],
+    )?;
+    Ok(stored)
+}

@@ -1,0 +1,83 @@
+//! Notices (公告). A notice is drafted from the poll's data, frozen, posted on boards and photographed there.
+//!
+//! Only staff can see a draft. A frozen notice is public, is identified by its digest, and never changes; a mistake is corrected
+//! by another notice that refers to it. Before a notice is frozen, its digests and voting dates are compared with the poll's, so
+//! that no outdated notice is posted.
+
+mod annex;
+mod current;
+mod duties;
+mod posting;
+mod prefill;
+mod write;
+
+pub(crate) use annex::{Annex, Audience, ResultFigures, list_annexes, read_result};
+pub(crate) use current::{CurrentNotice, find_current_notice};
+pub(crate) use duties::{PostingStatus, RequiredNotice, find_nomination_dates, list_required_notices};
+pub(crate) use posting::{PostingCheck, list_postings, open_photo, posting_summary, record_posting_check};
+pub(crate) use write::{DraftUpdate, create, discard, find_latest_places, freeze, list_draft_faults, update, warnings};
+
+use crate::assembly::notice;
+use crate::crypto::hash::Digest;
+use crate::flows::base::column;
+use crate::flows::voting::polls::{self, Poll};
+use crate::flows::{CommunityAccess, Context, Error, Result, ResultExt as _};
+use crate::store::notice as rows;
+
+/// A notice with its parsed columns.
+#[derive(Debug)]
+pub(crate) struct Notice {
+    pub(crate) row: rows::Notice,
+    /// The notice's text, which is either a draft or frozen.
+    pub(crate) text: notice::Notice,
+    /// The places where the notice must be posted.
+    pub(crate) places: Vec<String>,
+    /// Digests of the frozen notices that correct this notice.
+    pub(crate) corrected_by: Vec<String>,
+}
+
+impl Notice {
+    fn from_row(ctx: &mut Context<'_>, row: rows::Notice) -> Result<Self> {
+        let text = column::from_json("notices.text", &row.text)?;
+        let places = column::from_json("notices.places", &row.places)?;
+        let corrected_by = match &row.digest {
+            Some(digest) => rows::corrections(ctx.conn, digest)?,
+            None => Vec::new(),
+        };
+        Ok(Self { row, text, places, corrected_by })
+    }
+
+    /// SHA-256 of the frozen text.
+    fn digest(&self) -> Result<Option<Digest>> {
+        let digest = self.row.digest.as_deref().map(str::parse);
+        Ok(digest.transpose().or_fault("invalid digest")?)
+    }
+}
+
+/// A page of a poll's notices, oldest first.
+pub(crate) fn page(ctx: &mut Context<'_>, poll: &Poll, after: &str, limit: i64) -> Result<Vec<Notice>> {
+    let page_rows = rows::page(ctx.conn, &poll.row.id, false, after, limit)?;
+    page_rows.into_iter().map(|row| Notice::from_row(ctx, row)).collect()
+}
+
+pub(crate) fn load(ctx: &mut Context<'_>, poll: &Poll, id: &str) -> Result<Notice> {
+    let row = rows::by_id(ctx.conn, &poll.row.id, id)?.ok_or(Error::NotFound)?;
+    Notice::from_row(ctx, row)
+}
+
+/// A page of the frozen notices of a public poll, oldest first.
+pub(crate) fn public_page(ctx: &mut Context<'_>, poll: &str, after: &str, limit: i64) -> Result<Vec<Notice>> {
+    let (poll, _) = polls::load_public(ctx, poll)?;
+    let page_rows = rows::page(ctx.conn, &poll.row.id, true, after, limit)?;
+    page_rows.into_iter().map(|row| Notice::from_row(ctx, row)).collect()
+}
+
+/// Loads a frozen notice by its digest. This works even for a cancelled poll, because the printed notice may still be on a board.
+pub(crate) fn load_public(ctx: &mut Context<'_>, digest: &str) -> Result<Notice> {
+    let row = rows::by_digest(ctx.conn, digest)?.ok_or(Error::NotFound)?;
+    if row.kind == notice::Kind::Candidates {
+        let poll = polls::load_as_system(ctx, &row.poll_id)?;
+        polls::check_candidates_public(ctx, &poll)?;
+    }
+    Notice::from_row(ctx, row)
+}

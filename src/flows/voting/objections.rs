@@ -1,0 +1,255 @@
+//! Objections (异议): anybody can object to what a poll publishes, without an account. The preparatory group answers with a
+//! reason.
+//!
+//! What the objector writes is a sealed [`Statement`]; only a summary is published with the answer.
+//!
+//! An unanswered objection blocks the poll's next step ([`Course`](crate::assembly::course::Course)). After the announcement, an
+//! objection can no longer change the roll or the lists. Its answer then states the maximum weight that it could affect, which is
+//! used by [`material_to_matter`](crate::election::outcome::material_to_matter).
+
+use crate::assembly::course::Phase;
+use crate::assembly::message::set::Decision;
+use crate::assembly::roll_import::typed;
+use crate::election::weight::Weight;
+use crate::flows::accounts::audit::{self, Action};
+use crate::flows::base::fields;
+use crate::flows::base::statement::{
+    DUPLICATE_CHECK_LIMIT, Locations, MAX_SUMMARY_LEN, MAX_TEXT_LEN, MAX_UNANSWERED, Objector, Statement,
+};
+use crate::flows::base::submission_limits::Submitter;
+use crate::flows::owners::messages;
+use crate::flows::voting::polls::{self, Poll};
+use crate::flows::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, StorageLocation};
+use crate::store::TextEnum;
+use crate::store::objection::{self, Objection, ObjectionTopic};
+
+/// The column that stores the objector's sealed name and contact data.
+const PERSON_COLUMN: &str = "objections.person";
+/// The column that stores the objector's sealed text.
+const TEXT_COLUMN: &str = "objections.text";
+
+#[derive(Clone)]
+pub(crate) struct ObjectionInput {
+    /// The topic: which publication the objection is about.
+    pub(crate) about: String,
+    pub(crate) statement: Statement,
+}
+
+fn locations(id: &str) -> Locations<'_> {
+    [StorageLocation(PERSON_COLUMN, id), StorageLocation(TEXT_COLUMN, id)]
+}
+
+fn open_statement(ctx: &Context<'_>, objection: &Objection) -> Result<Statement> {
+    Statement::open(ctx, locations(&objection.id), &objection.person, &objection.text)
+}
+
+/// Whether the objection's topic has been published. Objections to ballots are possible once the voting has begun.
+fn is_published(poll: &Poll, topic: ObjectionTopic) -> bool {
+    match topic {
+        ObjectionTopic::Roll => poll.course.roll().is_some(),
+        ObjectionTopic::Candidates => poll.course.candidates().is_some(),
+        ObjectionTopic::Notice => poll.course.announced().is_some(),
+        ObjectionTopic::Ballot => poll.phase() >= Phase::Open,
+        ObjectionTopic::Result => poll.course.result().is_some(),
+    }
+}
+
+/// Submits an objection and returns its number. The answer is later published under this number. The response is the same for
+/// every objector. An exact duplicate of an unanswered objection gets the existing number.
+pub(crate) fn submit(ctx: &mut Context<'_>, poll: &str, new: &ObjectionInput, submitter: Submitter) -> Result<i64> {
+    let (unlocked_poll, community) = polls::load_public(ctx, poll)?;
+    // Lock the poll, so that a step that counts open objections cannot run at the same time.
+    let poll = polls::lock_as_system(ctx, &unlocked_poll.row.id)?;
+    let topic = fields::parse_enum::<ObjectionTopic>("about", &new.about)?;
+    let statement = new.statement.validate()?;
+    // No new objections are accepted after the deadline. Only earlier objections that are unanswered can still delay the result.
+    let is_past_deadline =
+        poll.phase() == Phase::Published && polls::objection_deadline(&poll).is_some_and(|until| ctx.now >= until);
+    if is_past_deadline || poll.phase() >= Phase::Final {
+        return Err(Refusal::ObjectionsOver.into());
+    }
+    if !is_published(&poll, topic) {
+        return Err(Refusal::NotPublished.into());
+    }
+    let masked = statement.masked_name();
+    for previous_row in objection::newest_unanswered(ctx.conn, &poll.row.id, (topic, &masked), DUPLICATE_CHECK_LIMIT)? {
+        if open_statement(ctx, &previous_row)? == statement {
+            return Ok(previous_row.number);
+        }
+    }
+    // Objections to ballots (我没投过) have a separate limit of the same size.
+    let same_quota_topics: Vec<ObjectionTopic> = ObjectionTopic::ALL
+        .iter()
+        .copied()
+        .filter(|other| (*other == ObjectionTopic::Ballot) == (topic == ObjectionTopic::Ballot))
+        .collect();
+    if !submitter.may_submit(objection::count_unanswered(ctx.conn, &poll.row.id, &same_quota_topics)?, MAX_UNANSWERED) {
+        return Err(Refusal::TooManyObjections.into());
+    }
+    let number = objection::reserve_next_number(ctx.conn, &poll.row.id)?.ok_or(Error::NotFound)?;
+    let id = ctx.new_id();
+    let [person, text] = statement.seal(ctx, locations(&id))?;
+    let row = Objection {
+        poll_id: poll.row.id.clone(),
+        number,
+        version: 1,
+        about: topic,
+        state: poll.phase(),
+        at: ctx.now,
+        masked_name: masked,
+        person,
+        text,
+        answered_at: None,
+        decision: None,
+        summary: None,
+        answer: None,
+        disputed_people: None,
+        disputed_area: None,
+        id,
+    };
+    objection::add(ctx.conn, &row)?;
+    let details = [("number", number.into()), ("about", topic.as_str().into())];
+    audit::record(ctx, &community.id, None, Action::ObjectionRaised, &poll.row.id, &details)?;
+    Ok(number)
+}
+
+/// Returns a page of a poll's objections with numbers greater than `after`.
+pub(crate) fn page(ctx: &mut Context<'_>, poll: &Poll, answered: Option<bool>, after: i64, limit: i64) -> Result<Vec<Objection>> {
+    Ok(objection::page(ctx.conn, &poll.row.id, answered, after, limit)?)
+}
+
+pub(crate) fn find(ctx: &mut Context<'_>, poll: &Poll, number: i64) -> Result<Objection> {
+    objection::by_number(ctx.conn, &poll.row.id, number)?.ok_or(Error::NotFound)
+}
+
+/// The objector's name, normalised like names on the roll, for searching.
+pub(crate) fn objector_name(ctx: &Context<'_>, objection: &Objection) -> Result<zeroize::Zeroizing<String>> {
+    Ok(zeroize::Zeroizing::new(typed::name(&decrypt_objector(ctx, objection)?.name)))
+}
+
+fn decrypt_objector(ctx: &Context<'_>, objection: &Objection) -> Result<Objector> {
+    Ok(ctx.vault.open_json(StorageLocation(PERSON_COLUMN, &objection.id), &objection.person)?)
+}
+
+/// Returns the objector and the text. The access is recorded in the audit log first.
+pub(crate) fn get_details(ctx: &mut Context<'_>, access: &CommunityAccess, objection: &Objection) -> Result<Statement> {
+    let details = [("number", objection.number.into())];
+    audit::record_in_community(ctx, access, Action::LookedAtObjection, &objection.poll_id, &details)?;
+    open_statement(ctx, objection)
+}
+
+/// An answer to an objection. All of its fields are published.
+#[derive(Debug, Clone)]
+pub(crate) struct Answer {
+    /// The decision: `upheld`, `partly` or `rejected`.
+    pub(crate) decision: String,
+    /// A summary of the objection, without names.
+    pub(crate) summary: String,
+    /// The answer and its reason.
+    pub(crate) answer: String,
+    /// The maximum weight (people and area) that the objection could affect. Only set for objections made after the announcement.
+    pub(crate) disputed: Option<Weight>,
+}
+
+/// Answers an objection or replaces its answer, unless somebody else changed it since `version`.
+pub(crate) fn answer(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    (number, version): (i64, i64),
+    answer: &Answer,
+) -> Result<Objection> {
+    let mut row = find(ctx, poll, number)?;
+    let decision = fields::parse_enum("decision", &answer.decision)?;
+    let (summary, text) =
+        (fields::line("summary", &answer.summary, MAX_SUMMARY_LEN), fields::text("answer", &answer.answer, MAX_TEXT_LEN));
+    fields::accept_all!(summary, text);
+    (row.summary, row.answer) = (Some(summary), Some(text));
+    let is_new_decision = row.decision.replace(decision) != Some(decision);
+    row.answered_at = Some(ctx.now);
+    (row.disputed_people, row.disputed_area) = match (is_after_announcement(&row), answer.disputed) {
+        (false, None) => (None, None),
+        (true, Some(disputed)) => disputed_columns(ctx, poll, disputed)?,
+        // Before the announcement, the roll and the lists can still be corrected. After it, the answer must state the maximum
+        // weight that the objection could affect.
+        (true, None) => return Err(Refusal::Field { field: "disputed", reason: FieldFault::Empty }.into()),
+        (false, Some(_)) => return Err(Refusal::Field { field: "disputed", reason: FieldFault::Unknown }.into()),
+    };
+    row.version = version;
+    if !objection::save_answer(ctx.conn, &row)? {
+        return Err(Refusal::Stale.into());
+    }
+    row.version = version.saturating_add(1);
+    if is_new_decision {
+        notify_objector(ctx, access, &row)?;
+    }
+    let details = [("number", number.into()), ("decision", answer.decision.as_str().into())];
+    audit::record_in_community(ctx, access, Action::ObjectionAnswered, &poll.row.id, &details)?;
+    Ok(row)
+}
+
+/// Tells the objector that there is an answer. An objector whose details cannot be read must not keep the poll from going on.
+fn notify_objector(ctx: &mut Context<'_>, access: &CommunityAccess, objection: &Objection) -> Result<()> {
+    match decrypt_objector(ctx, objection) {
+        Ok(objector) => {
+            let number = objection.number.to_string();
+            let values = [("number", number.as_str())];
+            messages::notify_of_decision(ctx, access.community(), Decision::ObjectionAnswered, &objector.contact, &values)
+        }
+        Err(error) => {
+            tracing::error!(%error, "an objector's contact cannot be read");
+            Ok(())
+        }
+    }
+}
+
+/// Gives the same answer to all of these objections that are still unanswered, and returns their numbers. `disputed` is stored
+/// only for those submitted after the announcement.
+pub(crate) fn answer_many(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    numbers: &[i64],
+    template: &Answer,
+) -> Result<Vec<i64>> {
+    if numbers.is_empty() || i64::try_from(numbers.len()).unwrap_or(i64::MAX) > MAX_UNANSWERED {
+        let reason = if numbers.is_empty() { FieldFault::Empty } else { FieldFault::Large };
+        return Err(Refusal::Field { field: "numbers", reason }.into());
+    }
+    let mut answered = Vec::new();
+    for &number in numbers {
+        let unknown_error = Refusal::Field { field: "numbers", reason: FieldFault::Unknown };
+        let row = objection::by_number(ctx.conn, &poll.row.id, number)?.ok_or(unknown_error)?;
+        if row.answered_at.is_none() {
+            let adjusted_answer =
+                Answer { disputed: template.disputed.filter(|_| is_after_announcement(&row)), ..template.clone() };
+            answered.push(answer(ctx, access, poll, (number, row.version), &adjusted_answer)?.number);
+        }
+    }
+    Ok(answered)
+}
+
+/// Erases the objectors' details and texts. The published answers are kept.
+pub(in crate::flows) fn erase_objectors(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
+    for row in page(ctx, poll, None, 0, i64::MAX)? {
+        let [person, text] = Statement::erased().seal(ctx, locations(&row.id))?;
+        objection::erase(ctx.conn, &row.id, &person, &text)?;
+    }
+    Ok(())
+}
+
+/// Whether the objection came after the announcement, when roll and lists could no longer be corrected.
+pub(crate) fn is_after_announcement(objection: &Objection) -> bool {
+    objection.state >= Phase::Announced
+}
+
+/// Converts the disputed weight to column values. Refused if it exceeds the roll's total.
+fn disputed_columns(ctx: &mut Context<'_>, poll: &Poll, disputed: Weight) -> Result<(Option<i64>, Option<i64>)> {
+    let fault = Refusal::Field { field: "disputed", reason: FieldFault::Large };
+    let version = poll.row.roll_version_id.as_deref().ok_or(Fault::Impossible("an announced poll without a roll"))?;
+    if !disputed.within(polls::load_voter_list(ctx, poll, version)?.entitled()) {
+        return Err(fault.into());
+    }
+    let column = |number: u64| i64::try_from(number).map_err(|_| fault);
+    Ok((Some(column(disputed.people)?), Some(column(disputed.area)?)))
+}

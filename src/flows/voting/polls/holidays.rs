@@ -1,0 +1,111 @@
+//! Adds the operator's holidays to rule sets for years that are not built in, and finds polls that lack a year's holidays.
+//!
+//! Holidays are added only while no date depends on them: when the poll is created, when its rules are chosen, and (for years
+//! that are still missing) when its roll is published. After that the rules are fixed. If they lack a year, no result becomes
+//! final automatically. The chair must then move the poll back to draft or, if the meeting is already announced, continue by
+//! giving a public reason.
+
+use crate::assembly::course::{PeriodDates, Phase};
+use crate::election::rules::{CalendarFault, HolidayTable, RuleSet};
+use crate::election::time::DAY_MS;
+use crate::flows::Result;
+use crate::flows::accounts::estate_rules::{holiday_table_error, rules_for_region};
+use crate::flows::voting::polls::{Context, Fault, Poll};
+use crate::store::{Connection, Millis, poll};
+
+/// How far beyond a poll's last known period to check for missing holidays, in milliseconds. This gives time to add them.
+const LOOKAHEAD_MS: Millis = 60 * DAY_MS;
+
+/// The states in which the rules are fixed and still used to compute dates.
+const RUNNING_PHASES: [Phase; 8] = [
+    Phase::RollPublished,
+    Phase::Nominating,
+    Phase::CandidatesPublished,
+    Phase::Announced,
+    Phase::Open,
+    Phase::Closed,
+    Phase::Counted,
+    Phase::Published,
+];
+
+/// Adds holidays for the years that a rule set does not cover. The rule set must not be fixed yet.
+pub(crate) fn add_missing_holidays(ctx: &Context<'_>, rules: &str) -> Result<String> {
+    ctx.holidays.map_or_else(|| Ok(rules.to_owned()), |table| table.completed(rules).map_err(holiday_table_error))
+}
+
+/// A running poll whose dates could fall in a year for which its rule set has no holidays.
+pub(crate) struct MissingHolidays {
+    pub(crate) poll: String,
+    pub(crate) year: i16,
+    /// Whether the poll can still return to the draft state and get the missing holidays.
+    pub(crate) is_fixable: bool,
+}
+
+/// Finds all polls that lack holiday data for some year. Also returns the year for which a new poll would lack it, if any.
+pub(crate) fn find_missing_holidays(
+    conn: &mut Connection,
+    now: Millis,
+    table: Option<&HolidayTable>,
+) -> Result<(Vec<MissingHolidays>, Option<i16>)> {
+    let mut polls = Vec::new();
+    for phase in RUNNING_PHASES {
+        for id in poll::ids_by_state(conn, phase)? {
+            let row = poll::by_id(conn, &id)?.ok_or(Fault::Impossible("a poll that is gone"))?;
+            let poll = Poll::from_row(row)?;
+            if let Some(year) = missing_holiday_year(&poll, now) {
+                polls.push(MissingHolidays { poll: id, year, is_fixable: phase < Phase::Announced });
+            }
+        }
+    }
+    Ok((polls, missing_year_for_new_polls(now, table)?))
+}
+
+/// Returns the first year without holiday data. It searches from now until [`LOOKAHEAD_MS`] after the last known period.
+fn missing_holiday_year(poll: &Poll, now: Millis) -> Option<i16> {
+    let mut until = poll.course.ends().unwrap_or(now).max(now);
+    for PeriodDates { began, ends, .. } in poll.timetable() {
+        match ends {
+            Ok((_, end)) => until = until.max(end),
+            Err(CalendarFault::NoTable(year)) => return Some(year),
+            Err(CalendarFault::OutOfRange) => until = until.max(began),
+        }
+    }
+    first_missing_year(&poll.rules, now, until)
+}
+
+fn missing_year_for_new_polls(now: Millis, table: Option<&HolidayTable>) -> Result<Option<i16>> {
+    let text = rules_for_region(table, "national")?;
+    let rules = RuleSet::parse(text.as_bytes()).map_err(holiday_table_error)?;
+    Ok(first_missing_year(&rules, now, now))
+}
+
+fn first_missing_year(rules: &RuleSet, now: Millis, until: Millis) -> Option<i16> {
+    let calendar = &rules.rules().calendar.value;
+    let year = |at: Millis| calendar.date_at(at).ok().map(jiff::civil::Date::year);
+    let (first, last) = (year(now)?, year(until.saturating_add(LOOKAHEAD_MS))?);
+    (first..=last).find(|year| !calendar.years.contains(year))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::election::rules::BuiltIn;
+
+    fn parse_time(time: &str) -> Millis {
+        time.parse::<jiff::Timestamp>().unwrap().as_millisecond()
+    }
+
+    #[test]
+    fn sixty_days_before_the_table_ends_it_is_missed() {
+        let rules = RuleSet::parse(BuiltIn::National.text().as_bytes()).unwrap();
+        let last = *rules.rules().calendar.value.years.iter().max().unwrap();
+        // 24:00 of the last day in China.
+        let end = parse_time(&format!("{last}-12-31T16:00:00Z"));
+        assert_eq!(first_missing_year(&rules, end - LOOKAHEAD_MS - 1, end - LOOKAHEAD_MS - 1), None);
+        assert_eq!(first_missing_year(&rules, end - LOOKAHEAD_MS, end - LOOKAHEAD_MS), Some(last + 1));
+        assert_eq!(first_missing_year(&rules, end - 2 * LOOKAHEAD_MS, end - LOOKAHEAD_MS), Some(last + 1), "a period ends then");
+        assert_eq!(first_missing_year(&rules, end, end), Some(last + 1));
+        assert_eq!(missing_year_for_new_polls(end - LOOKAHEAD_MS - 1, None).unwrap(), None);
+        assert_eq!(missing_year_for_new_polls(end, None).unwrap(), Some(last + 1));
+    }
+}

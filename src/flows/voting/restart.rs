@@ -1,0 +1,43 @@
+//! Restarts a cancelled poll by copying its texts, questions, rules, convener, contact and nominations to a new poll.
+//!
+//! The new poll is a draft and goes through the usual steps. Roll, candidates and notice are published for their full periods,
+//! because everybody must be told again who may vote, who the candidates are and when the voting is. The roll belongs to the
+//! community, so its newest version is used.
+
+use crate::assembly::course::{CourseRefusal, Phase};
+use crate::flows::accounts::audit::{self, Action as Entry};
+use crate::flows::voting::polls::Poll;
+use crate::flows::voting::{nominations, polls, ties};
+use crate::flows::{CommunityAccess, Context, Refusal, Result};
+use crate::store::poll;
+
+/// Creates a new poll from a cancelled one. If the cancelled poll was a re-vote or a run-off, the new one is created from
+/// the first round.
+pub(crate) fn restart(ctx: &mut Context<'_>, access: &CommunityAccess, cancelled: &Poll) -> Result<Poll> {
+    if cancelled.phase() != Phase::Cancelled {
+        return Err(Refusal::Course(CourseRefusal::WrongPhase(cancelled.phase())).into());
+    }
+    if let Some(tied) = &cancelled.revote_of {
+        let tied_poll = polls::lock(ctx, access, tied)?;
+        return ties::create_revote(ctx, access, &tied_poll);
+    }
+    if let Some(first_round) = &cancelled.follows {
+        let first_round = polls::lock(ctx, access, first_round)?;
+        return ties::create_run_off(ctx, access, &first_round);
+    }
+    let row = polls::copy_poll_row(ctx, cancelled)?;
+    poll::add(ctx.conn, &row)?;
+    polls::record_origin(ctx, cancelled, &row.id, cancelled.origin.convener)?;
+    polls::copy_agenda(ctx, cancelled, &row.id, None)?;
+    polls::copy_contact(ctx, &cancelled.row.id, &row.id)?;
+    let poll = Poll::read(ctx, row)?;
+    let copied_count = nominations::copy_active_nominations(ctx, cancelled, &poll)?;
+    let count = i64::try_from(copied_count)?;
+    let details = [
+        ("rules", poll.rules.digest().to_string().into()),
+        ("again", cancelled.row.id.as_str().into()),
+        ("nominations", count.into()),
+    ];
+    audit::record_in_community(ctx, access, Entry::PollBegun, &poll.row.id, &details)?;
+    Ok(poll)
+}
