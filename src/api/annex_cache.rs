@@ -9,7 +9,7 @@ use crate::api::service::Service;
 use crate::api::{Result, transaction};
 use crate::flows::voting::annexes;
 use crate::flows::{Error, write_error};
-use crate::store::file::File;
+use crate::store::base::file::File;
 
 /// Returns the content of a public annex.
 pub(super) fn get_or_unseal(service: &Service, annex: &File) -> Result<Arc<CachedFile>> {

@@ -8,7 +8,7 @@ use actix_web::http::header;
 use crate::api::counting::{CachedFile, FileBody};
 use crate::api::range::RequestedRange;
 use crate::api::{Answer, Call, Code, annex_cache};
-use crate::store::file::File;
+use crate::store::base::file::File;
 
 /// Lets the browser's own viewer show the file, and nothing else load or run. `sandbox` would turn the viewer of PDFs off.
 const VIEWER_POLICY: &str = "default-src 'none'; img-src 'self'; object-src 'self'; style-src 'unsafe-inline'; \

@@ -109,30 +109,30 @@ inline_schemas!(
     election::roll::UnitUse,
     election::rules::Identification,
     election::rules::Revote,
-    store::board::EntryState,
-    store::candidate_order::OrderRule,
-    store::claim::Basis,
-    store::claim::ClaimStatus,
-    store::claim::RejectionReason,
-    store::erasure::Kind,
-    store::file::StoredMediaType,
-    store::issue::IssueState,
-    store::issue::Party,
-    store::mandate::MandateKind,
-    store::meeting::MeetingState,
-    store::membership::Role,
-    store::message::MessageStatus,
-    store::nomination::NominationStatus,
-    store::nomination::OriginKind,
-    store::objection::ObjectionDecision,
-    store::objection::ObjectionTopic,
-    store::office::OfficeKind,
-    store::paper::InvalidReason,
-    store::paper::PaperStatus,
-    store::poll_step::StepAction,
-    store::roll::RollOrigin,
-    store::roll_import::ImportStatus,
-    store::timer::TimerAction,
+    store::governance::board::EntryState,
+    store::voting::candidate_order::OrderRule,
+    store::owners::claim::Basis,
+    store::owners::claim::ClaimStatus,
+    store::owners::claim::RejectionReason,
+    store::upkeep::erasure::Kind,
+    store::base::file::StoredMediaType,
+    store::governance::issue::IssueState,
+    store::governance::issue::Party,
+    store::voting::mandate::MandateKind,
+    store::governance::meeting::MeetingState,
+    store::accounts::membership::Role,
+    store::owners::message::MessageStatus,
+    store::voting::nomination::NominationStatus,
+    store::voting::nomination::OriginKind,
+    store::voting::objection::ObjectionDecision,
+    store::voting::objection::ObjectionTopic,
+    store::accounts::office::OfficeKind,
+    store::voting::paper::InvalidReason,
+    store::voting::paper::PaperStatus,
+    store::voting::poll_step::StepAction,
+    store::owners::roll::RollOrigin,
+    store::owners::roll_import::ImportStatus,
+    store::voting::timer::TimerAction,
     flows::voting::filing::OfficeEvent,
     flows::accounts::invite::InvitationState,
     flows::governance::issues::ReporterDetail,
@@ -154,33 +154,33 @@ impl_schema!(
 );
 
 impl_schema!(
-    store::message::Topic,
+    store::owners::message::Topic,
     inline_schema_name::<Self>(),
     string_enum_schema(Self::ALL.iter().map(|topic| topic.as_str()))
 );
 
 // `Reset` is left out of the schema. A password reset grants no role, so responses omit the field in that case.
 impl_schema!(
-    store::invitation::Grant,
+    store::accounts::invitation::Grant,
     inline_schema_name::<Self>(),
     string_enum_schema(Self::ALL.iter().filter(|grant| **grant != Self::Reset).map(|grant| grant.as_str()))
 );
 
 named_schemas! {
-    store::envelope::EnvelopeVerdict as "EnvelopeSeen":
+    store::voting::envelope::EnvelopeVerdict as "EnvelopeSeen":
         "The teller's judgement. `not_the_voter`: returned by somebody not entitled to do so; `torn`: opened; `spoiled`: the voter \
          wants another paper. Where the voter has a proxy or guardian, a sound envelope is `by_voter` or `by_agent`, by who signed it.",
-    store::slip::VoidReason as "WhyReplaced": "Why a slip is replaced or voided.",
-    store::slip_delivery::DeliveryMethod as "HandedHow":
+    store::voting::slip::VoidReason as "WhyReplaced": "Why a slip is replaced or voided.",
+    store::voting::slip_delivery::DeliveryMethod as "HandedHow":
         "`in_person`: to the voter (本人); `household`: to an adult of the household (同住成年家属); `letterbox`: into the letterbox or \
          under the door; `post`: by post.",
-    store::slip_delivery::CorrectionReason as "WhyTakenBack":
+    store::voting::slip_delivery::CorrectionReason as "WhyTakenBack":
         "Why a record is wrong. `came_back`: the slip was returned; `other_slip`: it was another slip; `other_person`: another \
          person delivered it.",
-    store::visit::Outcome as "VisitOutcome":
+    store::voting::visit::Outcome as "VisitOutcome":
         "The outcome of a visit. The first three deliver the slip. `wish_met`: the requested paper ballot or help was provided.",
-    store::visit::PhotoRule as "PhotoRule": "Which deliveries need a photo: none, those for which nobody signed, or all.",
-    store::voter_request::RequestKind as "VoterWants": "A paper ballot or a new slip.",
+    store::voting::visit::PhotoRule as "PhotoRule": "Which deliveries need a photo: none, those for which nobody signed, or all.",
+    store::voting::voter_request::RequestKind as "VoterWants": "A paper ballot or a new slip.",
 }
 
 /// Replaces every `$ref` to an inline enum with the enum's values.

@@ -37,7 +37,8 @@ use crate::flows::upkeep::retention::estate;
 use crate::flows::voting::log::RestoreVerdict;
 use crate::flows::voting::log::continuity::{Replication, WrittenHeads};
 use crate::flows::{self, Context, Error, Fault, Refusal};
-use crate::store::{self, Connection, MigrationFault, Pool, StoreError, TextEnum, restoration};
+use crate::store::voting::restoration;
+use crate::store::{self, Connection, MigrationFault, Pool, StoreError, TextEnum};
 
 /// How many times a command tries to write if a running service keeps the database busy.
 const MAX_WRITE_ATTEMPTS: u8 = 10;
@@ -426,7 +427,7 @@ impl Service {
     /// Re-encrypts all personal data that was encrypted with older keys. Returns the number of values changed.
     pub fn reseal(&self) -> Result<u64, StartFault> {
         let mut changed: u64 = 0;
-        for column in store::sealed::COLUMNS {
+        for column in store::upkeep::sealed::COLUMNS {
             let mut after = String::new();
             loop {
                 let (next, count) = self.run_flow(|ctx| flows::upkeep::reseal::reseal_column(ctx, *column, &after))?;

@@ -11,7 +11,7 @@ use rand_core::SeedableRng as _;
 use crate::api::service::Service;
 use crate::flows::voting::log::continuity;
 use crate::flows::{Context, Error, Fault, ResultExt as _};
-use crate::store::identity::Identity;
+use crate::store::base::identity::Identity;
 use crate::store::{self, Connection, StoreError};
 
 const MAX_ATTEMPTS: u8 = 4;

@@ -9,7 +9,7 @@ use crate::flows::governance::terms;
 use crate::flows::voting::objections::{self, ObjectionInput};
 use crate::flows::voting::polls;
 use crate::flows::{CommunityAccess, Context, Result};
-use crate::store::objection::ObjectionTopic;
+use crate::store::voting::objection::ObjectionTopic;
 
 /// A person is about to lose a role: they are dismissed from the polls in which they have it.
 pub(super) fn before_role_removed(ctx: &mut Context<'_>, access: &CommunityAccess, account: &str, role: Role) -> Result<()> {

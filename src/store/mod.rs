@@ -6,111 +6,28 @@
 //!
 //! With diesel's `MultiConnection`, one program serves SQLite and PostgreSQL with the same queries. They may use only what both
 //! support: no `as_returning()`, no batch insert of a `Vec`, no `on_conflict`, no `for_update`. For thousands of rows,
-//! [`insert_many`] has separate code for each engine, and so has what [`log`] does for each batch of ballots.
+//! [`insert_many`] has separate code for each engine, and so has what [`log`](voting::log) does for each batch of ballots.
 //!
 //! Rows are declared with `treat_none_as_default_value = false`: diesel then prepares an insert once, and SQLite takes many rows in one
 //! statement. So a column that may be null must have no default.
 
-pub(crate) mod account;
-pub(crate) mod attempt;
-pub(crate) mod audit;
-pub(crate) mod ballot;
-pub(crate) mod board;
-pub(crate) mod candidate_draw;
-pub(crate) mod candidate_order;
-pub(crate) mod candidate_strike;
-pub(crate) mod cast_session;
-pub(crate) mod claim;
-pub(crate) mod clock;
-pub(crate) mod code;
-pub(crate) mod community;
-pub(crate) mod community_rule;
-pub(crate) mod company_staff;
-mod connection;
-mod copy;
-pub(crate) mod count;
-pub(crate) mod duty_tick;
-pub(crate) mod envelope;
-pub(crate) mod erasure;
-mod error;
-pub(crate) mod file;
-mod guards;
-pub(crate) mod identity;
-pub(crate) mod invitation;
-pub(crate) mod issue;
-pub(crate) mod list_share;
-pub(crate) mod log;
-pub(crate) mod lost_receipt;
-pub(crate) mod mandate;
-pub(crate) mod meeting;
-pub(crate) mod membership;
-pub(crate) mod memo;
-pub(crate) mod message;
-mod migrate;
-pub(crate) mod moving;
-pub(crate) mod named_list;
-pub(crate) mod nomination;
-pub(crate) mod notice;
-pub(crate) mod objection;
-pub(crate) mod office;
-pub(crate) mod opening;
-pub(crate) mod overview;
-pub(crate) mod paper;
-pub(crate) mod petition;
-pub(crate) mod poll;
-pub(crate) mod poll_agenda;
-pub(crate) mod poll_contact;
-pub(crate) mod poll_key;
-pub(crate) mod poll_origin;
-pub(crate) mod poll_staff;
-pub(crate) mod poll_step;
-mod pool;
-mod postgres;
-mod prelude;
-pub(crate) mod published;
-pub(crate) mod release;
-pub(crate) mod reminder;
-pub(crate) mod restoration;
-pub(crate) mod revote;
-pub(crate) mod roll;
-pub(crate) mod roll_contact;
-pub(crate) mod roll_import;
-pub(crate) mod roll_overlap;
-pub(crate) mod roll_unit;
-pub(crate) mod roll_word;
-mod schema;
-pub(crate) mod sealed;
-pub(crate) mod search;
-pub(crate) mod session;
-pub(crate) mod slip;
-pub(crate) mod slip_delivery;
-pub(crate) mod sms_hold;
-pub(crate) mod sms_report;
-mod storage;
-pub(crate) mod stored_reply;
-pub(crate) mod task;
-pub(crate) mod term;
-mod text;
-pub(crate) mod tie_lot;
-pub(crate) mod timer;
-mod together;
-pub(crate) mod transfer;
-pub(crate) mod trustee;
-pub(crate) mod visit;
-pub(crate) mod voter;
-pub(crate) mod voter_request;
-pub(crate) mod wipe;
+pub(crate) mod accounts;
+pub(crate) mod base;
+pub(crate) mod governance;
+pub(crate) mod owners;
+pub(crate) mod upkeep;
+pub(crate) mod voting;
 
-pub(crate) use connection::{
+pub(crate) use base::connection::{
     AnyConnection as Connection, SIDECAR_SUFFIXES, find_orphaned_journal, is_sqlite_file_missing, read, sqlite_path, write,
 };
-pub(crate) use copy::{BackupFault, copy_to, open_and_verify_backup};
-pub(crate) use error::StoreError;
-pub(crate) use guards::unprotected_tables as missing_guards;
-pub(crate) use migrate::{MigrationFault, check_writable, migrate, pending_names};
-pub(crate) use pool::{Durability, Pool};
-pub(crate) use postgres::{DumpFault, Link, dump_to, end_stalled_sessions, is_read_only, read_validity, waits_for_standby};
-pub(crate) use text::{TextEnum, parse_text_enum, text_column, text_enum};
+pub(crate) use base::copy::{BackupFault, copy_to, open_and_verify_backup};
+pub(crate) use base::error::StoreError;
+pub(crate) use base::guards::unprotected_tables as missing_guards;
+pub(crate) use base::migrate::{MigrationFault, check_writable, migrate, pending_names};
+pub(crate) use base::pool::{Durability, Pool};
+pub(crate) use base::postgres::{DumpFault, Link, dump_to, end_stalled_sessions, is_read_only, read_validity, waits_for_standby};
+pub(crate) use base::text::{TextEnum, parse_text_enum, text_column, text_enum};
 
 /// Milliseconds since 1970, UTC.
 pub(crate) type Millis = i64;

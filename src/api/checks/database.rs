@@ -10,8 +10,9 @@ use crate::flows::owners::{messages, sms_holds};
 use crate::flows::upkeep::moving;
 use crate::flows::voting::log::continuity::Replication;
 use crate::flows::voting::polls::{self, MissingHolidays};
-use crate::store::identity::{self, Identity};
-use crate::store::{self, Connection, Link, Millis, StoreError, restoration};
+use crate::store::base::identity::{self, Identity};
+use crate::store::voting::restoration;
+use crate::store::{self, Connection, Link, Millis, StoreError};
 
 /// A message that has been due for this long was forgotten.
 const OVERDUE_MS: Millis = 10 * 60_000;

@@ -8,7 +8,7 @@ use crate::api::print::{Document, QrLink, heading, render_qr, shares};
 use crate::api::service::Service;
 use crate::flows::governance::board::{self, PostedEntry};
 use crate::flows::{Context, Error, Refusal};
-use crate::store::community::Community;
+use crate::store::accounts::community::Community;
 
 const POSTER_STYLE: &str = include_str!("styles/stair.css");
 

@@ -10,7 +10,7 @@ use crate::flows::accounts::communities;
 use crate::flows::governance::lists::lines;
 use crate::flows::governance::petitions::{Petition, PetitionState, signatures, supervision};
 use crate::flows::{Context, Result};
-use crate::store::community::Community;
+use crate::store::accounts::community::Community;
 
 const STYLE: &str = include_str!("styles/petitions.css");
 /// With a short text, so many fit on the first page.

@@ -11,7 +11,7 @@ use crate::flows::Right;
 use crate::flows::accounts::access;
 use crate::flows::base::files;
 use crate::flows::voting::annexes;
-use crate::store::file::StoredMediaType;
+use crate::store::base::file::StoredMediaType;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, upload_annex, download_annex, download_public_annex);

@@ -12,7 +12,7 @@ use crate::flows::accounts::communities::CommunitySearch;
 use crate::flows::accounts::idempotency::Reply;
 use crate::flows::accounts::{access, communities};
 use crate::flows::upkeep::rehearsals;
-use crate::store::community;
+use crate::store::accounts::community;
 
 /// Which communities are listed.
 #[derive(Deserialize, utoipa::IntoParams)]

@@ -7,7 +7,7 @@ use zeroize::Zeroizing;
 use crate::api::{Answer, Body, Call, Router, add_routes, reply, to_rfc3339};
 use crate::flows::accounts::join::{self, LinkState, NewUser};
 use crate::flows::accounts::password::Password;
-use crate::store::invitation::Grant;
+use crate::store::accounts::invitation::Grant;
 
 /// The data for creating an account from an invitation link.
 #[derive(Deserialize, ToSchema)]

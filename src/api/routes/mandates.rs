@@ -15,7 +15,7 @@ use crate::flows::accounts::access;
 use crate::flows::voting::mandates::{self, Mandate, MandateState, Terms};
 use crate::flows::voting::polls;
 use crate::flows::{Context, Error, Refusal, Right};
-use crate::store::mandate::MandateKind;
+use crate::store::voting::mandate::MandateKind;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, list_mandates, record_mandate, withdraw_mandate);

@@ -10,7 +10,7 @@ use crate::flows::accounts::idempotency::Reply;
 use crate::flows::accounts::password::Password;
 use crate::flows::accounts::{access, me, offices, session, sign_in};
 use crate::flows::governance::issues::company;
-use crate::store::membership::Role;
+use crate::store::accounts::membership::Role;
 
 /// The caller's account and roles.
 #[derive(Serialize, ToSchema)]

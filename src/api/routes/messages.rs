@@ -14,7 +14,8 @@ use crate::election::language::Text;
 use crate::flows::Right;
 use crate::flows::accounts::access;
 use crate::flows::owners::messages;
-use crate::store::{TextEnum, message};
+use crate::store::TextEnum;
+use crate::store::owners::message;
 
 /// Maximum number of reports in one request.
 const MAX_REPORTS: usize = 200;

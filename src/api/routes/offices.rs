@@ -14,7 +14,7 @@ use crate::flows::accounts::idempotency::Reply;
 use crate::flows::accounts::offices::{self, OfficeInput};
 use crate::flows::accounts::{access, invite};
 use crate::flows::base::fields;
-use crate::store::office::{Office, OfficeAccount};
+use crate::store::accounts::office::{Office, OfficeAccount};
 
 /// Path parameters of an account of an office's staff.
 #[derive(Deserialize, utoipa::IntoParams)]

@@ -10,7 +10,7 @@ use crate::flows::accounts::access;
 use crate::flows::accounts::roles::Right;
 use crate::flows::upkeep::retention::erasure::{self, ScheduledErasure};
 use crate::flows::upkeep::retention::table::{DATA_KINDS, DataKind};
-use crate::store::erasure::Kind as ErasureKind;
+use crate::store::upkeep::erasure::Kind as ErasureKind;
 
 /// How long a community's personal data is kept, and what will be erased next.
 #[derive(Serialize, ToSchema)]

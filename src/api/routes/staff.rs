@@ -12,8 +12,8 @@ use crate::flows::accounts::roles::{Right, Role};
 use crate::flows::accounts::{access, invite, staff};
 use crate::flows::base::fields;
 use crate::store::TextEnum;
-use crate::store::invitation::Grant;
-use crate::store::membership::{Membership, StaffRow};
+use crate::store::accounts::invitation::Grant;
+use crate::store::accounts::membership::{Membership, StaffRow};
 
 /// Path parameters of a staff member's role.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

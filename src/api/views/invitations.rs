@@ -8,7 +8,7 @@ use crate::api::to_rfc3339;
 use crate::flows::accounts::invite::{self, InvitationLink, InvitationState};
 use crate::flows::accounts::staff;
 use crate::store::Millis;
-use crate::store::invitation::{self, Grant};
+use crate::store::accounts::invitation::{self, Grant};
 
 /// A one-time link. It cannot be shown again.
 #[derive(Serialize, ToSchema)]

@@ -20,8 +20,8 @@ use crate::assembly::notice;
 use crate::election::language::Text;
 use crate::election::weight::Weight;
 use crate::flows::Refusal;
-use crate::store::message;
-use crate::store::message::{MessageStatus, Topic};
+use crate::store::owners::message;
+use crate::store::owners::message::{MessageStatus, Topic};
 
 /// A number of people and the total area that they own, in 0.01 m².
 #[derive(Serialize, ToSchema)]

@@ -3,7 +3,7 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::store::office::{Office, OfficeKind};
+use crate::store::accounts::office::{Office, OfficeKind};
 
 /// A street office 街道 or a district 区.
 #[derive(Serialize, ToSchema)]

@@ -560,7 +560,7 @@ impl PublicPoll {
     /// Builds the view from the poll, its community and the entries that were lost from its log.
     pub(in crate::api) fn new(
         poll: &polls::Poll,
-        community: &crate::store::community::Community,
+        community: &crate::store::accounts::community::Community,
         losses: &[(Loss, Option<i64>)],
         lost_receipts: u64,
         (audience, public_until): (Audience, Option<i64>),
@@ -599,7 +599,7 @@ impl PublicPoll {
     }
 
     /// Adds one entry for each time that the poll's log was restored from a backup or a standby.
-    pub(in crate::api) fn with_restorations(self, rows: &[crate::store::restoration::RestoredLog]) -> Self {
+    pub(in crate::api) fn with_restorations(self, rows: &[crate::store::voting::restoration::RestoredLog]) -> Self {
         let restorations = rows.iter().map(|row| LogRestoration {
             entries: row.kept,
             since: row.kept_until.map(to_rfc3339),

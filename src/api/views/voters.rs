@@ -9,10 +9,10 @@ use crate::api::views::rolls::Unit;
 use crate::flows::voting::opening::deliveries::{DeliveryRecord, SlipSummary, State as SlipState};
 use crate::flows::voting::opening::voters::VoterFilter;
 use crate::flows::voting::paper::{PaperState, PaperSummary};
-use crate::store::claim;
-use crate::store::claim::{Basis, ClaimStatus, RejectionReason};
-use crate::store::paper::InvalidReason;
-use crate::store::slip_delivery::{CorrectionReason, DeliveryMethod};
+use crate::store::owners::claim;
+use crate::store::owners::claim::{Basis, ClaimStatus, RejectionReason};
+use crate::store::voting::paper::InvalidReason;
+use crate::store::voting::slip_delivery::{CorrectionReason, DeliveryMethod};
 
 /// A claim without personal data.
 #[derive(Serialize, ToSchema)]

@@ -13,7 +13,8 @@ use crate::cli::terminal::{print, shown};
 use crate::cli::{Exit, Unusable};
 use crate::election::language::Language;
 use crate::flows::accounts::audit::{self, ChainStatus};
-use crate::store::{self, BackupFault, Connection, identity};
+use crate::store::base::identity;
+use crate::store::{self, BackupFault, Connection};
 
 pub(super) fn command(lang: Language) -> Command {
     options::with_database(Command::new("backup"), lang)

@@ -18,7 +18,8 @@ use crate::cli::files::{fault, read};
 use crate::cli::terminal::{print, shown};
 use crate::cli::{Exit, Unusable, random, seconds_since_1970};
 use crate::election::language::Language;
-use crate::store::{self, Connection, StoreError, restoration};
+use crate::store::voting::restoration;
+use crate::store::{self, Connection, StoreError};
 
 pub(super) fn command(lang: Language) -> Command {
     options::with_database(Command::new("restore"), lang)

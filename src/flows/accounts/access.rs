@@ -7,9 +7,11 @@ use crate::assembly::role::Role as Office;
 use crate::flows::accounts::buildings::normalize_buildings;
 use crate::flows::accounts::roles::{Right, Role, handles_votes, operator_has_right};
 use crate::flows::{Context, Error, Refusal, Result};
-use crate::store::account::{self, Account};
-use crate::store::office::{self, Office as OfficeRow};
-use crate::store::{Millis, community, company_staff, membership, poll_staff, session};
+use crate::store::Millis;
+use crate::store::accounts::account::{self, Account};
+use crate::store::accounts::office::{self, Office as OfficeRow};
+use crate::store::accounts::{community, company_staff, membership, session};
+use crate::store::voting::poll_staff;
 
 /// A signed-in member of the staff.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -13,7 +13,7 @@ use serde_json::{Map, Value};
 
 use crate::election::language::Text;
 use crate::flows::{CommunityAccess, Context, Fault, Result};
-use crate::store::audit::{self, Entry};
+use crate::store::accounts::audit::{self, Entry};
 use crate::store::{self, Connection, StoreError, text_enum};
 
 /// The audit log chain for actions that belong to no community.

@@ -2,7 +2,7 @@
 
 use crate::assembly::roll_import::typed;
 use crate::flows::{Context, Result};
-use crate::store::roll_unit;
+use crate::store::owners::roll_unit;
 
 pub(crate) fn list_building_names(ctx: &mut Context<'_>, community: &str) -> Result<Vec<String>> {
     Ok(roll_unit::buildings(ctx.conn, community)?.into_iter().map(|(name, _)| name).collect())

@@ -7,8 +7,8 @@ use crate::flows::accounts::{estate_search, offices, rehearsal};
 use crate::flows::base::fields;
 use crate::flows::{Context, Error, Fault, FieldFault, Refusal, Result};
 use crate::store::Millis;
-use crate::store::community::{self, Community, Filter};
-use crate::store::office::{self, OfficeKind};
+use crate::store::accounts::community::{self, Community, Filter};
+use crate::store::accounts::office::{self, OfficeKind};
 
 /// The community details entered by an operator, an office's staff or the community's chair.
 #[derive(Debug)]
@@ -113,7 +113,7 @@ fn insert(ctx: &mut Context<'_>, caller: &Caller, office_id: Option<String>, inp
         office_id,
     };
     community::add(ctx.conn, &community)?;
-    crate::store::audit::create_chain(ctx.conn, &community.id)?;
+    crate::store::accounts::audit::create_chain(ctx.conn, &community.id)?;
     let details = community.office_id.as_deref().map(|office| ("office", office.into()));
     audit::record(ctx, &community.id, Some(&caller.account), Action::CommunityFounded, &community.id, details.as_slice())?;
     Ok(community)

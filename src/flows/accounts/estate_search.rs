@@ -3,8 +3,8 @@
 use crate::assembly::roll_import::typed;
 use crate::flows::base::fields;
 use crate::flows::{Context, Result};
-use crate::store::community::{self, Filter};
-use crate::store::search::Pattern;
+use crate::store::accounts::community::{self, Filter};
+use crate::store::base::search::Pattern;
 
 /// These divide words as a space does.
 const PUNCTUATION: [char; 9] = ['(', ')', '·', '•', '.', ',', '、', '-', '/'];

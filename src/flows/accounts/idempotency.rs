@@ -10,8 +10,8 @@ use crate::election::time::DAY_MS;
 use crate::flows::accounts::access::{Caller, CheckedRight};
 use crate::flows::base::token;
 use crate::flows::{Context, Refusal, Result, StorageLocation};
-use crate::store::membership;
-use crate::store::stored_reply::{self, ReplyRow};
+use crate::store::accounts::membership;
+use crate::store::accounts::stored_reply::{self, ReplyRow};
 
 /// How long a reply is kept, in milliseconds: a day.
 const REPLY_TTL_MS: i64 = DAY_MS;

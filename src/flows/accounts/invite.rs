@@ -10,8 +10,9 @@ use crate::flows::accounts::join::MAX_NAME_LEN;
 use crate::flows::accounts::roles::{Right, Role, handles_votes};
 use crate::flows::base::{column, fields, token};
 use crate::flows::{Context, Error, Refusal, Result};
-use crate::store::invitation::{self, Grant, Invitation, InvitationEndReason};
-use crate::store::{TextEnum, account, company_staff, membership, office, text_enum};
+use crate::store::accounts::invitation::{self, Grant, Invitation, InvitationEndReason};
+use crate::store::accounts::{account, company_staff, membership, office};
+use crate::store::{TextEnum, text_enum};
 
 text_enum! {
     /// The state of an invitation, as the staff see it.
@@ -251,7 +252,7 @@ pub(crate) fn create_from_cli(ctx: &mut Context<'_>, community: Option<&str>, ro
             Ok(link)
         }
         (Some(community), Some(role)) => {
-            crate::store::community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
+            crate::store::accounts::community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
             create_role_link(ctx, community, None, RoleOffer { role, buildings: Vec::new(), property_staff: false, name: None })
         }
         _ => Err(Error::NotFound),

@@ -10,11 +10,12 @@ use crate::flows::accounts::roles::handles_votes;
 use crate::flows::accounts::{committee, invite};
 use crate::flows::base::{fields, token};
 use crate::flows::{Context, Error, Refusal, Result, StorageLocation};
-use crate::store::account::{self, Account};
-use crate::store::invitation::{self, Grant, Invitation};
-use crate::store::membership::{self, Membership};
-use crate::store::session::SessionEndReason;
-use crate::store::{Millis, StoreError, TextEnum, community, company_staff, office, session, text_enum};
+use crate::store::accounts::account::{self, Account};
+use crate::store::accounts::invitation::{self, Grant, Invitation};
+use crate::store::accounts::membership::{self, Membership};
+use crate::store::accounts::session::SessionEndReason;
+use crate::store::accounts::{community, company_staff, office, session};
+use crate::store::{Millis, StoreError, TextEnum, text_enum};
 
 text_enum! {
     /// The state of a link, as its holder sees it.

@@ -10,8 +10,9 @@ use crate::flows::accounts::join::PHONE_COLUMN;
 use crate::flows::accounts::staff;
 use crate::flows::base::fields::{self, MAX_NAME_LEN, accept_all};
 use crate::flows::{Context, Refusal, Result, StorageLocation};
-use crate::store::membership::Role;
-use crate::store::{self, account, company_staff, membership, office};
+use crate::store;
+use crate::store::accounts::membership::Role;
+use crate::store::accounts::{account, company_staff, membership, office};
 
 /// What people may change about their own account, apart from the password.
 pub(crate) struct Profile {
@@ -42,7 +43,8 @@ pub(crate) fn update_profile(ctx: &mut Context<'_>, caller: &Caller, version: i6
     let companies = company_staff::list_communities(ctx.conn, &caller.account)?;
     // An office has many estates. Only those in whose log the account stands show its name.
     let is_office_staff = !office::list_by_account(ctx.conn, &caller.account)?.is_empty();
-    let visited = if is_office_staff { store::audit::chains_by_account(ctx.conn, &caller.account)? } else { Vec::new() };
+    let visited =
+        if is_office_staff { store::accounts::audit::chains_by_account(ctx.conn, &caller.account)? } else { Vec::new() };
     let mut communities: BTreeSet<&str> =
         memberships.iter().map(|row| &row.community_id).chain(&companies).chain(&visited).map(String::as_str).collect();
     communities.remove(audit::SERVICE_CHAIN);

@@ -7,8 +7,8 @@ use crate::flows::accounts::audit::{self, Action};
 use crate::flows::accounts::communities;
 use crate::flows::base::fields;
 use crate::flows::{CommunityAccess, Context, Error, FieldFault, Refusal, Result};
-use crate::store::community;
-use crate::store::office::{self, Office, OfficeAccount, OfficeKind};
+use crate::store::accounts::community;
+use crate::store::accounts::office::{self, Office, OfficeAccount, OfficeKind};
 
 /// Maximum length of an office's name, in characters.
 const MAX_NAME_LEN: usize = 60;

@@ -4,9 +4,9 @@
 use crate::flows::accounts::audit::{self, Action};
 use crate::flows::accounts::roles::Role;
 use crate::flows::{CommunityAccess, Context, Refusal, Result};
-use crate::store::community::{self, Community};
-use crate::store::membership::{self, Membership};
-use crate::store::{poll, poll_staff};
+use crate::store::accounts::community::{self, Community};
+use crate::store::accounts::membership::{self, Membership};
+use crate::store::voting::{poll, poll_staff};
 
 /// The prefix of every name and title in a rehearsal.
 const TITLE_PREFIX: &str = "【彩排，不作数】";

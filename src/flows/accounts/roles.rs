@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::assembly::role::Role as Office;
-pub(crate) use crate::store::membership::Role;
+pub(crate) use crate::store::accounts::membership::Role;
 
 /// A right that roles can have.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

@@ -14,8 +14,9 @@ use crate::flows::accounts::audit::{self, Action};
 use crate::flows::accounts::sign_in::{self, SignInAttempt};
 use crate::flows::base::token;
 use crate::flows::{Context, Refusal, Result};
-use crate::store::session::{self, RefreshToken, Session, SessionEndReason};
-use crate::store::{Millis, account};
+use crate::store::Millis;
+use crate::store::accounts::account;
+use crate::store::accounts::session::{self, RefreshToken, Session, SessionEndReason};
 
 /// A session ends after this time without a refresh, in milliseconds: 12 hours.
 const IDLE_TIMEOUT_MS: i64 = 12 * HOUR_MS;

@@ -13,7 +13,7 @@ use crate::flows::accounts::audit::{self, Action};
 use crate::flows::accounts::session::{self, SessionTokens};
 use crate::flows::base::token;
 use crate::flows::{Context, Error, Refusal, Result};
-use crate::store::{account, attempt};
+use crate::store::accounts::{account, attempt};
 
 /// Number of failed attempts allowed before the login is locked.
 const ALLOWED_FAILURES: i64 = 4;

@@ -11,9 +11,10 @@ use crate::flows::accounts::roles::Role;
 use crate::flows::accounts::{committee, rehearsal};
 use crate::flows::base::{column, fields};
 use crate::flows::{CommunityAccess, Context, Error, FieldFault, Refusal, Result, StorageLocation, reactions};
-use crate::store::invitation::Grant;
-use crate::store::membership::{self, Membership, StaffRow};
-use crate::store::{TextEnum, account};
+use crate::store::TextEnum;
+use crate::store::accounts::account;
+use crate::store::accounts::invitation::Grant;
+use crate::store::accounts::membership::{self, Membership, StaffRow};
 
 /// Parses the JSON list of building names that is stored with a membership.
 pub(crate) fn parse_buildings(json: &str) -> Result<Vec<String>> {

@@ -7,7 +7,8 @@
 
 use crate::election::time::{DAY_MS, HOUR_MS};
 use crate::flows::{Context, Refusal, Result};
-use crate::store::{Connection, Millis, StoreError, clock};
+use crate::store::base::clock;
+use crate::store::{Connection, Millis, StoreError};
 
 /// While the service runs, the clock is considered wrong if it is more than this far ahead of the stored time.
 const MAX_RUNTIME_GAP_MS: Millis = HOUR_MS;

@@ -44,5 +44,5 @@ pub(crate) fn issue_erasure_time(changed_at: Millis) -> Millis {
 
 /// Returns an error if the poll or roll version was erased.
 pub(crate) fn check_not_erased(ctx: &mut Context<'_>, subject: &str) -> Result<()> {
-    if store::erasure::is_erased(ctx.conn, subject)? { Err(Refusal::Erased.into()) } else { Ok(()) }
+    if store::upkeep::erasure::is_erased(ctx.conn, subject)? { Err(Refusal::Erased.into()) } else { Ok(()) }
 }

@@ -14,7 +14,8 @@ use crate::assembly::message::turn::next_turn;
 use crate::flows::base::column;
 use crate::flows::owners::messages::{OutgoingMessage, Topic};
 use crate::flows::{Context, Result};
-use crate::store::{Millis, TextEnum, code};
+use crate::store::owners::code;
+use crate::store::{Millis, TextEnum};
 
 const TURNS_COLUMN: &str = "code_limits.turns";
 /// The number of equal notices in an hour. No more are remembered, because the daily limit of codes does not apply to notices.

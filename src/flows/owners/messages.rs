@@ -31,9 +31,10 @@ use crate::flows::base::{fields, token};
 use crate::flows::owners::sms_holds::{self, HoldCause};
 use crate::flows::owners::{message_spacing, sms_reports};
 use crate::flows::{CommunityAccess, Context, Error, Fault, Refusal, Result, StorageLocation};
-pub(crate) use crate::store::message::Topic;
-use crate::store::message::{self, MessageStatus, State};
-use crate::store::{Connection, Millis, StoreError, TextEnum, account, community};
+use crate::store::accounts::{account, community};
+pub(crate) use crate::store::owners::message::Topic;
+use crate::store::owners::message::{self, MessageStatus, State};
+use crate::store::{Connection, Millis, StoreError, TextEnum};
 
 pub(crate) const PHONE_COLUMN: &str = "messages.phone";
 /// The column that stores a message's sealed template values.

@@ -8,9 +8,10 @@ use crate::assembly::message::set::template_title;
 use crate::election::language::Text;
 use crate::election::time::DAY_MS;
 use crate::flows::{Context, Result};
-use crate::store::message::Topic;
-pub(crate) use crate::store::sms_hold::{Hold, HoldReason};
-use crate::store::{Connection, Millis, StoreError, TextEnum, sms_hold};
+use crate::store::owners::message::Topic;
+use crate::store::owners::sms_hold;
+pub(crate) use crate::store::owners::sms_hold::{Hold, HoldReason};
+use crate::store::{Connection, Millis, StoreError, TextEnum};
 
 /// The pause before a held message is tried again.
 pub(crate) const RETRY_MS: Millis = 60_000;

@@ -8,8 +8,8 @@ use zeroize::Zeroizing;
 use crate::election::time::DAY_MS;
 use crate::flows::owners::messages;
 use crate::flows::{Context, Result, StorageLocation};
-use crate::store::message::Message;
-use crate::store::sms_report::{self, Report};
+use crate::store::owners::message::Message;
+use crate::store::owners::sms_report::{self, Report};
 use crate::store::{Connection, Millis, StoreError};
 
 /// Column in which the phone number is sealed.

@@ -7,8 +7,10 @@ use crate::election::roll::{UnitAddress, masked_name};
 use crate::flows::accounts::audit;
 use crate::flows::voting::nominations;
 use crate::flows::{CommunityAccess, Context, Result, Right};
-use crate::store::audit::Entry;
-use crate::store::{account, claim, nomination, roll_unit};
+use crate::store::accounts::account;
+use crate::store::accounts::audit::Entry;
+use crate::store::owners::{claim, roll_unit};
+use crate::store::voting::nomination;
 
 /// An audit entry with its ids resolved to names and addresses.
 pub(crate) struct AuditRecord {

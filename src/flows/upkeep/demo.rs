@@ -7,7 +7,7 @@ use crate::election::serial::Serial;
 use crate::flows::voting::opening::slips::{self, SlipLookup};
 use crate::flows::voting::polls;
 use crate::flows::{Context, Error, Result};
-use crate::store::{log, voter};
+use crate::store::voting::{log, voter};
 
 /// The stage of the poll, as the tour shows it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]

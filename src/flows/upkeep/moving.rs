@@ -15,9 +15,9 @@ use crate::election::language::Text;
 use crate::flows::Error;
 use crate::flows::accounts::audit;
 use crate::flows::voting::log;
-use crate::store::identity::{self, IdentityChange};
-use crate::store::moving::{self, Move, MoveState};
-use crate::store::transfer::{self, CopiedTable};
+use crate::store::base::identity::{self, IdentityChange};
+use crate::store::upkeep::moving::{self, Move, MoveState};
+use crate::store::upkeep::transfer::{self, CopiedTable};
 use crate::store::{self, Connection, MigrationFault, StoreError};
 
 /// The reason why a move failed.
@@ -105,7 +105,7 @@ fn verify_logs(conn: &mut Connection) -> Result<usize, MoveFault> {
     if let Some(chain) = chains.iter().find(|chain| chain.fault.is_some()) {
         return Err(MoveFault::LogBroken(chain.id.clone()));
     }
-    let polls = store::log::poll_ids(conn)?;
+    let polls = store::voting::log::poll_ids(conn)?;
     for poll in &polls {
         if !log::leads_to_head(conn, poll)? {
             return Err(MoveFault::LogBroken(poll.clone()));

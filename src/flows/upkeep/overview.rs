@@ -18,10 +18,11 @@ use crate::flows::upkeep::tasks;
 use crate::flows::voting::casting::turnout::Turnout;
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{Context, Error, Result};
-use crate::store::community::{self, Community, Filter};
-use crate::store::overview::{self, TurnoutRow};
-use crate::store::roll::Version;
-use crate::store::{Millis, office};
+use crate::store::Millis;
+use crate::store::accounts::community::{self, Community, Filter};
+use crate::store::accounts::office;
+use crate::store::owners::roll::Version;
+use crate::store::upkeep::overview::{self, TurnoutRow};
 
 /// Number of estates whose polls are in memory at once.
 const BATCH_SIZE: usize = 201;

@@ -14,9 +14,11 @@ use crate::flows::accounts::rehearsal::{MAX_STAFF, add_title_prefix};
 use crate::flows::accounts::roles::Right;
 use crate::flows::owners::rolls;
 use crate::flows::{Context, Refusal, Result, StorageLocation};
-use crate::store::community::{self, Community};
-use crate::store::membership::{self, Membership};
-use crate::store::{Millis, account, wipe};
+use crate::store::Millis;
+use crate::store::accounts::account;
+use crate::store::accounts::community::{self, Community};
+use crate::store::accounts::membership::{self, Membership};
+use crate::store::upkeep::wipe;
 
 /// How long a rehearsal lasts, in milliseconds: a week.
 const LIFETIME_MS: Millis = 7 * DAY_MS;
@@ -42,7 +44,7 @@ pub(crate) fn begin(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<C
         ..source
     };
     community::add(ctx.conn, &rehearsal)?;
-    crate::store::audit::create_chain(ctx.conn, &rehearsal.id)?;
+    crate::store::accounts::audit::create_chain(ctx.conn, &rehearsal.id)?;
     for colleague in membership::page(ctx.conn, access.community(), ("", ""), MAX_STAFF)? {
         let member = Membership { community_id: rehearsal.id.clone(), version: 1, granted_at: ctx.now, ..colleague.membership };
         membership::add(ctx.conn, &member)?;

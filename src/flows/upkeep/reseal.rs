@@ -2,7 +2,7 @@
 //! keys can be deleted.
 
 use crate::flows::{Context, Result, StorageLocation};
-use crate::store::sealed::Column;
+use crate::store::upkeep::sealed::Column;
 
 /// Re-seals the next batch of a column's values. Returns the id after which the next batch starts (`None` if no rows are left)
 /// and the number of values changed.

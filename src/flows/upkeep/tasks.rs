@@ -22,9 +22,13 @@ use crate::flows::voting::paper::offline;
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::voting::{ties, timeline};
 use crate::flows::{Context, Explanation, Refusal, Result};
-use crate::store::community::Community;
-use crate::store::task::{self, Backlog};
-use crate::store::{Millis, erasure, membership, named_list, paper, poll, restoration, text_enum, voter};
+use crate::store::accounts::community::Community;
+use crate::store::accounts::membership;
+use crate::store::governance::named_list;
+use crate::store::upkeep::erasure;
+use crate::store::upkeep::task::{self, Backlog};
+use crate::store::voting::{paper, poll, restoration, voter};
+use crate::store::{Millis, text_enum};
 
 /// Maximum number of polls per community.
 const MAX_POLLS_PER_COMMUNITY: i64 = 200;

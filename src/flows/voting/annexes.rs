@@ -12,8 +12,8 @@ use crate::flows::base::expiry;
 use crate::flows::base::files::{self, Kind, Owner, SanitisedFile};
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result};
-use crate::store::community;
-use crate::store::file::{self, File};
+use crate::store::accounts::community;
+use crate::store::base::file::{self, File};
 
 /// The most annexes of a list or an entry, and the characters of a title.
 const MAX_NAMED: usize = 20;

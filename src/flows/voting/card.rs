@@ -10,8 +10,9 @@ use crate::flows::voting::opening::deliveries::{self, SlipSummary};
 use crate::flows::voting::paper::{self, PaperSummary};
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{CommunityAccess, Context, Error, Result, Right};
-use crate::store::claim::{self, Claim};
-use crate::store::{task, voter};
+use crate::store::owners::claim::{self, Claim};
+use crate::store::upkeep::task;
+use crate::store::voting::voter;
 
 /// Maximum number of polls in a flat's overview.
 const MAX_POLLS: i64 = 20;

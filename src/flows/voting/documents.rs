@@ -9,7 +9,7 @@ use crate::flows::base::files::{self, Kind, Owner, SanitisedFile};
 use crate::flows::voting::polls::Poll;
 use crate::flows::voting::{filing, mandates, paper};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, Right};
-use crate::store::file::File;
+use crate::store::base::file::File;
 
 /// The folder for photos taken when the ballot boxes are opened.
 pub(crate) const BALLOT_BOX_FOLDER: &str = "boxes";

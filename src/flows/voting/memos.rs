@@ -7,8 +7,10 @@ use crate::flows::accounts::audit::{self, Action};
 use crate::flows::base::limits::MAX_MEMOS;
 use crate::flows::voting::polls::Poll;
 use crate::flows::{CommunityAccess, Context, Fault, Refusal, Result, StorageLocation};
-use crate::store::memo::MemoKind;
-use crate::store::{Millis, account, memo};
+use crate::store::Millis;
+use crate::store::accounts::account;
+use crate::store::voting::memo;
+use crate::store::voting::memo::MemoKind;
 
 const CONTENT_COLUMN: &str = "memos.content";
 

@@ -14,7 +14,9 @@ use crate::flows::owners::rolls;
 use crate::flows::voting::polls::{self, Poll, PollContent};
 use crate::flows::voting::{counting, notices};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, Right};
-use crate::store::{erasure, membership, trustee};
+use crate::store::accounts::membership;
+use crate::store::upkeep::erasure;
+use crate::store::voting::trustee;
 
 /// What a vote that begins from a poll takes over, apart from that poll's contact.
 pub(crate) struct Handover {

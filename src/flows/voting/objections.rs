@@ -21,7 +21,7 @@ use crate::flows::owners::messages;
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, StorageLocation};
 use crate::store::TextEnum;
-use crate::store::objection::{self, Objection, ObjectionTopic};
+use crate::store::voting::objection::{self, Objection, ObjectionTopic};
 
 /// The column that stores the objector's sealed name and contact data.
 const PERSON_COLUMN: &str = "objections.person";

@@ -9,7 +9,7 @@ use crate::flows::accounts::audit::{self, Action as Entry};
 use crate::flows::voting::polls::Poll;
 use crate::flows::voting::{nominations, polls, ties};
 use crate::flows::{CommunityAccess, Context, Refusal, Result};
-use crate::store::poll;
+use crate::store::voting::poll;
 
 /// Creates a new poll from a cancelled one. If the cancelled poll was a re-vote or a run-off, the new one is created from
 /// the first round.

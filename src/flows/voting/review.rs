@@ -17,7 +17,8 @@ use crate::flows::voting::notices::{self, PostingStatus, RequiredNotice};
 use crate::flows::voting::polls::{Meeting, Poll, count_few_voters, local_day, read_history};
 use crate::flows::voting::{counting, documents, nominations, opening};
 use crate::flows::{Context, Result};
-use crate::store::{self, Millis, erasure, text_enum};
+use crate::store::upkeep::erasure;
+use crate::store::{self, Millis, text_enum};
 
 text_enum! {
     /// The step that a warning is about.
@@ -109,7 +110,7 @@ fn find_extent_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Conc
 
 /// Warns if the count depends on a single person. Applies only while the trustees can still be changed.
 fn find_trustee_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Concern>> {
-    if poll.phase() >= Phase::Open || store::opening::is_prepared(ctx.conn, &poll.row.id)? {
+    if poll.phase() >= Phase::Open || store::voting::opening::is_prepared(ctx.conn, &poll.row.id)? {
         return Ok(None);
     }
     let Some(state) = opening::trustees::load_ceremony_state(ctx, &poll.row.id)? else { return Ok(None) };
@@ -122,7 +123,7 @@ fn find_trustee_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Con
 
 /// Warns if owners could not tell this poll from another one. Applies only while the title can still be changed.
 fn find_title_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Concern>> {
-    let is_ambiguous = poll.phase() < Phase::Announced && store::poll::has_running_namesake(ctx.conn, &poll.row)?;
+    let is_ambiguous = poll.phase() < Phase::Announced && store::voting::poll::has_running_namesake(ctx.conn, &poll.row)?;
     Ok(is_ambiguous.then_some(Concern::for_step(WarnedStep::Announce, Finding::SameTitle)))
 }
 

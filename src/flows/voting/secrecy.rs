@@ -6,7 +6,7 @@ use crate::election::exposure::{ByChannel, ChannelTotals};
 use crate::flows::voting::polls::Poll;
 use crate::flows::voting::{counting, opening, paper};
 use crate::flows::{Context, Error, Refusal, Result};
-use crate::store::{count, log, voter};
+use crate::store::voting::{count, log, voter};
 
 /// The areas of a poll's voters, in 0.01 m². Empty before the voters are frozen.
 #[derive(Default)]

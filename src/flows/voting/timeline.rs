@@ -14,9 +14,10 @@ use crate::flows::voting::paper::offline;
 use crate::flows::voting::polls::{Milestone, Poll, list_milestones, notice_posted_since};
 use crate::flows::voting::{nominations, opening, polls};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, ResultExt as _, Right};
-use crate::store::objection::ObjectionTopic;
-use crate::store::poll_step::StepAction;
-use crate::store::{Millis, TextEnum, paper};
+use crate::store::voting::objection::ObjectionTopic;
+use crate::store::voting::paper;
+use crate::store::voting::poll_step::StepAction;
+use crate::store::{Millis, TextEnum};
 
 const HALF_HOUR_MS: Millis = 30 * 60_000;
 

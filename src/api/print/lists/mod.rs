@@ -18,7 +18,8 @@ use crate::flows::accounts::communities;
 use crate::flows::governance::issues::{self, IssueCount};
 use crate::flows::governance::lists::NamedList;
 use crate::flows::{Context, Error, Refusal};
-use crate::store::{Millis, community};
+use crate::store::Millis;
+use crate::store::accounts::community;
 
 /// A longer text is not repeated on each sheet, but printed once behind the notice.
 const MAX_SHORT_TEXT_LEN: usize = 400;

@@ -20,7 +20,7 @@ use crate::flows::governance::lists::comments::{self, Comment};
 use crate::flows::governance::lists::shares::{self, AgreedShare};
 use crate::flows::governance::lists::voters::Electorate;
 use crate::flows::{Context, Error};
-use crate::store::issue::{Issue, IssueState};
+use crate::store::governance::issue::{Issue, IssueState};
 
 const TITLE: &str = "汇总表";
 const SHARE_HEADINGS: &[&str] = &["房号", "姓名", "份数", "分摊（元）", "出资人签字"];

@@ -5,8 +5,8 @@ use serde_json::Value;
 use crate::election::language::Text;
 use crate::flows::accounts::audit::Action;
 use crate::store::TextEnum as _;
-use crate::store::audit::Entry;
-use crate::store::poll_step::StepAction;
+use crate::store::accounts::audit::Entry;
+use crate::store::voting::poll_step::StepAction;
 
 /// The label of an entry's action. `None` if the action was added in a later version.
 pub(super) fn label(entry: &Entry) -> Option<Text> {

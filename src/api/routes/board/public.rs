@@ -18,7 +18,7 @@ use crate::flows::governance::board;
 use crate::flows::owners::rolls;
 use crate::flows::voting::polls;
 use crate::store::Millis;
-use crate::store::community::Community;
+use crate::store::accounts::community::Community;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, list_estates, show_estate, list_public_board, show_public_entry, download_frozen_entry);

@@ -13,7 +13,7 @@ use crate::flows::governance::board::feed::{self, FeedItem, FeedSource};
 use crate::flows::governance::board::{self, PostedEntry};
 use crate::flows::{Context, Error};
 use crate::store::Millis;
-use crate::store::board::EntryState;
+use crate::store::governance::board::EntryState;
 
 /// Path parameters of an entry.
 #[derive(Deserialize, utoipa::IntoParams)]

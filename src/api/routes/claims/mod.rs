@@ -7,7 +7,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::api::{Router, to_rfc3339};
-use crate::store::file::{File, StoredMediaType};
+use crate::store::base::file::{File, StoredMediaType};
 
 pub(super) fn routes(router: &mut Router) {
     public::routes(router);

@@ -13,7 +13,7 @@ use crate::api::{Answer, Body, Call, CommunityPath, PathParams, Router, add_rout
 use crate::flows::base::fields;
 use crate::flows::base::files::Kind;
 use crate::flows::owners::claims::{self, ClaimInput};
-use crate::store::claim::{ClaimStatus, RejectionReason};
+use crate::store::owners::claim::{ClaimStatus, RejectionReason};
 
 /// Path parameters of a claim.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

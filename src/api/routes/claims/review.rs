@@ -15,7 +15,7 @@ use crate::flows::accounts::access;
 use crate::flows::owners::claims::{self, DocumentData, RollChange};
 use crate::flows::owners::rolls::{Owner, UnitContent};
 use crate::flows::{Context, Error, FieldFault, Refusal, Right};
-use crate::store::claim;
+use crate::store::owners::claim;
 
 /// Path parameters of a claim.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

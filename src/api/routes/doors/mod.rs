@@ -16,7 +16,7 @@ use crate::flows::voting::doors::photos;
 use crate::flows::voting::doors::unreachable::{self, DeliveryNotices};
 use crate::flows::voting::opening::deliveries::Filter;
 use crate::flows::voting::{doors, polls};
-use crate::store::visit::PhotoRule;
+use crate::store::voting::visit::PhotoRule;
 
 /// All the data that a phone needs to work offline.
 #[derive(Serialize, ToSchema)]

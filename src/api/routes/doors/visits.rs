@@ -16,7 +16,7 @@ use crate::flows::voting::doors::photos;
 use crate::flows::voting::doors::visits::{self, Recipient, VisitReport};
 use crate::flows::voting::polls;
 use crate::flows::{FieldFault, Refusal, Right};
-use crate::store::visit::Outcome;
+use crate::store::voting::visit::Outcome;
 
 /// A visit to be recorded.
 #[derive(Deserialize, ToSchema)]

@@ -12,7 +12,7 @@ use crate::flows::base::files;
 use crate::flows::voting::documents::{self, Operation};
 use crate::flows::voting::polls;
 use crate::flows::{Error, Right};
-use crate::store::file::{File, StoredMediaType};
+use crate::store::base::file::{File, StoredMediaType};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, list_documents, add_document, download_document, remove_document);

@@ -9,7 +9,7 @@ use crate::api::{
 use crate::flows::Right;
 use crate::flows::accounts::access;
 use crate::flows::governance::issues::company;
-use crate::store::company_staff::CompanyAccount;
+use crate::store::accounts::company_staff::CompanyAccount;
 
 /// Path parameters of an account of the property company.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

@@ -17,7 +17,7 @@ use crate::flows::governance::issues::handle::{self, Assignment, ReplyInput};
 use crate::flows::governance::issues::links::{self, Link};
 use crate::flows::governance::issues::{self, IssueProgress, ReporterDetail};
 use crate::flows::{Context, Right};
-use crate::store::issue::Issue;
+use crate::store::governance::issue::Issue;
 
 /// Path parameters of an issue's photo.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

@@ -12,7 +12,7 @@ use crate::api::{Page, Router, to_rfc3339};
 use crate::flows::governance::issues::links::{Link, LinkKind, LinkStage, LinkTarget};
 use crate::flows::governance::issues::{self, IssueCount, IssueProgress};
 use crate::flows::{Context, Error};
-use crate::store::issue::{Issue, IssueState, Party};
+use crate::store::governance::issue::{Issue, IssueState, Party};
 
 pub(super) fn routes(router: &mut Router) {
     public::routes(router);

@@ -20,7 +20,7 @@ use crate::flows::governance::lists::lines::{
 use crate::flows::governance::lists::{self, scans};
 use crate::flows::{Refusal, Right};
 use crate::store::Millis;
-use crate::store::file::{File, StoredMediaType};
+use crate::store::base::file::{File, StoredMediaType};
 
 /// A free-text comment by an owner.
 #[derive(Serialize, Deserialize, ToSchema)]

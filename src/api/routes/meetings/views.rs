@@ -11,8 +11,8 @@ use crate::flows::accounts::committee;
 use crate::flows::accounts::idempotency::Reply;
 use crate::flows::governance::meetings::{self, LawAndDate, Meeting, minutes};
 use crate::flows::{CommunityAccess, Context};
-use crate::store::file::StoredMediaType;
-use crate::store::meeting::MeetingState;
+use crate::store::base::file::StoredMediaType;
+use crate::store::governance::meeting::MeetingState;
 
 /// The summary of a meeting of the owners' committee.
 #[derive(Serialize, ToSchema)]

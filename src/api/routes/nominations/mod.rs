@@ -15,7 +15,7 @@ use zeroize::Zeroizing;
 use crate::api::{Result, Router, reply, to_rfc3339};
 use crate::flows::accounts::idempotency::Reply;
 use crate::flows::voting::nominations::{self, StoredNomination};
-use crate::store::nomination::{Nomination as Row, NominationStatus, OriginKind};
+use crate::store::voting::nomination::{Nomination as Row, NominationStatus, OriginKind};
 
 pub(super) fn routes(router: &mut Router) {
     nominee::routes(router);

@@ -18,7 +18,7 @@ use crate::flows::owners::claimed_identity::ClaimedIdentity;
 use crate::flows::owners::codes::SentCode;
 use crate::flows::voting::nominations::{self, StoredNomination};
 use crate::flows::voting::polls::Poll;
-use crate::store::nomination::NominationStatus;
+use crate::store::voting::nomination::NominationStatus;
 
 /// Path parameter with a nomination's number.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

@@ -8,7 +8,7 @@ use crate::api::routes::nominations::candidates::Lot;
 use crate::api::views::polls::{Candidate, WarningView, candidate_view};
 use crate::api::{Answer, Call, PathParams, PendingAnswer, PublicPollPath, Router, add_routes, reply, to_rfc3339};
 use crate::flows::voting::nominations::{self, order};
-use crate::store::candidate_order::OrderRule;
+use crate::store::voting::candidate_order::OrderRule;
 
 /// Path parameters of a published photo.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

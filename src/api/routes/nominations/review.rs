@@ -19,8 +19,8 @@ use crate::flows::accounts::audit::Action;
 use crate::flows::voting::nominations::{self, Content};
 use crate::flows::voting::polls;
 use crate::flows::{Context, Error, Right};
-use crate::store::membership::Role;
-use crate::store::nomination::Nomination as Row;
+use crate::store::accounts::membership::Role;
+use crate::store::voting::nomination::Nomination as Row;
 
 /// Path parameters of a nomination's photo.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

@@ -15,7 +15,7 @@ use crate::flows::accounts::access;
 use crate::flows::base::files;
 use crate::flows::voting::{notices, polls};
 use crate::flows::{FieldFault, Refusal, Right};
-use crate::store::notice as rows;
+use crate::store::voting::notice as rows;
 
 /// Path parameters of a posting record.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

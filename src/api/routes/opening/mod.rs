@@ -17,8 +17,8 @@ use crate::flows::accounts::access;
 use crate::flows::voting::opening::schedule;
 use crate::flows::voting::{opening, polls};
 use crate::flows::{Error, Right};
-use crate::store::opening::Opening as Row;
-use crate::store::timer::TimerAction;
+use crate::store::voting::opening::Opening as Row;
+use crate::store::voting::timer::TimerAction;
 
 /// The chair's settings for opening the voting.
 #[derive(Deserialize, ToSchema)]

@@ -85,9 +85,12 @@ struct TrusteeMessage {
 
 impl From<CeremonyState> for TrusteeTable {
     fn from(state: CeremonyState) -> Self {
-        let to_seat =
-            |seat: crate::store::trustee::TrusteeRow| TrusteeSeat { place: seat.place, name: seat.name, member: seat.member };
-        let message = |message: crate::store::trustee::Message| TrusteeMessage {
+        let to_seat = |seat: crate::store::voting::trustee::TrusteeRow| TrusteeSeat {
+            place: seat.place,
+            name: seat.name,
+            member: seat.member,
+        };
+        let message = |message: crate::store::voting::trustee::Message| TrusteeMessage {
             step: message.step,
             place: message.place,
             message: message.message,

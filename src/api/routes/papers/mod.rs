@@ -22,7 +22,7 @@ use crate::flows::voting::paper::{
 };
 use crate::flows::voting::polls;
 use crate::flows::{FieldFault, Refusal, Right};
-use crate::store::paper::{InvalidReason, PaperStatus};
+use crate::store::voting::paper::{InvalidReason, PaperStatus};
 
 /// A request for more paper ballots.
 #[derive(Deserialize, ToSchema)]

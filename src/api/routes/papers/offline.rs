@@ -10,7 +10,7 @@ use crate::flows::Right;
 use crate::flows::accounts::access;
 use crate::flows::voting::paper::offline::{self, EntryOutcome};
 use crate::flows::voting::polls;
-use crate::store::envelope::EnvelopeVerdict;
+use crate::store::voting::envelope::EnvelopeVerdict;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, show_offline, prepare_offline, enter_envelope, discard_entries);

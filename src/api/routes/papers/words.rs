@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 
 use crate::election::language::Text;
 use crate::flows::voting::paper::Verdict;
-use crate::store::paper::InvalidReason;
+use crate::store::voting::paper::InvalidReason;
 
 /// Short table labels for the reasons why a returned paper is invalid.
 pub(super) const INVALID_REASON_LABELS: &[(&str, Text)] = &[

@@ -21,7 +21,7 @@ use crate::flows::voting::objections::{self, ObjectionInput, is_after_announceme
 use crate::flows::voting::polls;
 use crate::flows::{Context, Error, Right};
 use crate::store::TextEnum;
-use crate::store::objection::{Objection, ObjectionDecision, ObjectionTopic};
+use crate::store::voting::objection::{Objection, ObjectionDecision, ObjectionTopic};
 
 /// Path parameters of an objection.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

@@ -14,7 +14,7 @@ use crate::assembly::course::Phase;
 use crate::election::roll::Change;
 use crate::flows::upkeep::retention;
 use crate::flows::voting::{log, polls};
-use crate::store::poll;
+use crate::store::voting::poll;
 
 /// An entry in the list of public polls across all communities.
 #[derive(Serialize, ToSchema)]

@@ -9,8 +9,8 @@ use crate::api::{
 use crate::flows::Right;
 use crate::flows::accounts::access;
 use crate::flows::voting::polls;
-use crate::store::membership::Role;
-use crate::store::poll_staff::Appointment;
+use crate::store::accounts::membership::Role;
+use crate::store::voting::poll_staff::Appointment;
 
 /// Path parameters of an account's role in a poll.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

@@ -18,7 +18,7 @@ use crate::flows::governance::terms;
 use crate::flows::voting::opening::schedule;
 use crate::flows::voting::polls;
 use crate::flows::voting::polls::{Meeting, WaiverReasons};
-use crate::store::poll_step::{Step, StepAction};
+use crate::store::voting::poll_step::{Step, StepAction};
 
 /// The request body for a step that is allowed only after a legally required period has ended.
 #[derive(Deserialize, ToSchema)]

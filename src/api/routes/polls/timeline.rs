@@ -15,7 +15,7 @@ use crate::flows::voting::review::ReviewOptions;
 use crate::flows::voting::timeline::{PhaseProgress, Timeline, UpcomingStep};
 use crate::flows::voting::{polls, review, timeline};
 use crate::flows::{Refusal, Right};
-use crate::store::poll_step::StepAction;
+use crate::store::voting::poll_step::StepAction;
 
 /// The timeline of a poll.
 #[derive(Serialize, ToSchema)]

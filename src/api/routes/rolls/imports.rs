@@ -26,7 +26,7 @@ use crate::flows::owners::rolls::import::{self, ImportDraft};
 use crate::flows::owners::rolls::{complete, upload};
 use crate::flows::{Error, Refusal, Right};
 use crate::store::TextEnum;
-use crate::store::roll_import::{Import, ImportStatus, ImportSummary};
+use crate::store::owners::roll_import::{Import, ImportStatus, ImportSummary};
 
 /// Path parameters of an import.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

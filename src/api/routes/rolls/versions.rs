@@ -16,7 +16,7 @@ use crate::flows::owners::rolls;
 use crate::flows::owners::rolls::create::SavedVersion;
 use crate::flows::owners::rolls::version::{self, Version};
 use crate::flows::owners::rolls::{overlaps, restore};
-use crate::store::roll::RollOrigin;
+use crate::store::owners::roll::RollOrigin;
 
 /// Path parameters of a roll version.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

@@ -11,7 +11,7 @@ use crate::assembly::term::{Event, EventKind, Member, Office, Standing};
 use crate::flows::accounts::committee::{self, PollPurpose, RunningPoll, StoredTerm};
 use crate::flows::governance::terms;
 use crate::flows::{Context, Error};
-use crate::store::membership;
+use crate::store::accounts::membership;
 
 /// The term of a committee (一届业主委员会).
 #[derive(Serialize, ToSchema)]

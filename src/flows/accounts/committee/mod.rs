@@ -17,8 +17,9 @@ use crate::assembly::term::Term;
 use crate::flows::accounts::communities;
 use crate::flows::base::law;
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, StorageLocation};
-use crate::store::term::{self, TermRow};
-use crate::store::{Millis, community};
+use crate::store::Millis;
+use crate::store::accounts::community;
+use crate::store::governance::term::{self, TermRow};
 
 const CONTENT_COLUMN: &str = "terms.content";
 

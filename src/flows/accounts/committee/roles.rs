@@ -12,8 +12,8 @@ use crate::flows::accounts::invite::{self, InvitationLink, RoleOffer};
 use crate::flows::accounts::rehearsal;
 use crate::flows::accounts::roles::Role;
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result};
-use crate::store::invitation;
-use crate::store::membership::{self, Membership, StaffRow};
+use crate::store::accounts::invitation;
+use crate::store::accounts::membership::{self, Membership, StaffRow};
 
 /// The roles that belong to the committee. Tellers, canvassers and supervisors keep their roles when the committee changes.
 const COMMITTEE_ROLES: [Role; 2] = [Role::Chair, Role::Member];

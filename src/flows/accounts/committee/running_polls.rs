@@ -8,7 +8,8 @@ use crate::election::package::{AgendaItem, Scope};
 use crate::flows::accounts::committee::StoredTerm;
 use crate::flows::base::column;
 use crate::flows::{Context, Result};
-use crate::store::{Millis, poll, text_enum};
+use crate::store::voting::poll;
+use crate::store::{Millis, text_enum};
 
 text_enum! {
     /// The kind of change that a poll makes to the committee.

@@ -16,8 +16,8 @@ use crate::flows::accounts::audit::{self, Action as Entry};
 use crate::flows::accounts::communities;
 use crate::flows::base::column;
 use crate::flows::{CommunityAccess, Context, Error, Fault, Result};
-use crate::store::community::{self, Community};
-use crate::store::community_rule;
+use crate::store::accounts::community::{self, Community};
+use crate::store::accounts::community_rule;
 
 const CHANGES_COLUMN: &str = "community_rules.changes";
 /// Holidays are no choice of an estate, and a saved table would hide those of later years.

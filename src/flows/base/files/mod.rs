@@ -14,7 +14,7 @@ use zeroize::Zeroizing;
 use crate::flows::base::limits::{MAX_ANNEXES, MAX_LIST_SCANS};
 use crate::flows::{Context, Error, Fault, Refusal, Result, StorageLocation};
 use crate::store::Millis;
-use crate::store::file::{self, File, OwnerKind, StoredMediaType};
+use crate::store::base::file::{self, File, OwnerKind, StoredMediaType};
 
 /// Maximum upload size in bytes. It is enough for a phone photo or a scan of a few pages.
 pub(crate) const MAX_UPLOAD_BYTES: usize = 10 * 1024 * 1024;

@@ -6,8 +6,9 @@ use crate::assembly::board::EntryKind;
 use crate::assembly::notice::{Kind, Part};
 use crate::flows::voting::notices;
 use crate::flows::{Context, Error, Result};
-use crate::store::board::{self, BoardEntryRow};
-use crate::store::{Millis, notice};
+use crate::store::Millis;
+use crate::store::governance::board::{self, BoardEntryRow};
+use crate::store::voting::notice;
 
 /// One item on the board: an entry or a poll's notice.
 pub(crate) struct FeedItem {

@@ -19,9 +19,10 @@ use crate::flows::voting::annexes;
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::voting::shares::{self, ShareTable};
 use crate::flows::{Context, Error, Result};
-use crate::store::board::{self, BoardEntryRow, EntryState};
-use crate::store::file::File;
-use crate::store::{Millis, poll, poll_origin};
+use crate::store::Millis;
+use crate::store::base::file::File;
+use crate::store::governance::board::{self, BoardEntryRow, EntryState};
+use crate::store::voting::{poll, poll_origin};
 
 const CONTENT_COLUMN: &str = "board_entries.content";
 

@@ -20,8 +20,8 @@ use crate::flows::governance::board::{
 };
 use crate::flows::voting::{annexes, polls, shares};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result};
-use crate::store::board::{self, BoardEntryRow, EntryState};
-use crate::store::community;
+use crate::store::accounts::community;
+use crate::store::governance::board::{self, BoardEntryRow, EntryState};
 
 /// Maximum length of a title, in characters.
 const MAX_TITLE_LEN: usize = 200;

@@ -19,11 +19,12 @@ use crate::flows::base::law;
 use crate::flows::voting::polls;
 use crate::flows::voting::polls::Poll;
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, Right};
-use crate::store::community::{self, Community};
-use crate::store::duty_tick::{self, DutyHolder, DutyTick};
-use crate::store::overview::TickRow;
-use crate::store::petition::PetitionRow;
-use crate::store::{TextEnum as _, task};
+use crate::store::TextEnum as _;
+use crate::store::accounts::community::{self, Community};
+use crate::store::governance::duty_tick::{self, DutyHolder, DutyTick};
+use crate::store::governance::petition::PetitionRow;
+use crate::store::upkeep::overview::TickRow;
+use crate::store::upkeep::task;
 
 /// A duty that is not done.
 #[derive(Debug, Clone)]

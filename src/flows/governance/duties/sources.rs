@@ -14,9 +14,9 @@ use crate::flows::governance::duties::{OpenDuty, cite_poll_rule};
 use crate::flows::governance::{board, meetings, terms};
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{Context, Result};
-use crate::store::community::Community;
-use crate::store::meeting::{self, MeetingState};
-use crate::store::petition::{self, PetitionRow};
+use crate::store::accounts::community::Community;
+use crate::store::governance::meeting::{self, MeetingState};
+use crate::store::governance::petition::{self, PetitionRow};
 
 /// A duty that no recent event caused is shown only this long before its deadline.
 const RENEWAL_LEAD_TIME: Offset = Offset::Days(60);

@@ -11,9 +11,9 @@ use crate::flows::base::statement::Statement;
 use crate::flows::governance::issues::ReporterDetail;
 use crate::flows::{CommunityAccess, Context, Error, Result};
 use crate::store::TextEnum as _;
-use crate::store::community::{self, Community};
-use crate::store::company_staff::{self, CompanyAccount};
-use crate::store::invitation::Grant;
+use crate::store::accounts::community::{self, Community};
+use crate::store::accounts::company_staff::{self, CompanyAccount};
+use crate::store::accounts::invitation::Grant;
 
 /// The placeholder for text that the company may not see.
 const REDACTED_TEXT: &str = "***";

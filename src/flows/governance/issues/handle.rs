@@ -16,9 +16,9 @@ use crate::flows::governance::issues::{
     HandlingRecord, PublishedReply, ReporterDetail, company, decrypt_statement, find_issue, load_today,
 };
 use crate::flows::{CommunityAccess, Context, Error, FieldFault, Refusal, Result};
-use crate::store::community;
-use crate::store::file::File;
-use crate::store::issue::{self, Issue, IssueState, Party};
+use crate::store::accounts::community;
+use crate::store::base::file::File;
+use crate::store::governance::issue::{self, Issue, IssueState, Party};
 
 /// Maximum number of replies to one issue. One more is allowed if it closes the issue.
 const MAX_REPLIES: usize = 50;

@@ -7,10 +7,11 @@ use crate::assembly::list::Purpose;
 use crate::flows::accounts::audit::Action;
 use crate::flows::governance::issues::{HandlingRecord, handle};
 use crate::flows::{CommunityAccess, Context, Error, FieldFault, Refusal, Result};
-use crate::store::issue::Issue;
-use crate::store::meeting::{self, MeetingState};
-use crate::store::named_list::{self, StoredListState};
-use crate::store::{poll, text_enum};
+use crate::store::governance::issue::Issue;
+use crate::store::governance::meeting::{self, MeetingState};
+use crate::store::governance::named_list::{self, StoredListState};
+use crate::store::text_enum;
+use crate::store::voting::poll;
 
 /// Maximum number of links of one issue.
 const MAX_LINKS: usize = 20;

@@ -22,8 +22,9 @@ use crate::flows::base::column;
 use crate::flows::base::files::{self, Kind, Owner};
 use crate::flows::base::statement::{Locations, Statement};
 use crate::flows::{Context, Error, Result, StorageLocation};
-use crate::store::issue::{self, Issue, IssueScope, IssueState, Party};
-use crate::store::{Millis, TextEnum as _, community, text_enum};
+use crate::store::accounts::community;
+use crate::store::governance::issue::{self, Issue, IssueScope, IssueState, Party};
+use crate::store::{Millis, TextEnum as _, text_enum};
 
 const PERSON_COLUMN: &str = "issues.person";
 const TEXT_COLUMN: &str = "issues.text";
@@ -176,7 +177,10 @@ pub(crate) fn load_progress(ctx: &mut Context<'_>, row: Issue) -> Result<IssuePr
 }
 
 /// The three backlogs for the staff's task list (今天): new issues, issues in progress, and overdue issues.
-pub(in crate::flows) fn load_backlogs(ctx: &mut Context<'_>, community: &str) -> Result<[crate::store::task::Backlog; 3]> {
+pub(in crate::flows) fn load_backlogs(
+    ctx: &mut Context<'_>,
+    community: &str,
+) -> Result<[crate::store::upkeep::task::Backlog; 3]> {
     let today = load_today(ctx, community)?.to_string();
     Ok([
         issue::load_backlog(ctx.conn, community, IssueScope::All, IssueState::New)?,

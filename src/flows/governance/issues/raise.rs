@@ -13,8 +13,9 @@ use crate::flows::governance::issues::{
     HandlingRecord, ReporterDetail, decrypt_statement, find_public_issue, links, storage_locations,
 };
 use crate::flows::{Context, Error, Fault, Refusal, Result};
-use crate::store::issue::{self, Issue, IssueScope, IssueState};
-use crate::store::{TextEnum as _, community};
+use crate::store::TextEnum as _;
+use crate::store::accounts::community;
+use crate::store::governance::issue::{self, Issue, IssueScope, IssueState};
 
 /// Maximum total size of the photos of a community's issues that are not accepted yet. It is enough for several hundred photos.
 const MAX_WAITING_PHOTO_BYTES: i64 = 256 << 20;

@@ -9,7 +9,7 @@ use crate::flows::base::{column, fields};
 use crate::flows::governance::lists::{NamedList, lines, trace};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result};
 use crate::store::Millis;
-use crate::store::named_list::{self, CommentRow};
+use crate::store::governance::named_list::{self, CommentRow};
 
 const ANSWER_COLUMN: &str = "list_comments.answer";
 const MAX_ANSWER_LEN: usize = 1_000;

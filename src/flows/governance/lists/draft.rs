@@ -12,8 +12,8 @@ use crate::flows::governance::lists::{self, NamedList, trace};
 use crate::flows::owners::rolls;
 use crate::flows::voting::annexes;
 use crate::flows::{CommunityAccess, Context, Error, FieldFault, Refusal, Result};
-use crate::store::community;
-use crate::store::named_list::{self, StoredListState};
+use crate::store::accounts::community;
+use crate::store::governance::named_list::{self, StoredListState};
 
 const MAX_TITLE_LEN: usize = 100;
 /// Enough for the rules of procedure (议事规则) or the management covenant (管理规约) of a large estate.

@@ -13,8 +13,9 @@ use crate::flows::base::limits::MAX_LINES_PER_VOTER;
 use crate::flows::governance::lists::voters::{Electorate, ListVoter};
 use crate::flows::governance::lists::{NamedList, steps, trace};
 use crate::flows::{CommunityAccess, Context, FieldFault, Refusal, Result, ResultExt as _, StorageLocation};
-use crate::store::named_list::{self, CommentRow, LineRow};
-use crate::store::{Millis, account};
+use crate::store::Millis;
+use crate::store::accounts::account;
+use crate::store::governance::named_list::{self, CommentRow, LineRow};
 
 const LINE_COLUMN: &str = "list_lines.content";
 const EVIDENCE_COLUMN: &str = "list_lines.evidence";

@@ -27,9 +27,10 @@ use crate::flows::accounts::communities;
 use crate::flows::base::{column, expiry};
 use crate::flows::voting::annexes;
 use crate::flows::{CommunityAccess, Context, Error, Result};
-use crate::store::file::File;
-use crate::store::named_list::{self, ListRow, StoredListState};
-use crate::store::{Millis, list_share};
+use crate::store::Millis;
+use crate::store::base::file::File;
+use crate::store::governance::list_share;
+use crate::store::governance::named_list::{self, ListRow, StoredListState};
 
 const CONTENT_COLUMN: &str = "named_lists.content";
 const FIGURES_COLUMN: &str = "named_lists.figures";

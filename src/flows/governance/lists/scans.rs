@@ -6,7 +6,7 @@ use crate::flows::accounts::audit::Action;
 use crate::flows::base::files::{self, Kind, Owner, SanitisedFile};
 use crate::flows::governance::lists::{NamedList, steps, trace};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result};
-use crate::store::file::File;
+use crate::store::base::file::File;
 
 const fn file_owner(list: &str) -> Owner<'_> {
     Owner(Kind::ListScan, list)

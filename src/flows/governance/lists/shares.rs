@@ -17,7 +17,7 @@ use crate::flows::governance::lists::voters::Electorate;
 use crate::flows::governance::lists::{NamedList, table, trace};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, StorageLocation};
 use crate::store::Millis;
-use crate::store::list_share::{self, ListShares};
+use crate::store::governance::list_share::{self, ListShares};
 
 const SUMMARY_COLUMN: &str = "list_shares.summary";
 const PAYERS_COLUMN: &str = "list_shares.payers";

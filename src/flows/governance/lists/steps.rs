@@ -11,8 +11,9 @@ use crate::flows::governance::board::{self, NewEntry};
 use crate::flows::governance::lists::voters::Electorate;
 use crate::flows::governance::lists::{NamedList, draft, lines, table, trace};
 use crate::flows::{CommunityAccess, Context, Error, Fault, Faults, Refusal, Result, ResultExt as _};
-use crate::store::named_list::StoredListState;
-use crate::store::{Millis, community};
+use crate::store::Millis;
+use crate::store::accounts::community;
+use crate::store::governance::named_list::StoredListState;
 
 const MAX_REASON_LEN: usize = 500;
 

@@ -13,7 +13,8 @@ use crate::flows::governance::lists::lines::RankedLine;
 use crate::flows::governance::lists::voters::Electorate;
 use crate::flows::governance::lists::{NamedList, trace};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, StorageLocation};
-use crate::store::{community, named_list};
+use crate::store::accounts::community;
+use crate::store::governance::named_list;
 
 const TABLE_COLUMN: &str = "list_tables.sealed";
 

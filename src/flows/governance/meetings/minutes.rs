@@ -16,8 +16,8 @@ use crate::flows::governance::meetings::{
     save_and_log,
 };
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result};
-use crate::store::file::File;
-use crate::store::meeting::{self, MeetingState};
+use crate::store::base::file::File;
+use crate::store::governance::meeting::{self, MeetingState};
 
 /// Maximum length of a resolution, in characters.
 const MAX_RESOLUTION_LEN: usize = 500;

@@ -12,8 +12,8 @@ use crate::flows::accounts::audit::{self, Action};
 use crate::flows::accounts::{committee, communities};
 use crate::flows::base::{column, law};
 use crate::flows::{CommunityAccess, Context, Error, Fault, Refusal, Result, StorageLocation};
-use crate::store::community;
-use crate::store::meeting::{self, MeetingRow, MeetingState};
+use crate::store::accounts::community;
+use crate::store::governance::meeting::{self, MeetingRow, MeetingState};
 
 const PLAN_COLUMN: &str = "meetings.plan";
 const MINUTES_COLUMN: &str = "meetings.minutes";

@@ -16,8 +16,8 @@ use crate::flows::governance::meetings::{
     Meeting, PLAN_COLUMN, load_law_and_date, load_term_in_office, lock_meeting, save_and_log,
 };
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result};
-use crate::store::community;
-use crate::store::meeting::{self, MeetingRow, MeetingState};
+use crate::store::accounts::community;
+use crate::store::governance::meeting::{self, MeetingRow, MeetingState};
 
 pub(super) const MAX_AGENDA_ITEMS: usize = 20;
 /// Maximum length of an agenda item, in characters.

@@ -14,7 +14,7 @@ use crate::flows::owners::claimed_identity::ClaimedIdentity;
 use crate::flows::owners::pass::Owner;
 use crate::flows::owners::rolls;
 use crate::flows::{Context, Refusal, Result, StorageLocation};
-use crate::store::petition;
+use crate::store::governance::petition;
 
 const DIRECTORY_COLUMN: &str = "petitions.directory";
 

@@ -5,7 +5,8 @@ use crate::flows::base::expiry::{LIST_RETENTION_YEARS, PETITION_RETENTION_DAYS, 
 use crate::flows::governance::lists;
 use crate::flows::governance::petitions::Petition;
 use crate::flows::{Context, Result};
-use crate::store::{erasure, named_list, petition};
+use crate::store::governance::{named_list, petition};
+use crate::store::upkeep::erasure;
 
 /// The petitions whose personal data are due for erasure. Empty while the community has a legal hold because of a dispute.
 pub(crate) fn list_expired(ctx: &mut Context<'_>, community: &str) -> Result<Vec<Petition>> {

@@ -24,9 +24,10 @@ use crate::flows::owners::messages::{self, NewMessage, Topic};
 use crate::flows::owners::pass;
 use crate::flows::voting::doors::visits::check_signature;
 use crate::flows::{Context, Error, Refusal, Result};
-use crate::store::named_list::StoredListState;
-use crate::store::petition::{self, PetitionRow};
-use crate::store::{Millis, account};
+use crate::store::Millis;
+use crate::store::accounts::account;
+use crate::store::governance::named_list::StoredListState;
+use crate::store::governance::petition::{self, PetitionRow};
 
 /// The lifetime of a returning initiator's pass: enough for a day of collecting signatures, but short because the computer may be
 /// borrowed.

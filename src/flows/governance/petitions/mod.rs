@@ -24,9 +24,10 @@ use crate::election::weight::Weight;
 use crate::flows::accounts::communities;
 use crate::flows::governance::lists::{self, NamedList};
 use crate::flows::{Context, Error, Fault, Refusal, Result};
-use crate::store::named_list::StoredListState;
-use crate::store::petition::{self, PetitionRow};
-use crate::store::{Millis, community, text_enum};
+use crate::store::accounts::community;
+use crate::store::governance::named_list::StoredListState;
+use crate::store::governance::petition::{self, PetitionRow};
+use crate::store::{Millis, text_enum};
 
 /// Maximum number of petitions returned. The newest are kept.
 const MAX_PETITIONS_SHOWN: usize = 100;

@@ -22,7 +22,7 @@ use crate::flows::owners::claimed_identity::ClaimedIdentity;
 use crate::flows::owners::pass::Owner;
 use crate::flows::owners::rolls;
 use crate::flows::{Context, Refusal, Result};
-use crate::store::petition::{self, PetitionRow};
+use crate::store::governance::petition::{self, PetitionRow};
 
 /// The number of days during which a petition can be signed and handed in. The law sets no limit, but the petition's copy of the
 /// roll becomes outdated.

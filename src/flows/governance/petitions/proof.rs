@@ -10,7 +10,7 @@ use crate::flows::governance::lists::voters::ListVoter;
 use crate::flows::owners::claimed_identity::ClaimedIdentity;
 use crate::flows::owners::codes::{self, CodeScope, Purpose};
 use crate::flows::{Context, Error, FieldFault, Refusal, Result};
-use crate::store::code::{self, RateLimit};
+use crate::store::owners::code::{self, RateLimit};
 
 /// The largest area that one signer can declare, in 0.01 m².
 const MAX_DECLARED_AREA: u64 = 1_000_000;

@@ -11,7 +11,7 @@ use crate::flows::governance::lists::lines::{self, Evidence, NewLine, RankedLine
 use crate::flows::governance::lists::voters::{Electorate, ListVoter};
 use crate::flows::governance::petitions::Petition;
 use crate::flows::{Context, Fault, Refusal, Result};
-use crate::store::named_list;
+use crate::store::governance::named_list;
 
 /// Maximum number of lines in a petition without a roll. With a roll, the number of voters already limits them.
 const MAX_LINES_WITHOUT_ROLL: i64 = 20_000;

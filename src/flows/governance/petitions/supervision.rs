@@ -12,7 +12,8 @@ use crate::flows::governance::petitions::{self, Petition, signatures};
 use crate::flows::owners::pass::Owner;
 use crate::flows::owners::rolls;
 use crate::flows::{CommunityAccess, Context, Refusal, Result, Right};
-use crate::store::{membership, petition};
+use crate::store::accounts::membership;
+use crate::store::governance::petition;
 
 /// The result of comparing a petition's self-declared signatures with the newest roll.
 pub(crate) struct RollComparison {

@@ -18,7 +18,10 @@ use crate::flows::voting::polls::{self, Poll};
 use crate::flows::voting::ties::{self, Tie};
 use crate::flows::voting::{counting, nominations};
 use crate::flows::{Context, Error, Fault, Result, ResultExt as _};
-use crate::store::{community, poll_step, roll, term};
+use crate::store::accounts::community;
+use crate::store::governance::term;
+use crate::store::owners::roll;
+use crate::store::voting::poll_step;
 
 /// An election's result, as counted under the poll's rule set. Candidates are indexes into the published list.
 #[derive(Deserialize)]

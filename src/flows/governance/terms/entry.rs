@@ -13,7 +13,7 @@ use crate::flows::governance::terms::events::convert_fault;
 use crate::flows::governance::terms::{Announcement, post_announcement, record_event, sales};
 use crate::flows::owners::claims;
 use crate::flows::{CommunityAccess, Context, Error, FieldFault, Refusal, Result};
-use crate::store::roll;
+use crate::store::owners::roll;
 
 /// Maximum number of seats, and of alternates.
 const MAX_SEATS: u16 = 25;

@@ -21,7 +21,7 @@ use crate::flows::accounts::committee::{StoredTerm, list_running_polls, load_law
 use crate::flows::governance::board::{self, NewEntry};
 use crate::flows::{Context, Result, ResultExt as _};
 use crate::store::TextEnum as _;
-use crate::store::duty_tick::{self, DutyHolder};
+use crate::store::governance::duty_tick::{self, DutyHolder};
 
 /// The open duties of the current term. A public, running election fulfils the duties caused by a vacancy or by the end of the
 /// term.
@@ -51,7 +51,9 @@ fn post_announcement(ctx: &mut Context<'_>, community: &str, actor: Option<&str>
     let until = add_days(today, days.into()).or_fault("a day beyond the calendar")?;
     // An entry can be corrected only once, and the staff may already have corrected this one manually.
     let corrects = match corrects {
-        Some(id) => board::find_correction(&crate::store::board::list(ctx.conn, community)?, &id).is_none().then_some(id),
+        Some(id) => {
+            board::find_correction(&crate::store::governance::board::list(ctx.conn, community)?, &id).is_none().then_some(id)
+        }
         None => None,
     };
     let (period, link) = (Some(Window { from: today, until }), Some("committee".to_owned()));

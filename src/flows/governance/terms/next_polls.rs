@@ -12,7 +12,8 @@ use crate::flows::base::fields;
 use crate::flows::voting::next_vote;
 use crate::flows::voting::polls::{self, NewItem, Poll, PollContent};
 use crate::flows::{CommunityAccess, Context, Faults, FieldFault, Refusal, Result, ResultExt as _};
-use crate::store::{Millis, poll};
+use crate::store::Millis;
+use crate::store::voting::poll;
 
 /// The recall of one member.
 pub(crate) struct Recall {

@@ -8,7 +8,7 @@ use crate::flows::accounts::committee::{StoredTerm, find_current, guards, load_l
 use crate::flows::governance::terms::events::{apply_event, new_event};
 use crate::flows::owners::rolls::{self, holders};
 use crate::flows::{Context, Result};
-use crate::store::roll;
+use crate::store::owners::roll;
 
 /// Finds the owner with this name in a flat, in version `number` of the roll. `unit` may be spelled as the user typed it.
 pub(super) fn find_holding(

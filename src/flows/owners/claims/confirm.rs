@@ -15,8 +15,8 @@ use crate::flows::owners::claims::{PersonalData, RETENTION_MS};
 use crate::flows::owners::messages;
 use crate::flows::owners::rolls::{self, UnitChange, UnitContent, contact};
 use crate::flows::{CommunityAccess, Context, Fault, FieldFault, Refusal, Result, reactions};
-use crate::store::claim::{Claim, ClaimStatus, Decision};
-use crate::store::poll;
+use crate::store::owners::claim::{Claim, ClaimStatus, Decision};
+use crate::store::voting::poll;
 
 /// Data from the claimant's documents, typed by the staff member who looked at them.
 pub(crate) struct DocumentData {

@@ -25,9 +25,10 @@ use crate::flows::base::files::{self, Kind, Owner, SanitisedFile};
 use crate::flows::base::submission_limits::Submitter;
 use crate::flows::base::{expiry, fields, token};
 use crate::flows::{Context, Error, Refusal, Result, StorageLocation};
-use crate::store::claim::{self, Basis, Claim, ClaimStatus, Decision};
-use crate::store::file::File;
-use crate::store::{Millis, StoreError, community};
+use crate::store::accounts::community;
+use crate::store::base::file::File;
+use crate::store::owners::claim::{self, Basis, Claim, ClaimStatus, Decision};
+use crate::store::{Millis, StoreError};
 
 /// The column that stores a claimant's sealed personal data.
 const PERSON_COLUMN: &str = "claims.person";

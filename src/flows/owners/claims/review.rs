@@ -12,8 +12,8 @@ use crate::flows::owners::claims::{PersonalData, RETENTION_MS};
 use crate::flows::owners::messages;
 use crate::flows::owners::rolls::{self, UnitContent, amend};
 use crate::flows::{CommunityAccess, Context, Error, Fault, Refusal, Result};
-use crate::store::claim::{self, Claim, ClaimStatus, Decision, RejectionReason};
-use crate::store::file::File;
+use crate::store::base::file::File;
+use crate::store::owners::claim::{self, Claim, ClaimStatus, Decision, RejectionReason};
 
 /// Returns a page of the community's claims, oldest first. Personal data is not included.
 pub(crate) fn page(ctx: &mut Context<'_>, access: &CommunityAccess, after: &str, limit: i64) -> Result<Vec<Claim>> {

@@ -14,7 +14,7 @@
 //! vain. A caller who only names a person is not told about delays, because that would reveal whose phone it is. Their code is
 //! dropped if the delay would be too long.
 
-pub(crate) use crate::store::code::Purpose;
+pub(crate) use crate::store::owners::code::Purpose;
 
 #[cfg(test)]
 mod tests;
@@ -34,7 +34,7 @@ use crate::flows::base::{column, fields, token};
 use crate::flows::owners::messages::{self, NewMessage};
 use crate::flows::{Context, Error, Refusal};
 use crate::store::Millis;
-use crate::store::code::{self, OneTimeCode, RateLimit};
+use crate::store::owners::code::{self, OneTimeCode, RateLimit};
 
 /// How long a code is valid, in milliseconds. The message template states the same time.
 const CODE_TTL_MS: Millis = 10 * 60_000;

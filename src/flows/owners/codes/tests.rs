@@ -8,7 +8,7 @@ use crate::flows::base::cache::Cache;
 use crate::flows::base::secrets::Secrets;
 use crate::flows::base::vault::Vault;
 use crate::flows::owners::messages;
-use crate::store::community::{self, Community};
+use crate::store::accounts::community::{self, Community};
 use crate::store::{self, Connection};
 
 const COMMUNITY: &str = "c1";

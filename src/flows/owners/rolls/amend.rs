@@ -8,8 +8,8 @@ use crate::flows::owners::rolls::content::{Unit, UnitContent};
 use crate::flows::owners::rolls::create::{NewVersion, RemovalLimit, SavedVersion, create_version};
 use crate::flows::owners::rolls::version::{self, Version};
 use crate::flows::{CommunityAccess, Context, FieldFault, Refusal, Result};
-use crate::store::roll::RollOrigin;
-use crate::store::roll_unit;
+use crate::store::owners::roll::RollOrigin;
+use crate::store::owners::roll_unit;
 
 pub(crate) struct UnitChange {
     /// The unit's address, as typed.

@@ -14,8 +14,9 @@ use crate::flows::owners::rolls::create::{
 use crate::flows::owners::rolls::import::ImportDraft;
 use crate::flows::owners::rolls::version::{latest, lock_latest_version};
 use crate::flows::{CommunityAccess, Context, Refusal, Result};
-use crate::store::roll::RollOrigin;
-use crate::store::{StoreError, roll, roll_import};
+use crate::store::StoreError;
+use crate::store::owners::roll::RollOrigin;
+use crate::store::owners::{roll, roll_import};
 
 /// A checked import, ready to become a version.
 pub(crate) struct CheckedImport {

@@ -9,7 +9,7 @@ use zeroize::Zeroizing;
 use crate::assembly::message::phone::takes_sms;
 use crate::flows::base::fields;
 use crate::flows::{Context, Fault, Result, StorageLocation};
-use crate::store::roll_contact::{self, Contact};
+use crate::store::owners::roll_contact::{self, Contact};
 
 /// Column in which phone numbers are sealed.
 const PHONES_COLUMN: &str = "roll_contacts.phones";

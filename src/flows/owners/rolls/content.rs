@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use crate::election::roll::{AreaBasis, Counting, DeveloperHolding, HolderRow, Identity, Roll, RollFault, UnitAddress, UnitUse};
 use crate::flows::base::vault::{StorageLocation, Vault};
 use crate::flows::{Context, Result};
-use crate::store::roll_unit::{self, UnitRow};
+use crate::store::owners::roll_unit::{self, UnitRow};
 
 const CONTENT_COLUMN: &str = "roll_units.content";
 

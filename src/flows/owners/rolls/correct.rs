@@ -10,7 +10,7 @@ use crate::flows::owners::rolls::contact;
 use crate::flows::owners::rolls::content::{Owner, Unit, UnitContent};
 use crate::flows::owners::rolls::version::{Version, lock_latest_version};
 use crate::flows::{CommunityAccess, Context, Error, FieldFault, Refusal, Result};
-use crate::store::roll_unit;
+use crate::store::owners::roll_unit;
 
 /// Largest area accepted for a unit, in 0.01 m²: a hundred thousand square metres.
 const MAX_AREA_CENTI_M2: u64 = 10_000_000;

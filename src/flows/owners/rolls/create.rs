@@ -19,8 +19,9 @@ use crate::flows::owners::rolls::version::{REASON_COLUMN, SALT_COLUMN, Version};
 use crate::flows::{
     CommunityAccess, Context, Error, Explanation, InvalidField, Refusal, Result, ResultExt as _, StorageLocation, reactions,
 };
-use crate::store::roll::RollOrigin;
-use crate::store::{Millis, StoreError, roll, roll_unit};
+use crate::store::owners::roll::RollOrigin;
+use crate::store::owners::{roll, roll_unit};
+use crate::store::{Millis, StoreError};
 
 /// Number of units sealed and written per batch. A new roll has thousands, and sealing doubles the memory that each needs.
 const SEAL_BATCH_SIZE: usize = 500;

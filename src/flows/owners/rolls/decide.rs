@@ -8,7 +8,7 @@ use crate::flows::base::{column, fields};
 use crate::flows::owners::rolls::decide_batch;
 use crate::flows::owners::rolls::import::{DECISIONS_COLUMN, ImportDraft, RecordedDecision};
 use crate::flows::{CommunityAccess, Context, Error, FieldFault, Refusal, Result, StorageLocation};
-use crate::store::roll_import as stored_import;
+use crate::store::owners::roll_import as stored_import;
 
 const MAX_COLUMNS: usize = 128;
 /// Maximum number of decisions about one file.

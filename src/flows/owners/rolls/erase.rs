@@ -5,7 +5,8 @@ use std::collections::{BTreeSet, HashSet};
 
 use crate::flows::owners::rolls::content::Unit;
 use crate::flows::{Context, Result};
-use crate::store::{erasure, roll, roll_contact, roll_unit};
+use crate::store::owners::{roll, roll_contact, roll_unit};
+use crate::store::upkeep::erasure;
 
 /// Number of units read per query.
 const BATCH_SIZE: i64 = 500;

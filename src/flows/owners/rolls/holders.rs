@@ -4,7 +4,7 @@ use crate::assembly::term::ownership::{Holder, OwnedUnit};
 use crate::election::roll::{UnitAddress, UnitUse};
 use crate::flows::owners::rolls::content::{Owner, Unit};
 use crate::flows::{Context, Result};
-use crate::store::roll_unit;
+use crate::store::owners::roll_unit;
 
 fn to_owned_unit(Unit { address, content }: Unit) -> OwnedUnit {
     let to_holder =

@@ -9,7 +9,7 @@ use crate::flows::accounts::{communities, estate_rules};
 use crate::flows::base::column;
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, ResultExt as _, StorageLocation};
 use crate::store::Millis;
-use crate::store::roll_import::{self, Import, ImportStatus, ImportSummary};
+use crate::store::owners::roll_import::{self, Import, ImportStatus, ImportSummary};
 
 /// Column in which the file's cells are sealed.
 pub(super) const CELLS_COLUMN: &str = "roll_imports.cells";

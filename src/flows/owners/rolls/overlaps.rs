@@ -12,7 +12,7 @@ use crate::flows::base::fields;
 use crate::flows::owners::rolls::version::StoredRoll;
 use crate::flows::{CommunityAccess, Context, Error, Result, ResultExt as _, StorageLocation};
 use crate::store::Millis;
-use crate::store::roll_overlap::{self, OverlapDecisionRow};
+use crate::store::owners::roll_overlap::{self, OverlapDecisionRow};
 
 const REASON_COLUMN: &str = "roll_overlaps.reason";
 

@@ -8,7 +8,7 @@ use crate::flows::owners::rolls::content::{Owner, Unit, UnitContent};
 use crate::flows::owners::rolls::create::{NewVersion, RemovalLimit, create_version};
 use crate::flows::owners::rolls::version::Version;
 use crate::flows::{CommunityAccess, Context, Result};
-use crate::store::roll::RollOrigin;
+use crate::store::owners::roll::RollOrigin;
 
 /// The ten Heavenly Stems (天干). They are placeholders for unnamed people, and very rare as surnames.
 const SURNAMES: [&str; 10] = ["甲", "乙", "丙", "丁", "戊", "己", "庚", "辛", "壬", "癸"];

@@ -6,8 +6,8 @@ use crate::flows::owners::rolls::content::Unit;
 use crate::flows::owners::rolls::create::{NewVersion, RemovalLimit, SavedVersion, create_version};
 use crate::flows::owners::rolls::version::lock_latest_version;
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result};
-use crate::store::roll;
-use crate::store::roll::RollOrigin;
+use crate::store::owners::roll;
+use crate::store::owners::roll::RollOrigin;
 
 /// Creates a version with the content of an older one. `base` is the newest version that the caller has seen; fails with
 /// [`Refusal::Stale`] if there is a newer one. Phone numbers are not part of a version and stay unchanged.

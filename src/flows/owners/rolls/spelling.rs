@@ -6,7 +6,7 @@ use crate::assembly::roll_import::typed;
 use crate::election::roll::UnitAddress;
 use crate::flows::accounts::buildings::{list_building_names, normalize_buildings};
 use crate::flows::{Context, Result};
-use crate::store::roll_unit;
+use crate::store::owners::roll_unit;
 
 /// Whether the roll's buildings are in more than one zone of the estate, according to their names.
 pub(super) fn has_multiple_zones(ctx: &mut Context<'_>, community: &str) -> Result<bool> {

@@ -9,7 +9,7 @@ use crate::flows::base::fields;
 use crate::flows::owners::rolls::contact;
 use crate::flows::owners::rolls::content::Unit;
 use crate::flows::{CommunityAccess, Context, Error, Result, Right};
-use crate::store::roll_unit::{self, UnitRow};
+use crate::store::owners::roll_unit::{self, UnitRow};
 
 /// A unit in a list.
 pub(crate) struct UnitSummary {

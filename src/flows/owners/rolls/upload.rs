@@ -10,7 +10,7 @@ use crate::flows::base::column;
 use crate::flows::owners::rolls::import::{CELLS_COLUMN, DECISIONS_COLUMN, counting_rule_and_today};
 use crate::flows::owners::rolls::version::latest;
 use crate::flows::{CommunityAccess, Context, Error, Explanation, Refusal, Result, ResultExt as _, StorageLocation};
-use crate::store::roll_import::{self as stored_import, Import, ImportStatus};
+use crate::store::owners::roll_import::{self as stored_import, Import, ImportStatus};
 
 const MAX_OPEN_IMPORTS: usize = 20;
 /// Maximum age of an open import, in milliseconds: 30 days. Older ones are discarded when the next import starts.

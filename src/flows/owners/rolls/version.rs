@@ -16,9 +16,11 @@ use crate::flows::owners::masked_lists::{self, MaskedList};
 use crate::flows::owners::rolls::content::{Owner, Unit};
 use crate::flows::owners::rolls::create::VersionTotals;
 use crate::flows::{CommunityAccess, Context, Error, Fault, Faults, Result, ResultExt as _, StorageLocation};
-use crate::store::roll::RollOrigin;
-pub(crate) use crate::store::roll::Version;
-use crate::store::{StoreError, community, roll, roll_unit};
+use crate::store::StoreError;
+use crate::store::accounts::community;
+use crate::store::owners::roll::RollOrigin;
+pub(crate) use crate::store::owners::roll::Version;
+use crate::store::owners::{roll, roll_unit};
 
 pub(super) const SALT_COLUMN: &str = "rolls.salt";
 /// Column in which the reason of an amendment is sealed.

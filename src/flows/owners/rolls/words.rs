@@ -3,7 +3,7 @@
 use crate::assembly::roll_import::{Estate, Field, WordMeaning};
 use crate::flows::accounts::audit::{self, Action};
 use crate::flows::{CommunityAccess, Context, Fault, Result};
-use crate::store::roll_word::{self, WordReplacement};
+use crate::store::owners::roll_word::{self, WordReplacement};
 
 /// Maximum number of saved word replacements per community. Further replacements apply only to the current file.
 const MAX_REPLACEMENTS: usize = 200;

@@ -20,9 +20,14 @@ use crate::flows::owners::{claims, codes, rolls};
 use crate::flows::upkeep::retention::unused_annexes;
 use crate::flows::voting::{annexes, objections, polls};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, StorageLocation};
-pub(crate) use crate::store::erasure::Kind;
-use crate::store::erasure::{self, Erasure, LegalHold};
-use crate::store::{Millis, StoreError, claim, community, issue, named_list, poll, roll, roll_import, task, voter, wipe};
+use crate::store::accounts::community;
+use crate::store::governance::{issue, named_list};
+use crate::store::owners::{claim, roll, roll_import};
+pub(crate) use crate::store::upkeep::erasure::Kind;
+use crate::store::upkeep::erasure::{self, Erasure, LegalHold};
+use crate::store::upkeep::{task, wipe};
+use crate::store::voting::{poll, voter};
+use crate::store::{Millis, StoreError};
 
 const HOLD_REASON_COLUMN: &str = "erasure_holds.reason";
 

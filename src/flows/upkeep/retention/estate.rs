@@ -5,8 +5,11 @@ use std::collections::BTreeSet;
 use crate::assembly::course::Phase;
 use crate::flows::accounts::audit::{self, Action};
 use crate::flows::{Context, Result};
-use crate::store::session::SessionEndReason;
-use crate::store::{self, Millis, account, community, erasure, invitation, membership, office, poll, session, wipe};
+use crate::store::accounts::session::SessionEndReason;
+use crate::store::accounts::{account, community, invitation, membership, office, session};
+use crate::store::upkeep::{erasure, wipe};
+use crate::store::voting::poll;
+use crate::store::{self, Millis};
 
 /// The result of a request to erase a community.
 #[derive(Debug)]
@@ -41,14 +44,14 @@ pub(crate) fn erase(ctx: &mut Context<'_>, id: &str, confirmed_name: Option<&str
     let mut staff = BTreeSet::new();
     for id in community::rehearsal(ctx.conn, id)?.map(|rehearsal| rehearsal.id).into_iter().chain([id.to_owned()]) {
         // This also finds former staff, because the audit log records everybody who joined.
-        staff.extend(store::audit::accounts(ctx.conn, &id)?);
+        staff.extend(store::accounts::audit::accounts(ctx.conn, &id)?);
         wipe::delete_community(ctx.conn, &id)?;
     }
     let mut accounts = 0_usize;
     for id in staff {
         let is_operator = account::by_id(ctx.conn, &id)?.is_none_or(|row| row.operator);
         let has_other_community =
-            store::audit::chains_by_account(ctx.conn, &id)?.iter().any(|chain| chain != audit::SERVICE_CHAIN);
+            store::accounts::audit::chains_by_account(ctx.conn, &id)?.iter().any(|chain| chain != audit::SERVICE_CHAIN);
         let has_role =
             !membership::list_by_account(ctx.conn, &id)?.is_empty() || !office::list_by_account(ctx.conn, &id)?.is_empty();
         if !is_operator && !has_other_community && !has_role {

@@ -12,7 +12,9 @@ use crate::flows::owners::codes::{self, CodeScope, Purpose, SentCode};
 use crate::flows::owners::rolls;
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{Context, Error, Refusal, Result, Right};
-use crate::store::{Millis, erasure, roll_unit};
+use crate::store::Millis;
+use crate::store::owners::roll_unit;
+use crate::store::upkeep::erasure;
 
 /// How long an owner's download token is valid: an hour, enough for a large file on a slow connection.
 const DOWNLOAD_TOKEN_TTL_MS: Millis = 60 * 60 * 1000;

@@ -8,7 +8,8 @@ use crate::flows::governance::{board, lists};
 use crate::flows::voting::annexes;
 use crate::flows::voting::polls::Poll;
 use crate::flows::{Context, Result};
-use crate::store::{Millis, poll};
+use crate::store::Millis;
+use crate::store::voting::poll;
 
 const UNUSED_ANNEX_LIFETIME_MS: Millis = UNUSED_ANNEX_DAYS * DAY_MS;
 

@@ -15,9 +15,9 @@ use crate::flows::voting::casting::{CastingPoll, notify_voters};
 use crate::flows::voting::log::continuity::WrittenHead;
 use crate::flows::voting::{log, mandates};
 use crate::flows::{Context, Error, Fault, Refusal, Result, ResultExt as _};
-use crate::store::cast_session::{self, CastSession, SessionStanding};
-use crate::store::voter::{self, Voter};
-use crate::store::{ballot, mandate, poll};
+use crate::store::voting::cast_session::{self, CastSession, SessionStanding};
+use crate::store::voting::voter::{self, Voter};
+use crate::store::voting::{ballot, mandate, poll};
 
 /// A ballot that was submitted with a voting session's token.
 pub(crate) struct IncomingBallot {

@@ -6,7 +6,8 @@ use subtle::ConstantTimeEq as _;
 
 use crate::flows::base::token;
 use crate::flows::{Context, Error, Refusal, Result};
-use crate::store::{Millis, cast_session};
+use crate::store::Millis;
+use crate::store::voting::cast_session;
 
 /// How long a nonce is valid, in milliseconds.
 const NONCE_TTL_MS: Millis = 2 * 60_000;

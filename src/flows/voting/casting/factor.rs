@@ -18,10 +18,10 @@ use crate::flows::voting::opening::deliveries;
 use crate::flows::voting::opening::slips::{self, SlipLookup};
 use crate::flows::voting::{opening, polls};
 use crate::flows::{CommunityAccess, Context, Fault, Refusal, Result};
-use crate::store::account;
-use crate::store::cast_session::{self, CastSession};
-use crate::store::code::{self, RateLimit};
-use crate::store::voter::{self, Voter};
+use crate::store::accounts::account;
+use crate::store::owners::code::{self, RateLimit};
+use crate::store::voting::cast_session::{self, CastSession};
+use crate::store::voting::voter::{self, Voter};
 
 /// Maximum number of times that wrong pairing digits or ID digits can be entered in one session.
 const MAX_ATTEMPTS: i64 = 5;

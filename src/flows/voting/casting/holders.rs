@@ -13,7 +13,7 @@ use crate::election::rules::Identification;
 use crate::flows::base::column;
 use crate::flows::owners::rolls::{self, Owner, Unit};
 use crate::flows::{Context, Fault, Refusal, Result};
-use crate::store::voter::{self, Voter};
+use crate::store::voting::voter::{self, Voter};
 
 pub(crate) fn parse_holder_keys(voter: &Voter) -> Result<Vec<String>> {
     Ok(column::from_json("poll_voters.holders", &voter.holders)?)

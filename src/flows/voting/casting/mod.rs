@@ -44,7 +44,7 @@ use crate::flows::voting::polls::{self, Poll};
 use crate::flows::voting::shares::{self, ShareTable};
 use crate::flows::voting::{log, opening};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, ResultExt as _};
-use crate::store::log as logs;
+use crate::store::voting::log as logs;
 
 /// About what a cached poll occupies without its voters: questions, rules, keys and the table of the public key.
 const POLL_BYTES: usize = 48 << 10;

@@ -16,7 +16,7 @@ use crate::flows::voting::casting::holders;
 use crate::flows::voting::opening;
 use crate::flows::{Context, Fault, Result};
 use crate::store::Millis;
-use crate::store::voter::Voter;
+use crate::store::voting::voter::Voter;
 
 /// Where messages for a voter go.
 enum Destination {

@@ -18,8 +18,9 @@ use crate::flows::voting::casting::session::load_active_session;
 use crate::flows::voting::casting::{CastingPoll, holders};
 use crate::flows::voting::polls;
 use crate::flows::{Context, Error, Fault, Refusal, Result};
-use crate::store::code::{self, RateLimit};
-use crate::store::{Millis, cast_session, slip, voter};
+use crate::store::Millis;
+use crate::store::owners::code::{self, RateLimit};
+use crate::store::voting::{cast_session, slip, voter};
 
 /// Limits how many references one voter can request, across all sessions.
 const REFERENCE_LIMIT: RateLimit = RateLimit { max: 20, period: DAY_MS, min_interval: 0 };

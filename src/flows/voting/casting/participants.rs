@@ -15,7 +15,8 @@ use crate::flows::owners::rolls;
 use crate::flows::voting::casting::turnout::{self, voted_credentials};
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{Context, Fault, Refusal, Result};
-use crate::store::{Millis, log, voter};
+use crate::store::Millis;
+use crate::store::voting::{log, voter};
 
 pub(crate) struct Participants {
     /// When the result was published.

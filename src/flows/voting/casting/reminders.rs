@@ -14,9 +14,11 @@ use crate::flows::base::limits::STAIR_REMINDER_DAYS;
 use crate::flows::voting::casting::{CastingPoll, notify, session, turnout};
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result};
-pub(crate) use crate::store::reminder::StairReminder;
-use crate::store::voter::{self, Voter};
-use crate::store::{Millis, community, reminder};
+use crate::store::Millis;
+use crate::store::accounts::community;
+use crate::store::voting::reminder;
+pub(crate) use crate::store::voting::reminder::StairReminder;
+use crate::store::voting::voter::{self, Voter};
 
 /// How long before the end of the voting a requested reminder is sent: two days.
 const LEAD_TIME_MS: Millis = 2 * DAY_MS;

@@ -33,9 +33,10 @@ use crate::flows::voting::casting::holders;
 use crate::flows::voting::opening::{slips, voters};
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{Context, Fault, Refusal, Result};
-use crate::store::release::{self, CredentialSecret};
-use crate::store::voter::{self, Voter};
-use crate::store::{Millis, code};
+use crate::store::Millis;
+use crate::store::owners::code;
+use crate::store::voting::release::{self, CredentialSecret};
+use crate::store::voting::voter::{self, Voter};
 
 /// After a credential is released, a session can be started without another code for this many milliseconds. This equals the
 /// lifetime of a code.

@@ -14,10 +14,11 @@ use crate::flows::owners::rolls;
 use crate::flows::voting::casting::{CastingPoll, session};
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result};
-use crate::store::log::{self, Participation};
-pub(crate) use crate::store::voter_request::RequestKind;
-use crate::store::voter_request::{self, VoterRequest};
-use crate::store::{Millis, voter};
+use crate::store::Millis;
+use crate::store::voting::log::{self, Participation};
+use crate::store::voting::voter;
+pub(crate) use crate::store::voting::voter_request::RequestKind;
+use crate::store::voting::voter_request::{self, VoterRequest};
 
 /// Maximum length of each part of an address, in characters.
 const MAX_ADDRESS_PART_LEN: usize = 100;

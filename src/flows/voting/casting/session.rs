@@ -18,10 +18,11 @@ use crate::flows::voting::log;
 use crate::flows::voting::opening::slips::{self, SlipLookup};
 use crate::flows::voting::shares::VoterShare;
 use crate::flows::{Context, Fault, Refusal, Result, ResultExt as _};
-use crate::store::cast_session::{self, CastSession};
-use crate::store::voter::{self, Voter};
-use crate::store::voter_request::{self, RequestKind};
-use crate::store::{Millis, ballot, log as rows, slip};
+use crate::store::Millis;
+use crate::store::voting::cast_session::{self, CastSession};
+use crate::store::voting::voter::{self, Voter};
+use crate::store::voting::voter_request::{self, RequestKind};
+use crate::store::voting::{ballot, log as rows, slip};
 
 /// Time allowed for completing the second factor, in milliseconds.
 const SECOND_FACTOR_TIMEOUT_MS: Millis = 30 * 60_000;

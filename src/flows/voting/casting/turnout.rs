@@ -12,7 +12,8 @@ use crate::flows::accounts::communities;
 use crate::flows::voting::casting::{CastingPoll, load_opened_poll};
 use crate::flows::voting::opening::deliveries::{self, State};
 use crate::flows::{CommunityAccess, Context, Error, Fault, Result, ResultExt as _};
-use crate::store::{Millis, log, voter};
+use crate::store::Millis;
+use crate::store::voting::{log, voter};
 
 /// Number of leaves or voters read per query.
 const BATCH_SIZE: i64 = 2000;

@@ -9,7 +9,8 @@ use crate::flows::voting::casting::notify_voters;
 use crate::flows::voting::polls::Poll;
 use crate::flows::voting::{log, paper};
 use crate::flows::{CommunityAccess, Context, Error, Fault, Refusal, Result};
-use crate::store::{account, voter};
+use crate::store::accounts::account;
+use crate::store::voting::voter;
 
 /// Maximum length of the reason, in characters.
 const MAX_REASON_LEN: usize = 400;

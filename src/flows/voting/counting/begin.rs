@@ -7,7 +7,7 @@ use crate::flows::voting::counting::Context;
 use crate::flows::voting::paper;
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{Result, ResultExt as _};
-use crate::store::count::{self, DueCount};
+use crate::store::voting::count::{self, DueCount};
 
 /// A counting step that the service runs automatically.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -29,8 +29,8 @@ use crate::flows::voting::opening::ParsedOpening;
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::voting::{log, paper};
 use crate::flows::{Result, ResultExt as _};
-use crate::store::count::{self, Count, Outcome};
-use crate::store::{envelope, log as rows, opening};
+use crate::store::voting::count::{self, Count, Outcome};
+use crate::store::voting::{envelope, log as rows, opening};
 
 /// The empty files to which the archives and the record are written.
 #[derive(Debug)]

@@ -32,7 +32,7 @@ pub(crate) use trustees::{TrusteeCountView, find_by_secret, submit_shares, submi
 use crate::election::log::closing::{Closing, Statement};
 use crate::election::record::RecordError;
 use crate::flows::{Context, Error, Fault, Refusal, Result, ResultExt as _, write_error};
-use crate::store::count::SubmissionRow;
+use crate::store::voting::count::SubmissionRow;
 
 impl From<RecordError> for Error {
     fn from(error: RecordError) -> Self {

@@ -17,8 +17,8 @@ use crate::flows::voting::counting::trustees::{load_decrypt_input, parse_tallies
 use crate::flows::voting::counting::{Context, Fault, write_error};
 use crate::flows::voting::polls;
 use crate::flows::{Result, ResultExt as _};
-use crate::store::count::{self, Count, Outcome};
-use crate::store::log as rows;
+use crate::store::voting::count::{self, Count, Outcome};
+use crate::store::voting::log as rows;
 
 /// A decrypted result with its files. Not stored yet: see [`save_result`].
 pub(crate) struct DecryptedResult<F> {

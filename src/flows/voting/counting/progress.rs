@@ -10,7 +10,7 @@ use crate::flows::voting::opening::{self, trustees};
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{Result, ResultExt as _};
 use crate::store::Millis;
-use crate::store::count::{self, Count, Outcome, SubmissionRow};
+use crate::store::voting::count::{self, Count, Outcome, SubmissionRow};
 
 #[derive(Debug)]
 pub(crate) struct TrusteeProgress {

@@ -14,9 +14,9 @@ use crate::flows::voting::opening::{self, ParsedOpening};
 use crate::flows::voting::polls::Poll;
 use crate::flows::voting::{log, paper};
 use crate::flows::{Result, ResultExt as _};
-use crate::store::ballot::{self, CastMethod};
-use crate::store::opening::CredentialFiles;
-use crate::store::{log as rows, voter};
+use crate::store::voting::ballot::{self, CastMethod};
+use crate::store::voting::opening::CredentialFiles;
+use crate::store::voting::{log as rows, voter};
 
 /// Number of leaves read in one query.
 const LEAF_BATCH_SIZE: i64 = 2048;

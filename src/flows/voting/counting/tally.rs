@@ -14,8 +14,8 @@ use crate::flows::voting::counting::source::RecordSource;
 use crate::flows::voting::counting::{Context, Error, Fault, write_error};
 use crate::flows::voting::polls;
 use crate::flows::{Result, ResultExt as _};
-use crate::store::count::{self, Tally};
-use crate::store::log as rows;
+use crate::store::voting::count::{self, Tally};
+use crate::store::voting::log as rows;
 
 /// Converts a fault to an internal error. Ballots were checked when they were accepted, so only writing can fail.
 pub(super) fn internal_error(fault: PairFault) -> Error {

@@ -20,8 +20,8 @@ use crate::flows::voting::counting::{Context, Error, Fault, Refusal, assemble_cl
 use crate::flows::voting::opening::{self, trustees};
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{Result, ResultExt as _};
-use crate::store::count::{self, Count, SubmissionRow};
-use crate::store::trustee::TrusteeRow;
+use crate::store::voting::count::{self, Count, SubmissionRow};
+use crate::store::voting::trustee::TrusteeRow;
 
 /// A trustee's view of the count and its progress.
 #[derive(Debug)]

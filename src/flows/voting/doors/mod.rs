@@ -18,8 +18,9 @@ use crate::flows::voting::opening::deliveries::{self, Filter, SlipSummary};
 use crate::flows::voting::opening::slips;
 use crate::flows::voting::polls::Poll;
 use crate::flows::{CommunityAccess, Context, Error, Result};
-use crate::store::slip::{self, Slip};
-use crate::store::{account, visit};
+use crate::store::accounts::account;
+use crate::store::voting::slip::{self, Slip};
+use crate::store::voting::visit;
 
 /// Number of households read per query.
 const BATCH_SIZE: i64 = 1000;

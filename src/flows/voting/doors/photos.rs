@@ -10,8 +10,8 @@ use crate::flows::base::files::SanitisedFile;
 use crate::flows::voting::opening::deliveries;
 use crate::flows::voting::polls::Poll;
 use crate::flows::{CommunityAccess, Context, Error, Result, StorageLocation};
-use crate::store::visit;
-pub(crate) use crate::store::visit::PhotoRule;
+use crate::store::voting::visit;
+pub(crate) use crate::store::voting::visit::PhotoRule;
 
 const PHOTO_COLUMN: &str = "door_photos.sealed";
 

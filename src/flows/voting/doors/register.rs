@@ -14,7 +14,9 @@ use crate::flows::voting::doors::visits::Recipient;
 use crate::flows::voting::opening::deliveries::{self, Filter, State};
 use crate::flows::voting::polls::Poll;
 use crate::flows::{CommunityAccess, Context, Result};
-use crate::store::{Millis, account, paper};
+use crate::store::Millis;
+use crate::store::accounts::account;
+use crate::store::voting::paper;
 
 /// One voter's row in the delivery register.
 pub(crate) struct RegisterRow {

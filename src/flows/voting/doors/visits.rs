@@ -16,9 +16,10 @@ use crate::flows::voting::doors::{Household, load, photos};
 use crate::flows::voting::opening::deliveries::{self, CorrectionReason};
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{CommunityAccess, Context, Error, FieldFault, Refusal, Result, Right, StorageLocation};
-pub(crate) use crate::store::visit::Outcome;
-use crate::store::visit::{self as rows, Visit};
-use crate::store::{Millis, paper, reminder, slip, voter};
+use crate::store::Millis;
+pub(crate) use crate::store::voting::visit::Outcome;
+use crate::store::voting::visit::{self as rows, Visit};
+use crate::store::voting::{paper, reminder, slip, voter};
 
 const RECIPIENT_COLUMN: &str = "door_visits.recipient";
 const MAX_HOUSEHOLD_VISITS: i64 = 100;

@@ -9,7 +9,7 @@ use crate::flows::voting::casting::turnout::voted_credentials;
 use crate::flows::voting::polls::Poll;
 use crate::flows::voting::{counting, opening};
 use crate::flows::{Context, Fault, Result, ResultExt as _};
-use crate::store::voter;
+use crate::store::voting::voter;
 
 /// The parts of a certificate that the filed tables need.
 #[derive(Deserialize)]

@@ -14,8 +14,9 @@ use crate::flows::voting::memos::{self, Memo, MemoContent};
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::voting::{documents, notices, paper, review};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result};
-use crate::store::memo::MemoKind;
-use crate::store::{Millis, count, memo};
+use crate::store::Millis;
+use crate::store::voting::memo::MemoKind;
+use crate::store::voting::{count, memo};
 
 /// The folder with the office's written answers.
 pub(crate) const ANSWER_FOLDER: &str = "answer";

@@ -8,8 +8,9 @@ use crate::crypto::hash::Digest;
 use crate::election::log::stage::{Lookup, Standing};
 use crate::flows::voting::log::{to_i64, to_u64};
 use crate::flows::{Context, Error, Fault, Result};
-use crate::store::log::{self, Participation};
-use crate::store::{Connection, ballot};
+use crate::store::Connection;
+use crate::store::voting::ballot;
+use crate::store::voting::log::{self, Participation};
 
 /// An in-memory copy of one log's state for some voters and ballots. It is updated as this batch appends ballots.
 pub(super) struct Batch {

@@ -10,8 +10,9 @@ use crate::flows::voting::log::proof::contains_checkpoint;
 use crate::flows::voting::log::resume::record_lost_checkpoint;
 use crate::flows::voting::log::writer::parse_checkpoint;
 use crate::flows::{Context, Result};
-use crate::store::identity::{self, Identity, IdentityChange};
-use crate::store::{Millis, log, restoration};
+use crate::store::Millis;
+use crate::store::base::identity::{self, Identity, IdentityChange};
+use crate::store::voting::{log, restoration};
 
 /// How long an instance remembers a log's head after it last wrote ballots to that log.
 const HEAD_TTL_MS: Millis = 7 * DAY_MS;

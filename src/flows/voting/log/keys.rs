@@ -8,8 +8,8 @@ use crate::crypto::ed25519::{SigningKey, VerifyingKey};
 use crate::election::log::note::{KeyKind, NoteSigner};
 use crate::election::log::opening::Keys;
 use crate::flows::{Context, Error, Result, ResultExt as _, StorageLocation};
-pub(crate) use crate::store::poll_key::Purpose;
-use crate::store::poll_key::{self, PollKey};
+pub(crate) use crate::store::voting::poll_key::Purpose;
+use crate::store::voting::poll_key::{self, PollKey};
 
 const SEED_COLUMN: &str = "poll_keys.seed";
 

@@ -10,7 +10,7 @@ use crate::election::log::note::Note;
 use crate::election::log::receipt::Receipt;
 use crate::flows::voting::log::{Purpose, append, note_signer, to_i64, to_u64};
 use crate::flows::{Context, Error, Fault, Refusal, Result, ResultExt as _};
-use crate::store::{log, lost_receipt, restoration};
+use crate::store::voting::{log, lost_receipt, restoration};
 
 /// A receipt that the service signed.
 pub(super) struct SignedReceipt {

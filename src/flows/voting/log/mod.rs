@@ -30,7 +30,7 @@ use crate::crypto::hash::Digest;
 use crate::election::log::leaf::{Entry, Leaf};
 use crate::election::log::rules::Rules;
 use crate::flows::{Context, Error, Fault, ResultExt as _};
-use crate::store::log::{self, Log};
+use crate::store::voting::log::{self, Log};
 
 /// The data needed to start a log.
 pub(crate) struct NewLog<'b> {

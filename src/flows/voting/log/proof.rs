@@ -11,7 +11,8 @@ use crate::election::log::tree::{consistency_ranges, inclusion_ranges, root};
 use crate::flows::voting::log::writer::{TILE_SIZE, parse_checkpoint, parse_tree};
 use crate::flows::voting::log::{check_may_sign, parse_hash, to_i64, to_u64};
 use crate::flows::{Context, Error, Fault, Refusal, Result, ResultExt as _};
-use crate::store::{Connection, log};
+use crate::store::Connection;
+use crate::store::voting::log;
 
 /// The current state of a log.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -16,8 +16,9 @@ use crate::flows::voting::log::lost_receipts::{self, SignedReceipt};
 use crate::flows::voting::log::proof::{contains_checkpoint, size};
 use crate::flows::voting::log::{append, parse_hash, to_i64, to_u64};
 use crate::flows::{Context, Error, Fault, Refusal, Result};
-use crate::store::restoration::{self, RestoredLog};
-use crate::store::{Millis, log};
+use crate::store::Millis;
+use crate::store::voting::log;
+use crate::store::voting::restoration::{self, RestoredLog};
 
 /// Fails if the poll's log was restored and is not confirmed yet. Nothing may be signed until then.
 pub(crate) fn check_may_sign(ctx: &mut Context<'_>, poll: &str) -> Result<()> {

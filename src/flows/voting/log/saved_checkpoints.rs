@@ -6,7 +6,7 @@ use crate::flows::voting::log::proof::{contains_checkpoint, head};
 use crate::flows::voting::log::writer::parse_checkpoint;
 use crate::flows::voting::log::{Purpose, note_signer};
 use crate::flows::{Context, Result};
-use crate::store::log;
+use crate::store::voting::log;
 
 /// The checkpoint that replaces a saved one.
 pub(crate) struct CheckpointUpdate {

@@ -17,7 +17,8 @@ use crate::flows::base::cache::Cache;
 use crate::flows::base::secrets::Secrets;
 use crate::flows::base::vault::Vault;
 use crate::flows::{Context, Error, Refusal};
-use crate::store::{Connection, migrate, restoration};
+use crate::store::voting::restoration;
+use crate::store::{Connection, migrate};
 
 const POLL: &str = "oX3JHbEwRLoXJh1oX3JHbE";
 const ORIGIN: &str = "vote.example.cn/oX3JHbEwRLoXJh1oX3JHbE";

@@ -14,8 +14,9 @@ use crate::flows::base::{clock, column};
 use crate::flows::voting::log::batch::{BallotKey, Batch, to_standing};
 use crate::flows::voting::log::{parse_hash, to_i64, to_u64};
 use crate::flows::{Context, Error, Fault, Refusal, Result, ResultExt as _};
-use crate::store::log::{self, BallotRows, Growth, Log, Participation};
-use crate::store::{Connection, Millis, ballot, voter};
+use crate::store::voting::log::{self, BallotRows, Growth, Log, Participation};
+use crate::store::voting::{ballot, voter};
+use crate::store::{Connection, Millis};
 
 /// Number of leaves per tile. The root of each complete tile is stored, so that a proof reads few rows.
 pub(super) const TILE_SIZE: u64 = 256;

@@ -16,9 +16,10 @@ use crate::flows::accounts::roles::Role;
 use crate::flows::voting::polls::Poll;
 use crate::flows::voting::{documents, paper};
 use crate::flows::{CommunityAccess, Context, Error, Fault, Refusal, Result, StorageLocation};
-use crate::store::file::File;
-use crate::store::mandate::{self, Mandate as Row};
-use crate::store::{Millis, text_enum, voter};
+use crate::store::base::file::File;
+use crate::store::voting::mandate::{self, Mandate as Row};
+use crate::store::voting::voter;
+use crate::store::{Millis, text_enum};
 
 text_enum! {
     pub(crate) enum MandateState { ScanMissing, InForce, Expired, Used, Withdrawn }

@@ -14,8 +14,9 @@ use crate::flows::voting::mandates::{
     CommunityAccess, Context, Mandate, Poll, Refusal, Row, StorageLocation, TERMS_COLUMN, Terms, check_appointed, load, paper,
 };
 use crate::flows::{FieldFault, Result};
-use crate::store::mandate::MandateKind;
-use crate::store::{log, mandate, membership, voter};
+use crate::store::accounts::membership;
+use crate::store::voting::mandate::MandateKind;
+use crate::store::voting::{log, mandate, voter};
 
 /// The minimum age for acting on behalf of somebody else (民法典 17, 18).
 const ADULT_AGE: i16 = 18;

@@ -8,8 +8,9 @@ use crate::election::weight::Weight;
 use crate::flows::voting::mandates::{Context, Fault, Mandate, Poll, Refusal, Terms, documents, folder_name};
 use crate::flows::voting::paper::EnvelopeVerdict;
 use crate::flows::{Result, ResultExt as _};
-use crate::store::mandate::MandateKind;
-use crate::store::{Millis, mandate};
+use crate::store::Millis;
+use crate::store::voting::mandate;
+use crate::store::voting::mandate::MandateKind;
 
 /// Returns the mandate, if any, that applies to a valid envelope received at `received_at`. If the voter has an agent, the teller
 /// must state who signed the envelope.

@@ -7,8 +7,8 @@ use crate::flows::voting::nominations::publish::{published_ids, shows_photo};
 use crate::flows::voting::nominations::{Kind, Owner, Row, StoredNomination, load, load_all, seal_content};
 use crate::flows::voting::polls::Poll;
 use crate::flows::{Context, Fault, Result};
-use crate::store::nomination;
-use crate::store::nomination::NominationStatus;
+use crate::store::voting::nomination;
+use crate::store::voting::nomination::NominationStatus;
 
 /// Copies tied candidates and their published photos into the re-vote. `positions` are indices into the published list.
 pub(crate) fn copy_tied_candidates(ctx: &mut Context<'_>, source: &Poll, positions: &[usize], target: &Poll) -> Result<()> {

@@ -18,7 +18,7 @@ use crate::flows::voting::nominations::{
 };
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{CommunityAccess, Context, FieldFault, Refusal, Result};
-use crate::store::nomination::NominationStatus;
+use crate::store::voting::nomination::NominationStatus;
 
 const NOT_ON_ROLL_MESSAGES: Text = [
     "名册上这一户没有找到这个人。请核对姓名和房号；同一户有同名的，请填证件号码",

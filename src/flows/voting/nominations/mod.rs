@@ -43,8 +43,9 @@ use crate::flows::base::token;
 use crate::flows::owners::rolls;
 use crate::flows::voting::polls::{self, NewRemoval, Poll};
 use crate::flows::{Context, Error, InvalidField, Refusal, Result, ResultExt as _, StorageLocation};
-use crate::store::nomination::{self, Nomination as Row, NominationStatus, OriginKind};
-use crate::store::{StoreError, poll};
+use crate::store::StoreError;
+use crate::store::voting::nomination::{self, Nomination as Row, NominationStatus, OriginKind};
+use crate::store::voting::poll;
 
 const CONTENT_COLUMN: &str = "nominations.content";
 

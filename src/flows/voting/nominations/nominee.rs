@@ -18,8 +18,8 @@ use crate::flows::voting::nominations::{
 };
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{Context, Refusal, Result};
-use crate::store::nomination;
-use crate::store::nomination::{NominationStatus, OriginKind};
+use crate::store::voting::nomination;
+use crate::store::voting::nomination::{NominationStatus, OriginKind};
 
 /// Sends a code to the person's phone number on the roll. If there is no number, nothing is sent, but the reply looks the same.
 pub(crate) fn send_code(ctx: &mut Context<'_>, poll: &str, identity: &ClaimedIdentity) -> Result<SentCode> {

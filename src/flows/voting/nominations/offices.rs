@@ -6,8 +6,8 @@ use crate::flows::accounts::roles::{Role, roles_barring_candidacy};
 use crate::flows::voting::nominations::{StoredNomination, load_all};
 use crate::flows::voting::polls::Poll;
 use crate::flows::{Context, Result, StorageLocation};
-use crate::store::nomination::NominationStatus;
-use crate::store::{account, membership};
+use crate::store::accounts::{account, membership};
+use crate::store::voting::nomination::NominationStatus;
 
 /// Maximum number of memberships to read. No community has this many.
 const MAX_STAFF: i64 = 1000;

@@ -19,7 +19,7 @@ use crate::flows::voting::nominations::{StoredNomination, circumstances_without_
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{CommunityAccess, Context, Fault, Refusal, Result};
 use crate::store::Millis;
-use crate::store::candidate_draw::{self, Draw as Row};
+use crate::store::voting::candidate_draw::{self, Draw as Row};
 
 pub(super) struct AcceptedCandidate {
     pub(super) id: String,

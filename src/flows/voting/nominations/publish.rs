@@ -13,7 +13,7 @@ use crate::flows::voting::nominations::offices::staff_by_phones;
 use crate::flows::voting::nominations::order::{AcceptedCandidate, accepted_candidates, group_by_strokes, order_by_draw};
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{CommunityAccess, Context, Error, Fault, Refusal, Result};
-use crate::store::candidate_order::{self, Order, OrderRule};
+use crate::store::voting::candidate_order::{self, Order, OrderRule};
 
 /// The method for ordering the candidates.
 pub(crate) enum OrderMethod<'p> {

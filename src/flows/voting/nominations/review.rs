@@ -17,10 +17,10 @@ use crate::flows::voting::nominations::offices::{nominee_accounts, staff_by_phon
 use crate::flows::voting::nominations::{StoredNomination, convert_refusal, load};
 use crate::flows::voting::polls;
 use crate::flows::{CommunityAccess, Context, FieldFault, Refusal, Result};
-use crate::store::file::File;
-use crate::store::membership;
-use crate::store::membership::Role;
-use crate::store::nomination::{self, Nomination as Row, NominationStatus};
+use crate::store::accounts::membership;
+use crate::store::accounts::membership::Role;
+use crate::store::base::file::File;
+use crate::store::voting::nomination::{self, Nomination as Row, NominationStatus};
 
 /// A page of a poll's nominations without personal data, oldest first.
 pub(crate) fn page(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &str, after: &str, limit: i64) -> Result<Vec<Row>> {

@@ -10,7 +10,8 @@ use crate::flows::Result;
 use crate::flows::accounts::rehearsal;
 use crate::flows::voting::notices::current::current_publication;
 use crate::flows::voting::notices::{Context, Notice, Poll, page, posting_summary, rows};
-use crate::store::{Millis, community};
+use crate::store::Millis;
+use crate::store::accounts::community;
 
 /// The status of a required notice.
 #[derive(Debug, Clone, PartialEq, Eq)]

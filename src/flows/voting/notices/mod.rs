@@ -22,7 +22,7 @@ use crate::crypto::hash::Digest;
 use crate::flows::base::column;
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{CommunityAccess, Context, Error, Result, ResultExt as _};
-use crate::store::notice as rows;
+use crate::store::voting::notice as rows;
 
 /// A notice with its parsed columns.
 #[derive(Debug)]

@@ -11,7 +11,7 @@ use crate::flows::voting::notices::{CommunityAccess, Context, Error, Notice, row
 use crate::flows::voting::polls;
 use crate::flows::{FieldFault, Refusal, Result, ResultExt as _};
 use crate::store::Millis;
-use crate::store::file::StoredMediaType;
+use crate::store::base::file::StoredMediaType;
 
 /// How far the photographer's clock may be ahead of the server's, in milliseconds.
 const MAX_CLOCK_SKEW_MS: Millis = 5 * 60_000;

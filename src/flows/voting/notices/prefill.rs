@@ -9,8 +9,9 @@ use crate::flows::accounts::communities;
 use crate::flows::accounts::roles::Role;
 use crate::flows::voting::notices::{CommunityAccess, Context, Poll, page};
 use crate::flows::voting::{counting, polls};
-use crate::store::poll_step::StepAction;
-use crate::store::{membership, poll, poll_staff, poll_step};
+use crate::store::accounts::membership;
+use crate::store::voting::poll_step::StepAction;
+use crate::store::voting::{poll, poll_staff, poll_step};
 
 /// Maximum number of rows to read, both for the people listed in a notice and for a poll's steps.
 const MAX_ROWS: i64 = 500;

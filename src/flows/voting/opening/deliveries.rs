@@ -14,11 +14,13 @@ use crate::flows::voting::doors::visits;
 use crate::flows::voting::opening::slips;
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, Right};
-use crate::store::slip::{self, Slip, ValidSlip};
-use crate::store::slip_delivery::{self as rows, Delivery, Retraction};
-pub(crate) use crate::store::slip_delivery::{CorrectionReason, DeliveryMethod};
-use crate::store::voter::{self, Voter, VoterSummary};
-use crate::store::{Millis, StoreError, membership, message};
+use crate::store::accounts::membership;
+use crate::store::owners::message;
+use crate::store::voting::slip::{self, Slip, ValidSlip};
+use crate::store::voting::slip_delivery::{self as rows, Delivery, Retraction};
+pub(crate) use crate::store::voting::slip_delivery::{CorrectionReason, DeliveryMethod};
+use crate::store::voting::voter::{self, Voter, VoterSummary};
+use crate::store::{Millis, StoreError};
 
 /// How far the deliverer's clock may be ahead of the server's, in milliseconds.
 const MAX_CLOCK_SKEW_MS: Millis = 5 * 60_000;

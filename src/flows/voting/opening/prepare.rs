@@ -20,9 +20,10 @@ use crate::flows::owners::rolls;
 use crate::flows::voting::log;
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{CommunityAccess, Context, Error, Explanation, Fault, FieldFault, Refusal, Result, ResultExt as _};
-use crate::store::opening::{self, CredentialFiles, Opening as Row};
-use crate::store::timer::TimerAction;
-use crate::store::{Millis, timer, trustee, voter};
+use crate::store::Millis;
+use crate::store::voting::opening::{self, CredentialFiles, Opening as Row};
+use crate::store::voting::timer::TimerAction;
+use crate::store::voting::{timer, trustee, voter};
 
 /// Maximum length of a cosigner's name, in characters.
 const MAX_NAME_LEN: usize = 200;

@@ -19,9 +19,9 @@ use crate::flows::voting::opening::slips::{self, SlipChannel, VoidReason};
 use crate::flows::voting::opening::voters;
 use crate::flows::voting::polls::Poll;
 use crate::flows::{CommunityAccess, Context, Error, Fault, Refusal, Result};
-use crate::store::message::{self, Message};
-use crate::store::slip::{self, Slip};
-use crate::store::voter;
+use crate::store::owners::message::{self, Message};
+use crate::store::voting::slip::{self, Slip};
+use crate::store::voting::voter;
 
 /// Replaces a voter's slip with a new one and sends its serial by SMS. Returns the message, so that its delivery can be tracked.
 pub(crate) fn send(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, number: i64) -> Result<Message> {

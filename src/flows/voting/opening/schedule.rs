@@ -14,9 +14,10 @@ use crate::flows::voting::paper::offline;
 use crate::flows::voting::polls::{self, Poll, WaiverReasons};
 use crate::flows::voting::{log, nominations};
 use crate::flows::{CommunityAccess, Context, Fault, Refusal, Result, ResultExt as _, reactions};
-pub(crate) use crate::store::timer::Timer;
-use crate::store::timer::TimerAction;
-use crate::store::{Millis, opening, timer};
+use crate::store::Millis;
+pub(crate) use crate::store::voting::timer::Timer;
+use crate::store::voting::timer::TimerAction;
+use crate::store::voting::{opening, timer};
 
 /// Maximum number of timers read in one batch.
 pub(crate) const BATCH_SIZE: usize = 32;

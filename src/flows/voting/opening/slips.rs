@@ -16,10 +16,10 @@ use crate::flows::voting::opening::remote;
 use crate::flows::voting::opening::voters::{VoterFilter, credential, format_address};
 use crate::flows::voting::polls::Poll;
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, ResultExt as _, StorageLocation};
-pub(crate) use crate::store::slip::VoidReason;
-use crate::store::slip::{self, Slip};
-use crate::store::voter::{self, Voter};
-use crate::store::voter_request::{self, RequestKind};
+pub(crate) use crate::store::voting::slip::VoidReason;
+use crate::store::voting::slip::{self, Slip};
+use crate::store::voting::voter::{self, Voter};
+use crate::store::voting::voter_request::{self, RequestKind};
 
 const SERIAL_COLUMN: &str = "slips.serial";
 /// Maximum number of slips for one voter. A voter who has lost this many slips must use a paper ballot.

@@ -18,8 +18,8 @@ use crate::flows::accounts::audit::{self, Action};
 use crate::flows::base::{fields, token};
 use crate::flows::voting::polls::Poll;
 use crate::flows::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, ResultExt as _};
-use crate::store::trustee::{self, KeyCeremony, Message, TrusteeRow};
-use crate::store::{opening, poll};
+use crate::store::voting::trustee::{self, KeyCeremony, Message, TrusteeRow};
+use crate::store::voting::{opening, poll};
 
 /// Maximum number of trustees in a poll. If there were more, some would probably be absent on the day of the count.
 const MAX_TRUSTEES: usize = 32;

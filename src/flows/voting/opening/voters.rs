@@ -25,8 +25,9 @@ use crate::flows::owners::rolls;
 use crate::flows::voting::opening::slips;
 use crate::flows::voting::polls::Poll;
 use crate::flows::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, ResultExt as _, StorageLocation};
-use crate::store::voter::{self, Voter, VoterList};
-use crate::store::{Millis, StoreError, TextEnum, opening};
+use crate::store::voting::opening;
+use crate::store::voting::voter::{self, Voter, VoterList};
+use crate::store::{Millis, StoreError, TextEnum};
 
 /// The column that stores the sealed private credential.
 const CREDENTIAL_COLUMN: &str = "poll_voters.credential";

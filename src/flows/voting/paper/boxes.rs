@@ -11,8 +11,9 @@ use crate::flows::voting::memos::{self, Memo, MemoContent};
 use crate::flows::voting::paper::{check_teller, offline, wrong_phase_error};
 use crate::flows::voting::polls::Poll;
 use crate::flows::{CommunityAccess, Context, Refusal, Result};
-use crate::store::memo::MemoKind;
-use crate::store::{Millis, envelope};
+use crate::store::Millis;
+use crate::store::voting::envelope;
+use crate::store::voting::memo::MemoKind;
 
 /// A record that ballot boxes were opened. It is immutable: further boxes and corrections are added as new records.
 #[derive(Serialize, Deserialize)]

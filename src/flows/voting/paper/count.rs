@@ -18,7 +18,7 @@ use crate::flows::voting::polls::Poll;
 use crate::flows::voting::{mandates, opening, secrecy};
 use crate::flows::{CommunityAccess, Context, Error, InvalidField, Refusal, Result};
 use crate::store::Millis;
-use crate::store::paper::{self, Count};
+use crate::store::voting::paper::{self, Count};
 
 /// Maximum length of the reason for restarting a count, in characters.
 const MAX_REASON_LEN: usize = 200;

@@ -7,8 +7,8 @@ use crate::flows::voting::paper::hand_out::IssuedPaper;
 use crate::flows::voting::paper::{check_can_issue_papers, check_teller, decrypt_serial};
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{CommunityAccess, Context, Refusal, Result};
-use crate::store::paper::{self, Paper};
-use crate::store::voter::{self, Voter};
+use crate::store::voting::paper::{self, Paper};
+use crate::store::voting::voter::{self, Voter};
 
 /// Returns the questions and each voter's latest paper (earlier ones are void), in the order of the roll. Fails if no papers were
 /// issued. Only the poll's tellers may call this.

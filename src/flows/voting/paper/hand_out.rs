@@ -11,9 +11,9 @@ use crate::flows::voting::paper::{
 };
 use crate::flows::voting::polls::Poll;
 use crate::flows::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, StorageLocation};
-use crate::store::paper::{self, Paper};
-use crate::store::voter::{self, Voter};
-use crate::store::voter_request::{self, RequestKind};
+use crate::store::voting::paper::{self, Paper};
+use crate::store::voting::voter::{self, Voter};
+use crate::store::voting::voter_request::{self, RequestKind};
 
 /// Maximum number of papers that can be printed in one request.
 const MAX_PRINT_COUNT: u32 = 500;

@@ -37,8 +37,8 @@ use crate::election::serial::Serial;
 use crate::flows::accounts::roles::Role;
 use crate::flows::voting::polls::{Poll, check_no_conflict};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, ResultExt as _, StorageLocation};
-use crate::store::account;
-use crate::store::paper::{self, Paper};
+use crate::store::accounts::account;
+use crate::store::voting::paper::{self, Paper};
 
 const SERIAL_COLUMN: &str = "papers.serial";
 

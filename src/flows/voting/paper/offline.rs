@@ -23,8 +23,9 @@ use crate::flows::voting::paper::{check_can_issue_papers, check_teller, decrypt_
 use crate::flows::voting::polls::Poll;
 use crate::flows::voting::{documents, log};
 use crate::flows::{CommunityAccess, Context, Fault, Refusal, Result};
-use crate::store::memo::MemoKind;
-use crate::store::{Millis, envelope, log as logs, paper};
+use crate::store::Millis;
+use crate::store::voting::memo::MemoKind;
+use crate::store::voting::{envelope, log as logs, paper};
 
 /// How long envelopes can be entered after the voting ends, in milliseconds.
 pub(in crate::flows) const GRACE_PERIOD_MS: Millis = ENVELOPE_GRACE_HOURS * HOUR_MS;

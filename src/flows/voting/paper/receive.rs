@@ -12,9 +12,10 @@ use crate::flows::voting::paper::{Appointee, check_teller, find, offline, wrong_
 use crate::flows::voting::polls::Poll;
 use crate::flows::voting::{casting, log, mandates, opening};
 use crate::flows::{CommunityAccess, Context, Error, Fault, Refusal, Result, ResultExt as _};
-pub(crate) use crate::store::envelope::EnvelopeVerdict;
-use crate::store::paper::{self, InvalidReason, PaperReturn, PaperStatus};
-use crate::store::{Millis, envelope as envelopes, log as logs, voter};
+use crate::store::Millis;
+pub(crate) use crate::store::voting::envelope::EnvelopeVerdict;
+use crate::store::voting::paper::{self, InvalidReason, PaperReturn, PaperStatus};
+use crate::store::voting::{envelope as envelopes, log as logs, voter};
 
 impl EnvelopeVerdict {
     pub(super) const fn is_valid(self) -> bool {

@@ -18,8 +18,9 @@ use crate::flows::voting::paper::receive::{
 use crate::flows::voting::paper::{Appointee, check_teller, offline};
 use crate::flows::voting::polls::Poll;
 use crate::flows::{CommunityAccess, Context, FieldFault, Refusal, Result};
-use crate::store::memo::MemoKind;
-use crate::store::{Millis, envelope, paper};
+use crate::store::Millis;
+use crate::store::voting::memo::MemoKind;
+use crate::store::voting::{envelope, paper};
 
 /// Maximum length of a box's name, in characters. This is the limit of the record format.
 const MAX_NAME_LEN: usize = crate::election::channels::line::MAX_NAME;

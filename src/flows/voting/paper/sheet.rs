@@ -15,8 +15,8 @@ use crate::flows::voting::paper::{Appointee, check_teller, wrong_phase_error};
 use crate::flows::voting::polls::Poll;
 use crate::flows::voting::{log, opening};
 use crate::flows::{CommunityAccess, Context, Error, Fault, Refusal, Result, ResultExt as _};
-use crate::store::file::StoredMediaType;
-use crate::store::paper::{self, Count};
+use crate::store::base::file::StoredMediaType;
+use crate::store::voting::paper::{self, Count};
 
 /// The count on which both tellers agree, and their entries.
 fn load_agreed_count(ctx: &mut Context<'_>, poll: &Poll) -> Result<(Count, Vec<paper::Tally>)> {

@@ -10,8 +10,9 @@ use crate::flows::voting::paper::count::{CountRestart, parse_restarts};
 use crate::flows::voting::paper::{check_teller, decrypt_serial};
 use crate::flows::voting::polls::Poll;
 use crate::flows::{CommunityAccess, Context, Fault, Result};
-use crate::store::paper::{self, InvalidReason, PaperStatus, Tally};
-use crate::store::{Millis, text_enum, voter};
+use crate::store::voting::paper::{self, InvalidReason, PaperStatus, Tally};
+use crate::store::voting::voter;
+use crate::store::{Millis, text_enum};
 
 text_enum! {
     pub(crate) enum PaperState { Unused, Issued, HandedOver, Valid, Void, Duplicate }

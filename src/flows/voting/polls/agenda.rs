@@ -3,8 +3,8 @@
 use crate::flows::Result;
 use crate::flows::base::column;
 use crate::flows::voting::polls::{Context, Phase, Poll};
-use crate::store::poll;
-use crate::store::poll_agenda::{self, PollAgenda};
+use crate::store::voting::poll;
+use crate::store::voting::poll_agenda::{self, PollAgenda};
 
 /// The run-off that follows a poll.
 #[derive(Debug)]

@@ -9,8 +9,8 @@ use crate::flows::voting::polls::{
     Action, CommunityAccess, Context, Error, Fault, Poll, Refusal, WaiverReasons, apply, offers, roll, steps,
 };
 use crate::flows::{Result, ResultExt as _};
-use crate::store::objection::ObjectionTopic;
-use crate::store::published::{self, AnnouncedPackage};
+use crate::store::voting::objection::ObjectionTopic;
+use crate::store::voting::published::{self, AnnouncedPackage};
 
 /// When the owners vote, in UTC milliseconds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -13,7 +13,7 @@ use crate::flows::accounts::{communities, estate_rules, rehearsal};
 use crate::flows::base::column;
 use crate::flows::voting::annexes;
 use crate::flows::voting::polls::{CommunityAccess, Context, Error, Fault, Poll, Refusal, save, term_guards};
-use crate::store::poll::{self, Poll as Row};
+use crate::store::voting::poll::{self, Poll as Row};
 
 /// Maximum length of a title in a package, in characters.
 const MAX_TITLE_LEN: usize = 200;

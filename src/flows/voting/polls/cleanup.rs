@@ -7,7 +7,8 @@
 use crate::flows::accounts::idempotency;
 use crate::flows::owners::codes;
 use crate::flows::{Context, Result};
-use crate::store::{cast_session, message, release, slip, voter};
+use crate::store::owners::message;
+use crate::store::voting::{cast_session, release, slip, voter};
 
 /// Deletes a poll's credentials, their one-time secrets, phone numbers and voting sessions. Cancels queued slip messages.
 pub(super) fn delete_voting_secrets(ctx: &mut Context<'_>, poll: &str) -> Result<()> {

@@ -9,7 +9,7 @@ use crate::flows::accounts::audit::{self, Action as Entry};
 use crate::flows::base::{column, fields};
 use crate::flows::voting::polls::{CommunityAccess, Context, Poll, Refusal, save};
 use crate::flows::{FieldFault, Result};
-use crate::store::poll_contact::{self, PollContact};
+use crate::store::voting::poll_contact::{self, PollContact};
 
 /// Maximum number of ballot boxes; a slip has no room for more.
 const MAX_BOXES: usize = 4;

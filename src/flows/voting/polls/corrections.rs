@@ -11,7 +11,8 @@ use crate::flows::owners::masked_lists::{self, MaskedList};
 use crate::flows::owners::rolls;
 use crate::flows::owners::rolls::version::Version;
 use crate::flows::voting::polls::{Context, Fault, Poll, Refusal, load_public};
-use crate::store::{published, roll};
+use crate::store::owners::roll;
+use crate::store::voting::published;
 
 /// The published version of a roll and a later version that differs only by corrections.
 pub(super) struct Corrections {

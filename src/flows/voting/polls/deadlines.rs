@@ -4,7 +4,8 @@ use crate::assembly::course::Phase;
 use crate::flows::base::expiry::{MAX_TERM_YEARS, RECORD_PUBLIC_DAYS, add_days, add_years};
 use crate::flows::voting::polls::Poll;
 use crate::flows::{Context, Refusal, Result};
-use crate::store::{Millis, poll_step};
+use crate::store::Millis;
+use crate::store::voting::poll_step;
 
 /// The times at which the data of a poll expire.
 #[derive(Debug, Clone, Copy)]

@@ -11,7 +11,8 @@ use crate::election::time::DAY_MS;
 use crate::flows::Result;
 use crate::flows::accounts::estate_rules::{holiday_table_error, rules_for_region};
 use crate::flows::voting::polls::{Context, Fault, Poll};
-use crate::store::{Connection, Millis, poll};
+use crate::store::voting::poll;
+use crate::store::{Connection, Millis};
 
 /// How far beyond a poll's last known period to check for missing holidays, in milliseconds. This gives time to add them.
 const LOOKAHEAD_MS: Millis = 60 * DAY_MS;

@@ -76,11 +76,12 @@ use crate::flows::base::{column, expiry};
 use crate::flows::voting::log;
 use crate::flows::voting::notices::CurrentNotice;
 use crate::flows::{CommunityAccess, Context, Error, Fault, Refusal, Result};
-use crate::store::community::{self, Community};
-use crate::store::poll::{self, Poll as Row};
-use crate::store::poll_origin::{self, Origin};
-use crate::store::poll_step::{self, Step, StepAction};
-use crate::store::{Millis, published, revote as revotes, timer};
+use crate::store::Millis;
+use crate::store::accounts::community::{self, Community};
+use crate::store::voting::poll::{self, Poll as Row};
+use crate::store::voting::poll_origin::{self, Origin};
+use crate::store::voting::poll_step::{self, Step, StepAction};
+use crate::store::voting::{published, revote as revotes, timer};
 
 /// A poll with its parsed columns. Of what other tables store, only the agenda is loaded when polls are listed.
 #[derive(Debug)]

@@ -5,7 +5,7 @@ use crate::flows::Result;
 use crate::flows::voting::polls::reasons::missing_reason_error;
 use crate::flows::voting::polls::{CommunityAccess, Context, Error, Poll, WaiverReasons, explained_error, record_step};
 use crate::store::Millis;
-use crate::store::poll_step::StepAction;
+use crate::store::voting::poll_step::StepAction;
 
 /// Returns since when the meeting notice has been posted in all required places. The voting cannot begin while this is `None`.
 pub(crate) fn notice_posted_since(poll: &Poll) -> Option<Millis> {

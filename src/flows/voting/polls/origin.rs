@@ -3,7 +3,7 @@
 use crate::assembly::convener::Convener;
 use crate::flows::Result;
 use crate::flows::voting::polls::{Context, Poll};
-use crate::store::poll_origin::{self, Origin};
+use crate::store::voting::poll_origin::{self, Origin};
 
 /// Names the convener of a stored poll. `None` keeps the one that it has.
 pub(super) fn set_convener(ctx: &mut Context<'_>, poll: &mut Poll, convener: Option<Convener>) -> Result<()> {

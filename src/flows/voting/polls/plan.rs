@@ -10,8 +10,9 @@ use crate::flows::accounts::estate_rules;
 use crate::flows::voting::notices;
 use crate::flows::voting::polls::{Context, Fault, Poll};
 use crate::flows::{Result, ResultExt as _};
-use crate::store::community::{self, Community};
-use crate::store::{Millis, poll_step};
+use crate::store::Millis;
+use crate::store::accounts::community::{self, Community};
+use crate::store::voting::poll_step;
 
 /// Maximum number of steps to load. No real poll has this many.
 const MAX_STEPS: i64 = 10_000;

@@ -8,9 +8,10 @@ use crate::flows::base::fields;
 use crate::flows::voting::polls::{
     Action, CommunityAccess, Context, Poll, Refusal, WaiverReasons, apply, apply_as_system, steps,
 };
-use crate::store::objection::ObjectionTopic;
-use crate::store::timer::TimerAction;
-use crate::store::{TextEnum, count, timer};
+use crate::store::TextEnum;
+use crate::store::voting::objection::ObjectionTopic;
+use crate::store::voting::timer::TimerAction;
+use crate::store::voting::{count, timer};
 
 /// Maximum length of a reason, in characters.
 const MAX_REASON_LEN: usize = 1_000;

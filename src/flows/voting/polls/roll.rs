@@ -18,8 +18,8 @@ use crate::flows::voting::polls::{
     Action, CommunityAccess, Context, Error, Fault, Poll, Refusal, WaiverReasons, apply, load_public,
 };
 use crate::flows::{Explanation, Faults, FieldFault, InvalidField, Result, ResultExt as _};
-use crate::store::community::Community;
-use crate::store::published::{self, PublishedRoll};
+use crate::store::accounts::community::Community;
+use crate::store::voting::published::{self, PublishedRoll};
 
 /// Publishes a version of the community's roll. Replaces a version published before.
 pub(crate) fn publish_roll(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll, version: &str) -> Result<()> {

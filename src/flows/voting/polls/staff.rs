@@ -7,8 +7,10 @@ use crate::flows::accounts::roles::{Exclusion, Role, check_eligible, handles_vot
 use crate::flows::voting::nominations;
 use crate::flows::voting::polls::{CommunityAccess, Context, Error, Poll, Refusal, term_guards};
 use crate::flows::{FieldFault, Result};
-use crate::store::poll_staff::{self, Appointment};
-use crate::store::{TextEnum, membership, poll};
+use crate::store::TextEnum;
+use crate::store::accounts::membership;
+use crate::store::voting::poll;
+use crate::store::voting::poll_staff::{self, Appointment};
 
 /// A page of a poll's tellers and canvassers with their names, ordered by account and role.
 pub(crate) fn list_staff(

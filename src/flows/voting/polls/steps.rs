@@ -7,8 +7,8 @@ use crate::flows::accounts::communities;
 use crate::flows::voting::polls::{Action, CommunityAccess, Context, Poll, Refusal, WaiverReasons, apply};
 use crate::flows::{Result, ResultExt as _};
 use crate::store::TextEnum;
-use crate::store::objection::{self, ObjectionTopic};
-use crate::store::poll_step::{self, Step};
+use crate::store::voting::objection::{self, ObjectionTopic};
+use crate::store::voting::poll_step::{self, Step};
 
 /// 报名: opens the nomination period.
 pub(crate) fn open_nomination(

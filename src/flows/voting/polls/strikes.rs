@@ -9,8 +9,9 @@ use crate::flows::base::fields;
 use crate::flows::voting::log::Writer;
 use crate::flows::voting::polls::{Agenda, AgendaItem, CommunityAccess, Context, Error, Fault, LogEntry, Phase, Poll, Refusal};
 use crate::flows::{FieldFault, Result, ResultExt as _};
-use crate::store::candidate_strike::{self, CandidateRemoval as Row};
-use crate::store::{Millis, account};
+use crate::store::Millis;
+use crate::store::accounts::account;
+use crate::store::voting::candidate_strike::{self, CandidateRemoval as Row};
 
 /// A candidate who was removed from the ballot.
 #[derive(Debug)]

@@ -19,7 +19,7 @@ use crate::flows::voting::ties::{ElectionResult, Tie};
 use crate::flows::voting::{counting, log, polls};
 use crate::flows::{CommunityAccess, Context, Error, Fault, Refusal, Result, reactions};
 use crate::store::Millis;
-use crate::store::tie_lot::{self, TieDraw as Row};
+use crate::store::voting::tie_lot::{self, TieDraw as Row};
 
 /// The announcement of a tie-breaking draw. The log records the digest of its canonical JSON.
 #[derive(Serialize, Deserialize)]

@@ -12,7 +12,7 @@ use crate::flows::voting::ties::second_round::{SecondRound, check_result_publish
 use crate::flows::voting::ties::{ElectionResult, Tie};
 use crate::flows::voting::{counting, nominations};
 use crate::flows::{CommunityAccess, Context, Fault, Refusal, Result};
-use crate::store::{poll, revote as revotes};
+use crate::store::voting::{poll, revote as revotes};
 
 /// Finds the tie that leaves seats unfilled. A tie that affects only the order of alternates does not need a re-vote.
 fn find_seat_tie(payload: &Value) -> Result<Option<Tie>> {

@@ -10,8 +10,8 @@ use crate::flows::accounts::audit::{self, Action as Entry};
 use crate::flows::base::column;
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{CommunityAccess, Context, Refusal, Result};
-use crate::store::poll::{self, Poll as Row};
-use crate::store::revote as revotes;
+use crate::store::voting::poll::{self, Poll as Row};
+use crate::store::voting::revote as revotes;
 
 /// Refuses until the first round's result is public.
 pub(super) const fn check_result_published(first_round: &Poll) -> Result<(), Refusal> {

@@ -12,8 +12,8 @@ use crate::flows::voting::mandates::{self, Mandate, Terms};
 use crate::flows::voting::paper::boxes::{self, BoxOpening};
 use crate::flows::voting::{notices, objections, paper, polls};
 use crate::flows::{Context, Error};
-use crate::store::mandate::MandateKind;
-use crate::store::poll_step::StepAction;
+use crate::store::voting::mandate::MandateKind;
+use crate::store::voting::poll_step::StepAction;
 
 /// Builds the minutes and decisions (会议记录和决定).
 pub(super) fn build_minutes_report(ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<Report, Error> {

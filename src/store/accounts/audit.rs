@@ -1,0 +1,72 @@
+//! Rows of the audit log. [`crate::flows::accounts::audit`] defines how they are chained.
+
+use crate::store::base::prelude::*;
+use crate::store::base::schema::{audit_entries, chains};
+use crate::store::{Connection, Millis, Result, plus_one};
+
+/// An entry of the audit log. It never changes ([`crate::store::base::guards`]).
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = audit_entries, treat_none_as_default_value = false)]
+pub(crate) struct Entry {
+    /// The chain that the entry belongs to: a community's id, or `service`.
+    pub(crate) chain: String,
+    /// Position in the chain, from 0, without gaps.
+    pub(crate) seq: i64,
+    pub(crate) at: Millis,
+    /// The account that acted; `None` for the command line and for callers without an account.
+    pub(crate) account_id: Option<String>,
+    /// The name of the action.
+    pub(crate) action: String,
+    /// The id of the object that the action applies to.
+    pub(crate) object: String,
+    /// Details of the action, as a JSON object. They contain no personal data.
+    pub(crate) details: String,
+    /// Digest of the previous entry; empty for the first entry.
+    pub(crate) previous: String,
+    /// SHA-256 of all the other fields, hexadecimal.
+    pub(crate) digest: String,
+}
+
+pub(crate) fn create_chain(conn: &mut Connection, chain: &str) -> Result<()> {
+    let row = (chains::id.eq(chain), chains::next_seq.eq(0), chains::head.eq(""));
+    diesel::insert_into(chains::table).values(row).execute(conn)?;
+    Ok(())
+}
+
+/// Reserves the next number and returns it with the digest of the previous entry. Locks the chain until the transaction ends.
+pub(crate) fn reserve_next_number(conn: &mut Connection, chain: &str) -> Result<Option<(i64, String)>> {
+    let update = diesel::update(chains::table.find(chain))
+        .set(chains::next_seq.eq(plus_one(chains::next_seq)))
+        .returning((chains::next_seq, chains::head));
+    let row: Option<(i64, String)> = update.get_result(conn).optional()?;
+    Ok(row.map(|(next, head)| (next.saturating_sub(1), head)))
+}
+
+/// Inserts an entry whose number was reserved by [`reserve_next_number`].
+pub(crate) fn add(conn: &mut Connection, entry: &Entry) -> Result<()> {
+    diesel::insert_into(audit_entries::table).values(entry).execute(conn)?;
+    diesel::update(chains::table.find(&entry.chain)).set(chains::head.eq(&entry.digest)).execute(conn)?;
+    Ok(())
+}
+
+/// Up to `limit` entries of a chain, in order, starting at number `from`.
+pub(crate) fn page(conn: &mut Connection, chain: &str, from: i64, limit: i64) -> Result<Vec<Entry>> {
+    let rows = audit_entries::table.filter(audit_entries::chain.eq(chain)).filter(audit_entries::seq.ge(from));
+    Ok(rows.order(audit_entries::seq).limit(limit).select(Entry::as_select()).load(conn)?)
+}
+
+/// Returns the id, the next entry number and the digest of the last entry for every chain.
+pub(crate) fn chains(conn: &mut Connection) -> Result<Vec<(String, i64, String)>> {
+    Ok(chains::table.order(chains::id).load(conn)?)
+}
+
+/// Returns the accounts that have entries in this chain.
+pub(crate) fn accounts(conn: &mut Connection, chain: &str) -> Result<Vec<String>> {
+    let rows = audit_entries::table.filter(audit_entries::chain.eq(chain)).filter(audit_entries::account_id.is_not_null());
+    Ok(rows.select(audit_entries::account_id.assume_not_null()).distinct().load(conn)?)
+}
+
+/// Returns the chains that contain entries by this account.
+pub(crate) fn chains_by_account(conn: &mut Connection, account: &str) -> Result<Vec<String>> {
+    Ok(audit_entries::table.filter(audit_entries::account_id.eq(account)).select(audit_entries::chain).distinct().load(conn)?)
+}

@@ -1,0 +1,13 @@
+//! Queries for accounts, communities, their staff, and who may do what.
+
+pub(crate) mod account;
+pub(crate) mod attempt;
+pub(crate) mod audit;
+pub(crate) mod community;
+pub(crate) mod community_rule;
+pub(crate) mod company_staff;
+pub(crate) mod invitation;
+pub(crate) mod membership;
+pub(crate) mod office;
+pub(crate) mod session;
+pub(crate) mod stored_reply;

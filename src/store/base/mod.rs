@@ -1,0 +1,18 @@
+//! What all queries use: connections, the schema, migrations and column types.
+
+pub(crate) mod clock;
+pub(super) mod connection;
+pub(super) mod copy;
+pub(super) mod error;
+pub(crate) mod file;
+pub(super) mod guards;
+pub(crate) mod identity;
+pub(super) mod migrate;
+pub(super) mod pool;
+pub(super) mod postgres;
+pub(super) mod prelude;
+pub(super) mod schema;
+pub(crate) mod search;
+pub(super) mod storage;
+pub(super) mod text;
+pub(super) mod together;

@@ -1,0 +1,221 @@
+//! Named lists (签名册) with their lines, comments and final tables. A line is one response of one voter, and is never updated.
+
+use diesel::dsl::{count_star, min};
+
+use crate::assembly::list::Purpose;
+use crate::store::base::prelude::*;
+use crate::store::base::schema::{list_comments, list_lines, list_tables, named_lists};
+use crate::store::upkeep::task::Backlog;
+use crate::store::{Connection, Millis, Result, text_enum};
+
+text_enum! {
+    /// The state of a list in the database. There is no `Open`: a published list is open from `opens_at`, without any write.
+    pub(crate) enum StoredListState { Draft, Published, Closed, Cancelled }
+}
+
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = named_lists, treat_none_as_default_value = false)]
+pub(crate) struct ListRow {
+    /// UUIDv7.
+    pub(crate) id: String,
+    pub(crate) community_id: String,
+    /// Row version, incremented on every update.
+    pub(crate) version: i64,
+    pub(crate) purpose: Purpose,
+    pub(crate) state: StoredListState,
+    /// Title, text, questions and other settings, as JSON.
+    pub(crate) content: String,
+    /// The roll version at the time of publication. After closing, the version that was used for the count.
+    pub(crate) roll_id: Option<String>,
+    pub(crate) opens_at: Option<Millis>,
+    /// The deadline for responses. A response at exactly this time is too late.
+    pub(crate) closes_at: Option<Millis>,
+    /// The staff account that created the list. `None` for a petition, which an owner opens.
+    pub(crate) created_by: Option<String>,
+    pub(crate) created_at: Millis,
+    pub(crate) published_at: Option<Millis>,
+    /// When the list was closed or cancelled.
+    pub(crate) ended_at: Option<Millis>,
+    /// The published totals, as JSON.
+    pub(crate) figures: Option<String>,
+    pub(crate) cancel_reason: Option<String>,
+}
+
+/// One response of one voter. The evidence column is left out because it is large.
+#[derive(Queryable, Selectable)]
+#[diesel(table_name = list_lines)]
+pub(crate) struct LineRow {
+    pub(crate) id: String,
+    pub(crate) list_id: String,
+    /// The line's number in its list, from 1, in order of arrival.
+    pub(crate) number: i64,
+    /// The voter's key at the time when the line arrived.
+    pub(crate) voter: String,
+    /// The voter's names, flats and answers, as encrypted JSON.
+    pub(crate) content: String,
+    /// The staff account that entered the line. `None` if an owner or a petition's initiator sent it.
+    pub(crate) entered_by: Option<String>,
+    pub(crate) signed_at: Millis,
+    pub(crate) recorded_at: Millis,
+}
+
+/// A comment on a draft. It has the same id and number as the line that contains its text.
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = list_comments, treat_none_as_default_value = false)]
+pub(crate) struct CommentRow {
+    pub(crate) id: String,
+    pub(crate) list_id: String,
+    pub(crate) community_id: String,
+    pub(crate) number: i64,
+    pub(crate) paragraph: Option<i64>,
+    pub(crate) created_at: Millis,
+    /// The staff's answer, as JSON.
+    pub(crate) answer: Option<String>,
+}
+
+pub(crate) fn add(conn: &mut Connection, list: &ListRow) -> Result<()> {
+    diesel::insert_into(named_lists::table).values(list).execute(conn)?;
+    Ok(())
+}
+
+pub(crate) fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<ListRow>> {
+    let row = named_lists::table.find(id).filter(named_lists::community_id.eq(community));
+    Ok(row.select(ListRow::as_select()).first(conn).optional()?)
+}
+
+/// Locks a list until the transaction ends.
+pub(crate) fn lock(conn: &mut Connection, community: &str, id: &str) -> Result<()> {
+    let row = named_lists::table.find(id).filter(named_lists::community_id.eq(community));
+    diesel::update(row).set(named_lists::version.eq(named_lists::version)).execute(conn)?;
+    Ok(())
+}
+
+/// All lists of a community, including petitions, newest first.
+pub(crate) fn list_by_community(conn: &mut Connection, community: &str) -> Result<Vec<ListRow>> {
+    let rows = named_lists::table.filter(named_lists::community_id.eq(community));
+    Ok(rows.order(named_lists::id.desc()).select(ListRow::as_select()).load(conn)?)
+}
+
+/// Saves all columns that can change. The list must be locked.
+pub(crate) fn save(conn: &mut Connection, list: &ListRow) -> Result<()> {
+    let change = (
+        named_lists::version.eq(list.version),
+        named_lists::purpose.eq(list.purpose),
+        named_lists::state.eq(list.state),
+        named_lists::content.eq(&list.content),
+        named_lists::roll_id.eq(&list.roll_id),
+        named_lists::opens_at.eq(list.opens_at),
+        named_lists::closes_at.eq(list.closes_at),
+        named_lists::published_at.eq(list.published_at),
+        named_lists::ended_at.eq(list.ended_at),
+        named_lists::figures.eq(&list.figures),
+        named_lists::cancel_reason.eq(&list.cancel_reason),
+    );
+    diesel::update(named_lists::table.find(&list.id)).set(change).execute(conn)?;
+    Ok(())
+}
+
+/// Deletes a list. It must have no lines: it is a draft, or its lines were erased.
+pub(crate) fn remove(conn: &mut Connection, id: &str) -> Result<()> {
+    diesel::delete(named_lists::table.find(id)).execute(conn)?;
+    Ok(())
+}
+
+/// Counts the lists that are past their deadline but not closed yet. Petitions are excluded.
+pub(crate) fn load_overdue_backlog(conn: &mut Connection, community: &str, now: Millis) -> Result<Backlog> {
+    let rows = named_lists::table
+        .filter(named_lists::community_id.eq(community))
+        .filter(named_lists::purpose.ne(Purpose::Petition))
+        .filter(named_lists::state.eq(StoredListState::Published))
+        .filter(named_lists::closes_at.le(now));
+    Ok(rows.select((count_star(), min(named_lists::closes_at))).first(conn)?)
+}
+
+pub(crate) fn add_line(conn: &mut Connection, line: &LineRow, sealed_evidence: &str) -> Result<()> {
+    let values = (
+        list_lines::id.eq(&line.id),
+        list_lines::list_id.eq(&line.list_id),
+        list_lines::number.eq(line.number),
+        list_lines::voter.eq(&line.voter),
+        list_lines::content.eq(&line.content),
+        list_lines::evidence.eq(sealed_evidence),
+        list_lines::entered_by.eq(&line.entered_by),
+        list_lines::signed_at.eq(line.signed_at),
+        list_lines::recorded_at.eq(line.recorded_at),
+    );
+    diesel::insert_into(list_lines::table).values(values).execute(conn)?;
+    Ok(())
+}
+
+pub(crate) fn has_line(conn: &mut Connection, id: &str) -> Result<bool> {
+    Ok(list_lines::table.find(id).count().get_result::<i64>(conn)? > 0)
+}
+
+pub(crate) fn count_lines(conn: &mut Connection, list: &str) -> Result<i64> {
+    Ok(list_lines::table.filter(list_lines::list_id.eq(list)).count().get_result(conn)?)
+}
+
+/// The `entered_by` account of each of a voter's lines.
+pub(crate) fn list_entering_accounts(conn: &mut Connection, list: &str, voter: &str) -> Result<Vec<Option<String>>> {
+    let rows = list_lines::table.filter(list_lines::list_id.eq(list)).filter(list_lines::voter.eq(voter));
+    Ok(rows.select(list_lines::entered_by).load(conn)?)
+}
+
+/// All lines of a list, in the order of arrival.
+pub(crate) fn list_lines_in_order(conn: &mut Connection, list: &str) -> Result<Vec<LineRow>> {
+    let rows = list_lines::table.filter(list_lines::list_id.eq(list));
+    Ok(rows.order(list_lines::number).select(LineRow::as_select()).load(conn)?)
+}
+
+/// The id and the encrypted evidence of each line of a list.
+pub(crate) fn list_evidence(conn: &mut Connection, list: &str) -> Result<Vec<(String, String)>> {
+    Ok(list_lines::table.filter(list_lines::list_id.eq(list)).select((list_lines::id, list_lines::evidence)).load(conn)?)
+}
+
+pub(crate) fn add_comment(conn: &mut Connection, comment: &CommentRow) -> Result<()> {
+    diesel::insert_into(list_comments::table).values(comment).execute(conn)?;
+    Ok(())
+}
+
+/// All comments on a draft, in the order of arrival.
+pub(crate) fn list_comments_in_order(conn: &mut Connection, list: &str) -> Result<Vec<CommentRow>> {
+    let rows = list_comments::table.filter(list_comments::list_id.eq(list));
+    Ok(rows.order(list_comments::number).select(CommentRow::as_select()).load(conn)?)
+}
+
+pub(crate) fn set_answer(conn: &mut Connection, comment: &str, answer: &str) -> Result<()> {
+    diesel::update(list_comments::table.find(comment)).set(list_comments::answer.eq(answer)).execute(conn)?;
+    Ok(())
+}
+
+/// Counts the unanswered comments, except on cancelled lists.
+pub(crate) fn load_comment_backlog(conn: &mut Connection, community: &str) -> Result<Backlog> {
+    let cancelled: Vec<String> = named_lists::table
+        .filter(named_lists::community_id.eq(community))
+        .filter(named_lists::state.eq(StoredListState::Cancelled))
+        .select(named_lists::id)
+        .load(conn)?;
+    let rows = list_comments::table
+        .filter(list_comments::community_id.eq(community))
+        .filter(list_comments::answer.is_null())
+        .filter(list_comments::list_id.ne_all(cancelled));
+    Ok(rows.select((count_star(), min(list_comments::created_at))).first(conn)?)
+}
+
+pub(crate) fn add_table(conn: &mut Connection, list: &str, sealed: &str) -> Result<()> {
+    diesel::insert_into(list_tables::table).values((list_tables::id.eq(list), list_tables::sealed.eq(sealed))).execute(conn)?;
+    Ok(())
+}
+
+pub(crate) fn find_table(conn: &mut Connection, list: &str) -> Result<Option<String>> {
+    Ok(list_tables::table.find(list).select(list_tables::sealed).first(conn).optional()?)
+}
+
+/// Deletes a list's lines, its table, and the comments that were never published.
+pub(crate) fn erase_names(conn: &mut Connection, list: &str) -> Result<()> {
+    let unanswered = list_comments::table.filter(list_comments::list_id.eq(list)).filter(list_comments::answer.is_null());
+    diesel::delete(unanswered).execute(conn)?;
+    diesel::delete(list_lines::table.filter(list_lines::list_id.eq(list))).execute(conn)?;
+    diesel::delete(list_tables::table.find(list)).execute(conn)?;
+    Ok(())
+}

@@ -1,0 +1,93 @@
+//! Petitions (联名). Each petition is also a named list; these tables hold only the additional data.
+
+use crate::assembly::petition::PetitionKind;
+use crate::store::base::prelude::*;
+use crate::store::base::schema::{petition_readings, petitions};
+use crate::store::{Connection, Millis, Result};
+
+/// A petition. Its phone directory is left out because it is large.
+#[derive(Queryable, Selectable)]
+#[diesel(table_name = petitions)]
+pub(crate) struct PetitionRow {
+    /// The petition's id, which is also the id of its named list.
+    pub(crate) id: String,
+    pub(crate) community_id: String,
+    pub(crate) kind: PetitionKind,
+    /// The jurisdiction whose law applies: the estate's rule set when the petition began.
+    pub(crate) place: String,
+    /// Keyed digest of the initiator's phone. `None` once the names are erased.
+    pub(crate) initiator: Option<String>,
+    pub(crate) handed_in_at: Option<Millis>,
+}
+
+pub(crate) fn add(conn: &mut Connection, row: &PetitionRow, sealed_directory: Option<&str>) -> Result<()> {
+    let values = (
+        petitions::id.eq(&row.id),
+        petitions::community_id.eq(&row.community_id),
+        petitions::kind.eq(row.kind),
+        petitions::place.eq(&row.place),
+        petitions::initiator.eq(&row.initiator),
+        petitions::directory.eq(sealed_directory),
+    );
+    diesel::insert_into(petitions::table).values(values).execute(conn)?;
+    Ok(())
+}
+
+pub(crate) fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<PetitionRow>> {
+    let row = petitions::table.find(id).filter(petitions::community_id.eq(community));
+    Ok(row.select(PetitionRow::as_select()).first(conn).optional()?)
+}
+
+pub(crate) fn find_directory(conn: &mut Connection, id: &str) -> Result<Option<String>> {
+    Ok(petitions::table.find(id).select(petitions::directory).first::<Option<String>>(conn).optional()?.flatten())
+}
+
+/// All petitions of a community, newest first.
+pub(crate) fn list_by_community(conn: &mut Connection, community: &str) -> Result<Vec<PetitionRow>> {
+    let rows = petitions::table.filter(petitions::community_id.eq(community));
+    Ok(rows.order(petitions::id.desc()).select(PetitionRow::as_select()).load(conn)?)
+}
+
+/// The petitions that were handed in, newest first. The committee may see only these.
+pub(crate) fn list_handed_in(conn: &mut Connection, community: &str) -> Result<Vec<PetitionRow>> {
+    Ok(list_by_community(conn, community)?.into_iter().filter(|row| row.handed_in_at.is_some()).collect())
+}
+
+pub(crate) fn mark_handed_in(conn: &mut Connection, id: &str, now: Millis) -> Result<()> {
+    diesel::update(petitions::table.find(id)).set(petitions::handed_in_at.eq(now)).execute(conn)?;
+    Ok(())
+}
+
+/// Records that this account has read the signers' names. Only the latest time is kept.
+pub(crate) fn record_name_access(conn: &mut Connection, id: &str, account: &str, now: Millis) -> Result<()> {
+    let row = petition_readings::table.find((id, account));
+    if diesel::update(row).set(petition_readings::read_at.eq(now)).execute(conn)? == 0 {
+        let values = (
+            petition_readings::petition_id.eq(id),
+            petition_readings::account_id.eq(account),
+            petition_readings::read_at.eq(now),
+        );
+        diesel::insert_into(petition_readings::table).values(values).execute(conn)?;
+    }
+    Ok(())
+}
+
+/// Each account that has read the signers' names, with the time of its latest access.
+pub(crate) fn list_name_accesses(conn: &mut Connection, id: &str) -> Result<Vec<(String, Millis)>> {
+    let rows = petition_readings::table.filter(petition_readings::petition_id.eq(id)).order(petition_readings::read_at);
+    Ok(rows.select((petition_readings::account_id, petition_readings::read_at)).load(conn)?)
+}
+
+/// Deletes the phone numbers, and the records of who read the signers' names.
+pub(crate) fn erase_personal_data(conn: &mut Connection, id: &str) -> Result<()> {
+    diesel::delete(petition_readings::table.filter(petition_readings::petition_id.eq(id))).execute(conn)?;
+    let change = (petitions::initiator.eq(None::<&str>), petitions::directory.eq(None::<&str>));
+    diesel::update(petitions::table.find(id)).set(change).execute(conn)?;
+    Ok(())
+}
+
+/// Deletes a petition. Its personal data must be erased first.
+pub(crate) fn remove(conn: &mut Connection, id: &str) -> Result<()> {
+    diesel::delete(petitions::table.find(id)).execute(conn)?;
+    Ok(())
+}

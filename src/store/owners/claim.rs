@@ -1,0 +1,170 @@
+//! Claims of ownership (业主登记).
+
+use crate::store::base::file::OwnerKind;
+use crate::store::base::prelude::*;
+use crate::store::base::schema::{claims, files};
+use crate::store::{BATCH_SIZE, Connection, Millis, Result, plus_one, text_enum};
+
+text_enum! {
+    pub(crate) enum ClaimStatus { Open, Confirmed, Rejected, Withdrawn }
+}
+
+text_enum! {
+    /// Why a claim is rejected. Anyone with the claim's secret can see the reason, and that person may be an impostor. For this
+    /// reason, no variant except `NothingToChange` reveals anything about the roll.
+    pub(crate) enum RejectionReason { NotProven, Unreadable, OtherHolder, UnitUnknown, Repeated, NothingToChange }
+}
+
+text_enum! {
+    /// The legal basis of a claim. 民法典 209, 229-231 and 建筑物区分所有权司法解释 1 define who counts as an owner.
+    pub(crate) enum Basis {
+        /// A real estate ownership certificate (不动产权证书).
+        Certificate,
+        /// A purchase contract that was filed with the authorities (已备案的购房合同).
+        Contract,
+        /// A final judgment, arbitration award or expropriation decision (生效的判决、裁决或征收决定).
+        Judgment,
+        /// The unit was inherited (继承).
+        Inheritance,
+        /// The owner built the unit lawfully (合法建造).
+        Construction,
+        /// The unit has been handed over, but is not registered yet (已交付、尚未登记).
+        Handover,
+    }
+}
+
+#[derive(Clone, Queryable, Selectable, Insertable)]
+#[diesel(table_name = claims, treat_none_as_default_value = false)]
+pub(crate) struct Claim {
+    /// UUIDv7.
+    pub(crate) id: String,
+    pub(crate) community_id: String,
+    /// Row version, incremented on every update.
+    pub(crate) version: i64,
+    /// The claim number. It has 8 characters, and the last one is a check character.
+    pub(crate) number: String,
+    /// SHA-256 of the secret that gives access to the claim, hexadecimal.
+    pub(crate) secret_digest: String,
+    pub(crate) state: ClaimStatus,
+    /// Building (楼栋).
+    pub(crate) building: String,
+    /// Stair (单元).
+    pub(crate) stair: String,
+    /// Room (房号).
+    pub(crate) room: String,
+    /// The legal basis of the claim.
+    pub(crate) basis: Basis,
+    /// Personal data as sealed JSON; `None` once erased.
+    pub(crate) person: Option<String>,
+    /// When it arrived.
+    pub(crate) created_at: Millis,
+    /// When it was decided or withdrawn.
+    pub(crate) decided_at: Option<Millis>,
+    /// Why it was rejected.
+    pub(crate) reason: Option<RejectionReason>,
+    /// The version of the roll that contains the confirmed claim.
+    pub(crate) roll_id: Option<String>,
+    /// When the personal data will be erased.
+    pub(crate) erase_at: Option<Millis>,
+}
+
+#[derive(AsChangeset)]
+#[diesel(table_name = claims)]
+pub(crate) struct Decision {
+    pub(crate) state: ClaimStatus,
+    pub(crate) decided_at: Millis,
+    /// Why it was rejected.
+    pub(crate) reason: Option<RejectionReason>,
+    /// The personal data, re-encrypted after the answer to the claim was added.
+    pub(crate) person: Option<String>,
+    /// The version of the roll that contains the confirmed claim.
+    pub(crate) roll_id: Option<String>,
+    /// When the personal data will be erased.
+    pub(crate) erase_at: Option<Millis>,
+}
+
+/// Inserts a claim. Returns `StoreError::Duplicate` if its number is already taken.
+pub(crate) fn add(conn: &mut Connection, claim: &Claim) -> Result<()> {
+    diesel::insert_into(claims::table).values(claim).execute(conn)?;
+    Ok(())
+}
+
+pub(crate) fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<Claim>> {
+    let row = claims::table.find(id).filter(claims::community_id.eq(community));
+    Ok(row.select(Claim::as_select()).first(conn).optional()?)
+}
+
+/// Finds a claim by number and digest of the secret. Both have to match.
+pub(crate) fn by_secret(conn: &mut Connection, number: &str, digest: &str) -> Result<Option<Claim>> {
+    let row = claims::table.filter(claims::number.eq(number)).filter(claims::secret_digest.eq(digest));
+    Ok(row.select(Claim::as_select()).first(conn).optional()?)
+}
+
+/// Locks a claim until the transaction ends. Returns whether it is undecided.
+pub(crate) fn lock(conn: &mut Connection, id: &str) -> Result<bool> {
+    let row = claims::table.find(id).filter(claims::state.eq(ClaimStatus::Open));
+    Ok(diesel::update(row).set(claims::version.eq(plus_one(claims::version))).execute(conn)? == 1)
+}
+
+/// Stores a decision, unless the claim was changed since `version`. Returns whether the row was updated.
+pub(crate) fn decide(conn: &mut Connection, id: &str, version: i64, decision: &Decision) -> Result<bool> {
+    let row = claims::table.find(id).filter(claims::version.eq(version)).filter(claims::state.eq(ClaimStatus::Open));
+    Ok(diesel::update(row).set((decision, claims::version.eq(plus_one(claims::version)))).execute(conn)? == 1)
+}
+
+/// Erases the personal data of a claim.
+pub(crate) fn erase(conn: &mut Connection, id: &str) -> Result<()> {
+    let change = (claims::person.eq(None::<&str>), claims::erase_at.eq(None::<Millis>));
+    diesel::update(claims::table.find(id)).set(change).execute(conn)?;
+    Ok(())
+}
+
+/// Ids of a community's claims whose personal data must be erased by `cutoff`.
+pub(crate) fn ids_due_for_erasure(conn: &mut Connection, community: &str, cutoff: Millis) -> Result<Vec<String>> {
+    let rows = claims::table.filter(claims::community_id.eq(community)).filter(claims::erase_at.le(cutoff));
+    Ok(rows.order(claims::erase_at).select(claims::id).load(conn)?)
+}
+
+/// Sets when a claim's personal data are erased.
+pub(crate) fn postpone_erasure(conn: &mut Connection, id: &str, until: Millis) -> Result<()> {
+    diesel::update(claims::table.find(id)).set(claims::erase_at.eq(until)).execute(conn)?;
+    Ok(())
+}
+
+/// Number of undecided claims of a community.
+pub(crate) fn count_open_claims(conn: &mut Connection, community: &str) -> Result<i64> {
+    let rows = claims::table.filter(claims::community_id.eq(community)).filter(claims::state.eq(ClaimStatus::Open));
+    Ok(rows.count().get_result(conn)?)
+}
+
+/// Ids and addresses (building, stair, room) of these claims. Skips claims of other communities.
+pub(crate) fn addresses(conn: &mut Connection, community: &str, ids: &[&str]) -> Result<Vec<(String, String, String, String)>> {
+    let mut addresses = Vec::new();
+    for ids in ids.chunks(BATCH_SIZE) {
+        let rows = claims::table.filter(claims::community_id.eq(community)).filter(claims::id.eq_any(ids));
+        addresses.extend(rows.select((claims::id, claims::building, claims::stair, claims::room)).load(conn)?);
+    }
+    Ok(addresses)
+}
+
+/// All claims of a unit, oldest first.
+pub(crate) fn list_by_unit(conn: &mut Connection, community: &str, unit: [&str; 3]) -> Result<Vec<Claim>> {
+    let [building, stair, room] = unit;
+    let rows = claims::table.filter(claims::community_id.eq(community)).filter(claims::building.eq(building));
+    let rows = rows.filter(claims::stair.eq(stair)).filter(claims::room.eq(room));
+    Ok(rows.order(claims::id).select(Claim::as_select()).load(conn)?)
+}
+
+/// Up to `limit` claims of a community with an id greater than `after`, ordered by id.
+pub(crate) fn page(conn: &mut Connection, community: &str, after: &str, limit: i64) -> Result<Vec<Claim>> {
+    let rows = claims::table.filter(claims::community_id.eq(community)).filter(claims::id.gt(after));
+    Ok(rows.order(claims::id).limit(limit).select(Claim::as_select()).load(conn)?)
+}
+
+/// Returns the size in bytes of each file attached to a community's undecided claims.
+pub(crate) fn undecided_file_sizes(conn: &mut Connection, community: &str) -> Result<Vec<i64>> {
+    let open_ids =
+        claims::table.filter(claims::community_id.eq(community)).filter(claims::state.eq(ClaimStatus::Open)).select(claims::id);
+    let rows = files::table.filter(files::owner_kind.eq(OwnerKind::Claim)).filter(files::owner_id.eq_any(open_ids));
+    Ok(rows.select(files::bytes).load(conn)?)
+}

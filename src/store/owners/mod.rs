@@ -1,0 +1,13 @@
+//! Queries for the roll of owners, their claims, and the messages to their phones.
+
+pub(crate) mod claim;
+pub(crate) mod code;
+pub(crate) mod message;
+pub(crate) mod roll;
+pub(crate) mod roll_contact;
+pub(crate) mod roll_import;
+pub(crate) mod roll_overlap;
+pub(crate) mod roll_unit;
+pub(crate) mod roll_word;
+pub(crate) mod sms_hold;
+pub(crate) mod sms_report;

@@ -1,0 +1,54 @@
+//! Phone numbers of right holders.
+
+use crate::store::base::prelude::*;
+use crate::store::base::schema::roll_contacts;
+use crate::store::{Connection, Millis, Result, insert_many};
+
+/// The phone numbers of a right holder.
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = roll_contacts, treat_none_as_default_value = false)]
+pub(crate) struct Contact {
+    /// UUIDv7.
+    pub(crate) id: String,
+    pub(crate) community_id: String,
+    /// The lookup key that identifies the right holder.
+    pub(crate) holder: String,
+    /// The sealed phone numbers.
+    pub(crate) phones: String,
+    /// When the contact was last changed.
+    pub(crate) changed_at: Millis,
+}
+
+pub(crate) fn add(conn: &mut Connection, contacts: &[Contact]) -> Result<()> {
+    insert_many!(conn, roll_contacts::table, contacts);
+    Ok(())
+}
+
+pub(crate) fn replace(conn: &mut Connection, id: &str, phones: &str, at: Millis) -> Result<()> {
+    let change = (roll_contacts::phones.eq(phones), roll_contacts::changed_at.eq(at));
+    diesel::update(roll_contacts::table.find(id)).set(change).execute(conn)?;
+    Ok(())
+}
+
+/// The phone numbers of one right holder.
+pub(crate) fn find(conn: &mut Connection, community: &str, holder: &str) -> Result<Option<Contact>> {
+    let rows = roll_contacts::table.filter(roll_contacts::community_id.eq(community)).filter(roll_contacts::holder.eq(holder));
+    Ok(rows.select(Contact::as_select()).first(conn).optional()?)
+}
+
+/// Returns the phone numbers of the given right holders.
+pub(crate) fn list_by_holders(conn: &mut Connection, community: &str, holders: &[String]) -> Result<Vec<Contact>> {
+    let rows = roll_contacts::table.filter(roll_contacts::community_id.eq(community));
+    Ok(rows.filter(roll_contacts::holder.eq_any(holders)).select(Contact::as_select()).load(conn)?)
+}
+
+/// The id and right holder of each contact of a community.
+pub(crate) fn holders(conn: &mut Connection, community: &str) -> Result<Vec<(String, String)>> {
+    let rows = roll_contacts::table.filter(roll_contacts::community_id.eq(community));
+    Ok(rows.select((roll_contacts::id, roll_contacts::holder)).load(conn)?)
+}
+
+pub(crate) fn erase(conn: &mut Connection, id: &str) -> Result<()> {
+    diesel::delete(roll_contacts::table.find(id)).execute(conn)?;
+    Ok(())
+}

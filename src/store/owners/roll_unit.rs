@@ -1,0 +1,160 @@
+//! Units (专有部分) of owner rolls, each valid for a range of versions.
+
+use crate::store::base::prelude::*;
+use crate::store::base::schema::roll_units;
+use crate::store::owners::roll;
+use crate::store::{BATCH_SIZE, Connection, Result, insert_many};
+
+/// A unit's content in the versions from `since` up to, but not including, `until`.
+#[derive(Debug, Clone, Queryable, Selectable, Insertable)]
+#[diesel(table_name = roll_units, treat_none_as_default_value = false)]
+pub(crate) struct UnitRow {
+    /// UUIDv7.
+    pub(crate) id: String,
+    pub(crate) community_id: String,
+    /// Sort key.
+    pub(crate) place: String,
+    /// Building (楼栋).
+    pub(crate) building: String,
+    /// Stair (单元).
+    pub(crate) stair: String,
+    /// Room (房号).
+    pub(crate) room: String,
+    /// The first roll version that contains this unit.
+    pub(crate) since: i64,
+    /// The first version that no longer contains it.
+    pub(crate) until: Option<i64>,
+    /// The sealed content.
+    pub(crate) content: String,
+}
+
+/// Builds a query for the units in one version of a community's roll.
+macro_rules! units {
+    ($community:expr, $number:expr) => {{
+        let rows = roll_units::table.filter(roll_units::community_id.eq($community)).filter(roll_units::since.le($number));
+        rows.filter(roll_units::until.is_null().or(roll_units::until.gt($number)))
+    }};
+}
+
+/// Inserts units in batches. Returns `StoreError::Duplicate` if the newest version already contains one of them.
+pub(crate) fn add(conn: &mut Connection, units: &[UnitRow]) -> Result<()> {
+    insert_many!(conn, roll_units::table, units);
+    Ok(())
+}
+
+/// Removes these units from version `until` and all later versions.
+pub(crate) fn set_end_version(conn: &mut Connection, ids: &[String], until: i64) -> Result<()> {
+    for ids in ids.chunks(BATCH_SIZE) {
+        let rows = roll_units::table.filter(roll_units::id.eq_any(ids)).filter(roll_units::until.is_null());
+        diesel::update(rows).set(roll_units::until.eq(until)).execute(conn)?;
+    }
+    Ok(())
+}
+
+/// Undoes up to `limit` changes of a version that was not completed. Returns whether there were any.
+pub(crate) fn roll_back_version(conn: &mut Connection, community: &str, number: i64, limit: i64) -> Result<bool> {
+    let rows = roll_units::table.filter(roll_units::community_id.eq(community));
+    let added: Vec<String> = rows.filter(roll_units::since.eq(number)).limit(limit).select(roll_units::id).load(conn)?;
+    for ids in added.chunks(BATCH_SIZE) {
+        diesel::delete(roll_units::table.filter(roll_units::id.eq_any(ids))).execute(conn)?;
+    }
+    if !added.is_empty() {
+        return Ok(true);
+    }
+    let ended: Vec<String> = rows.filter(roll_units::until.eq(number)).limit(limit).select(roll_units::id).load(conn)?;
+    for ids in ended.chunks(BATCH_SIZE) {
+        let rows = roll_units::table.filter(roll_units::id.eq_any(ids));
+        diesel::update(rows).set(roll_units::until.eq(None::<i64>)).execute(conn)?;
+    }
+    Ok(!ended.is_empty())
+}
+
+/// Returns a page of a version's units with a sort key greater than `after`.
+pub(crate) fn page_by_version(
+    conn: &mut Connection,
+    community: &str,
+    number: i64,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<UnitRow>> {
+    let rows = units!(community, number).filter(roll_units::place.gt(after)).order(roll_units::place).limit(limit);
+    Ok(rows.select(UnitRow::as_select()).load(conn)?)
+}
+
+/// Returns a page of the newest version's units after the sort key `after`. `buildings` limits it to those buildings.
+pub(crate) fn page(
+    conn: &mut Connection,
+    community: &str,
+    buildings: Option<&[String]>,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<UnitRow>> {
+    let number = roll::latest_version_number(conn, community)?;
+    let rows = units!(community, number)
+        .filter(roll_units::place.gt(after))
+        .order(roll_units::place)
+        .limit(limit)
+        .select(UnitRow::as_select());
+    match buildings {
+        None => Ok(rows.load(conn)?),
+        Some(buildings) => Ok(rows.filter(roll_units::building.eq_any(buildings)).load(conn)?),
+    }
+}
+
+/// Finds a unit by id in the newest version of the roll.
+pub(crate) fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<UnitRow>> {
+    let number = roll::latest_version_number(conn, community)?;
+    let rows = units!(community, number).filter(roll_units::id.eq(id));
+    Ok(rows.select(UnitRow::as_select()).first(conn).optional()?)
+}
+
+/// Ids and addresses (building, stair, room) of these units, in any version. Skips units of other communities.
+pub(crate) fn addresses(conn: &mut Connection, community: &str, ids: &[&str]) -> Result<Vec<(String, String, String, String)>> {
+    let mut addresses = Vec::new();
+    for ids in ids.chunks(BATCH_SIZE) {
+        let rows = roll_units::table.filter(roll_units::community_id.eq(community)).filter(roll_units::id.eq_any(ids));
+        addresses.extend(rows.select((roll_units::id, roll_units::building, roll_units::stair, roll_units::room)).load(conn)?);
+    }
+    Ok(addresses)
+}
+
+/// Finds a unit by sort key in the newest version of the roll.
+pub(crate) fn by_sort_key(conn: &mut Connection, community: &str, sort_key: &str) -> Result<Option<UnitRow>> {
+    let number = roll::latest_version_number(conn, community)?;
+    Ok(units!(community, number).filter(roll_units::place.eq(sort_key)).select(UnitRow::as_select()).first(conn).optional()?)
+}
+
+/// Returns those `keys` for which the newest version has a unit with that sort key.
+pub(crate) fn existing_sort_keys(conn: &mut Connection, community: &str, keys: &[String]) -> Result<Vec<String>> {
+    let number = roll::latest_version_number(conn, community)?;
+    Ok(units!(community, number).filter(roll_units::place.eq_any(keys)).select(roll_units::place).load(conn)?)
+}
+
+/// Returns up to 500 units of the newest version that have one of these room numbers.
+pub(crate) fn list_by_rooms(conn: &mut Connection, community: &str, rooms: &[&str]) -> Result<Vec<UnitRow>> {
+    let number = roll::latest_version_number(conn, community)?;
+    Ok(units!(community, number).filter(roll_units::room.eq_any(rooms)).limit(500).select(UnitRow::as_select()).load(conn)?)
+}
+
+pub(crate) fn find_in_version(conn: &mut Connection, community: &str, number: i64, sort_key: &str) -> Result<Option<UnitRow>> {
+    let rows = units!(community, number).filter(roll_units::place.eq(sort_key));
+    Ok(rows.select(UnitRow::as_select()).first(conn).optional()?)
+}
+
+/// The buildings of the newest version, with their number of units.
+pub(crate) fn buildings(conn: &mut Connection, community: &str) -> Result<Vec<(String, i64)>> {
+    let number = roll::latest_version_number(conn, community)?;
+    let rows = units!(community, number).group_by(roll_units::building).select((roll_units::building, diesel::dsl::count_star()));
+    Ok(rows.load(conn)?)
+}
+
+pub(crate) fn page_all_versions(conn: &mut Connection, community: &str, after: &str, limit: i64) -> Result<Vec<UnitRow>> {
+    let rows = roll_units::table.filter(roll_units::community_id.eq(community)).filter(roll_units::id.gt(after));
+    Ok(rows.order(roll_units::id).limit(limit).select(UnitRow::as_select()).load(conn)?)
+}
+
+/// Deletes a unit row that belongs only to older versions. Rows of the newest version are never deleted.
+pub(crate) fn erase(conn: &mut Connection, id: &str) -> Result<()> {
+    diesel::delete(roll_units::table.find(id).filter(roll_units::until.is_not_null())).execute(conn)?;
+    Ok(())
+}

@@ -1,0 +1,119 @@
+//! Queries for an office's overview. Each query covers many estates or polls at once.
+
+use diesel::dsl::{count_star, min, sql};
+use diesel::sql_types::Bool;
+
+use crate::assembly::course::Phase;
+use crate::store::accounts::invitation::Grant;
+use crate::store::accounts::membership::Role;
+use crate::store::base::prelude::*;
+use crate::store::base::schema::{
+    duty_ticks, erasures, invitations, issues, memberships, objections, petitions, polls, rolls, terms, turnouts, voter_lists,
+};
+use crate::store::governance::duty_tick::DutyHolder;
+use crate::store::governance::issue::IssueState;
+use crate::store::governance::petition::PetitionRow;
+use crate::store::governance::term::TermRow;
+use crate::store::owners::roll::Version;
+use crate::store::voting::poll::Poll;
+use crate::store::{Connection, Millis, Result};
+
+const IS_NEWEST_ROLL_SQL: &str =
+    "rolls.number = (SELECT max(other.number) FROM rolls other WHERE other.community_id = rolls.community_id AND other.complete)";
+const IS_NEWEST_TERM_SQL: &str =
+    "terms.number = (SELECT max(other.number) FROM terms other WHERE other.community_id = terms.community_id)";
+
+/// A duty that its holder has marked as done.
+#[derive(Queryable)]
+pub(crate) struct TickRow {
+    pub(crate) community_id: String,
+    pub(crate) party: DutyHolder,
+    pub(crate) duty: String,
+    pub(crate) subject: String,
+}
+
+/// The stored totals of a poll that has opened. Areas are in 0.01 m².
+#[derive(Queryable)]
+pub(crate) struct TurnoutRow {
+    pub(crate) poll_id: String,
+    pub(crate) people: i64,
+    pub(crate) area: i64,
+    pub(crate) entitled_people: i64,
+    pub(crate) entitled_area: i64,
+}
+
+pub(crate) fn newest_rolls(conn: &mut Connection, communities: &[&str]) -> Result<Vec<Version>> {
+    let rows = rolls::table.filter(rolls::community_id.eq_any(communities)).filter(sql::<Bool>(IS_NEWEST_ROLL_SQL));
+    Ok(rows.select(Version::as_select()).load(conn)?)
+}
+
+pub(crate) fn newest_terms(conn: &mut Connection, communities: &[&str]) -> Result<Vec<TermRow>> {
+    let rows = terms::table.filter(terms::community_id.eq_any(communities)).filter(sql::<Bool>(IS_NEWEST_TERM_SQL));
+    Ok(rows.select(TermRow::as_select()).load(conn)?)
+}
+
+/// The same polls as [`super::task::active_poll_ids`], for several communities, unordered.
+pub(crate) fn active_polls(conn: &mut Connection, communities: &[&str]) -> Result<Vec<Poll>> {
+    let erased = erasures::table
+        .filter(erasures::community_id.eq_any(communities))
+        .filter(erasures::done_at.is_not_null())
+        .select(erasures::subject);
+    let rows = polls::table
+        .filter(polls::community_id.eq_any(communities))
+        .filter(polls::state.ne_all([Phase::Filed, Phase::Cancelled]))
+        .filter(polls::id.ne_all(erased));
+    Ok(rows.select(Poll::as_select()).load(conn)?)
+}
+
+/// The ids of the given communities that have a chair.
+pub(crate) fn communities_with_chair(conn: &mut Connection, communities: &[&str]) -> Result<Vec<String>> {
+    let rows = memberships::table.filter(memberships::community_id.eq_any(communities)).filter(memberships::role.eq(Role::Chair));
+    Ok(rows.select(memberships::community_id).load(conn)?)
+}
+
+/// The ids of the given communities that have a valid invitation for a chair.
+pub(crate) fn communities_with_invited_chair(
+    conn: &mut Connection,
+    communities: &[&str],
+    now: Millis,
+) -> Result<Vec<Option<String>>> {
+    let rows = invitations::table
+        .filter(invitations::community_id.eq_any(communities))
+        .filter(invitations::role.eq(Grant::Role(Role::Chair)))
+        .filter(invitations::ended.is_null())
+        .filter(invitations::expires_at.gt(now));
+    Ok(rows.select(invitations::community_id).load(conn)?)
+}
+
+pub(crate) fn handed_in_petitions(conn: &mut Connection, communities: &[&str]) -> Result<Vec<PetitionRow>> {
+    let rows = petitions::table.filter(petitions::community_id.eq_any(communities)).filter(petitions::handed_in_at.is_not_null());
+    Ok(rows.select(PetitionRow::as_select()).load(conn)?)
+}
+
+pub(crate) fn list_duty_ticks(conn: &mut Connection, communities: &[&str]) -> Result<Vec<TickRow>> {
+    let rows = duty_ticks::table.filter(duty_ticks::community_id.eq_any(communities));
+    Ok(rows.select((duty_ticks::community_id, duty_ticks::party, duty_ticks::duty, duty_ticks::subject)).load(conn)?)
+}
+
+/// The earliest reply deadline of each community's issues. Covers the same issue states as
+/// [`crate::store::governance::issue::load_overdue_backlog`].
+pub(crate) fn earliest_issue_deadlines(conn: &mut Connection, communities: &[&str]) -> Result<Vec<(String, Option<String>)>> {
+    let rows = issues::table
+        .filter(issues::community_id.eq_any(communities))
+        .filter(issues::state.eq(IssueState::New).or(issues::state.eq(IssueState::Open).and(issues::list_id.is_null())));
+    Ok(rows.group_by(issues::community_id).select((issues::community_id, min(issues::due))).load(conn)?)
+}
+
+/// Counts the unanswered objections of each poll. Polls without any are left out.
+pub(crate) fn count_unanswered_objections(conn: &mut Connection, polls: &[&str]) -> Result<Vec<(String, i64)>> {
+    let rows = objections::table.filter(objections::poll_id.eq_any(polls)).filter(objections::answered_at.is_null());
+    Ok(rows.group_by(objections::poll_id).select((objections::poll_id, count_star())).load(conn)?)
+}
+
+pub(crate) fn poll_turnouts(conn: &mut Connection, polls: &[&str]) -> Result<Vec<TurnoutRow>> {
+    let rows = turnouts::table
+        .inner_join(voter_lists::table.on(voter_lists::poll_id.eq(turnouts::poll_id)))
+        .filter(turnouts::poll_id.eq_any(polls))
+        .filter(voter_lists::poll_id.eq_any(polls));
+    Ok(rows.select((turnouts::poll_id, turnouts::people, turnouts::area, voter_lists::people, voter_lists::area)).load(conn)?)
+}

@@ -1,0 +1,74 @@
+//! Queries for the staff's open tasks. Each returns how many tasks of one kind are open, and the time of the oldest one.
+
+use diesel::dsl::{count_star, min};
+
+use crate::assembly::course::Phase;
+use crate::store::base::prelude::*;
+use crate::store::base::schema::{claims, erasures, messages, nominations, notices, objections, polls, postings, roll_imports};
+use crate::store::owners::claim::ClaimStatus;
+use crate::store::owners::message::MessageStatus;
+use crate::store::owners::roll_import::ImportStatus;
+use crate::store::voting::nomination::NominationStatus;
+use crate::store::{Connection, Millis, Result};
+
+/// The number of open tasks, and the time since which the oldest one has been waiting.
+pub(crate) type Backlog = (i64, Option<Millis>);
+
+/// Counts the owners' claims that are not decided yet.
+pub(crate) fn claim_backlog(conn: &mut Connection, community: &str) -> Result<Backlog> {
+    let rows = claims::table.filter(claims::community_id.eq(community)).filter(claims::state.eq(ClaimStatus::Open));
+    Ok(rows.select((count_star(), min(claims::created_at))).first(conn)?)
+}
+
+/// Counts the roll imports that are still open.
+pub(crate) fn import_backlog(conn: &mut Connection, community: &str) -> Result<Backlog> {
+    let rows =
+        roll_imports::table.filter(roll_imports::community_id.eq(community)).filter(roll_imports::state.eq(ImportStatus::Open));
+    Ok(rows.select((count_star(), min(roll_imports::begun_at))).first(conn)?)
+}
+
+/// Counts the decided claims whose personal data must be erased by `cutoff`. Also returns the earliest erasure time.
+pub(crate) fn expiring_claim_backlog(conn: &mut Connection, community: &str, cutoff: Millis) -> Result<Backlog> {
+    let rows = claims::table.filter(claims::community_id.eq(community)).filter(claims::erase_at.le(cutoff));
+    Ok(rows.select((count_star(), min(claims::erase_at))).first(conn)?)
+}
+
+/// Counts the messages that have failed since `since`, except those hidden from the staff's message list.
+pub(crate) fn failed_message_backlog(conn: &mut Connection, community: &str, since: Millis) -> Result<Backlog> {
+    let rows = messages::table.filter(messages::community_id.eq(community)).filter(messages::state.eq(MessageStatus::Failed));
+    let rows = rows.filter(messages::unlisted.eq(false));
+    Ok(rows.filter(messages::at.ge(since)).select((count_star(), min(messages::at))).first(conn)?)
+}
+
+/// Counts the unanswered objections.
+pub(crate) fn objection_backlog(conn: &mut Connection, poll: &str) -> Result<Backlog> {
+    let rows = objections::table.filter(objections::poll_id.eq(poll)).filter(objections::answered_at.is_null());
+    Ok(rows.select((count_star(), min(objections::at))).first(conn)?)
+}
+
+/// Counts the nominations whose reviews are not complete.
+pub(crate) fn nomination_backlog(conn: &mut Connection, poll: &str) -> Result<Backlog> {
+    let rows =
+        nominations::table.filter(nominations::poll_id.eq(poll)).filter(nominations::standing.eq(NominationStatus::InReview));
+    Ok(rows.select((count_star(), min(nominations::created_at))).first(conn)?)
+}
+
+pub(crate) fn draft_notice_backlog(conn: &mut Connection, poll: &str) -> Result<Backlog> {
+    let rows = notices::table.filter(notices::poll_id.eq(poll)).filter(notices::frozen_at.is_null());
+    Ok(rows.select((count_star(), min(notices::created_at))).first(conn)?)
+}
+
+/// Counts the frozen notices for which no posting has been recorded.
+pub(crate) fn unposted_notice_backlog(conn: &mut Connection, poll: &str) -> Result<Backlog> {
+    let rows = notices::table.filter(notices::poll_id.eq(poll)).filter(notices::frozen_at.is_not_null());
+    let unposted_rows = rows.filter(notices::id.ne_all(postings::table.select(postings::notice_id)));
+    Ok(unposted_rows.select((count_star(), min(notices::frozen_at))).first(conn)?)
+}
+
+/// Returns the ids of up to `limit` active polls of a community, oldest first.
+pub(crate) fn active_poll_ids(conn: &mut Connection, community: &str, limit: i64) -> Result<Vec<String>> {
+    let rows =
+        polls::table.filter(polls::community_id.eq(community)).filter(polls::state.ne_all([Phase::Filed, Phase::Cancelled]));
+    let rows = rows.filter(polls::id.ne_all(erasures::table.filter(erasures::done_at.is_not_null()).select(erasures::subject)));
+    Ok(rows.order((polls::created_at, polls::id)).limit(limit).select(polls::id).load(conn)?)
+}

@@ -1,0 +1,84 @@
+//! Nominations (自荐、推荐).
+
+use crate::store::base::prelude::*;
+use crate::store::base::schema::nominations;
+use crate::store::{Connection, Millis, Result, plus_one, text_enum};
+
+text_enum! {
+    pub(crate) enum NominationStatus { AwaitsConsent, InReview, Accepted, Rejected, Withdrawn }
+}
+
+text_enum! {
+    /// Who made a nomination.
+    pub(crate) enum OriginKind { SelfNominated, Owners, Body }
+}
+
+#[derive(Clone, Queryable, Selectable, Insertable)]
+#[diesel(table_name = nominations, treat_none_as_default_value = false)]
+pub(crate) struct Nomination {
+    /// UUIDv7.
+    pub(crate) id: String,
+    pub(crate) poll_id: String,
+    /// Row version, incremented on every update.
+    pub(crate) version: i64,
+    /// The nomination number. It has 8 characters, and the last one is a check character.
+    pub(crate) number: String,
+    /// SHA-256 of the secret that gives access to the nomination, hexadecimal.
+    pub(crate) secret_digest: String,
+    /// The lookup key that identifies the nominee as a right holder on the roll.
+    pub(crate) holder: String,
+    /// The staff account that has the same phone number as the nominee, if there is one.
+    pub(crate) account_id: Option<String>,
+    /// Who made the nomination.
+    pub(crate) origin: OriginKind,
+    pub(crate) standing: NominationStatus,
+    /// The nomination's content as sealed JSON. `None` once it has been erased.
+    pub(crate) content: Option<String>,
+    /// When it arrived.
+    pub(crate) created_at: Millis,
+}
+
+/// Inserts a nomination. Returns `StoreError::Duplicate` if its number is already taken.
+pub(crate) fn add(conn: &mut Connection, nomination: &Nomination) -> Result<()> {
+    diesel::insert_into(nominations::table).values(nomination).execute(conn)?;
+    Ok(())
+}
+
+pub(crate) fn by_id(conn: &mut Connection, poll: &str, id: &str) -> Result<Option<Nomination>> {
+    let row = nominations::table.find(id).filter(nominations::poll_id.eq(poll));
+    Ok(row.select(Nomination::as_select()).first(conn).optional()?)
+}
+
+/// Finds a nomination by number and digest of the secret. Both have to match.
+pub(crate) fn by_secret(conn: &mut Connection, number: &str, digest: &str) -> Result<Option<Nomination>> {
+    let row = nominations::table.filter(nominations::number.eq(number)).filter(nominations::secret_digest.eq(digest));
+    Ok(row.select(Nomination::as_select()).first(conn).optional()?)
+}
+
+/// Updates a nomination, unless it was changed since `nomination.version`. Returns whether it was updated.
+pub(crate) fn update(conn: &mut Connection, nomination: &Nomination) -> Result<bool> {
+    let row = nominations::table.find(&nomination.id).filter(nominations::version.eq(nomination.version));
+    let change = (
+        nominations::secret_digest.eq(&nomination.secret_digest),
+        nominations::account_id.eq(&nomination.account_id),
+        nominations::standing.eq(&nomination.standing),
+        nominations::content.eq(&nomination.content),
+        nominations::version.eq(plus_one(nominations::version)),
+    );
+    Ok(diesel::update(row).set(change).execute(conn)? == 1)
+}
+
+/// All nominations of a poll, oldest first.
+pub(crate) fn all(conn: &mut Connection, poll: &str) -> Result<Vec<Nomination>> {
+    page(conn, poll, "", i64::MAX)
+}
+
+/// Up to `limit` nominations of a poll with an id greater than `after`, ordered by id.
+pub(crate) fn page(conn: &mut Connection, poll: &str, after: &str, limit: i64) -> Result<Vec<Nomination>> {
+    let rows = nominations::table.filter(nominations::poll_id.eq(poll)).filter(nominations::id.gt(after));
+    Ok(rows.order(nominations::id).limit(limit).select(Nomination::as_select()).load(conn)?)
+}
+
+pub(crate) fn by_ids(conn: &mut Connection, ids: &[&str]) -> Result<Vec<Nomination>> {
+    Ok(nominations::table.filter(nominations::id.eq_any(ids.iter().copied())).select(Nomination::as_select()).load(conn)?)
+}

@@ -1,0 +1,134 @@
+//! Objections (异议) to what a poll publishes.
+
+use crate::assembly::course::Phase;
+use crate::store::base::prelude::*;
+use crate::store::base::schema::{objections, polls};
+use crate::store::{Connection, Millis, Result, plus_one, text_enum};
+
+text_enum! {
+    /// The answer to an objection.
+    pub(crate) enum ObjectionDecision { Upheld, Partly, Rejected }
+}
+
+text_enum! {
+    /// What an objection is about.
+    pub(crate) enum ObjectionTopic {
+        /// 名册: the objection is about the roll.
+        Roll,
+        /// 候选人: the objection is about the candidates.
+        Candidates,
+        /// 公告: the objection is about a notice.
+        Notice,
+        /// 我没投过: the objector is recorded as having voted, but did not.
+        Ballot,
+        /// 结果: the objection is about the result.
+        Result,
+    }
+}
+
+#[derive(Debug, Queryable, Selectable, Insertable)]
+#[diesel(table_name = objections, treat_none_as_default_value = false)]
+pub(crate) struct Objection {
+    /// UUIDv7.
+    pub(crate) id: String,
+    pub(crate) poll_id: String,
+    /// The objection's number, from 1, in order of arrival.
+    pub(crate) number: i64,
+    /// Row version, incremented on every update.
+    pub(crate) version: i64,
+    pub(crate) about: ObjectionTopic,
+    /// The poll's state when the objection was received.
+    pub(crate) state: Phase,
+    /// When it arrived.
+    pub(crate) at: Millis,
+    /// The objector's masked name, such as `王**`.
+    pub(crate) masked_name: String,
+    /// Name, address and contact data as sealed JSON.
+    pub(crate) person: String,
+    /// The sealed text.
+    pub(crate) text: String,
+    pub(crate) answered_at: Option<Millis>,
+    pub(crate) decision: Option<ObjectionDecision>,
+    /// A summary that can be published.
+    pub(crate) summary: Option<String>,
+    pub(crate) answer: Option<String>,
+    /// The most people that the objection could affect. Set only for objections made after the announcement.
+    pub(crate) disputed_people: Option<i64>,
+    /// The largest area that the objection could affect, in 0.01 m².
+    pub(crate) disputed_area: Option<i64>,
+}
+
+/// Reserves the next objection number. Locks the poll until the transaction ends.
+pub(crate) fn reserve_next_number(conn: &mut Connection, poll: &str) -> Result<Option<i64>> {
+    let update = diesel::update(polls::table.find(poll))
+        .set(polls::next_objection.eq(plus_one(polls::next_objection)))
+        .returning(polls::next_objection);
+    let next: Option<i64> = update.get_result(conn).optional()?;
+    Ok(next.map(|next| next.saturating_sub(1)))
+}
+
+pub(crate) fn add(conn: &mut Connection, objection: &Objection) -> Result<()> {
+    diesel::insert_into(objections::table).values(objection).execute(conn)?;
+    Ok(())
+}
+
+pub(crate) fn by_number(conn: &mut Connection, poll: &str, number: i64) -> Result<Option<Objection>> {
+    let row = objections::table.filter(objections::poll_id.eq(poll)).filter(objections::number.eq(number));
+    Ok(row.select(Objection::as_select()).first(conn).optional()?)
+}
+
+/// Returns a page of objections after number `after`. `answered` selects only answered or only unanswered ones.
+pub(crate) fn page(conn: &mut Connection, poll: &str, answered: Option<bool>, after: i64, limit: i64) -> Result<Vec<Objection>> {
+    let rows = objections::table
+        .filter(objections::poll_id.eq(poll))
+        .filter(objections::number.gt(after))
+        .order(objections::number)
+        .limit(limit)
+        .select(Objection::as_select());
+    Ok(match answered {
+        None => rows.load(conn)?,
+        Some(true) => rows.filter(objections::answered_at.is_not_null()).load(conn)?,
+        Some(false) => rows.filter(objections::answered_at.is_null()).load(conn)?,
+    })
+}
+
+/// Stores an answer, unless the objection was changed since `objection.version`. Returns whether it was stored.
+pub(crate) fn save_answer(conn: &mut Connection, objection: &Objection) -> Result<bool> {
+    let row = objections::table.find(&objection.id).filter(objections::version.eq(objection.version));
+    let change = (
+        objections::answered_at.eq(objection.answered_at),
+        objections::decision.eq(&objection.decision),
+        objections::summary.eq(&objection.summary),
+        objections::answer.eq(&objection.answer),
+        objections::disputed_people.eq(objection.disputed_people),
+        objections::disputed_area.eq(objection.disputed_area),
+        objections::version.eq(plus_one(objections::version)),
+    );
+    Ok(diesel::update(row).set(change).execute(conn)? == 1)
+}
+
+/// Number of unanswered objections with one of these topics.
+pub(crate) fn count_unanswered(conn: &mut Connection, poll: &str, topics: &[ObjectionTopic]) -> Result<i64> {
+    let topic_names: Vec<&str> = topics.iter().map(|topic_names| topic_names.as_str()).collect();
+    let rows = objections::table.filter(objections::poll_id.eq(poll)).filter(objections::answered_at.is_null());
+    Ok(rows.filter(objections::about.eq_any(topic_names)).count().get_result(conn)?)
+}
+
+/// The newest unanswered objections with this topic and masked name.
+pub(crate) fn newest_unanswered(
+    conn: &mut Connection,
+    poll: &str,
+    (topic, masked_name): (ObjectionTopic, &str),
+    limit: i64,
+) -> Result<Vec<Objection>> {
+    let rows = objections::table.filter(objections::poll_id.eq(poll)).filter(objections::answered_at.is_null());
+    let rows = rows.filter(objections::about.eq(topic)).filter(objections::masked_name.eq(masked_name));
+    Ok(rows.order(objections::number.desc()).limit(limit).select(Objection::as_select()).load(conn)?)
+}
+
+/// Overwrites the objector's data and the text with the given sealed values, and clears the masked name.
+pub(crate) fn erase(conn: &mut Connection, id: &str, person: &str, text: &str) -> Result<()> {
+    let change = (objections::person.eq(person), objections::text.eq(text), objections::masked_name.eq("**"));
+    diesel::update(objections::table.find(id)).set(change).execute(conn)?;
+    Ok(())
+}

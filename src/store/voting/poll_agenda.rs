@@ -1,0 +1,33 @@
+//! A poll's extent and annexes, and the first round that it follows.
+
+use crate::store::base::prelude::*;
+use crate::store::base::schema::poll_agendas;
+use crate::store::{Connection, Result};
+
+#[derive(Debug, Queryable, Selectable, Insertable)]
+#[diesel(table_name = poll_agendas, treat_none_as_default_value = false)]
+pub(crate) struct PollAgenda {
+    pub(crate) poll_id: String,
+    /// JSON array of the buildings and stairs that decide alone; empty for the whole estate.
+    pub(crate) extent: String,
+    /// JSON array of the annexes of the whole poll.
+    pub(crate) annexes: String,
+    /// For a run-off: the id of the first round.
+    pub(crate) follows: Option<String>,
+}
+
+pub(crate) fn find(conn: &mut Connection, poll: &str) -> Result<Option<PollAgenda>> {
+    Ok(poll_agendas::table.find(poll).select(PollAgenda::as_select()).first(conn).optional()?)
+}
+
+/// Inserts or replaces a poll's row. The caller must have created or locked the poll.
+pub(crate) fn set(conn: &mut Connection, agenda: &PollAgenda) -> Result<()> {
+    diesel::delete(poll_agendas::table.find(&agenda.poll_id)).execute(conn)?;
+    diesel::insert_into(poll_agendas::table).values(agenda).execute(conn)?;
+    Ok(())
+}
+
+/// Returns the ids of the run-offs that were created for a poll, including cancelled ones.
+pub(crate) fn list_run_offs(conn: &mut Connection, first_round: &str) -> Result<Vec<String>> {
+    Ok(poll_agendas::table.filter(poll_agendas::follows.eq(first_round)).select(poll_agendas::poll_id).load(conn)?)
+}

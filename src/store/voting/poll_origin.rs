@@ -1,0 +1,31 @@
+//! Who convenes a poll, and the earlier poll that it began from.
+
+use crate::assembly::convener::Convener;
+use crate::store::base::prelude::*;
+use crate::store::base::schema::poll_origins;
+use crate::store::{Connection, Result};
+
+#[derive(Debug, Clone, Default, Queryable, Selectable)]
+#[diesel(table_name = poll_origins)]
+pub(crate) struct Origin {
+    pub(crate) convener: Convener,
+    /// The poll whose arrangements this one took over.
+    pub(crate) previous_poll_id: Option<String>,
+}
+
+/// The origin of a poll. A poll without a row has the default.
+pub(crate) fn get(conn: &mut Connection, poll: &str) -> Result<Origin> {
+    Ok(poll_origins::table.find(poll).select(Origin::as_select()).first(conn).optional()?.unwrap_or_default())
+}
+
+/// Sets or replaces the origin. The caller must have locked or just created the poll.
+pub(crate) fn set(conn: &mut Connection, poll: &str, origin: &Origin) -> Result<()> {
+    diesel::delete(poll_origins::table.find(poll)).execute(conn)?;
+    let row = (
+        poll_origins::poll_id.eq(poll),
+        poll_origins::convener.eq(&origin.convener),
+        poll_origins::previous_poll_id.eq(&origin.previous_poll_id),
+    );
+    diesel::insert_into(poll_origins::table).values(row).execute(conn)?;
+    Ok(())
+}

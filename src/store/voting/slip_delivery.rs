@@ -1,0 +1,109 @@
+//! Records of slip deliveries, and retractions of wrong records. Rows are never changed or deleted
+//! ([`crate::store::base::guards`]).
+
+use crate::store::base::prelude::*;
+use crate::store::base::schema::{slip_deliveries, slip_deliveries_taken_back};
+use crate::store::{BATCH_SIZE, Connection, Millis, Result, text_enum};
+
+text_enum! {
+    /// The way in which a slip was delivered.
+    pub(crate) enum DeliveryMethod {
+        /// 本人: handed to the voter.
+        InPerson,
+        /// 同住成年家属: handed to an adult of the household.
+        Household,
+        /// Put into the letterbox or under the door.
+        Letterbox,
+        /// Sent by post.
+        Post,
+    }
+}
+
+text_enum! {
+    /// The reason why a delivery record is wrong.
+    pub(crate) enum CorrectionReason {
+        /// The slip was returned.
+        Returned = "came_back",
+        /// The record refers to the wrong slip.
+        OtherSlip,
+        /// The slip was delivered by somebody other than the person named in the record.
+        OtherPerson,
+        /// Another reason.
+        Other,
+    }
+}
+
+/// A record that a slip was delivered.
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = slip_deliveries, treat_none_as_default_value = false)]
+pub(crate) struct Delivery {
+    /// UUIDv7.
+    pub(crate) id: String,
+    pub(crate) poll_id: String,
+    /// The voter's number.
+    pub(crate) number: i64,
+    pub(crate) slip_id: String,
+    /// How the slip was delivered.
+    pub(crate) how: DeliveryMethod,
+    /// The account that delivered it.
+    pub(crate) handed_by: String,
+    /// When it was handed out.
+    pub(crate) handed_at: Millis,
+    /// The account that recorded it.
+    pub(crate) recorded_by: String,
+    pub(crate) recorded_at: Millis,
+}
+
+/// A row that marks a delivery record as wrong.
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = slip_deliveries_taken_back, treat_none_as_default_value = false)]
+pub(crate) struct Retraction {
+    /// Id of the delivery record that is retracted.
+    pub(crate) delivery_id: String,
+    pub(crate) poll_id: String,
+    /// Why the delivery record is wrong.
+    pub(crate) because: CorrectionReason,
+    /// The account that recorded it.
+    pub(crate) recorded_by: String,
+    pub(crate) recorded_at: Millis,
+}
+
+pub(crate) fn add(conn: &mut Connection, delivery: &Delivery) -> Result<()> {
+    diesel::insert_into(slip_deliveries::table).values(delivery).execute(conn)?;
+    Ok(())
+}
+
+/// Marks a delivery record as wrong. Returns `StoreError::Duplicate` if it is already marked.
+pub(crate) fn retract(conn: &mut Connection, retraction: &Retraction) -> Result<()> {
+    diesel::insert_into(slip_deliveries_taken_back::table).values(retraction).execute(conn)?;
+    Ok(())
+}
+
+pub(crate) fn by_id(conn: &mut Connection, poll: &str, id: &str) -> Result<Option<Delivery>> {
+    let row = slip_deliveries::table.find(id).filter(slip_deliveries::poll_id.eq(poll));
+    Ok(row.select(Delivery::as_select()).first(conn).optional()?)
+}
+
+/// All delivery records of a voter, for any slip, including those marked as wrong.
+pub(crate) fn list_by_voter(conn: &mut Connection, poll: &str, number: i64) -> Result<Vec<Delivery>> {
+    let rows = slip_deliveries::table.filter(slip_deliveries::poll_id.eq(poll)).filter(slip_deliveries::number.eq(number));
+    Ok(rows.order(slip_deliveries::id).select(Delivery::as_select()).load(conn)?)
+}
+
+/// The delivery records of the voters with numbers in `from..=to`, oldest first.
+pub(crate) fn list_in_range(conn: &mut Connection, poll: &str, (from, to): (i64, i64)) -> Result<Vec<Delivery>> {
+    let rows = slip_deliveries::table.filter(slip_deliveries::poll_id.eq(poll));
+    let rows = rows.filter(slip_deliveries::number.ge(from)).filter(slip_deliveries::number.le(to));
+    Ok(rows.order(slip_deliveries::id).select(Delivery::as_select()).load(conn)?)
+}
+
+/// The retractions of the deliveries with these ids.
+pub(crate) fn retractions(conn: &mut Connection, ids: &[&str]) -> Result<Vec<Retraction>> {
+    let mut retractions = Vec::new();
+    for ids in ids.chunks(BATCH_SIZE) {
+        let rows = slip_deliveries_taken_back::table;
+        let rows = rows.filter(slip_deliveries_taken_back::delivery_id.eq_any(ids.iter().copied()));
+        retractions.extend(rows.select(Retraction::as_select()).load(conn)?);
+    }
+    Ok(retractions)
+}
