@@ -9,10 +9,13 @@ use std::time::Duration;
 use actix_web::dev::{ServerHandle, Service as _};
 use actix_web::{App, HttpServer, web};
 
-use crate::api::ballot_queue::BallotQueue;
-use crate::api::gateway::SenderThreads;
-use crate::api::service::{Service, StartFault};
-use crate::api::{backups, counting, middleware, open_files, routes, schedule};
+use crate::api::background::ballot_queue::BallotQueue;
+use crate::api::background::{backups, counting, schedule};
+use crate::api::http::middleware;
+use crate::api::outside::gateway::SenderThreads;
+use crate::api::routes;
+use crate::api::state::open_files;
+use crate::api::state::service::{Service, StartFault};
 
 /// How long an idle connection stays open. It is longer than the idle timeout of proxies (Caddy: two minutes, nginx: one),
 /// because a request is lost if the proxy sends it while the server is closing the connection.

@@ -69,7 +69,7 @@ fn retired_words_do_not_come_back() {
 #[test]
 fn a_retired_word_is_found_except_where_it_is_kept() {
     let words = retired();
-    assert_eq!(used("src/api/problem.rs", "请用票单或纸质票，保留凭证", &words), ["票单", "纸质票", "凭证"]);
-    assert!(used("src/api/problem.rs", "纸质选票计票单", &words).is_empty());
+    assert_eq!(used("src/api/http/problem.rs", "请用票单或纸质票，保留凭证", &words), ["票单", "纸质票", "凭证"]);
+    assert!(used("src/api/http/problem.rs", "纸质选票计票单", &words).is_empty());
     assert_eq!(used("src/assembly/message/text.rs", "请用票单或纸质票，保留凭证", &words), ["凭证"]);
 }

@@ -4,9 +4,10 @@ use actix_web::web::{Bytes, Payload};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::download::send_annex;
-use crate::api::uploads::Uploader;
-use crate::api::{Answer, Call, CommunityPath, PathParams, Router, add_routes, reply};
+use crate::api::http::download::send_annex;
+use crate::api::http::reply;
+use crate::api::state::uploads::Uploader;
+use crate::api::{Answer, Call, CommunityPath, PathParams, Router, add_routes};
 use crate::flows::Right;
 use crate::flows::accounts::access;
 use crate::flows::base::files;

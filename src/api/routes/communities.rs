@@ -3,9 +3,10 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::api::http::reply;
 use crate::api::{
     Body, Call, CommunityPath, NO_BODY, OfficePath, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes,
-    reply, to_rfc3339,
+    to_rfc3339,
 };
 use crate::flows::Right;
 use crate::flows::accounts::communities::CommunitySearch;
@@ -116,12 +117,12 @@ impl From<CommunityBody> for communities::CommunityInput {
     }
 }
 
-fn community_reply(status: u16, row: community::Community) -> Result<Reply, crate::api::failure::Failure> {
+fn community_reply(status: u16, row: community::Community) -> Result<Reply, crate::api::http::failure::Failure> {
     let version = row.version;
     Ok(reply::with_version(reply::json(status, &Community::from(row))?, version))
 }
 
-fn created_reply(row: community::Community) -> Result<Reply, crate::api::failure::Failure> {
+fn created_reply(row: community::Community) -> Result<Reply, crate::api::http::failure::Failure> {
     let location = format!("/api/v1/communities/{}", row.id);
     Ok(reply::with_header(community_reply(201, row)?, "Location", location))
 }

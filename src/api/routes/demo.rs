@@ -8,10 +8,11 @@ use actix_web::HttpResponse;
 use actix_web::http::Method;
 use serde::{Deserialize, Serialize};
 
-use crate::api::gateway::Outbox;
-use crate::api::session::session_response;
-use crate::api::tour::{Job, JobFailure, Tour};
-use crate::api::{Answer, Body, Call, Code, PendingAnswer, Router, reply};
+use crate::api::http::reply;
+use crate::api::http::session::session_response;
+use crate::api::outside::gateway::Outbox;
+use crate::api::state::tour::{Job, JobFailure, Tour};
+use crate::api::{Answer, Body, Call, Code, PendingAnswer, Router};
 use crate::assembly::course::{CourseRefusal, Phase};
 use crate::flows::Refusal;
 use crate::flows::accounts::{sign_in, staff};

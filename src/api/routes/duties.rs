@@ -2,7 +2,8 @@
 
 use serde::Deserialize;
 
-use crate::api::{Call, NO_BODY, PathParams, PendingAnswer, Router, add_routes, reply};
+use crate::api::http::reply;
+use crate::api::{Call, NO_BODY, PathParams, PendingAnswer, Router, add_routes};
 use crate::flows::Right;
 use crate::flows::accounts::access;
 use crate::flows::governance::duties;

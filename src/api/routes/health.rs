@@ -4,8 +4,9 @@ use actix_web::HttpResponse;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::api::disk::{DiskSpace, FreeSpace};
-use crate::api::{Answer, Call, Code, Router, add_routes, reply};
+use crate::api::background::disk::{DiskSpace, FreeSpace};
+use crate::api::http::reply;
+use crate::api::{Answer, Call, Code, Router, add_routes};
 use crate::flows::base::clock;
 use crate::flows::{Error, Fault};
 use crate::store;

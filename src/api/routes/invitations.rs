@@ -4,7 +4,8 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
-use crate::api::{Answer, Body, Call, Router, add_routes, reply, to_rfc3339};
+use crate::api::http::reply;
+use crate::api::{Answer, Body, Call, Router, add_routes, to_rfc3339};
 use crate::flows::accounts::join::{self, LinkState, NewUser};
 use crate::flows::accounts::password::Password;
 use crate::store::accounts::invitation::Grant;

@@ -4,10 +4,11 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
-use crate::api::clock::{parse_time_field, to_rfc3339};
-use crate::api::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting};
+use crate::api::http::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting};
+use crate::api::http::reply;
+use crate::api::state::clock::{parse_time_field, to_rfc3339};
 use crate::api::views::MANDATE_KIND_LABELS;
-use crate::api::{Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes, reply};
+use crate::api::{Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes};
 use crate::assembly::search::Search;
 use crate::election::language::Text;
 use crate::election::roll::masked_name;

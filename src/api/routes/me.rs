@@ -4,8 +4,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
+use crate::api::http::reply;
 use crate::api::views::offices::OfficeView;
-use crate::api::{Answer, Body, Call, PendingAnswer, Result, Router, add_routes, reply};
+use crate::api::{Answer, Body, Call, PendingAnswer, Result, Router, add_routes};
 use crate::flows::accounts::idempotency::Reply;
 use crate::flows::accounts::password::Password;
 use crate::flows::accounts::{access, me, offices, session, sign_in};

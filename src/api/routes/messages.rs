@@ -3,11 +3,12 @@
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use crate::api::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell};
-use crate::api::signature::SignedRequest;
+use crate::api::http::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell};
+use crate::api::http::reply;
+use crate::api::outside::signature::SignedRequest;
 use crate::api::views::Message;
 use crate::api::{
-    Answer, Body, Call, Code, CommunityPath, Failure, NO_BODY, PathParams, PendingAnswer, QueryParams, Router, add_routes, reply,
+    Answer, Body, Call, Code, CommunityPath, Failure, NO_BODY, PathParams, PendingAnswer, QueryParams, Router, add_routes,
 };
 use crate::assembly::search::Search;
 use crate::election::language::Text;

@@ -1,8 +1,8 @@
 //! The routes of the API, one file per resource. Each file's `routes` function calls `add_routes!` to register its handlers with
 //! the server and the OpenAPI document. The compiler reports an unregistered handler as dead code.
 //!
-//! These modules do not use each other; shared code is in [`paths`](super::paths) and [`views`](super::views). OpenAPI operation
-//! ids are older than the handler names. Do not change them, because clients are generated from them.
+//! These modules do not use each other; shared code is in [`paths`](crate::api::http::paths) and [`views`](super::views). OpenAPI
+//! operation ids are older than the handler names. Do not change them, because clients are generated from them.
 
 mod annexes;
 mod audit;
@@ -52,11 +52,13 @@ use actix_web::web::{self, PayloadConfig};
 use actix_web::{HttpRequest, HttpResponse, ResponseError as _};
 use utoipa::openapi::{OpenApi, PathItem};
 
-use crate::api::body::DEFAULT_MAX_BYTES;
-use crate::api::pages::GeneratedFile;
-use crate::api::problem::{Code, Problem};
-use crate::api::service::Service;
-use crate::api::{Router, document, pages, query};
+use crate::api::Router;
+use crate::api::http::body::DEFAULT_MAX_BYTES;
+use crate::api::http::problem::{Code, Problem};
+use crate::api::http::{document, query};
+use crate::api::render::pages;
+use crate::api::render::pages::GeneratedFile;
+use crate::api::state::service::Service;
 
 /// Returns all routes of the API. Routes are matched in order, so the voters' routes are registered first.
 fn build_router() -> Router {

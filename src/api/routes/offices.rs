@@ -3,11 +3,12 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::api::http::reply;
 use crate::api::views::invitations::{Invitation, Link};
 use crate::api::views::offices::OfficeView;
 use crate::api::{
     Body, Call, CommunityPath, NO_BODY, OfficePath, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result, Router,
-    add_routes, reply,
+    add_routes,
 };
 use crate::flows::Right;
 use crate::flows::accounts::idempotency::Reply;

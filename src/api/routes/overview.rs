@@ -3,10 +3,11 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::list::{Cell, Column, ListPage, ListQuery, ListRow, Order};
+use crate::api::http::list::{Cell, Column, ListPage, ListQuery, ListRow, Order};
+use crate::api::http::reply;
 use crate::api::views::PeopleAndArea;
 use crate::api::views::polls::BilingualText;
-use crate::api::{Call, OfficePath, PathParams, PendingAnswer, QueryParams, Router, add_routes, reply};
+use crate::api::{Call, OfficePath, PathParams, PendingAnswer, QueryParams, Router, add_routes};
 use crate::assembly::course::Phase;
 use crate::assembly::duties::Duty;
 use crate::assembly::search::Search;

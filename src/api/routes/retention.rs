@@ -4,8 +4,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
+use crate::api::http::reply;
 use crate::api::views::polls::BilingualText;
-use crate::api::{Body, Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, Router, add_routes, reply, to_rfc3339};
+use crate::api::{Body, Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, Router, add_routes, to_rfc3339};
 use crate::flows::accounts::access;
 use crate::flows::accounts::roles::Right;
 use crate::flows::upkeep::retention::erasure::{self, ScheduledErasure};

@@ -9,7 +9,7 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
-use crate::api::session::{COOKIE_NAME, Session, refresh_cookie, session_response};
+use crate::api::http::session::{COOKIE_NAME, Session, refresh_cookie, session_response};
 use crate::api::{Answer, Body, Call, Code, Router, add_routes};
 use crate::flows::Refusal;
 use crate::flows::accounts::password::Password;

@@ -4,14 +4,15 @@ use std::sync::Arc;
 
 use serde::Deserialize;
 
-use crate::api::list::XLSX_MEDIA_TYPE;
-use crate::api::print::notice_data::render_share_sheet;
-use crate::api::print::shares::build_workbook;
+use crate::api::http::list::XLSX_MEDIA_TYPE;
+use crate::api::http::reply;
+use crate::api::render::print::notice_data::render_share_sheet;
+use crate::api::render::print::shares::build_workbook;
 use crate::api::views::rolls::{VotersFilter, VotersQuery};
 use crate::api::views::shares::Shares;
 use crate::api::{
     Answer, Call, PageQuery, PathParams, PendingAnswer, PollPath, PublicPollPath, QueryParams, Router, add_routes,
-    parse_cursor_key, reply,
+    parse_cursor_key,
 };
 use crate::flows::accounts::access::{self, Caller};
 use crate::flows::owners::rolls;

@@ -3,9 +3,10 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::api::http::reply;
 use crate::api::views::invitations::{Invitation, Link};
 use crate::api::{
-    Body, Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes, reply,
+    Body, Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes,
 };
 use crate::flows::Error;
 use crate::flows::accounts::roles::{Right, Role};

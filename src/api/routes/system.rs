@@ -4,10 +4,11 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
-use crate::api::checks::{self, Finding, Level, Report, Topic};
-use crate::api::enums::inline_schemas;
+use crate::api::background::checks::{self, Finding, Level, Report, Topic};
+use crate::api::http::enums::inline_schemas;
+use crate::api::http::reply;
 use crate::api::views::polls::BilingualText;
-use crate::api::{Answer, Body, Call, Code, QueryParams, Router, SmsFault, add_routes, reply, to_rfc3339};
+use crate::api::{Answer, Body, Call, Code, QueryParams, Router, SmsFault, add_routes, to_rfc3339};
 use crate::flows::accounts::access;
 use crate::flows::base::fields;
 use crate::flows::upkeep::system;

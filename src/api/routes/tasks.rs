@@ -3,10 +3,11 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::api::http::{problem, reply};
 use crate::api::views::law::Citation;
 use crate::api::views::plan::PlanStage;
 use crate::api::views::polls::BilingualText;
-use crate::api::{Call, Page, PageQuery, PendingAnswer, QueryParams, Router, add_routes, problem, reply, to_rfc3339};
+use crate::api::{Call, Page, PageQuery, PendingAnswer, QueryParams, Router, add_routes, to_rfc3339};
 use crate::assembly::course::Phase;
 use crate::assembly::duties::Duty;
 use crate::flows::accounts::communities::{self, CommunitySearch};

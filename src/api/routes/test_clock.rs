@@ -3,7 +3,8 @@
 use actix_web::http::Method;
 use serde::Deserialize;
 
-use crate::api::{Answer, Body, Call, Code, Router, reply};
+use crate::api::http::reply;
+use crate::api::{Answer, Body, Call, Code, Router};
 
 pub(super) fn routes(router: &mut Router) {
     router.add_undocumented(Method::POST, "/api/test-clock", advance);

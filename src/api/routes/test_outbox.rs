@@ -5,7 +5,7 @@ use actix_web::http::Method;
 use actix_web::{HttpResponse, web};
 use serde::Deserialize;
 
-use crate::api::gateway::{Outbox, TestMessage};
+use crate::api::outside::gateway::{Outbox, TestMessage};
 use crate::api::{Answer, Call, Router};
 
 pub(super) fn routes(router: &mut Router) {

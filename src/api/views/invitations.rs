@@ -3,7 +3,7 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::api::service::Service;
+use crate::api::state::service::Service;
 use crate::api::to_rfc3339;
 use crate::flows::accounts::invite::{self, InvitationLink, InvitationState};
 use crate::flows::accounts::staff;

@@ -14,7 +14,7 @@ pub(super) mod voters;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::clock::{parse_time_field, to_rfc3339};
+use crate::api::state::clock::{parse_time_field, to_rfc3339};
 use crate::assembly::message::delivery::Failure as MessageFailure;
 use crate::assembly::notice;
 use crate::election::language::Text;

@@ -3,7 +3,7 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::api::clock::to_rfc3339;
+use crate::api::state::clock::to_rfc3339;
 use crate::api::views::polls::BilingualText;
 use crate::assembly::course::Phase;
 use crate::assembly::notice::Kind as NoticeKind;

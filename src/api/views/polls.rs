@@ -3,9 +3,10 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::clock::to_rfc3339;
+use crate::api::Result;
+use crate::api::http::reply;
+use crate::api::state::clock::to_rfc3339;
 use crate::api::views::agenda::{Annex, ExtentPart, Offer, convert_all};
-use crate::api::{Result, reply};
 use crate::assembly::convener::Convener;
 use crate::assembly::course::{LegalPeriod, NoticeRecord, PeriodDates, Phase};
 use crate::election::language::{Language, Text};

@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::page::{PageQuery, parse_cursor_key};
-use crate::api::problem::Code;
+use crate::api::http::page::{PageQuery, parse_cursor_key};
+use crate::api::http::problem::Code;
 use crate::election::roll::{self, Change, Facet, MaskedUnit, MaskedVoter, UnitAddress, UnitUse};
 use crate::election::weight::Weight;
 

@@ -3,7 +3,7 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::api::page::Page;
+use crate::api::http::page::Page;
 use crate::api::views::rolls::Address;
 use crate::assembly::fund::Cost;
 use crate::election::roll::{UnitAddress, UnitUse};

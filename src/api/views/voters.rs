@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::clock::to_rfc3339;
-use crate::api::enums;
+use crate::api::http::enums;
+use crate::api::state::clock::to_rfc3339;
 use crate::api::views::rolls::Unit;
 use crate::flows::voting::opening::deliveries::{DeliveryRecord, SlipSummary, State as SlipState};
 use crate::flows::voting::opening::voters::VoterFilter;

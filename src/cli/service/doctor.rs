@@ -1,8 +1,8 @@
-//! `yepiao doctor`: prints the findings of [`crate::api::checks`], one per line.
+//! `yepiao doctor`: prints the findings of [`crate::api::background::checks`], one per line.
 
 use clap::{Arg, ArgAction, ArgMatches, Command};
 
-use crate::api::checks::{self, Finding, KeyedSetup, Level, Setup};
+use crate::api::background::checks::{self, Finding, KeyedSetup, Level, Setup};
 use crate::api::{Keys, SmsSender, check_identity};
 use crate::cli::service::{options, sms};
 use crate::cli::terminal::{print, printable};

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 use utoipa::ToSchema;
 
-use crate::api::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, pad_for_sorting};
+use crate::api::http::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, pad_for_sorting};
 use crate::api::views::polls::BilingualText;
 use crate::api::{Call, CommunityPath, PathParams, PendingAnswer, QueryParams, Router, add_routes, parse_cursor_key, to_rfc3339};
 use crate::assembly::search::Search;

@@ -6,12 +6,13 @@ mod views;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::print::board::{render_entry, render_stair_poster};
+use crate::api::http::reply;
+use crate::api::render::print::board::{render_entry, render_stair_poster};
 use crate::api::routes::board::views::{
     BoardAccounts, BoardEntry, BoardFeedItem, BoardPeriod, BoardQuery, EntryPath, LastAccounts,
 };
 use crate::api::views::agenda::{Annex, convert_all};
-use crate::api::{Body, Call, CommunityPath, Page, PathParams, PendingAnswer, QueryParams, Router, add_routes, reply};
+use crate::api::{Body, Call, CommunityPath, Page, PathParams, PendingAnswer, QueryParams, Router, add_routes};
 use crate::assembly::board::EntryKind;
 use crate::assembly::convener::Convener;
 use crate::flows::accounts::{access, communities};

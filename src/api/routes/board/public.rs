@@ -3,13 +3,14 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::download::send_annex;
-use crate::api::print::board::render_entry;
+use crate::api::http::download::send_annex;
+use crate::api::http::reply;
+use crate::api::render::print::board::render_entry;
 use crate::api::routes::board::views::{BoardEntry, BoardFeedItem, BoardQuery, EntryPath, LastAccounts};
 use crate::api::views::rolls::{VotersFilter, VotersQuery};
 use crate::api::views::shares::Shares;
 use crate::api::{
-    Answer, Call, CommunityPath, Page, PathParams, PendingAnswer, QueryParams, Router, SearchQuery, add_routes, reply, to_rfc3339,
+    Answer, Call, CommunityPath, Page, PathParams, PendingAnswer, QueryParams, Router, SearchQuery, add_routes, to_rfc3339,
 };
 use crate::assembly::course::Phase;
 use crate::flows::Error;

@@ -5,11 +5,12 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
-use crate::api::limits::Submission;
+use crate::api::http::reply;
 use crate::api::routes::claims::StoredFile;
-use crate::api::uploads::Uploader;
+use crate::api::state::limits::Submission;
+use crate::api::state::uploads::Uploader;
 use crate::api::views::rolls::Unit;
-use crate::api::{Answer, Body, Call, CommunityPath, PathParams, Router, add_routes, reply, to_rfc3339};
+use crate::api::{Answer, Body, Call, CommunityPath, PathParams, Router, add_routes, to_rfc3339};
 use crate::flows::base::fields;
 use crate::flows::base::files::Kind;
 use crate::flows::owners::claims::{self, ClaimInput};

@@ -4,10 +4,11 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
-use crate::api::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell};
+use crate::api::http::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell};
+use crate::api::http::reply;
 use crate::api::routes::claims::StoredFile;
 use crate::api::views::voters::Claim;
-use crate::api::{Answer, Body, Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, QueryParams, Router, add_routes, reply};
+use crate::api::{Answer, Body, Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, QueryParams, Router, add_routes};
 use crate::assembly::search::Search;
 use crate::election::language::Text;
 use crate::election::roll::{AreaBasis, UnitAddress, UnitUse};

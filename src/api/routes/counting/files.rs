@@ -4,8 +4,8 @@
 use actix_web::http::Method;
 use actix_web::web;
 
-use crate::api::counting::{FileKind, get_or_build_record, readers};
-use crate::api::download::Download;
+use crate::api::background::counting::{FileKind, get_or_build_record, readers};
+use crate::api::http::download::Download;
 use crate::api::{Answer, Call, Code, PathParams, PublicPollPath, Router, add_routes};
 
 const RECORD_PATH: &str = "/api/v1/public/polls/{poll}/record";

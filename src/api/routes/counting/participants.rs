@@ -3,8 +3,9 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use crate::api::http::reply;
 use crate::api::views::rolls::{RollVoter, VotersFilter, VotersQuery, Weights};
-use crate::api::{Call, Page, PathParams, PendingAnswer, PublicPollPath, QueryParams, Router, add_routes, reply, to_rfc3339};
+use crate::api::{Call, Page, PathParams, PendingAnswer, PublicPollPath, QueryParams, Router, add_routes, to_rfc3339};
 use crate::flows::voting::casting::participants;
 
 pub(super) fn routes(router: &mut Router) {

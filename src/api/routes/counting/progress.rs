@@ -3,7 +3,8 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::api::{Call, PathParams, PendingAnswer, PublicPollPath, Router, add_routes, reply, to_rfc3339};
+use crate::api::http::reply;
+use crate::api::{Call, PathParams, PendingAnswer, PublicPollPath, Router, add_routes, to_rfc3339};
 use crate::assembly::course::Phase;
 use crate::crypto::hash::Digest;
 use crate::flows::voting::counting::{self, Progress, TrusteeProgress};

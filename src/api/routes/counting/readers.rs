@@ -4,8 +4,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
+use crate::api::http::reply;
 use crate::api::views::rolls::Unit;
-use crate::api::{Answer, Body, Call, PathParams, PublicPollPath, Router, add_routes, reply, to_rfc3339};
+use crate::api::{Answer, Body, Call, PathParams, PublicPollPath, Router, add_routes, to_rfc3339};
 use crate::flows::owners::claimed_identity::ClaimedIdentity;
 use crate::flows::upkeep::retention::record;
 

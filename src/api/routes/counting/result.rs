@@ -6,8 +6,9 @@ use actix_web::HttpResponse;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::api::http::reply;
 use crate::api::views::agenda::ExtentPart;
-use crate::api::{Answer, Call, PathParams, PendingAnswer, PublicPollPath, Result, Router, add_routes, reply, to_rfc3339};
+use crate::api::{Answer, Call, PathParams, PendingAnswer, PublicPollPath, Result, Router, add_routes, to_rfc3339};
 use crate::assembly::course::Phase;
 use crate::election::outcome::{CommitteeVerdict, Majority, MatterVerdict, Subject};
 use crate::flows::ResultExt as _;

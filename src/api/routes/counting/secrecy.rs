@@ -3,7 +3,8 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::api::{Answer, Call, PathParams, PollPath, Router, add_routes, reply};
+use crate::api::http::reply;
+use crate::api::{Answer, Call, PathParams, PollPath, Router, add_routes};
 use crate::election::exposure::{count_unique, is_small};
 use crate::flows::Right;
 use crate::flows::accounts::access;

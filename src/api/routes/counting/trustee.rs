@@ -5,9 +5,10 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
-use crate::api::body::{Body, LARGE_BODY_LIMIT};
+use crate::api::http::body::{Body, LARGE_BODY_LIMIT};
+use crate::api::http::reply;
 use crate::api::routes::counting::progress::CountProgress;
-use crate::api::{Answer, Call, Router, add_routes, reply};
+use crate::api::{Answer, Call, Router, add_routes};
 use crate::flows::voting::counting::{self, TrusteeCountView};
 
 /// A trustee's link.

@@ -8,8 +8,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use views::HouseholdView;
 
-use crate::api::gateway::host;
-use crate::api::{Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes, reply, to_rfc3339};
+use crate::api::http::reply;
+use crate::api::outside::gateway::host;
+use crate::api::{Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes, to_rfc3339};
 use crate::flows::Right;
 use crate::flows::accounts::access;
 use crate::flows::voting::doors::photos;

@@ -2,8 +2,9 @@
 
 use serde::Deserialize;
 
-use crate::api::print::{self, heading};
-use crate::api::{Answer, Call, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes, reply};
+use crate::api::http::reply;
+use crate::api::render::print::{self, heading};
+use crate::api::{Answer, Call, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes};
 use crate::flows::Right;
 use crate::flows::accounts::{access, communities};
 use crate::flows::voting::doors::{self, register};

@@ -6,10 +6,11 @@ use base64::engine::general_purpose::STANDARD;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use crate::api::body::{Body, LARGE_BODY_LIMIT};
-use crate::api::clock::parse_time_field;
+use crate::api::http::body::{Body, LARGE_BODY_LIMIT};
+use crate::api::http::reply;
 use crate::api::routes::doors::views::HouseholdView;
-use crate::api::{Answer, Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes, reply};
+use crate::api::state::clock::parse_time_field;
+use crate::api::{Answer, Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes};
 use crate::flows::accounts::access;
 use crate::flows::base::files;
 use crate::flows::voting::doors::photos;

@@ -4,8 +4,9 @@ use actix_web::web::{Bytes, Payload};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::uploads::Uploader;
-use crate::api::{Answer, Call, NO_BODY, PathParams, PendingAnswer, Router, add_routes, reply, to_rfc3339};
+use crate::api::http::reply;
+use crate::api::state::uploads::Uploader;
+use crate::api::{Answer, Call, NO_BODY, PathParams, PendingAnswer, Router, add_routes, to_rfc3339};
 use crate::flows::accounts::access;
 use crate::flows::accounts::audit::{self, Action};
 use crate::flows::base::files;

@@ -3,9 +3,8 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::{
-    Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes, reply,
-};
+use crate::api::http::reply;
+use crate::api::{Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes};
 use crate::flows::Right;
 use crate::flows::accounts::access;
 use crate::flows::governance::issues::company;

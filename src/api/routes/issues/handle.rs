@@ -4,11 +4,12 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::api::http::reply;
 use crate::api::routes::issues::{IssueCounts, IssuePath, PublicIssue, build_issue_page, parse_number};
 use crate::api::views::law::DueDay;
 use crate::api::{
     Answer, Body, Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result, Router,
-    add_routes, parse_cursor_key, reply,
+    add_routes, parse_cursor_key,
 };
 use crate::flows::accounts::access::{self, IssueAccess};
 use crate::flows::accounts::idempotency::Reply;

@@ -5,12 +5,13 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
-use crate::api::limits::Submission;
+use crate::api::http::reply;
 use crate::api::routes::issues::{IssueCounts, IssuePath, PublicIssue, build_issue_page, parse_number};
-use crate::api::uploads::Uploader;
+use crate::api::state::limits::Submission;
+use crate::api::state::uploads::Uploader;
 use crate::api::{
     Answer, Body, Call, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes,
-    parse_cursor_key, reply,
+    parse_cursor_key,
 };
 use crate::flows::accounts::communities;
 use crate::flows::base::files::Kind;

@@ -3,9 +3,10 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::api::http::reply;
 use crate::api::views::agenda::convert_all;
 use crate::api::views::lists::ListPath;
-use crate::api::{Answer, Body, Call, PathParams, PendingAnswer, Router, add_routes, reply, to_rfc3339};
+use crate::api::{Answer, Body, Call, PathParams, PendingAnswer, Router, add_routes, to_rfc3339};
 use crate::flows::Right;
 use crate::flows::accounts::access;
 use crate::flows::governance::lists;

@@ -4,12 +4,13 @@ use actix_web::web::{Bytes, Payload};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::clock::parse_time_field;
-use crate::api::uploads::Uploader;
+use crate::api::http::reply;
+use crate::api::state::clock::parse_time_field;
+use crate::api::state::uploads::Uploader;
 use crate::api::views::agenda::convert_all;
 use crate::api::views::lists::ListPath;
 use crate::api::views::rolls::Address;
-use crate::api::{Answer, Body, Call, PathParams, PendingAnswer, Router, add_routes, reply, to_rfc3339};
+use crate::api::{Answer, Body, Call, PathParams, PendingAnswer, Router, add_routes, to_rfc3339};
 use crate::assembly::list::{Status, Way};
 use crate::flows::accounts::access;
 use crate::flows::base::files;

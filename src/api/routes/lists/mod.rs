@@ -10,10 +10,11 @@ mod table;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::body::LARGE_BODY_LIMIT;
+use crate::api::http::body::LARGE_BODY_LIMIT;
+use crate::api::http::reply;
 use crate::api::views::agenda::{Annex, ExtentPart, convert_all};
 use crate::api::views::lists::{ListPath, ListQuestion, ListView, TotalsView};
-use crate::api::{Body, Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, Result, Router, add_routes, reply};
+use crate::api::{Body, Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, Result, Router, add_routes};
 use crate::assembly::convener::Convener;
 use crate::assembly::list::{Content, Purpose};
 use crate::election::outcome::Subject;

@@ -3,14 +3,15 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::download::send_annex;
+use crate::api::http::download::send_annex;
+use crate::api::http::reply;
 use crate::api::routes::lists::comments::ListComment;
 use crate::api::routes::lists::lines::ListRemark;
 use crate::api::routes::lists::{NamedLists, respond_with_lists};
 use crate::api::views::agenda::convert_all;
 use crate::api::views::lists::{ListPath, ListView};
 use crate::api::views::rolls::Address;
-use crate::api::{Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, reply, to_rfc3339};
+use crate::api::{Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, to_rfc3339};
 use crate::assembly::list::Way;
 use crate::flows::governance::lists;
 use crate::flows::governance::lists::lines::{OwnerComment, RankedLine, Response};

@@ -3,11 +3,12 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::body::LARGE_BODY_LIMIT;
+use crate::api::http::body::LARGE_BODY_LIMIT;
+use crate::api::http::reply;
 use crate::api::views::agenda::convert_all;
 use crate::api::views::lists::ListPath;
 use crate::api::views::rolls::{Address, Unit};
-use crate::api::{Answer, Body, Call, PathParams, PendingAnswer, Router, add_routes, reply, to_rfc3339};
+use crate::api::{Answer, Body, Call, PathParams, PendingAnswer, Router, add_routes, to_rfc3339};
 use crate::assembly::agreed_shares::{FloorShare, Payer, find_floor};
 use crate::flows::accounts::access;
 use crate::flows::governance::lists;

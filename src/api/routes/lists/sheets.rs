@@ -3,11 +3,12 @@
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use crate::api::list::XLSX_MEDIA_TYPE;
-use crate::api::print::lists::{ListSheets, TableData};
-use crate::api::service::Service;
+use crate::api::http::list::XLSX_MEDIA_TYPE;
+use crate::api::http::reply;
+use crate::api::render::print::lists::{ListSheets, TableData};
+use crate::api::state::service::Service;
 use crate::api::views::lists::ListPath;
-use crate::api::{Answer, Call, PathParams, Result, Router, add_routes, reply};
+use crate::api::{Answer, Call, PathParams, Result, Router, add_routes};
 use crate::flows::accounts::access;
 use crate::flows::governance::lists::{self, NamedList, table};
 use crate::flows::{CommunityAccess, Context, Right, write_error};

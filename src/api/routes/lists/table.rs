@@ -3,11 +3,12 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::api::problem::Problem;
+use crate::api::http::problem::Problem;
+use crate::api::http::reply;
 use crate::api::views::agenda::convert_all;
 use crate::api::views::lists::ListPath;
 use crate::api::views::rolls::Address;
-use crate::api::{Answer, Call, PathParams, Router, add_routes, reply, to_rfc3339};
+use crate::api::{Answer, Call, PathParams, Router, add_routes, to_rfc3339};
 use crate::assembly::list::Way;
 use crate::assembly::list::table::TableRow;
 use crate::flows::Right;

@@ -7,11 +7,11 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use views::{CommitteeMeeting, MeetingAttendance, MeetingSummary, respond_with_meeting};
 
-use crate::api::print::minutes::render_minutes;
-use crate::api::uploads::Uploader;
+use crate::api::http::reply;
+use crate::api::render::print::minutes::render_minutes;
+use crate::api::state::uploads::Uploader;
 use crate::api::{
     Answer, Body, Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes,
-    reply,
 };
 use crate::assembly::meeting::Resolution;
 use crate::flows::accounts::{access, committee, communities};

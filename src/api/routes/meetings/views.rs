@@ -3,8 +3,9 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use crate::api::Failure;
+use crate::api::http::reply;
 use crate::api::views::law::Citation;
-use crate::api::{Failure, reply};
 use crate::assembly::duties::{Duty, Event, Law};
 use crate::assembly::meeting::{Absence, Attendee, Minutes, Needed, Resolution, Verdict, words};
 use crate::flows::accounts::committee;

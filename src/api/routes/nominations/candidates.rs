@@ -3,10 +3,11 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::enums::inline_schemas;
+use crate::api::http::enums::inline_schemas;
+use crate::api::http::reply;
 use crate::api::views::polls::{Poll, WarningView, poll_reply};
 use crate::api::views::{NewLot, NewSeed};
-use crate::api::{Body, Call, PathParams, PendingAnswer, PollPath, Router, add_routes, reply, to_rfc3339};
+use crate::api::{Body, Call, PathParams, PendingAnswer, PollPath, Router, add_routes, to_rfc3339};
 use crate::assembly::nomination::order::Doubt;
 use crate::assembly::pasted::clean_line;
 use crate::election::strike::StrikeCause;

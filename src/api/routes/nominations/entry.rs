@@ -5,11 +5,12 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
+use crate::api::http::reply;
 use crate::api::routes::nominations::form::NominationForm;
 use crate::api::routes::nominations::{CreatedNomination, NominationPath, nomination_reply};
-use crate::api::uploads::Uploader;
+use crate::api::state::uploads::Uploader;
 use crate::api::views::rolls::Unit;
-use crate::api::{Answer, Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes, reply};
+use crate::api::{Answer, Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes};
 use crate::assembly::nomination::Origin;
 use crate::flows::Right;
 use crate::flows::accounts::access;

@@ -12,7 +12,8 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
-use crate::api::{Result, Router, reply, to_rfc3339};
+use crate::api::http::reply;
+use crate::api::{Result, Router, to_rfc3339};
 use crate::flows::accounts::idempotency::Reply;
 use crate::flows::voting::nominations::{self, StoredNomination};
 use crate::store::voting::nomination::{Nomination as Row, NominationStatus, OriginKind};

@@ -6,11 +6,12 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
+use crate::api::http::reply;
 use crate::api::routes::nominations::CreatedNomination;
 use crate::api::routes::nominations::form::{NominationForm, SubmittedForm, rejection_reasons};
-use crate::api::uploads::Uploader;
+use crate::api::state::uploads::Uploader;
 use crate::api::views::rolls::Unit;
-use crate::api::{Answer, Body, Call, PathParams, PublicPollPath, Result, Router, add_routes, reply, to_rfc3339};
+use crate::api::{Answer, Body, Call, PathParams, PublicPollPath, Result, Router, add_routes, to_rfc3339};
 use crate::assembly::nomination::review::Reason;
 use crate::flows::accounts::idempotency::Reply;
 use crate::flows::base::files::Kind;

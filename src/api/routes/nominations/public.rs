@@ -4,9 +4,10 @@ use actix_web::http::header;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::api::http::reply;
 use crate::api::routes::nominations::candidates::Lot;
 use crate::api::views::polls::{Candidate, WarningView, candidate_view};
-use crate::api::{Answer, Call, PathParams, PendingAnswer, PublicPollPath, Router, add_routes, reply, to_rfc3339};
+use crate::api::{Answer, Call, PathParams, PendingAnswer, PublicPollPath, Router, add_routes, to_rfc3339};
 use crate::flows::voting::nominations::{self, order};
 use crate::store::voting::candidate_order::OrderRule;
 

@@ -4,12 +4,11 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
-use crate::api::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell};
+use crate::api::http::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell};
+use crate::api::http::reply;
 use crate::api::routes::nominations::form::SubmittedForm;
 use crate::api::routes::nominations::{Nomination, NominationPath, nomination_reply};
-use crate::api::{
-    Answer, Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes, reply, to_rfc3339,
-};
+use crate::api::{Answer, Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes, to_rfc3339};
 use crate::assembly::nomination::review::{Reason, Review, Verdict};
 use crate::assembly::role::Role as Office;
 use crate::assembly::search::Search;

@@ -8,13 +8,12 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use views::{DateRange, Notice, NoticeListItem};
 
-use crate::api::body::{Body, LARGE_BODY_LIMIT};
-use crate::api::gateway::host;
-use crate::api::print::notice_data;
+use crate::api::http::body::{Body, LARGE_BODY_LIMIT};
+use crate::api::http::reply;
+use crate::api::outside::gateway::host;
+use crate::api::render::print::notice_data;
 use crate::api::views::NoticePart;
-use crate::api::{
-    Call, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams, Result, Router, add_routes, reply,
-};
+use crate::api::{Call, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams, Result, Router, add_routes};
 use crate::assembly::notice::{Kind, PartText, Window};
 use crate::crypto::hash::Digest;
 use crate::flows::accounts::access;

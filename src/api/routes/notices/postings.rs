@@ -6,10 +6,11 @@ use actix_web::web::{Bytes, Payload};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::clock::{parse_rfc3339, to_rfc3339};
+use crate::api::http::reply;
 use crate::api::routes::notices::NoticePath;
-use crate::api::uploads::Uploader;
-use crate::api::{Answer, Call, Failure, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes, reply};
+use crate::api::state::clock::{parse_rfc3339, to_rfc3339};
+use crate::api::state::uploads::Uploader;
+use crate::api::{Answer, Call, Failure, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes};
 use crate::assembly::notice::posting::Seen;
 use crate::flows::accounts::access;
 use crate::flows::base::files;

@@ -5,11 +5,12 @@ use actix_web::HttpResponse;
 use actix_web::http::header;
 use serde::Deserialize;
 
-use crate::api::print::notice_data;
+use crate::api::http::reply;
+use crate::api::render::print::notice_data;
 use crate::api::routes::notices::SheetQuery;
 use crate::api::routes::notices::views::{NoticeListItem, PublicNotice};
 use crate::api::{
-    Answer, Call, Failure, Page, PageQuery, PathParams, PendingAnswer, PublicPollPath, QueryParams, Router, add_routes, reply,
+    Answer, Call, Failure, Page, PageQuery, PathParams, PendingAnswer, PublicPollPath, QueryParams, Router, add_routes,
 };
 use crate::flows::voting::notices::{self, Audience, Notice};
 use crate::flows::voting::polls;
@@ -48,7 +49,7 @@ fn show_notice(call: Call, path: PathParams<PublicNoticePath>) -> PendingAnswer 
     })
 }
 
-async fn load_public_notice(call: &Call, digest: String) -> Result<Notice, crate::api::problem::Problem> {
+async fn load_public_notice(call: &Call, digest: String) -> Result<Notice, crate::api::http::problem::Problem> {
     call.query_anonymous_value(move |ctx| Ok::<_, Failure>(notices::load_public(ctx, &digest)?)).await
 }
 

@@ -3,10 +3,11 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::clock::{parse_time_field, to_rfc3339};
-use crate::api::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting};
+use crate::api::http::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting};
+use crate::api::http::reply;
+use crate::api::state::clock::{parse_time_field, to_rfc3339};
 use crate::api::views::voters::SlipListItem;
-use crate::api::{Body, Call, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes, parse_cursor_key, reply};
+use crate::api::{Body, Call, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes, parse_cursor_key};
 use crate::assembly::search::Search;
 use crate::election::language::Text;
 use crate::flows::Right;

@@ -9,9 +9,10 @@ mod voters;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::clock::{parse_time_field, to_rfc3339};
-use crate::api::counting::readers;
-use crate::api::{Answer, Body, Call, PathParams, PendingAnswer, PollPath, Result, Router, add_routes, reply};
+use crate::api::background::counting::readers;
+use crate::api::http::reply;
+use crate::api::state::clock::{parse_time_field, to_rfc3339};
+use crate::api::{Answer, Body, Call, PathParams, PendingAnswer, PollPath, Result, Router, add_routes};
 use crate::crypto::hash::Digest;
 use crate::flows::accounts::access;
 use crate::flows::voting::opening::schedule;

@@ -5,13 +5,13 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
-use crate::api::print::shares::describe_own_shares;
-use crate::api::print::slips::{Header, SlipData, SlipDocument, SlipSize};
+use crate::api::http::reply;
+use crate::api::render::print::shares::describe_own_shares;
+use crate::api::render::print::slips::{Header, SlipData, SlipDocument, SlipSize};
+use crate::api::render::qr;
 use crate::api::views::Message;
 use crate::api::views::voters::VoterQuery;
-use crate::api::{
-    Answer, Body, Call, Failure, NO_BODY, PathParams, PendingAnswer, PollPath, Result, Router, add_routes, qr, reply,
-};
+use crate::api::{Answer, Body, Call, Failure, NO_BODY, PathParams, PendingAnswer, PollPath, Result, Router, add_routes};
 use crate::assembly::notice::draft::beginning;
 use crate::election::rules::Channel;
 use crate::flows::accounts::access::{Caller, CommunityAccess};

@@ -3,8 +3,9 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::service::Service;
-use crate::api::{Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, PublicPollPath, Result, Router, add_routes, reply};
+use crate::api::http::reply;
+use crate::api::state::service::Service;
+use crate::api::{Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, PublicPollPath, Result, Router, add_routes};
 use crate::crypto::hash::Digest;
 use crate::flows::accounts::access;
 use crate::flows::voting::opening::trustees::{self, CeremonyState, Link};

@@ -6,8 +6,9 @@ use actix_web::web::Payload;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::api::http::reply;
 use crate::api::{
-    Answer, Body, Call, Failure, NO_BODY, PathParams, PendingAnswer, PollPath, Result, Router, add_routes, reply, to_rfc3339,
+    Answer, Body, Call, Failure, NO_BODY, PathParams, PendingAnswer, PollPath, Result, Router, add_routes, to_rfc3339,
 };
 use crate::election::log::opening::Maker as CredentialMaker;
 use crate::election::participants::registrar::Points;

@@ -3,8 +3,9 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::clock::{parse_time_field, to_rfc3339};
-use crate::api::{Body, Call, PathParams, PendingAnswer, PollPath, Router, add_routes, reply};
+use crate::api::http::reply;
+use crate::api::state::clock::{parse_time_field, to_rfc3339};
+use crate::api::{Body, Call, PathParams, PendingAnswer, PollPath, Router, add_routes};
 use crate::flows::Right;
 use crate::flows::accounts::access;
 use crate::flows::voting::paper::{boxes, offline, seals};

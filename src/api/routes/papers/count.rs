@@ -8,10 +8,11 @@ use actix_web::web::{Bytes, Payload};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::body::{Body, LARGE_BODY_LIMIT};
-use crate::api::print::count_sheet::{Header, html};
-use crate::api::uploads::Uploader;
-use crate::api::{Answer, Call, Failure, PathParams, PendingAnswer, PollPath, Router, add_routes, reply, to_rfc3339};
+use crate::api::http::body::{Body, LARGE_BODY_LIMIT};
+use crate::api::http::reply;
+use crate::api::render::print::count_sheet::{Header, html};
+use crate::api::state::uploads::Uploader;
+use crate::api::{Answer, Call, Failure, PathParams, PendingAnswer, PollPath, Router, add_routes, to_rfc3339};
 use crate::election::paper::{Pile, QuestionTotals, Serials, Teller};
 use crate::election::weight::Weight;
 use crate::flows::Right;

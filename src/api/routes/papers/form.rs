@@ -1,9 +1,10 @@
 //! Printing paper ballots.
 
-use crate::api::print::annex_list;
-use crate::api::print::ballots::{Header, html};
+use crate::api::http::reply;
+use crate::api::render::print::annex_list;
+use crate::api::render::print::ballots::{Header, html};
 use crate::api::views::voters::VoterQuery;
-use crate::api::{Body, Call, Code, PathParams, PendingAnswer, PollPath, Router, add_routes, reply};
+use crate::api::{Body, Call, Code, PathParams, PendingAnswer, PollPath, Router, add_routes};
 use crate::flows::Right;
 use crate::flows::accounts::{access, communities};
 use crate::flows::voting::{paper, polls};

@@ -10,9 +10,10 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use words::Instruction;
 
-use crate::api::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting};
+use crate::api::http::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting};
+use crate::api::http::reply;
 use crate::api::views::voters::PaperListItem;
-use crate::api::{Body, Call, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes, reply};
+use crate::api::{Body, Call, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes};
 use crate::assembly::search::Search;
 use crate::election::language::Text;
 use crate::election::serial::Serial;

@@ -3,9 +3,10 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::clock::{parse_time_field, to_rfc3339};
+use crate::api::http::reply;
 use crate::api::routes::papers::{PaperSerialBody, ReceivedPaperView};
-use crate::api::{Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes, reply};
+use crate::api::state::clock::{parse_time_field, to_rfc3339};
+use crate::api::{Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes};
 use crate::flows::Right;
 use crate::flows::accounts::access;
 use crate::flows::voting::paper::offline::{self, EntryOutcome};

@@ -5,11 +5,12 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
-use crate::api::print::petitions::render_table;
+use crate::api::http::reply;
+use crate::api::render::print::petitions::render_table;
 use crate::api::routes::petitions::PetitionPath;
 use crate::api::routes::petitions::views::{PetitionChallenge, PetitionDetails, PetitionPass, PetitionView, ViewerRole};
 use crate::api::views::rolls::Unit;
-use crate::api::{Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, reply};
+use crate::api::{Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes};
 use crate::flows::governance::petitions::proof::Claimant;
 use crate::flows::governance::petitions::{Petition, initiator};
 use crate::flows::owners::claimed_identity::ClaimedIdentity;

@@ -4,13 +4,14 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
-use crate::api::limits::Submission;
-use crate::api::print::petitions::render_form;
+use crate::api::http::reply;
+use crate::api::render::print::petitions::render_form;
 use crate::api::routes::petitions::PetitionPath;
 use crate::api::routes::petitions::views::{PetitionChallenge, PetitionPass, PetitionThreshold, PetitionView, ViewerRole};
+use crate::api::state::limits::Submission;
 use crate::api::views::agenda::convert_all;
 use crate::api::views::rolls::{Address, Unit};
-use crate::api::{Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, reply, to_rfc3339};
+use crate::api::{Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, to_rfc3339};
 use crate::assembly::list::Way;
 use crate::assembly::petition::PetitionKind;
 use crate::election::weight::Weight;

@@ -3,10 +3,11 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::api::print::petitions::render_table;
+use crate::api::http::reply;
+use crate::api::render::print::petitions::render_table;
 use crate::api::routes::petitions::PetitionPath;
 use crate::api::routes::petitions::views::{PetitionDetails, PetitionView, ViewerRole};
-use crate::api::{Answer, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, reply};
+use crate::api::{Answer, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes};
 use crate::flows::Right;
 use crate::flows::accounts::access;
 use crate::flows::governance::petitions::supervision;

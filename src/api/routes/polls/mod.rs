@@ -17,12 +17,13 @@ mod timeline;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::body::{Body, LARGE_BODY_LIMIT};
+use crate::api::http::body::{Body, LARGE_BODY_LIMIT};
+use crate::api::http::reply;
 use crate::api::views::agenda::{Annex, ExtentPart, NewOffer, convert_all};
 use crate::api::views::polls::{ElectionScope, Poll, poll_reply};
 use crate::api::{
     Call, Code, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams, Result, Router, add_routes,
-    parse_cursor_key, reply,
+    parse_cursor_key,
 };
 use crate::assembly::convener::Convener;
 use crate::assembly::course::Phase;

@@ -3,11 +3,12 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::api::body::{Body, LARGE_BODY_LIMIT};
+use crate::api::http::body::{Body, LARGE_BODY_LIMIT};
+use crate::api::http::reply;
 use crate::api::routes::polls::PollBody;
 use crate::api::routes::polls::rules::EstateRules;
 use crate::api::views::polls::{Poll, PollContact, poll_reply};
-use crate::api::{Call, PathParams, PendingAnswer, PollPath, Result, Router, add_routes, reply};
+use crate::api::{Call, PathParams, PendingAnswer, PollPath, Result, Router, add_routes};
 use crate::assembly::convener::Convener;
 use crate::flows::accounts::access::{self, Caller, CommunityAccess};
 use crate::flows::accounts::roles::Role;

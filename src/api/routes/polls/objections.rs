@@ -4,12 +4,13 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
-use crate::api::limits::Submission;
-use crate::api::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting};
+use crate::api::http::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting};
+use crate::api::http::reply;
+use crate::api::state::limits::Submission;
 use crate::api::views::rolls::Weights;
 use crate::api::{
     Answer, Body, Call, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, PublicPollPath, QueryParams, Router,
-    add_routes, parse_cursor_key, reply, to_rfc3339,
+    add_routes, parse_cursor_key, to_rfc3339,
 };
 use crate::assembly::course::Phase;
 use crate::assembly::search::Search;

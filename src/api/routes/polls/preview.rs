@@ -4,13 +4,14 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::clock::parse_time_field;
-use crate::api::gateway::host;
+use crate::api::http::reply;
+use crate::api::outside::gateway::host;
 use crate::api::routes::polls::lock_for_update;
 use crate::api::routes::polls::reasons::{OverrideReasons, merge_reasons};
+use crate::api::state::clock::parse_time_field;
 use crate::api::views::plan::{PlanStage, StepWarning};
 use crate::api::views::{NoticePart, to_notice_parts};
-use crate::api::{Body, Call, PathParams, PendingAnswer, PollPath, Router, add_routes, reply};
+use crate::api::{Body, Call, PathParams, PendingAnswer, PollPath, Router, add_routes};
 use crate::assembly::course::Phase;
 use crate::assembly::notice::Kind;
 use crate::flows::voting::polls::Meeting;

@@ -3,12 +3,13 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use crate::api::http::reply;
 use crate::api::routes::polls::{PollListItem, parse_cursor, steps, to_poll_page};
 use crate::api::views::polls::PublicPoll;
 use crate::api::views::rolls::{RollChange, RollVoter, VotersFilter, VotersQuery, Weights};
 use crate::api::{
     Call, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, PublicPollPath, QueryParams, Router, SearchQuery,
-    add_routes, parse_cursor_key, reply, to_rfc3339,
+    add_routes, parse_cursor_key, to_rfc3339,
 };
 use crate::assembly::course::Phase;
 use crate::election::roll::Change;

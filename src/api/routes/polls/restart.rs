@@ -1,7 +1,8 @@
 //! Creates a new poll from a cancelled one.
 
+use crate::api::http::reply;
 use crate::api::views::polls::{Poll, poll_reply};
-use crate::api::{Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes, reply};
+use crate::api::{Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes};
 use crate::flows::Right;
 use crate::flows::accounts::access;
 use crate::flows::voting::{polls, restart};

@@ -4,11 +4,10 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use utoipa::ToSchema;
 
+use crate::api::http::reply;
 use crate::api::routes::polls::lock_for_update;
 use crate::api::views::polls::{Poll, poll_reply};
-use crate::api::{
-    Body, Call, CommunityPath, PathParams, PendingAnswer, PollPath, PublicPollPath, Result, Router, add_routes, reply,
-};
+use crate::api::{Body, Call, CommunityPath, PathParams, PendingAnswer, PollPath, PublicPollPath, Result, Router, add_routes};
 use crate::assembly::pasted::clean_text;
 use crate::election::rules::{Adjustment, Basis, Cited, cited};
 use crate::flows::accounts::{access, communities, estate_rules};

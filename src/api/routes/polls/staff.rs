@@ -3,8 +3,9 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::api::http::reply;
 use crate::api::{
-    Call, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes, reply, to_rfc3339,
+    Call, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes, to_rfc3339,
 };
 use crate::flows::Right;
 use crate::flows::accounts::access;

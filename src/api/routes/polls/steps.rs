@@ -3,13 +3,14 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::clock::{parse_time_field, to_rfc3339};
+use crate::api::http::reply;
 use crate::api::routes::polls::lock_for_update;
 use crate::api::routes::polls::reasons::{OverrideReasons, merge_reasons};
+use crate::api::state::clock::{parse_time_field, to_rfc3339};
 use crate::api::views::polls::{Poll, poll_reply};
 use crate::api::{
     Body, Call, Code, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes,
-    parse_cursor_key, reply,
+    parse_cursor_key,
 };
 use crate::assembly::course::Phase;
 use crate::flows::Right;

@@ -3,8 +3,9 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use crate::api::http::reply;
 use crate::api::views::{NewLot, NewSeed};
-use crate::api::{Body, Call, PathParams, PendingAnswer, PollPath, PublicPollPath, Router, add_routes, reply, to_rfc3339};
+use crate::api::{Body, Call, PathParams, PendingAnswer, PollPath, PublicPollPath, Router, add_routes, to_rfc3339};
 use crate::flows::Right;
 use crate::flows::accounts::access;
 use crate::flows::voting::ties::{TieDrawState, TieResult};

@@ -3,10 +3,11 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use crate::api::http::{problem, reply};
 use crate::api::views::PeopleAndArea;
 use crate::api::views::plan::{PlanStage, StepWarning};
 use crate::api::views::polls::BilingualText;
-use crate::api::{Call, PathParams, PendingAnswer, PollPath, Router, add_routes, problem, reply, to_rfc3339};
+use crate::api::{Call, PathParams, PendingAnswer, PollPath, Router, add_routes, to_rfc3339};
 use crate::assembly::course::{LegalPeriod, Obstacle, Phase};
 use crate::flows::accounts::access;
 use crate::flows::voting::casting::turnout::Turnout;

@@ -3,10 +3,11 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::api::http::reply;
 use crate::api::routes::rolls::units::RollUnit;
 use crate::api::views::rolls::RollVoter;
 use crate::api::views::voters::{Claim, PaperListItem, SlipListItem};
-use crate::api::{Call, CommunityPath, PathParams, PendingAnswer, QueryParams, Router, add_routes, reply};
+use crate::api::{Call, CommunityPath, PathParams, PendingAnswer, QueryParams, Router, add_routes};
 use crate::assembly::course::Phase;
 use crate::election::log::opening::Maker;
 use crate::flows::accounts::access;

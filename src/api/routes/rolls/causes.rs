@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::body::{Body, LARGE_BODY_LIMIT};
+use crate::api::http::body::{Body, LARGE_BODY_LIMIT};
+use crate::api::http::reply;
 use crate::api::routes::rolls::decisions::{check_change, parse_action};
 use crate::api::routes::rolls::imports::ImportPath;
 use crate::api::routes::rolls::names::{NameMasker, respond_with_names};
@@ -13,7 +14,7 @@ use crate::api::routes::rolls::rows::{ImportRow, row_view};
 use crate::api::routes::rolls::views;
 use crate::api::views::rolls::{Address, serde_name};
 use crate::api::{
-    Answer, Call, Code, Page, PageQuery, PathParams, QueryParams, Router, add_routes, parse_cursor_key, reply, to_rfc3339,
+    Answer, Call, Code, Page, PageQuery, PathParams, QueryParams, Router, add_routes, parse_cursor_key, to_rfc3339,
 };
 use crate::assembly::roll_import::{Field, Preview, RowPosition};
 use crate::flows::accounts::access;

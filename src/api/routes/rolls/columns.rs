@@ -3,9 +3,10 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use crate::api::http::reply;
 use crate::api::routes::rolls::imports::ImportPath;
 use crate::api::routes::rolls::rows::load_preview;
-use crate::api::{Answer, Call, PathParams, Router, add_routes, reply};
+use crate::api::{Answer, Call, PathParams, Router, add_routes};
 use crate::assembly::roll_import::{Column, Field};
 
 /// The columns of an imported file.

@@ -3,11 +3,12 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::problem::{Code, Problem};
+use crate::api::http::problem::{Code, Problem};
+use crate::api::http::reply;
 use crate::api::routes::rolls::imports::ImportPath;
 use crate::api::routes::rolls::views::ColumnMapping;
 use crate::api::views::rolls::serde_name;
-use crate::api::{Answer, Body, Call, Failure, NO_BODY, PathParams, PendingAnswer, Result, Router, add_routes, reply};
+use crate::api::{Answer, Body, Call, Failure, NO_BODY, PathParams, PendingAnswer, Result, Router, add_routes};
 use crate::assembly::roll_import::{self, Field, RowCode, RowPosition};
 use crate::flows::accounts::access::{self, Caller};
 use crate::flows::owners::rolls::decide;

@@ -3,10 +3,11 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::api::http::reply;
 use crate::api::routes::rolls::imports::ImportPath;
 use crate::api::routes::rolls::rows::load_preview;
 use crate::api::views::rolls::RollChange;
-use crate::api::{Answer, Call, Page, PageQuery, PathParams, QueryParams, Router, add_routes, parse_cursor_key, reply};
+use crate::api::{Answer, Call, Page, PageQuery, PathParams, QueryParams, Router, add_routes, parse_cursor_key};
 use crate::election::roll::Change;
 use crate::flows::accounts::access;
 use crate::flows::owners::rolls::import_changes::compare_with_latest;

@@ -7,14 +7,15 @@ use actix_web::web;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::problem::{Code, Problem};
+use crate::api::http::problem::{Code, Problem};
+use crate::api::http::reply;
 use crate::api::routes::rolls::decisions::CheckedChange;
 use crate::api::routes::rolls::versions::RollVersion;
 use crate::api::routes::rolls::views::{ColumnMapping, Sheet};
 use crate::api::views::rolls::Weights;
 use crate::api::{
     Answer, Body, Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result, Router,
-    add_routes, reply, to_rfc3339,
+    add_routes, to_rfc3339,
 };
 use crate::assembly::roll_import::{self, Note, Preview, RowPosition as Row};
 use crate::election::roll::Finding;

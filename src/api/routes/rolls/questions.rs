@@ -5,12 +5,13 @@ use std::collections::BTreeSet;
 use actix_web::web;
 use serde::Deserialize;
 
-use crate::api::list::XLSX_MEDIA_TYPE;
+use crate::api::http::list::XLSX_MEDIA_TYPE;
+use crate::api::http::reply;
 use crate::api::routes::rolls::causes::BulkDecisionResult;
 use crate::api::routes::rolls::decisions::check_change;
 use crate::api::routes::rolls::imports::ImportPath;
 use crate::api::routes::rolls::rows::rows_with_cause;
-use crate::api::{Answer, Call, PathParams, QueryParams, Router, add_routes, reply};
+use crate::api::{Answer, Call, PathParams, QueryParams, Router, add_routes};
 use crate::assembly::roll_import::{self, RowPosition};
 use crate::flows::accounts::access;
 use crate::flows::owners::rolls::{decide_batch, import};

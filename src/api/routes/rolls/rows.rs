@@ -3,14 +3,13 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::problem::{Code, Problem};
+use crate::api::http::problem::{Code, Problem};
+use crate::api::http::reply;
 use crate::api::routes::rolls::imports::ImportPath;
 use crate::api::routes::rolls::names::{NameMasker, respond_with_names};
 use crate::api::routes::rolls::views::{self, DecisionView};
 use crate::api::views::rolls::{Address, serde_name};
-use crate::api::{
-    Answer, Body, Call, Page, PageQuery, PathParams, QueryParams, Result, Router, add_routes, parse_cursor_key, reply,
-};
+use crate::api::{Answer, Body, Call, Page, PageQuery, PathParams, QueryParams, Result, Router, add_routes, parse_cursor_key};
 use crate::assembly::roll_import::{self, Preview, RowPosition as Row};
 use crate::flows::accounts::access;
 use crate::flows::accounts::idempotency::Reply;

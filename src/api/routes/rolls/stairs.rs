@@ -3,7 +3,8 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::api::{Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, reply};
+use crate::api::http::reply;
+use crate::api::{Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes};
 use crate::assembly::extent::FEW_VOTERS;
 use crate::flows::Right;
 use crate::flows::accounts::access;

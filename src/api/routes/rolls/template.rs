@@ -3,7 +3,7 @@
 use actix_web::HttpResponse;
 use actix_web::http::header;
 
-use crate::api::list::XLSX_MEDIA_TYPE;
+use crate::api::http::list::XLSX_MEDIA_TYPE;
 use crate::api::{Answer, Call, Router, add_routes};
 use crate::assembly::roll_import;
 use crate::flows::ResultExt as _;

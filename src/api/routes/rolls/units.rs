@@ -4,11 +4,12 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
-use crate::api::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, pad_for_sorting};
+use crate::api::http::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, pad_for_sorting};
+use crate::api::http::reply;
 use crate::api::routes::rolls::versions::{RollVersion, USE_LABELS};
 use crate::api::routes::rolls::views::LookupPurposeBody;
 use crate::api::views::rolls::Address;
-use crate::api::{Body, Call, CommunityPath, PathParams, PendingAnswer, QueryParams, Router, add_routes, reply};
+use crate::api::{Body, Call, CommunityPath, PathParams, PendingAnswer, QueryParams, Router, add_routes};
 use crate::assembly::search::Search;
 use crate::election::language::Text;
 use crate::election::roll::{AreaBasis, IdentityKind, UnitUse};

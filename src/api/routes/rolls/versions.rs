@@ -3,10 +3,11 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::api::http::reply;
 use crate::api::views::rolls::{RollChange, RollVoter, Weights};
 use crate::api::{
     Body, Call, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result, Router, add_routes,
-    parse_cursor_key, reply, to_rfc3339,
+    parse_cursor_key, to_rfc3339,
 };
 use crate::election::language::Text;
 use crate::election::roll::{Change, Finding};

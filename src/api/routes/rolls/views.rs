@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::enums::inline_schemas;
+use crate::api::http::enums::inline_schemas;
 use crate::api::to_rfc3339;
 use crate::api::views::rolls::serde_name;
 use crate::assembly::roll_import::{Action, Column, Field, Layout, RowPosition};

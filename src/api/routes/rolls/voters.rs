@@ -2,7 +2,7 @@
 
 use zeroize::Zeroizing;
 
-use crate::api::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, pad_for_sorting};
+use crate::api::http::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, pad_for_sorting};
 use crate::api::routes::rolls::versions::VersionPath;
 use crate::api::views::rolls::RollVoter;
 use crate::api::{Call, PathParams, PendingAnswer, QueryParams, Router, add_routes, parse_cursor_key};

@@ -3,7 +3,8 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::{Call, Code, CommunityPath, NO_BODY, PathParams, PendingAnswer, Router, add_routes, reply};
+use crate::api::http::reply;
+use crate::api::{Call, Code, CommunityPath, NO_BODY, PathParams, PendingAnswer, Router, add_routes};
 use crate::flows::accounts::access;
 use crate::flows::accounts::roles::Right;
 use crate::flows::owners::rolls::words;

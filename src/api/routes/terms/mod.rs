@@ -9,13 +9,14 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use views::Term;
 
-use crate::api::body::{Body, LARGE_BODY_LIMIT};
+use crate::api::http::body::{Body, LARGE_BODY_LIMIT};
+use crate::api::http::reply;
 use crate::api::views::agenda::{Annex, convert_all};
 use crate::api::views::polls::{Poll, poll_reply};
 use crate::api::views::rolls::Unit;
 use crate::api::{
     Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result, Router, add_routes,
-    parse_cursor_key, reply, to_rfc3339,
+    parse_cursor_key, to_rfc3339,
 };
 use crate::assembly::term::{EventKind, Office};
 use crate::flows::accounts::access::{self, Caller, CommunityAccess};

@@ -3,8 +3,9 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use crate::api::http::reply;
 use crate::api::routes::terms::views::build_photo_url;
-use crate::api::{Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, reply};
+use crate::api::{Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes};
 use crate::assembly::term::{Member, Office};
 use crate::flows::accounts::{committee, communities};
 

@@ -113,7 +113,7 @@ struct TermOutlook {
 
 #[derive(Serialize, ToSchema)]
 struct TermDuty {
-    #[schema(schema_with = crate::api::enums::words::<Duty>)]
+    #[schema(schema_with = crate::api::http::enums::words::<Duty>)]
     duty: Duty,
     #[schema(format = Date)]
     due: String,

@@ -3,8 +3,9 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::body::{Body, LARGE_BODY_LIMIT};
-use crate::api::{Answer, Call, Code, PathParams, PublicPollPath, Result, Router, add_routes, reply};
+use crate::api::http::body::{Body, LARGE_BODY_LIMIT};
+use crate::api::http::reply;
+use crate::api::{Answer, Call, Code, PathParams, PublicPollPath, Result, Router, add_routes};
 use crate::assembly::short_code::ShortCode;
 use crate::crypto::hash::Digest;
 use crate::election::ballot::Ballot;

@@ -4,11 +4,12 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::cast_token::Jwk;
-use crate::api::counting::readers;
+use crate::api::background::counting::readers;
+use crate::api::http::reply;
+use crate::api::state::cast_token::Jwk;
 use crate::api::{
     Answer, Call, Code, Page, PageQuery, PathParams, PendingAnswer, PublicPollPath, QueryParams, Router, add_routes,
-    parse_cursor_key, reply,
+    parse_cursor_key,
 };
 use crate::flows::upkeep::retention::record::Audience;
 use crate::flows::voting::log;

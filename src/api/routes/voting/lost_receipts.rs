@@ -3,7 +3,8 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::{Answer, Body, Call, PathParams, PublicPollPath, Router, add_routes, reply};
+use crate::api::http::reply;
+use crate::api::{Answer, Body, Call, PathParams, PublicPollPath, Router, add_routes};
 use crate::flows::Context;
 use crate::flows::voting::log::lost_receipts::{self, AcceptedReceipt};
 use crate::flows::voting::polls;

@@ -4,9 +4,10 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
+use crate::api::http::reply;
+use crate::api::outside::signature::SignedRequest;
 use crate::api::routes::voting::sessions::SessionBody;
-use crate::api::signature::SignedRequest;
-use crate::api::{Answer, Body, Call, Code, PathParams, PublicPollPath, Router, add_routes, reply, to_rfc3339};
+use crate::api::{Answer, Body, Call, Code, PathParams, PublicPollPath, Router, add_routes, to_rfc3339};
 use crate::flows::Refusal;
 use crate::flows::voting::casting::official::{self, IdentifiedPerson};
 

@@ -3,10 +3,9 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::api::http::reply;
 use crate::api::routes::voting::sessions::SessionBody;
-use crate::api::{
-    Answer, Body, Call, PathParams, PendingAnswer, PollPath, PublicPollPath, Router, add_routes, reply, to_rfc3339,
-};
+use crate::api::{Answer, Body, Call, PathParams, PendingAnswer, PollPath, PublicPollPath, Router, add_routes, to_rfc3339};
 use crate::flows::Right;
 use crate::flows::accounts::access;
 use crate::flows::voting::casting::reminders;

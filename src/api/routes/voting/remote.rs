@@ -5,8 +5,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
+use crate::api::http::reply;
 use crate::api::routes::voting::sessions::CodeSent;
-use crate::api::{Answer, Body, Call, Router, add_routes, reply};
+use crate::api::{Answer, Body, Call, Router, add_routes};
 use crate::flows::voting::casting::remote::{self, ReleaseInput};
 
 pub(super) fn routes(router: &mut Router) {

@@ -4,10 +4,10 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
-use crate::api::list::{Cell, Column, ListPage, ListQuery, ListRow, Order};
+use crate::api::http::list::{Cell, Column, ListPage, ListQuery, ListRow, Order};
+use crate::api::http::reply;
 use crate::api::{
-    Answer, Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, PublicPollPath, QueryParams, Router, add_routes, reply,
-    to_rfc3339,
+    Answer, Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, PublicPollPath, QueryParams, Router, add_routes, to_rfc3339,
 };
 use crate::assembly::search::Search;
 use crate::election::language::Text;

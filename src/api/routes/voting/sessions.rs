@@ -4,9 +4,10 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
-use crate::api::problem::{Code, refusal_code};
+use crate::api::http::problem::{Code, refusal_code};
+use crate::api::http::reply;
 use crate::api::views::shares::OwnShare;
-use crate::api::{Answer, Body, Call, Failure, PathParams, PublicPollPath, Result, Router, add_routes, reply, to_rfc3339};
+use crate::api::{Answer, Body, Call, Failure, PathParams, PublicPollPath, Result, Router, add_routes, to_rfc3339};
 use crate::crypto::hash::Digest;
 use crate::crypto::proof::Proof;
 use crate::election::rules::{Identification, Revote};

@@ -3,9 +3,10 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::api::list::{Cell, Column, ListRow, Order};
+use crate::api::http::list::{Cell, Column, ListRow, Order};
+use crate::api::http::reply;
 use crate::api::views::PeopleAndArea;
-use crate::api::{Answer, Call, PathParams, PendingAnswer, PollPath, PublicPollPath, Router, add_routes, reply};
+use crate::api::{Answer, Call, PathParams, PendingAnswer, PollPath, PublicPollPath, Router, add_routes};
 use crate::assembly::search::Search;
 use crate::election::language::Text;
 use crate::flows::Right;

@@ -3,7 +3,8 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::{Body, Call, PathParams, PendingAnswer, Router, add_routes, reply};
+use crate::api::http::reply;
+use crate::api::{Body, Call, PathParams, PendingAnswer, Router, add_routes};
 use crate::flows::Right;
 use crate::flows::accounts::access;
 use crate::flows::voting::casting::void;

@@ -3,7 +3,8 @@
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use crate::api::{Answer, Body, Call, Failure, PathParams, PollPath, Router, add_routes, reply};
+use crate::api::http::reply;
+use crate::api::{Answer, Body, Call, Failure, PathParams, PollPath, Router, add_routes};
 use crate::flows::accounts::access;
 use crate::flows::accounts::roles::Right;
 use crate::flows::voting::casting::factor;

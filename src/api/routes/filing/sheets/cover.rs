@@ -1,6 +1,6 @@
 //! The sheets that the filing office reads first: the list of contents, and a sheet that explains where the ballots are.
 
-use crate::api::list::Cell;
+use crate::api::http::list::Cell;
 use crate::api::routes::filing::sheets::result::{SECRECY_CAVEAT, format_weight};
 use crate::api::routes::filing::sheets::{Report, SheetContext};
 use crate::assembly::course::LegalPeriod;

@@ -1,7 +1,7 @@
 //! Blank forms that people fill in by hand.
 
-use crate::api::list::Cell;
-use crate::api::print::report::BlankSize;
+use crate::api::http::list::Cell;
+use crate::api::render::print::report::BlankSize;
 use crate::api::routes::filing::sheets::{Report, SheetContext};
 use crate::election::rules::ProxyBan;
 

@@ -8,11 +8,12 @@ mod result;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use crate::api::print::notice_data::render_poster;
-use crate::api::print::report::Report;
-use crate::api::print::{Document, heading};
-use crate::api::service::Service;
-use crate::api::{Answer, Call, PathParams, Router, add_routes, reply};
+use crate::api::http::reply;
+use crate::api::render::print::notice_data::render_poster;
+use crate::api::render::print::report::Report;
+use crate::api::render::print::{Document, heading};
+use crate::api::state::service::Service;
+use crate::api::{Answer, Call, PathParams, Router, add_routes};
 use crate::election::outcome::Subject;
 use crate::flows::accounts::access::{self, CommunityAccess};
 use crate::flows::accounts::audit::{self, Action};

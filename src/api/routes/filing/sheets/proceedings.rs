@@ -1,6 +1,6 @@
 //! Reports on the course of the meeting: minutes, ballot boxes, mandates, notices and objections.
 
-use crate::api::list::{Cell, ListRow as _, label_cell};
+use crate::api::http::list::{Cell, ListRow as _, label_cell};
 use crate::api::routes::filing::sheets::cover::format_decrypting_trustees;
 use crate::api::routes::filing::sheets::result::{format_weight, read_tie_break, split_sentences};
 use crate::api::routes::filing::sheets::{Report, SheetContext};

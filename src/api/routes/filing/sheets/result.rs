@@ -2,9 +2,9 @@
 
 use std::cmp::Reverse;
 
-use crate::api::list::{Cell, label_cell};
-use crate::api::print::poster::{format_percentage, offer_label, verdict_label};
-use crate::api::print::report::BlankSize;
+use crate::api::http::list::{Cell, label_cell};
+use crate::api::render::print::poster::{format_percentage, offer_label, verdict_label};
+use crate::api::render::print::report::BlankSize;
 use crate::api::routes::filing::sheets::{Report, SheetContext};
 use crate::assembly::nomination::shown_building;
 use crate::election::language::Text;

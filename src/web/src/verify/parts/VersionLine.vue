@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Names the version that checks. The program writes it into the page's head (`src/api/pages.rs`); a page straight from the build has none. */
+/** Names the version that checks. The program writes it into the page's head (`src/api/render/pages.rs`); a page straight from the build has none. */
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 

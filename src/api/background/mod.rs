@@ -1,0 +1,8 @@
+//! Work that runs outside a request: the ballot queue, counting, timers, backups and checks.
+
+pub(super) mod backups;
+pub(super) mod ballot_queue;
+pub(crate) mod checks;
+pub(super) mod counting;
+pub(super) mod disk;
+pub(super) mod schedule;

@@ -1,0 +1,62 @@
+//! Keeps messages in memory instead of sending them, for the demo and for tests.
+
+use std::collections::VecDeque;
+use std::sync::{Arc, Mutex, PoisonError};
+
+use serde::Serialize;
+
+use crate::api::outside::gateway::{Gateway, GatewayMessage};
+use crate::flows::owners::messages::SendOutcome;
+
+/// Maximum number of stored messages; the oldest are dropped.
+const MAX_MESSAGES: usize = 1000;
+
+/// A message that would have been sent.
+#[derive(Debug, Clone, Serialize)]
+pub(in crate::api) struct TestMessage {
+    pub(in crate::api) id: String,
+    template: &'static str,
+    phone: String,
+    pub(in crate::api) text: String,
+    /// When the message was sent, in milliseconds UTC.
+    at: i64,
+}
+
+impl TestMessage {
+    /// The one-time code, if the message contains one.
+    pub(in crate::api) fn code(&self) -> Option<&str> {
+        self.text.split(|c: char| !c.is_ascii_digit()).find(|digits| digits.len() == 6).filter(|_| self.template == "code")
+    }
+}
+
+/// The list of messages. Clones share it.
+#[derive(Debug, Clone, Default)]
+pub(in crate::api) struct Outbox(Arc<Mutex<VecDeque<TestMessage>>>);
+
+impl Outbox {
+    /// All messages, oldest first.
+    pub(in crate::api) fn messages(&self) -> Vec<TestMessage> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).iter().cloned().collect()
+    }
+}
+
+impl Gateway for Outbox {
+    fn send(&self, message: &GatewayMessage<'_>) -> SendOutcome {
+        let mut messages = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        // Accept a repeated message without storing it again, as a gateway should.
+        if messages.iter().any(|stored| stored.id == message.id) {
+            return SendOutcome::Accepted;
+        }
+        if messages.len() >= MAX_MESSAGES {
+            messages.pop_front();
+        }
+        messages.push_back(TestMessage {
+            id: message.id.to_owned(),
+            template: message.template,
+            phone: message.phone.to_owned(),
+            text: message.text.to_owned(),
+            at: message.now,
+        });
+        SendOutcome::Accepted
+    }
+}

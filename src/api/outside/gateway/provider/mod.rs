@@ -1,0 +1,233 @@
+//! The built-in SMS providers. Each signs its requests and sorts its error codes into a few classes ([`ErrorClass`]); what follows
+//! from a class is the same for all.
+//!
+//! Providers refuse inside HTTP 200, and their explanations can quote the phone number and the request. So only the body decides,
+//! and only its error code is kept or logged.
+
+mod aliyun;
+mod checks;
+mod settings;
+mod tencent;
+
+use std::collections::BTreeMap;
+
+pub(crate) use checks::{SmsFinding, SmsLevel};
+use ring::{digest, hmac};
+use serde_json::Value;
+pub(crate) use settings::{Provider, ProviderSettings};
+use ureq::Agent;
+use zeroize::Zeroizing;
+
+use crate::api::outside::gateway::{Gateway, GatewayMessage, http};
+use crate::election::time::{DAY_MS, HOUR_MS, MINUTE_MS};
+use crate::flows::base::secrets::SmsKeys;
+use crate::flows::owners::messages::SendOutcome;
+use crate::flows::owners::sms_holds::{HoldCause, HoldReason};
+
+/// Providers count days in Beijing time.
+const BEIJING_OFFSET_MS: i64 = 8 * HOUR_MS;
+/// The pause after an attempt without an answer. It gives the carrier time to report, so that the lookup finds the message.
+const LOOKUP_PAUSE_MS: i64 = 2 * MINUTE_MS;
+/// The longest reply that is read.
+const MAX_REPLY_BYTES: u64 = 1 << 20;
+
+/// What an error of the provider means for the message.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum ErrorClass {
+    /// This message will never be taken.
+    Refused,
+    /// This phone has had too many messages for now.
+    PhoneLimit(LimitPeriod),
+    /// The operator has to do something.
+    Hold(HoldReason),
+    /// The message was not taken, and another attempt may work.
+    Temporary,
+    /// The message may have been taken.
+    Unknown,
+}
+
+/// The period in which a phone has had too many messages.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum LimitPeriod {
+    Minute,
+    Hour,
+    Day,
+}
+
+impl LimitPeriod {
+    /// How long to wait from `now`, in milliseconds.
+    const fn pause(self, now: i64) -> i64 {
+        match self {
+            Self::Minute => MINUTE_MS,
+            Self::Hour => HOUR_MS,
+            Self::Day => DAY_MS.saturating_sub(now.saturating_add(BEIJING_OFFSET_MS).rem_euclid(DAY_MS)),
+        }
+    }
+}
+
+/// A request that failed.
+#[derive(Debug)]
+pub(super) struct ProviderError {
+    pub(super) class: ErrorClass,
+    /// The provider's error code, or the kind of the network's error.
+    pub(super) code: String,
+}
+
+impl ProviderError {
+    /// Keeps only what can be part of an error code, because the code is stored and shown.
+    fn new(class: ErrorClass, code: &str) -> Self {
+        let code = code.chars().filter(|c| c.is_ascii_alphabetic() || matches!(c, '.' | '_' | ' ')).take(80).collect();
+        Self { class, code }
+    }
+
+    fn unreadable() -> Self {
+        Self::new(ErrorClass::Unknown, "unreadable reply")
+    }
+}
+
+/// A message with the provider's id of its template.
+struct Submission<'s> {
+    message: &'s GatewayMessage<'s>,
+    signature: &'s str,
+    template_id: &'s str,
+    /// The names and values of the variables, in the order of the text.
+    values: Vec<(&'s str, &'s str)>,
+}
+
+/// What the provider knows of a message to a phone.
+pub(super) struct SentMessage {
+    /// Our id of the message; empty if the provider does not tell it.
+    pub(super) id: String,
+    /// The provider's id of the message; empty if it does not tell it.
+    pub(super) reference: String,
+    /// `None` until the carrier has reported.
+    pub(super) is_delivered: Option<bool>,
+}
+
+/// The requests of one provider. Times are milliseconds UTC.
+trait ProviderApi: Send + Sync {
+    /// Sends a message. Returns the provider's id of it.
+    fn submit(&self, submission: &Submission<'_>) -> Result<String, ProviderError>;
+
+    /// Lists messages to a phone, among them those that were sent around `sent_at`.
+    fn list_sent(&self, phone: &str, sent_at: i64, now: i64) -> Result<Vec<SentMessage>, ProviderError>;
+
+    fn is_template_approved(&self, template_id: &str, now: i64) -> Result<bool, ProviderError>;
+
+    /// `None` if the provider cannot be asked by the signature's text.
+    fn is_signature_approved(&self, signature: &str, now: i64) -> Result<Option<bool>, ProviderError>;
+}
+
+/// Where and as whom requests are made.
+struct Endpoint {
+    /// Scheme, host and port.
+    origin: String,
+    agent: Agent,
+    keys: SmsKeys,
+}
+
+impl Endpoint {
+    fn host(&self) -> &str {
+        super::host(&self.origin)
+    }
+
+    /// Posts a request and returns the JSON of the reply, whatever its status.
+    fn post(&self, query: &str, headers: &[(&str, &str)], body: &[u8]) -> Result<Value, ProviderError> {
+        let url = Zeroizing::new(format!("{}/{}{query}", self.origin, if query.is_empty() { "" } else { "?" }));
+        let request = headers.iter().fold(self.agent.post(url.as_str()), |request, (name, value)| request.header(*name, *value));
+        let reply = request.send(body).and_then(|mut reply| reply.body_mut().with_config().limit(MAX_REPLY_BYTES).read_to_vec());
+        let reply = reply.map(Zeroizing::new).map_err(|error| {
+            let class = if http::is_unsent(&error) { ErrorClass::Temporary } else { ErrorClass::Unknown };
+            ProviderError::new(class, http::error_kind(&error))
+        })?;
+        // The parser's message is dropped, because it can quote the reply.
+        serde_json::from_slice(&reply).ok().ok_or_else(ProviderError::unreadable)
+    }
+}
+
+/// A template of the set in use.
+struct RegisteredTemplate {
+    /// The provider's id; `None` if the operator has not given it yet.
+    id: Option<String>,
+    /// The names of the variables, in the order of the text.
+    variables: Vec<String>,
+}
+
+/// A configured provider.
+pub(super) struct ProviderGateway {
+    provider: Provider,
+    api: Box<dyn ProviderApi>,
+    signature: String,
+    /// The templates that this provider can send, by name.
+    templates: BTreeMap<&'static str, RegisteredTemplate>,
+}
+
+impl ProviderGateway {
+    /// Sends a message. Returns the provider's id of it.
+    fn submit(&self, message: &GatewayMessage<'_>) -> Result<String, ProviderError> {
+        let template =
+            self.templates.get(message.template).ok_or_else(|| ProviderError::new(ErrorClass::Refused, "codes only"))?;
+        let template_id =
+            template.id.as_deref().ok_or_else(|| ProviderError::new(ErrorClass::Hold(HoldReason::NoTemplateId), ""))?;
+        let values = template.variables.iter().filter_map(|name| Some((name.as_str(), message.values.get(name)?.as_str())));
+        self.api.submit(&Submission { message, signature: &self.signature, template_id, values: values.collect() })
+    }
+
+    /// Lists messages to a phone, among them those that were sent around `sent_at`.
+    pub(super) fn list_sent(&self, phone: &str, sent_at: i64, now: i64) -> Result<Vec<SentMessage>, ProviderError> {
+        self.api.list_sent(phone, sent_at, now).inspect_err(|error| {
+            tracing::warn!(code = error.code.as_str(), "the SMS provider does not say what became of a message");
+        })
+    }
+}
+
+impl Gateway for ProviderGateway {
+    fn send(&self, message: &GatewayMessage<'_>) -> SendOutcome {
+        let (template, now) = (message.template, message.now);
+        let ProviderError { class, code } = match self.submit(message) {
+            Ok(reference) => {
+                let reference = Some(reference).filter(|_| !self.provider.is_codes_only());
+                return SendOutcome::Submitted { template, reference, sent_at: now };
+            }
+            Err(error) => error,
+        };
+        tracing::warn!(code = code.as_str(), template, "the SMS provider does not take a message");
+        match class {
+            ErrorClass::Refused => SendOutcome::Refused,
+            ErrorClass::PhoneLimit(period) => SendOutcome::Postponed { pause: period.pause(now) },
+            ErrorClass::Hold(reason) => SendOutcome::Held(HoldCause { reason, template, code }),
+            ErrorClass::Temporary => SendOutcome::Unreachable { pause: 0 },
+            // Somebody is waiting for a code, and the same code twice does no harm.
+            ErrorClass::Unknown if message.values.contains_key("code") => SendOutcome::Unknown { pause: 0 },
+            ErrorClass::Unknown => SendOutcome::Unknown { pause: LOOKUP_PAUSE_MS },
+        }
+    }
+}
+
+fn sha256_hex(bytes: &[u8]) -> String {
+    hex::encode(digest::digest(&digest::SHA256, bytes))
+}
+
+fn hmac_sha256(key: &[u8], text: &str) -> hmac::Tag {
+    hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, key), text.as_bytes())
+}
+
+/// Formats the whole seconds of a time as UTC.
+fn format_time(millis: i64, format: &str) -> String {
+    jiff::Timestamp::from_second(millis.div_euclid(1000)).unwrap_or_default().strftime(format).to_string()
+}
+
+/// The text at a JSON pointer; empty if there is none.
+fn text_at<'v>(value: &'v Value, pointer: &str) -> &'v str {
+    value.pointer(pointer).and_then(Value::as_str).unwrap_or_default()
+}
+
+/// The number at a JSON pointer. Alibaba writes some numbers as text.
+fn number_at(value: &Value, pointer: &str) -> Option<i64> {
+    value.pointer(pointer).and_then(Value::as_i64).or_else(|| text_at(value, pointer).parse().ok())
+}
+
+/// The list at a JSON pointer; empty if there is none.
+fn list_at<'v>(value: &'v Value, pointer: &str) -> &'v [Value] {
+    value.pointer(pointer).and_then(Value::as_array).map(Vec::as_slice).unwrap_or_default()
+}

@@ -1,0 +1,77 @@
+//! An entry of the estate's board, and the poster with the lasting QR code that hangs in each stair.
+
+use maud::html;
+
+use crate::api::render::print::annexes::Header;
+use crate::api::render::print::notice::NoticePage;
+use crate::api::render::print::{Document, QrLink, heading, render_qr, shares};
+use crate::api::state::service::Service;
+use crate::flows::governance::board::{self, PostedEntry};
+use crate::flows::{Context, Error, Refusal};
+use crate::store::accounts::community::Community;
+
+const POSTER_STYLE: &str = include_str!("styles/stair.css");
+
+/// What the poster says that the code does.
+const USES: [(&str, &str); 4] = [
+    ("看公告", "业委会成员、合同、公共收益的账目"),
+    ("看表决", "正在表决什么，结果怎样"),
+    ("说意见", "回答意见调查，发起或参加联名"),
+    ("提问题", "小区里的事，看谁来办、办得怎样"),
+];
+
+fn page_url(service: &Service, community: &Community) -> String {
+    format!("{}/e/{}", service.web_origin(), community.id)
+}
+
+/// Renders an entry as a notice. A final sum is followed by its shares until the poll is erased.
+pub(in crate::api) fn render_entry(
+    ctx: &mut Context<'_>,
+    service: &Service,
+    community: &Community,
+    entry: &PostedEntry,
+) -> Result<Document, Error> {
+    let content = entry.content.as_ref().ok_or(Error::NotFound)?;
+    let caption = if content.annexes.is_empty() { "扫码看原文" } else { "扫码看原文\n和附件" };
+    let qr = QrLink { link: format!("{}#/board/{}", page_url(service, community), entry.row.id), caption };
+    let table_pages = match content.settlement.as_ref().map(|settlement| board::load_shares(ctx, settlement)) {
+        None | Some(Err(Error::Refused(Refusal::Erased))) => html! {},
+        Some(loaded) => {
+            let (poll, table) = loaded?;
+            let heading = heading(&community.name, &service.title_for_print(&poll.title_with_extent()));
+            shares::render_shares(&Header { heading: &heading, qr: &qr }, &table)
+        }
+    };
+    let remark = if entry.corrected_by.is_some() { "，已有更正，请扫码查看" } else { "" };
+    let page = NoticePage {
+        text: &content.to_notice(),
+        title: service.title_for_print(&format!("{}（第\u{a0}{}\u{a0}号{remark}）", content.title, content.number)),
+        digest: Some(&entry.row.digest),
+        corrected_by: &[],
+        qr: &qr,
+        origin: service.web_origin(),
+        public_page: None,
+    };
+    Ok(page.to_document(&table_pages))
+}
+
+/// Renders the poster. It has no date and names no poll, so it can hang for years.
+pub(in crate::api) fn render_stair_poster(service: &Service, community: &Community) -> Document {
+    let (link, name) = (page_url(service, community), service.title_for_print(&community.name));
+    let body = html! {
+        section.page.stair {
+            p.estate { (name) }
+            h1 { "小区的事，扫这个码" }
+            @if let Some(code) = render_qr(&link) { (code) }
+            @if community.rehearsal_of.is_some() {
+                p.how { "彩排的小区没有公开页，这个码打不开，不要张贴。" }
+            } @else {
+                p.how { "用微信“扫一扫”，不用注册，不用下载。" }
+            }
+            dl { @for (what, details) in USES { dt { (what) } dd { (details) } } }
+            p.remark { "这个码长期有效，请不要撕掉。它不收钱，不要银行卡号和密码。" br; "不记名投票不用这个码，请用发给您家的投票通知单。" }
+            p.address { "扫出来的网址应当是 " (link) }
+        }
+    };
+    Document::new("楼道二维码", &[POSTER_STYLE], body)
+}

@@ -1,0 +1,142 @@
+//! The sheets of a named list 签名册. Each says that the list is not secret, and who reads it.
+
+mod form;
+mod notice;
+mod table;
+
+pub(in crate::api) use table::TableData;
+
+use crate::api::render::print::heading;
+use crate::api::state::service::Service;
+use crate::assembly::convener::Convener;
+use crate::assembly::extent::add_to_title;
+use crate::assembly::list::{Purpose, State};
+use crate::assembly::notice::draft::{beginning, spoken};
+use crate::election::outcome::{Majority, MatterVerdict, Subject};
+use crate::election::rules::Calendar;
+use crate::flows::accounts::communities;
+use crate::flows::governance::issues::{self, IssueCount};
+use crate::flows::governance::lists::NamedList;
+use crate::flows::{Context, Error, Refusal};
+use crate::store::Millis;
+use crate::store::accounts::community;
+
+/// A longer text is not repeated on each sheet, but printed once behind the notice.
+const MAX_SHORT_TEXT_LEN: usize = 400;
+const NO_PERMIT: &str = "表决结果和异议是两件事。通过不等于可以开工，还要按本地的规定处理异议、办理手续。";
+
+/// A list that is published and not cancelled, with what its sheets say around it.
+pub(in crate::api) struct ListSheets<'l> {
+    list: &'l NamedList,
+    community: String,
+    /// With the extent, and in the demo with its marker.
+    title: String,
+    /// The list on the estate's page.
+    link: String,
+    /// Only its time zone is used.
+    calendar: Calendar,
+    objections: IssueCount,
+    now: Millis,
+}
+
+impl<'l> ListSheets<'l> {
+    pub(in crate::api) fn new(ctx: &mut Context<'_>, service: &Service, list: &'l NamedList) -> Result<Self, Error> {
+        match list.state(ctx.now) {
+            State::Draft => return Err(Refusal::ListNotOpen.into()),
+            State::Cancelled => return Err(Refusal::ListEnded.into()),
+            State::Published | State::Open | State::Closed => {}
+        }
+        let community = community::by_id(ctx.conn, &list.row.community_id)?.ok_or(Error::NotFound)?;
+        let utc_offset_minutes = communities::utc_offset(&community.time_zone);
+        Ok(Self {
+            list,
+            title: service.title_for_print(&add_to_title(&list.content.title, &list.content.extent)),
+            link: format!("{}/e/{}#/lists/{}", service.web_origin(), community.id, list.row.id),
+            calendar: Calendar { utc_offset_minutes, years: Vec::new(), holidays: Vec::new(), working_weekends: Vec::new() },
+            objections: issues::count_issues(ctx, &community.id, Some(&list.row.id))?,
+            community: community.name,
+            now: ctx.now,
+        })
+    }
+
+    fn heading(&self) -> String {
+        heading(&self.community, &self.title)
+    }
+
+    fn has_short_text(&self) -> bool {
+        self.list.row.purpose != Purpose::Comments && self.list.content.text.chars().count() <= MAX_SHORT_TEXT_LEN
+    }
+
+    fn describe_day(&self, at: Millis) -> String {
+        self.calendar.date_at(at).map(spoken).unwrap_or_default()
+    }
+
+    fn describe_period(&self) -> String {
+        let from = self.list.row.opens_at.and_then(|at| beginning(&self.calendar, at)).unwrap_or_default();
+        // A list can be closed before its time is up.
+        let end = self.list.row.closes_at.into_iter().chain(self.list.row.ended_at).min();
+        let [until, _] = end.and_then(|at| self.calendar.end_in_words(at).ok()).unwrap_or_default();
+        format!("{from} 至 {until}")
+    }
+
+    /// What a signer has to know first: who reads the answer, and whether it decides anything.
+    fn describe_nature(&self) -> String {
+        let convener = self.list.content.convener;
+        // The estate's own staff read a list whoever convenes it.
+        let is_own_body = matches!(convener, Convener::OwnersCommittee | Convener::PreparatoryGroup);
+        let own_staff = if is_own_body { "" } else { "业委会或筹备组、" };
+        let readers = format!("{own_staff}{}的工作人员和街道、社区的监督人", convener.name());
+        match self.list.row.purpose {
+            Purpose::Opinion => {
+                format!("这是意见调查，不是表决，不产生决定。记名，不保密：{readers}看得到每户的回答，对外只公布合计。")
+            }
+            Purpose::Comments => {
+                format!(
+                    "这是就草案提意见，不是表决，不产生决定。记名，不保密：{readers}看得到是谁提的；意见和答复会公布，不写姓名。"
+                )
+            }
+            Purpose::SignedVote => {
+                format!(
+                    "这是记名表决，不保密：{readers}看得到每户的选择，汇总表会交给受理的部门。对外只公布合计和各楼层的分摊，从中可能推算出个别住户的选择。"
+                )
+            }
+            Purpose::Petition => "这是联名，不保密：发起人和街道、社区的监督人看得到名单。对外只公布合计。".to_owned(),
+        }
+    }
+
+    fn describe_majority(&self) -> Option<String> {
+        let needed = match self.list.content.subject?.majority() {
+            Majority::Ordinary => "过半数",
+            Majority::Special => "四分之三以上",
+        };
+        Some(format!("按《民法典》第二百七十八条，人数、面积都要有三分之二以上参与，其中人数、面积都有{needed}同意，才通过。"))
+    }
+
+    /// The verdict of a signed vote, and apart from it the objections as they stand today.
+    fn describe_verdict(&self) -> Option<String> {
+        let verdict = match self.list.figures.totals.as_ref()?.verdict? {
+            MatterVerdict::Carried => "表决通过",
+            MatterVerdict::Rejected => "表决未通过",
+            MatterVerdict::NoDecision => "未形成有效决定",
+            MatterVerdict::TooFewTookPart => "未达参与比例，未形成有效决定",
+        };
+        let objections = match (self.objections.open, self.objections.closed) {
+            (0, 0) => "没有另行登记的异议".to_owned(),
+            (open, 0) => format!("异议 {open} 件，未解决"),
+            (0, closed) => format!("异议 {closed} 件，已解决"),
+            (open, closed) => format!("异议 {} 件，其中 {open} 件未解决", open.saturating_add(closed)),
+        };
+        Some(format!("{verdict}；{objections}（截至{}）。", self.describe_day(self.now)))
+    }
+
+    /// The verdict, the rule behind it, and for building work what it does not mean. Empty unless this is a closed vote.
+    fn explain_verdict(&self) -> Vec<String> {
+        let Some(verdict) = self.describe_verdict() else { return Vec::new() };
+        let is_carried = self.list.figures.totals.as_ref().and_then(|totals| totals.verdict) == Some(MatterVerdict::Carried);
+        let is_building = self.list.content.subject == Some(Subject::Rebuilding);
+        [Some(verdict), self.describe_majority(), (is_carried && is_building).then(|| NO_PERMIT.to_owned())]
+            .into_iter()
+            .flatten()
+            .collect()
+    }
+}

@@ -1,0 +1,90 @@
+//! The notice of a list: while it runs, how to answer; once it is closed, the totals.
+
+use maud::{Markup, html};
+
+use crate::api::render::print::annexes::{self, Header};
+use crate::api::render::print::lists::ListSheets;
+use crate::api::render::print::notice::{self, Line, choose_font_size, render_lines};
+use crate::api::render::print::{Document, PAGE_NUMBER_STYLE, QrLink, render_signature_block, shorten_digest};
+use crate::assembly::list::result::write_result;
+use crate::assembly::list::{Purpose, Totals};
+use crate::election::package::extent_label;
+
+/// In micrometres: issuer, a title of two lines, the box on secrecy and the signature block.
+const FIXED_HEIGHT_UM: usize = 120_000;
+
+impl ListSheets<'_> {
+    pub(in crate::api) fn render_notice(&self) -> Document {
+        let (content, totals) = (&self.list.content, self.list.figures.totals.as_ref());
+        let (paragraphs, caption, dated_at) = match totals {
+            Some(totals) => (self.describe_result(totals), "微信扫码\n看结果", self.now),
+            None => (self.describe_call(), "微信扫码\n看全文、填写", self.list.row.published_at.unwrap_or(self.now)),
+        };
+        let owners = if content.extent.is_empty() { "全体".to_owned() } else { extent_label(&content.extent) };
+        let mut lines = vec![Line::Salutation(format!("{owners}业主："))];
+        lines.extend(paragraphs.into_iter().map(Line::Text));
+        let (qr, issuer) = (QrLink { link: self.link.clone(), caption }, content.convener.signature(&self.community));
+        let body = html! {
+            section class={ "page notice pt" (choose_font_size(&lines, FIXED_HEIGHT_UM)) } {
+                p.issuer.long { (issuer) }
+                h1 { (self.title) @if totals.is_some() { "：结果" } }
+                (render_lines(&lines))
+                div.last {
+                    p.marked { (self.describe_nature()) }
+                    (render_signature_block(&qr, &issuer, &self.describe_day(dated_at)))
+                    @if let Some(digest) = &self.list.figures.digest { p.imprint { "汇总表校验码 " (shorten_digest(&digest.to_string())) } }
+                }
+            }
+            @if totals.is_none() && !self.has_short_text() { (self.render_full_text(&qr)) }
+        };
+        Document::new(&self.title, &[PAGE_NUMBER_STYLE, notice::STYLE, annexes::STYLE], body)
+    }
+
+    fn describe_call(&self) -> Vec<String> {
+        let (content, purpose) = (&self.list.content, self.list.row.purpose);
+        let mut lines: Vec<String> = if self.has_short_text() {
+            content.paragraphs().map(str::to_owned).collect()
+        } else {
+            vec!["全文附后，也可以扫下面的二维码看。".to_owned()]
+        };
+        if purpose == Purpose::Opinion {
+            let questions = (1_usize..).zip(&content.questions);
+            lines.extend(
+                questions.map(|(number, question)| format!("{number}. {}（{}）", question.text, question.options.join("／"))),
+            );
+        }
+        lines.extend(self.describe_majority());
+        lines.push(format!("填写时间：{}。", self.describe_period()));
+        lines.push(format!(
+            "填写办法：用微信扫下面的二维码，验证码会发到业主名册上的手机号。不用手机的，请向{}要纸质签名表，或者在工作人员上门时签字。",
+            content.convener.name()
+        ));
+        if purpose == Purpose::SignedVote {
+            lines.push("认为自己受影响的，不论是否在表决范围内，都可以扫码提出异议。".to_owned());
+        }
+        if !content.annexes.is_empty() {
+            let titles: Vec<&str> = content.annexes.iter().map(|annex| annex.title.as_str()).collect();
+            lines.push(format!("附件（扫码查看）：{}", titles.join("；")));
+        }
+        lines
+    }
+
+    /// The words of the estate's board, below the verdict with the objections as they stand today.
+    fn describe_result(&self, totals: &Totals) -> Vec<String> {
+        let (_, text) = write_result(self.list.row.purpose, &self.list.content, totals);
+        self.describe_verdict().into_iter().chain(text.lines().map(str::to_owned)).collect()
+    }
+
+    /// The paragraphs of a draft have the numbers by which owners comment.
+    fn render_full_text(&self, qr: &QrLink) -> Markup {
+        let is_numbered = self.list.row.purpose == Purpose::Comments;
+        html! {
+            section.page.annex.texts {
+                (Header { heading: &self.heading(), qr }.render("全文"))
+                @for (number, paragraph) in (1_usize..).zip(self.list.content.paragraphs()) {
+                    p.full { @if is_numbered { b { "〔" (number) "〕" } } (paragraph) }
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,47 @@
+//! The minutes of a meeting of the committee, for its members to sign.
+
+use crate::api::http::list::Cell;
+use crate::api::render::print::Document;
+use crate::api::render::print::report::Report;
+use crate::assembly::meeting::{Attendee, Minutes, words};
+use crate::assembly::notice::draft::spoken;
+use crate::election::rules::Calendar;
+use crate::flows::governance::meetings::Meeting;
+
+pub(in crate::api) fn render_minutes(estate: &str, meeting: &Meeting, minutes: &Minutes) -> Document {
+    let (mut sheet, plan) = (Report::new("业主委员会会议记录"), &meeting.plan);
+    let posted = meeting.called_on.map_or_else(|| "会前没有在小区主页上公告".to_owned(), spoken);
+    let guests = if minutes.guests.is_empty() { "无" } else { &minutes.guests };
+    sheet.add_text(format!(
+        "时间：{} {}\n地点：{}\n议程公告：{posted}\n列席：{guests}",
+        spoken(meeting.day),
+        plan.time,
+        plan.place
+    ));
+    sheet.add_text(words::describe_attendance(minutes));
+    sheet.add_heading("一、议程");
+    sheet.add_text(words::number_agenda(plan).join("\n"));
+    sheet.add_heading("二、表决");
+    if minutes.resolutions.is_empty() {
+        sheet.add_text("本次会议没有表决。");
+    }
+    for (number, resolution) in (1_usize..).zip(&minutes.resolutions) {
+        let agreed = words::list_names(minutes, |member| resolution.agreed.contains(&member.id));
+        let verdict = words::describe_verdict(minutes, resolution);
+        sheet.add_text(format!("{number}. {}\n同意的委员：{agreed}\n表决结果：{verdict}", resolution.text));
+    }
+    sheet.add_heading("三、出席委员签字");
+    let to_row = |member: &Attendee| {
+        let (attendance, signature) =
+            if member.is_present { ("出席", Cell::Empty) } else { ("缺席", Cell::text("不签字")) };
+        vec![Cell::text(&member.name), Cell::text(&member.office), Cell::text(attendance), signature]
+    };
+    sheet.add_table(&["姓名", "职务", "到会", "本人签字（确认以上记录属实）"], minutes.members.iter().map(to_row).collect());
+    sheet.add_notes(vec![
+        "只由出席会议的委员本人签字。委员不能委托别人开会、表决或者签字。".to_owned(),
+        words::LIMIT_OF_POWERS.to_owned(),
+    ]);
+    // No cell of this sheet is a time.
+    let calendar = Calendar { utc_offset_minutes: 0, years: Vec::new(), holidays: Vec::new(), working_weekends: Vec::new() };
+    sheet.to_document(&format!("{estate}　{}", spoken(meeting.day)), &calendar)
+}

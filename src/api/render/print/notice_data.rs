@@ -1,0 +1,174 @@
+//! Collects the data for printing a notice or a result poster, and chooses the target of its QR code.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use maud::{Markup, html};
+
+use crate::api::render::print::annexes::{self, Header, PhotoUrls};
+use crate::api::render::print::notice::{NoticePage, part_text};
+use crate::api::render::print::offers::render_comparisons;
+use crate::api::render::print::poster::Poster;
+use crate::api::render::print::{Document, QrLink, annex_list, ballots, heading, shares};
+use crate::api::state::service::Service;
+use crate::assembly::notice::draft::spoken;
+use crate::assembly::notice::{Kind, Part};
+use crate::flows::voting::nominations;
+use crate::flows::voting::notices::{self, Annex, Audience, Notice};
+use crate::flows::voting::polls::{self, Poll};
+use crate::flows::voting::shares::ShareTable;
+use crate::flows::{Context, Error, Fault};
+
+/// Returns the QR code's link and caption. The link opens the part of the public page where owners can respond to the notice.
+fn qr_target(page: &str, kind: Kind) -> QrLink {
+    let (fragment, caption) = match kind {
+        Kind::Roll => ("#/roll", "扫码查自己家\n登记、提异议"),
+        Kind::DraftRules => ("#/items", "扫码看草案全文"),
+        Kind::CallForCandidates => ("#/nominate", "扫码报名"),
+        Kind::Candidates => ("#/candidates", "扫码看简历\n提异议"),
+        Kind::Meeting => ("", "扫码看全文\n提异议"),
+        Kind::Result => ("#/result", "扫码看结果\n提异议"),
+        _ => ("", "扫码看本次表决\n的进展和公告"),
+    };
+    QrLink { link: format!("{page}{fragment}"), caption }
+}
+
+fn public_page_url(service: &Service, poll: &Poll) -> String {
+    format!("{}/p/{}", service.web_origin(), poll.row.id)
+}
+
+/// Loads the candidates' photos. Copies for the filing office embed the images, because they are read offline.
+fn load_photos(ctx: &mut Context<'_>, poll: &Poll, reader: Audience) -> Result<PhotoUrls, Error> {
+    let mut photos = PhotoUrls::new();
+    if polls::hides_candidate_details(ctx, poll)? {
+        return Ok(photos);
+    }
+    for digest in poll.election().into_iter().flat_map(|election| &election.candidates).filter_map(|candidate| candidate.photo) {
+        let (id, digest) = (&poll.row.id, digest.to_string());
+        let source = if reader == Audience::Office {
+            match nominations::published_photo(ctx, id, &digest) {
+                Err(Error::NotFound) => continue,
+                photo => format!("data:image/jpeg;base64,{}", STANDARD.encode(photo?.as_slice())),
+            }
+        } else {
+            format!("/api/v1/public/polls/{id}/candidates/photos/{digest}")
+        };
+        photos.insert(digest, source);
+    }
+    Ok(photos)
+}
+
+/// Renders a notice for printing, with the annexes that `reader` may see. No annexes if `reader` is `None`.
+pub(in crate::api) fn render_notice(
+    ctx: &mut Context<'_>,
+    service: &Service,
+    poll: &Poll,
+    notice: &Notice,
+    reader: Option<Audience>,
+) -> Result<Document, Error> {
+    let (origin, digest, page) = (service.web_origin(), notice.row.digest.as_deref(), public_page_url(service, poll));
+    let public_link = poll.row.public_since.map(|_| page.as_str());
+    let qr_link = match (public_link, digest) {
+        // The poll has no public page until the roll is published. Link to the notice instead; it will link to that page later.
+        (None, Some(digest)) => {
+            QrLink { link: format!("{origin}/api/v1/public/notices/{digest}/print"), caption: "扫码看公告原文" }
+        }
+        _ => qr_target(&page, notice.text.kind),
+    };
+    let annexes =
+        reader.map(|reader| render_annexes(ctx, service, poll, notice, reader, &qr_link)).transpose()?.unwrap_or_default();
+    let title = service.title_for_print(part_text(&notice.text, Part::Title));
+    let notice_page = NoticePage {
+        text: &notice.text,
+        title,
+        digest,
+        corrected_by: &notice.corrected_by,
+        qr: &qr_link,
+        origin,
+        public_page: public_link,
+    };
+    Ok(notice_page.to_document(&annexes))
+}
+
+fn render_annexes(
+    ctx: &mut Context<'_>,
+    service: &Service,
+    poll: &Poll,
+    notice: &Notice,
+    reader: Audience,
+    qr_link: &QrLink,
+) -> Result<Markup, Error> {
+    let (package, title) = (polls::package(ctx, poll)?, service.title_for_print(&poll.title_with_extent()));
+    let head = Header { heading: &heading(&package.community, &title), qr: qr_link };
+    let mut pages = Vec::new();
+    for annex in notices::list_annexes(ctx, poll, notice, reader)? {
+        pages.push(match annex {
+            Annex::Roll(voters, digest) => annexes::render_roll(&head, &voters, digest, &poll.extent),
+            Annex::Shares(table) => shares::render_shares(&head, &table),
+            Annex::Drafts(texts) => annexes::render_texts(&head, "草案全文", &texts),
+            Annex::Items(texts) => {
+                html! { (render_comparisons(&head, &poll.items)) (annexes::render_texts(&head, "表决事项全文", &texts)) }
+            }
+            Annex::Files => annex_list::render(&head, poll, service.web_origin()),
+            Annex::Candidates(digest) => {
+                let Some(election) = poll.election() else { continue };
+                annexes::render_candidates(&head, election, &load_photos(ctx, poll, reader)?, digest)
+            }
+            Annex::SampleBallot => {
+                let voting_end = polls::format_voting_end(poll).unwrap_or_default();
+                let sample_ballot = ballots::render_sample_ballot(
+                    &ballots::Header {
+                        community: &package.community,
+                        title: &title,
+                        until: &voting_end,
+                        copies: &annex_list::describe_copies(poll),
+                    },
+                    &package,
+                );
+                sample_ballot.ok_or(Fault::Impossible("a serial too long for a code"))?.body
+            }
+            Annex::Result(result) => {
+                let (issuer, date) = (part_text(&notice.text, Part::Signature), part_text(&notice.text, Part::Date));
+                let photos = &load_photos(ctx, poll, reader)?;
+                let remark = "提异议的期限和方式见《表决结果公示》。";
+                Poster { head: &head, result: &result, election: poll.election(), photos, remark, issuer, date }.render()
+            }
+        });
+    }
+    Ok(html! { @for page in &pages { (page) } })
+}
+
+/// Renders a table of shares by itself.
+pub(in crate::api) fn render_share_sheet(
+    ctx: &mut Context<'_>,
+    service: &Service,
+    poll: &Poll,
+    table: &ShareTable,
+) -> Result<Document, Error> {
+    let heading = heading(&polls::package(ctx, poll)?.community, &service.title_for_print(&poll.title_with_extent()));
+    let qr = QrLink { link: public_page_url(service, poll), caption: "扫码看本次表决" };
+    Ok(shares::build_document(&Header { heading: &heading, qr: &qr }, table))
+}
+
+/// Renders the result poster of a counted poll, with today's date.
+pub(in crate::api) fn render_poster(ctx: &mut Context<'_>, service: &Service, poll: &Poll) -> Result<Document, Error> {
+    let (result, community) = (notices::read_result(ctx, poll)?, polls::package(ctx, poll)?.community);
+    let calendar = &poll.rules.rules().calendar.value;
+    let remark = match polls::objection_deadline(poll).and_then(|until| calendar.end_in_words(until).ok()) {
+        _ if poll.course.result().is_none() => "结果还没有公布，这一张不能张贴。".to_owned(),
+        Some([until, _]) => format!("对结果有异议的，请在 {until} 前扫码提出，或者向{}书面提出。", poll.origin.convener.name()),
+        None => String::new(),
+    };
+    let poster = Poster {
+        head: &Header {
+            heading: &heading(&community, &service.title_for_print(&poll.title_with_extent())),
+            qr: &qr_target(&public_page_url(service, poll), Kind::Result),
+        },
+        result: &result,
+        election: poll.election(),
+        photos: &load_photos(ctx, poll, Audience::Staff)?,
+        remark: &remark,
+        issuer: &poll.origin.convener.signature(&community),
+        date: &calendar.date_at(ctx.now).map(spoken).unwrap_or_default(),
+    };
+    Ok(poster.to_document())
+}

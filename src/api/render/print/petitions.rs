@@ -1,0 +1,128 @@
+//! The sheets of a petition (联名): the form that goes from door to door, and the table of its signatures.
+
+use maud::{Markup, html};
+
+use crate::api::render::print::{Document, PAGE_NUMBER_STYLE, QrLink, report, shorten_digest};
+use crate::assembly::duties::{Measure, Threshold};
+use crate::assembly::list::table::label_unit;
+use crate::election::weight::{SquareMetres, Weight};
+use crate::flows::accounts::communities;
+use crate::flows::governance::lists::lines;
+use crate::flows::governance::petitions::{Petition, PetitionState, signatures, supervision};
+use crate::flows::{Context, Result};
+use crate::store::accounts::community::Community;
+
+const STYLE: &str = include_str!("styles/petitions.css");
+/// With a short text, so many fit on the first page.
+const EMPTY_ROWS: usize = 12;
+
+fn describe_weight(weight: Weight) -> String {
+    format!("{} 人，{} ㎡", weight.people, SquareMetres(weight.area))
+}
+
+fn describe_threshold(petition: &Petition) -> Result<String> {
+    let (rule, all) = (petition.row.kind.threshold(petition.law()?), petition.entitled());
+    let (people, area) = rule.value.needed((all.people, all.area));
+    let needed = match (area, rule.value) {
+        (None, _) => format!("{people} 人"),
+        (Some(area), Threshold::Share { of: Measure::Either, .. }) => {
+            format!("{people} 人，或者面积达到 {} ㎡", SquareMetres(area))
+        }
+        (Some(area), _) => format!("{people} 人，并且面积达到 {} ㎡", SquareMetres(area)),
+    };
+    let origin = if petition.has_roll() { "按发起时的业主名册" } else { "发起人自报，未核对" };
+    Ok(format!("全体业主 {}（{origin}）。签名至少要有 {needed}（{}）。", describe_weight(all), rule.source))
+}
+
+fn render_head(community: &Community, petition: &Petition, title: &str) -> Markup {
+    html! {
+        h1 { (title) }
+        p.of { (community.name) }
+        h2 { "我们" (petition.row.kind.title()) "。" }
+        p { (petition.list.content.text) }
+    }
+}
+
+/// The form has no names, so whoever has the petition's link may print it.
+pub(in crate::api) fn render_form(ctx: &mut Context<'_>, origin: &str, petition: &Petition) -> Result<Document> {
+    let community = communities::load_public(ctx, &petition.row.community_id)?;
+    let qr =
+        QrLink { link: format!("{origin}/e/{}#/petitions/{}", community.id, petition.row.id), caption: "扫码签名或撤回" };
+    let body = html! {
+        div.bar { button #print hidden { "打印" } "请用 A4 纸。签好的纸由发起人保管、登记，递交时一起交给街道。" }
+        div.page.report.petition {
+            (render_head(&community, petition, "业主联名"))
+            div.terms {
+                (qr.render())
+                div {
+                    p { (describe_threshold(petition)?) }
+                    p { b { "记名，不保密。" } "发起人和街道、社区的监督人员能看到房号和姓名；签在这张纸上的，拿到纸的人也能看到。" }
+                    p { "联名不是表决。递交以前可以撤回：" @if petition.has_roll() { "扫码，或者" } "告诉发起人。" }
+                }
+            }
+            table.empty {
+                thead { tr { th { "楼栋、单元、房号" } th { "业主姓名" } th { "面积㎡" } th { "签名" } th { "日期" } } }
+                tbody { @for _ in 0..EMPTY_ROWS { tr { td {} td {} td {} td {} td {} } } }
+            }
+        }
+    };
+    Ok(Document::new("业主联名", &[report::STYLE, STYLE], body))
+}
+
+/// The table with names. `compares` adds what the newest roll says of each stated signature, which only supervisors may learn.
+pub(in crate::api) fn render_table(ctx: &mut Context<'_>, petition: &Petition, compares: bool) -> Result<Document> {
+    let community = communities::load_public(ctx, &petition.row.community_id)?;
+    let (signed, counted) = (signatures::count_signers(ctx, petition)?, signatures::list_valid_signatures(ctx, petition)?);
+    let check = if compares { supervision::check_against_roll(ctx, petition, &counted)? } else { None };
+    let evidence = lines::load_evidence(ctx, &petition.list)?;
+    let describe_check = |position: usize| match check.as_ref().and_then(|check| check.is_on_roll.get(position)) {
+        Some(true) => "与名册相符",
+        Some(false) => "名册上没有",
+        None if petition.has_roll() => "与名册相符",
+        None => "未核对",
+    };
+    let day = communities::local_date(&community, petition.row.handed_in_at.unwrap_or(ctx.now))?;
+    let body = html! {
+        div.page.report.petition {
+            (render_head(&community, petition, "业主联名签名册"))
+            p { (describe_threshold(petition)?) }
+            p {
+                b {
+                    @if petition.state(ctx.now) == PetitionState::HandedIn { (day) " 递交，" } @else { "没有递交。截至 " (day) "，" }
+                    "签名 " (describe_weight(signed)) "，" (if petition.reaches_threshold(signed, petition.entitled())? { "已" } else { "未" }) "达到。"
+                }
+            }
+            @if let Some(check) = &check {
+                p {
+                    "按现在的业主名册核对：全体 " (describe_weight(check.entitled)) "；签名 " (describe_weight(check.signed)) "，"
+                    (if petition.reaches_threshold(check.signed, check.entitled)? { "已" } else { "未" }) "达到。"
+                }
+            }
+            table {
+                thead { tr { @for heading in ["序号", "房号", "姓名", "面积㎡", "日期", "方式", "核对", "上门签名"] { th { (heading) } } } }
+                tbody {
+                    @for (position, line) in counted.iter().enumerate() {
+                        tr {
+                            td.n { (position.saturating_add(1)) }
+                            td { (line.content.units.iter().map(label_unit).collect::<Vec<_>>().join("、")) }
+                            td { (line.content.names.join("、")) }
+                            td.n { (SquareMetres(line.content.area)) }
+                            td { (communities::local_date(&community, line.row.signed_at)?) }
+                            td { (line.content.way.name()) }
+                            td { (describe_check(position)) }
+                            td {
+                                @if let Some(path) = evidence.get(&line.row.id).and_then(|evidence| evidence.signature.as_ref()) {
+                                    svg viewBox="0 0 600 300" role="img" aria-label="签名" { path d=(path) {} }
+                                }
+                            }
+                        }
+                    }
+                }
+            }
+            p.note { "“手机”是签名人用短信验证码签的；“上门”和“纸质”是发起人登记的，请核对签名和纸质原件。本表有业主的姓名，请交给街道，不要张贴。" }
+            @if let Some(digest) = &petition.list.figures.digest { p.note { "签名册校验码：" (shorten_digest(&digest.to_string())) } }
+            div.sign { p { "发起人\n　　　年　　月　　日" } p { "收件人\n　　　年　　月　　日" } }
+        }
+    };
+    Ok(Document::new("业主联名签名册", &[PAGE_NUMBER_STYLE, report::STYLE, STYLE], body))
+}

@@ -1,0 +1,149 @@
+//! A report made of paragraphs and tables. It is rendered as A4 pages or as a spreadsheet.
+
+use maud::{Markup, html};
+use rust_xlsxwriter::XlsxError;
+
+use crate::api::http::list::{Cell, build_table_xlsx};
+use crate::api::render::print::{Document, PAGE_NUMBER_STYLE};
+use crate::assembly::fund::Yuan;
+use crate::election::language::Language;
+use crate::election::rules::Calendar;
+use crate::election::weight::SquareMetres;
+
+pub(super) const STYLE: &str = include_str!("styles/report.css");
+
+/// A table of up to this many rows is kept on one page.
+const MAX_SHORT_TABLE_ROWS: usize = 20;
+
+/// A table's headings and rows.
+type Table = (&'static [&'static str], Vec<Vec<Cell>>);
+
+/// The size of a blank area to be filled in by hand.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(in crate::api) enum BlankSize {
+    Lines,
+    HalfPage,
+}
+
+enum Block {
+    Heading(String),
+    Text(String),
+    /// Paragraphs in a small font.
+    Notes(Vec<String>),
+    Table(Table),
+    /// Small tables with their titles, in two columns.
+    TwoColumns(Vec<(String, Table)>),
+    /// A labelled empty box for handwriting.
+    Blank(&'static str, BlankSize),
+    /// Lines to sign on, each with the signer's title.
+    Signatures(Vec<String>),
+    /// Starts a new page.
+    PageBreak,
+}
+
+/// A report that is being built.
+pub(in crate::api) struct Report {
+    pub(in crate::api) title: &'static str,
+    blocks: Vec<Block>,
+    /// The table for the `.xlsx` version, if the report has one.
+    spreadsheet: Option<Table>,
+}
+
+impl Report {
+    pub(in crate::api) const fn new(title: &'static str) -> Self {
+        Self { title, blocks: Vec::new(), spreadsheet: None }
+    }
+
+    pub(in crate::api) fn add_heading(&mut self, text: impl Into<String>) {
+        self.blocks.push(Block::Heading(text.into()));
+    }
+
+    pub(in crate::api) fn add_text(&mut self, text: impl Into<String>) {
+        self.blocks.push(Block::Text(text.into()));
+    }
+
+    pub(in crate::api) fn add_notes(&mut self, paragraphs: Vec<String>) {
+        self.blocks.push(Block::Notes(paragraphs));
+    }
+
+    /// Adds a table. An empty table is printed as 无, so that nobody thinks that its rows were left out.
+    pub(in crate::api) fn add_table(&mut self, headings: &'static [&'static str], rows: Vec<Vec<Cell>>) {
+        self.blocks.push(if rows.is_empty() { Block::Text("无。".into()) } else { Block::Table((headings, rows)) });
+    }
+
+    pub(in crate::api) fn add_two_columns(&mut self, tables: Vec<(String, Table)>) {
+        self.blocks.push(Block::TwoColumns(tables));
+    }
+
+    pub(in crate::api) fn add_blank_field(&mut self, label: &'static str, size: BlankSize) {
+        self.blocks.push(Block::Blank(label, size));
+    }
+
+    pub(in crate::api) fn add_page_break(&mut self) {
+        self.blocks.push(Block::PageBreak);
+    }
+
+    pub(in crate::api) fn set_spreadsheet(&mut self, headings: &'static [&'static str], rows: Vec<Vec<Cell>>) {
+        self.spreadsheet = Some((headings, rows));
+    }
+
+    /// Adds a signature line for each signer.
+    pub(in crate::api) fn with_signatures(mut self, signers: &[&str]) -> Self {
+        self.blocks.push(Block::Signatures(signers.iter().copied().map(str::to_owned).collect()));
+        self
+    }
+
+    /// Renders the report for printing. `heading` names the community and the poll.
+    pub(in crate::api) fn to_document(&self, heading: &str, calendar: &Calendar) -> Document {
+        let body = html! {
+            div.page.report {
+                h1 { (self.title) }
+                p.of { (heading) }
+                @for block in &self.blocks { (render_block(block, calendar)) }
+            }
+        };
+        Document::new(self.title, &[PAGE_NUMBER_STYLE, STYLE], body)
+    }
+
+    pub(in crate::api) fn into_workbook(self, calendar: &Calendar) -> Option<Result<Vec<u8>, XlsxError>> {
+        self.spreadsheet
+            .map(|(headings, rows)| build_table_xlsx(self.title, headings, rows, Language::Chinese, calendar.utc_offset_minutes))
+    }
+}
+
+fn render_block(block: &Block, calendar: &Calendar) -> Markup {
+    match block {
+        Block::Heading(text) => html! { h2 { (text) } },
+        Block::Text(text) => html! { p { (text) } },
+        Block::Notes(paragraphs) => html! { @for text in paragraphs { p.note { (text) } } },
+        Block::Table(table) => render_table(table, calendar),
+        Block::TwoColumns(tables) => html! {
+            div.beside { @for (title, table) in tables { section { h2 { (title) } (render_table(table, calendar)) } } }
+        },
+        Block::Blank(label, size) => html! { p.room.tall[*size == BlankSize::HalfPage] { (label) } },
+        Block::Signatures(signers) => html! { div.sign { @for signer in signers { p { (signer) "\n　　　年　　月　　日" } } } },
+        Block::PageBreak => html! { div.turn {} },
+    }
+}
+
+fn render_table((headings, rows): &Table, calendar: &Calendar) -> Markup {
+    html! {
+        table class=[(rows.len() <= MAX_SHORT_TABLE_ROWS).then_some("short")] {
+            thead { tr { @for heading in *headings { th { (heading) } } } }
+            tbody { @for row in rows { tr { @for cell in row { (render_cell(cell, calendar)) } } } }
+        }
+    }
+}
+
+fn render_cell(cell: &Cell, calendar: &Calendar) -> Markup {
+    match cell {
+        Cell::Empty => html! { td {} },
+        Cell::Text(share) if share.ends_with('%') => html! { td.n { (share) } },
+        Cell::Text(text) => html! { td { (text) } },
+        Cell::Label([zh, _]) => html! { td { (zh) } },
+        Cell::Number(number) => html! { td.n { (number) } },
+        Cell::Area(area) => html! { td.n { (SquareMetres(*area)) } },
+        Cell::Money(fen) => html! { td.n { (Yuan(*fen)) } },
+        Cell::Time(at) => html! { td { (calendar.end_in_words(*at).map(|[zh, _]| zh).unwrap_or_default()) } },
+    }
+}

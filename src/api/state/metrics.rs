@@ -1,0 +1,143 @@
+//! Prometheus metrics. Labels are routes and statuses, never ids, addresses or names.
+
+use std::time::Duration;
+
+use prometheus::{
+    Encoder as _, HistogramOpts, HistogramVec, IntCounter, IntCounterVec, IntGauge, IntGaugeVec, Opts, Registry, TextEncoder,
+};
+
+use crate::api::state::caches::Caches;
+use crate::store::Pool;
+
+#[derive(Debug)]
+pub(in crate::api) struct Metrics {
+    registry: Registry,
+    requests_total: IntCounterVec,
+    request_duration: HistogramVec,
+    refusals_total: IntCounterVec,
+    connections: IntGauge,
+    idle_connections: IntGauge,
+    messages_total: IntCounterVec,
+    waiting_messages: IntGauge,
+    overdue_seconds: IntGauge,
+    statements_total: IntCounter,
+    cache_bytes: IntGaugeVec,
+    cache_loads_total: IntCounterVec,
+    checked_ballots_total: IntCounter,
+    ballot_commits_total: IntCounter,
+    scheduler_rounds_total: IntCounter,
+}
+
+impl Metrics {
+    /// Creates the metrics. Fails only if two have the same name.
+    pub(in crate::api) fn new() -> Result<Self, prometheus::Error> {
+        let registry = Registry::new();
+        let requests_total =
+            IntCounterVec::new(Opts::new("yepiao_requests_total", "Requests answered."), &["method", "route", "status"])?;
+        let buckets = vec![0.001, 0.005, 0.02, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 10.0];
+        let seconds = HistogramVec::new(
+            HistogramOpts::new("yepiao_request_seconds", "Time until the answer was made.").buckets(buckets),
+            &["method", "route"],
+        )?;
+        let refusals_total = IntCounterVec::new(Opts::new("yepiao_refusals_total", "Problems answered, by code."), &["code"])?;
+        let connections = IntGauge::new("yepiao_database_connections", "Open connections to the database.")?;
+        let idle_connections = IntGauge::new("yepiao_database_connections_idle", "Those of them that are free.")?;
+        let messages_total =
+            IntCounterVec::new(Opts::new("yepiao_messages_total", "Attempts to send a message."), &["template", "outcome"])?;
+        let waiting_messages = IntGauge::new("yepiao_messages_waiting", "Messages that are not sent yet.")?;
+        let overdue_seconds =
+            IntGauge::new("yepiao_messages_overdue_seconds", "For how long the message that is due for the longest has been.")?;
+        let statements_total = IntCounter::new("yepiao_database_statements_total", "Statements sent to the database.")?;
+        let cache_bytes = IntGaugeVec::new(Opts::new("yepiao_cache_bytes", "Room that is taken in the caches."), &["place"])?;
+        let cache_loads_total =
+            IntCounterVec::new(Opts::new("yepiao_cache_loads_total", "What had to be loaded into a cache."), &["kind"])?;
+        let checked_ballots_total = IntCounter::new("yepiao_ballots_checked_total", "Ballots whose proofs held.")?;
+        let ballot_commits_total = IntCounter::new("yepiao_ballot_commits_total", "Transactions that wrote ballots.")?;
+        let scheduler_rounds_total = IntCounter::new("yepiao_scheduler_rounds_total", "Finished looks for what is due.")?;
+        registry.register(Box::new(statements_total.clone()))?;
+        registry.register(Box::new(cache_bytes.clone()))?;
+        registry.register(Box::new(cache_loads_total.clone()))?;
+        registry.register(Box::new(checked_ballots_total.clone()))?;
+        registry.register(Box::new(ballot_commits_total.clone()))?;
+        registry.register(Box::new(scheduler_rounds_total.clone()))?;
+        registry.register(Box::new(messages_total.clone()))?;
+        registry.register(Box::new(waiting_messages.clone()))?;
+        registry.register(Box::new(overdue_seconds.clone()))?;
+        registry.register(Box::new(requests_total.clone()))?;
+        registry.register(Box::new(seconds.clone()))?;
+        registry.register(Box::new(refusals_total.clone()))?;
+        registry.register(Box::new(connections.clone()))?;
+        registry.register(Box::new(idle_connections.clone()))?;
+        Ok(Self {
+            registry,
+            requests_total,
+            request_duration: seconds,
+            refusals_total,
+            connections,
+            idle_connections,
+            messages_total,
+            waiting_messages,
+            overdue_seconds,
+            statements_total,
+            cache_bytes,
+            cache_loads_total,
+            checked_ballots_total,
+            ballot_commits_total,
+            scheduler_rounds_total,
+        })
+    }
+
+    pub(in crate::api) fn record_request(&self, method: &str, route: &str, status: u16, elapsed: Duration) {
+        self.requests_total.with_label_values(&[method, route, &status.to_string()]).inc();
+        self.request_duration.with_label_values(&[method, route]).observe(elapsed.as_secs_f64());
+    }
+
+    pub(in crate::api) fn record_refusal(&self, code: &str) {
+        self.refusals_total.with_label_values(&[code]).inc();
+    }
+
+    /// Records an attempt to send a message.
+    pub(in crate::api) fn record_message(&self, template: &str, outcome: &str) {
+        self.messages_total.with_label_values(&[template, outcome]).inc();
+    }
+
+    /// Sets the number of waiting messages, and the time in milliseconds by which the oldest one is overdue.
+    pub(in crate::api) fn set_backlog(&self, (waiting_count, overdue_ms): (i64, i64)) {
+        self.waiting_messages.set(waiting_count);
+        self.overdue_seconds.set(overdue_ms.div_euclid(1000));
+    }
+
+    /// Records that something was missing in a cache and had to be loaded.
+    pub(in crate::api) fn record_load(&self, kind: &str) {
+        self.cache_loads_total.with_label_values(&[kind]).inc();
+    }
+
+    pub(in crate::api) fn record_checked_ballot(&self) {
+        self.checked_ballots_total.inc();
+    }
+
+    pub(in crate::api) fn record_ballot_commit(&self) {
+        self.ballot_commits_total.inc();
+    }
+
+    pub(in crate::api) fn record_scheduler_round(&self) {
+        self.scheduler_rounds_total.inc();
+    }
+
+    /// The metrics in Prometheus's text format.
+    pub(in crate::api) fn render(&self, pool: &Pool, caches: &Caches) -> String {
+        self.statements_total.inc_by(pool.take_statement_count());
+        for (place, cache) in [("memory", &caches.memory), ("files", &caches.files)] {
+            self.cache_bytes.with_label_values(&[place]).set(i64::try_from(cache.used_bytes()).unwrap_or(i64::MAX));
+        }
+        let (connections, idle) = pool.connection_counts();
+        self.connections.set(connections.into());
+        self.idle_connections.set(idle.into());
+        let mut text = Vec::new();
+        let result = TextEncoder::new().encode(&self.registry.gather(), &mut text);
+        if result.is_err() {
+            return String::new();
+        }
+        String::from_utf8(text).unwrap_or_default()
+    }
+}
