@@ -22,7 +22,7 @@ const KEPT: [(&str, &str); 8] = [
     ("src/election/record/readme.zh.txt", "公示栏"),
     ("src/election/record/readme.zh.txt", "纸质票"),
     // Programs may look for this file in the bundle.
-    ("src/api/routes/filing/bundle.rs", "计票/纸质票"),
+    ("src/api/routes/voting/filing/bundle.rs", "计票/纸质票"),
 ];
 
 /// The words of the column "never" in the glossary's first table.

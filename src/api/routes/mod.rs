@@ -4,44 +4,10 @@
 //! These modules do not use each other; shared code is in [`paths`](crate::api::http::paths) and [`views`](super::views). OpenAPI
 //! operation ids are older than the handler names. Do not change them, because clients are generated from them.
 
-mod annexes;
-mod audit;
-mod board;
-mod claims;
-mod communities;
-mod counting;
-mod demo;
-mod doors;
-mod duties;
-mod filing;
-mod health;
-mod invitations;
-mod issues;
-mod lists;
-mod mandates;
-mod me;
-mod meetings;
-mod messages;
-mod nominations;
-mod notices;
-mod offices;
-mod opening;
-mod overview;
+mod accounts;
+mod governance;
 mod owners;
-mod papers;
-mod petitions;
-mod polls;
-mod retention;
-mod rolls;
-mod service;
-mod sessions;
-mod shares;
-mod staff;
-mod system;
-mod tasks;
-mod terms;
-mod test_clock;
-mod test_outbox;
+mod upkeep;
 mod voting;
 
 use std::sync::LazyLock;
@@ -63,42 +29,42 @@ use crate::api::state::service::Service;
 /// Returns all routes of the API. Routes are matched in order, so the voters' routes are registered first.
 fn build_router() -> Router {
     let mut router = Router::default();
-    voting::routes(&mut router);
-    health::routes(&mut router);
-    service::routes(&mut router);
-    sessions::routes(&mut router);
-    me::routes(&mut router);
-    system::routes(&mut router);
-    tasks::routes(&mut router);
-    invitations::routes(&mut router);
-    communities::routes(&mut router);
-    offices::routes(&mut router);
-    overview::routes(&mut router);
-    retention::routes(&mut router);
-    staff::routes(&mut router);
-    terms::routes(&mut router);
-    claims::routes(&mut router);
-    issues::routes(&mut router);
-    owners::routes(&mut router);
-    lists::routes(&mut router);
-    petitions::routes(&mut router);
-    nominations::routes(&mut router);
-    audit::routes(&mut router);
-    messages::routes(&mut router);
-    notices::routes(&mut router);
-    board::routes(&mut router);
-    polls::routes(&mut router);
-    shares::routes(&mut router);
-    annexes::routes(&mut router);
-    counting::routes(&mut router);
-    opening::routes(&mut router);
-    doors::routes(&mut router);
-    papers::routes(&mut router);
-    mandates::routes(&mut router);
-    meetings::routes(&mut router);
-    duties::routes(&mut router);
-    filing::routes(&mut router);
-    rolls::routes(&mut router);
+    voting::casting::routes(&mut router);
+    upkeep::health::routes(&mut router);
+    upkeep::service::routes(&mut router);
+    accounts::sessions::routes(&mut router);
+    accounts::me::routes(&mut router);
+    upkeep::system::routes(&mut router);
+    upkeep::tasks::routes(&mut router);
+    accounts::invitations::routes(&mut router);
+    accounts::communities::routes(&mut router);
+    accounts::offices::routes(&mut router);
+    upkeep::overview::routes(&mut router);
+    upkeep::retention::routes(&mut router);
+    accounts::staff::routes(&mut router);
+    governance::terms::routes(&mut router);
+    owners::claims::routes(&mut router);
+    governance::issues::routes(&mut router);
+    owners::pass::routes(&mut router);
+    governance::lists::routes(&mut router);
+    governance::petitions::routes(&mut router);
+    voting::nominations::routes(&mut router);
+    accounts::audit::routes(&mut router);
+    owners::messages::routes(&mut router);
+    voting::notices::routes(&mut router);
+    governance::board::routes(&mut router);
+    voting::polls::routes(&mut router);
+    voting::shares::routes(&mut router);
+    voting::annexes::routes(&mut router);
+    voting::counting::routes(&mut router);
+    voting::opening::routes(&mut router);
+    voting::doors::routes(&mut router);
+    voting::paper::routes(&mut router);
+    voting::mandates::routes(&mut router);
+    governance::meetings::routes(&mut router);
+    governance::duties::routes(&mut router);
+    voting::filing::routes(&mut router);
+    owners::rolls::routes(&mut router);
     router
 }
 
@@ -149,7 +115,7 @@ impl KnownPaths {
 /// Whether a path has its own `HEAD` route. Pages and large files have one, so that `HEAD` does not read their content.
 fn has_head_route(path: &str) -> bool {
     let is_page = !["/api/", "/health/", "/metrics", "/.well-known/"].iter().any(|prefix| path.starts_with(prefix));
-    is_page || counting::HEAD_PATHS.iter().any(|file| ResourceDef::new(*file).is_match(path))
+    is_page || voting::counting::HEAD_PATHS.iter().any(|file| ResourceDef::new(*file).is_match(path))
 }
 
 /// Turns HEAD into GET for paths without a HEAD route. The server omits the body itself (RFC 9110, 9.3.2).
@@ -182,13 +148,13 @@ pub(super) fn mount(config: &mut web::ServiceConfig, service: &Service) {
         .app_data(web::PathConfig::default().error_handler(|_, request| Problem::new(request, Code::NotFound).into()));
     let mut router = build_router();
     if service.clock().is_movable() {
-        test_clock::routes(&mut router);
+        upkeep::test_clock::routes(&mut router);
         if service.sms().outbox().is_some() {
-            test_outbox::routes(&mut router);
+            upkeep::test_outbox::routes(&mut router);
         }
     }
     if service.clock().is_demo() {
-        demo::routes(&mut router, service.tour());
+        upkeep::demo::routes(&mut router, service.tour());
     }
     router.mount(config);
     pages::mount(config);

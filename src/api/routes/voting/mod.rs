@@ -1,30 +1,14 @@
-//! Voting: sessions, ballots and receipts, slips sent by SMS, the public log and turnout. Voters need no account. A session
-//! begins with a proof of possession of the slip's credential, and a ballot is sent with the session's token.
+//! Routes for a poll, from its draft to the filed result.
 
-mod ballots;
-mod log;
-mod lost_receipts;
-mod official;
-mod reminders;
-mod remote;
-mod requests;
-mod sessions;
-mod turnout;
-mod void;
-mod witness;
-
-use crate::api::Router;
-
-pub(super) fn routes(router: &mut Router) {
-    ballots::routes(router);
-    sessions::routes(router);
-    log::routes(router);
-    turnout::routes(router);
-    void::routes(router);
-    lost_receipts::routes(router);
-    witness::routes(router);
-    remote::routes(router);
-    official::routes(router);
-    reminders::routes(router);
-    requests::routes(router);
-}
+pub(super) mod annexes;
+pub(super) mod casting;
+pub(super) mod counting;
+pub(super) mod doors;
+pub(super) mod filing;
+pub(super) mod mandates;
+pub(super) mod nominations;
+pub(super) mod notices;
+pub(super) mod opening;
+pub(super) mod paper;
+pub(super) mod polls;
+pub(super) mod shares;

@@ -1,0 +1,9 @@
+//! Routes for accounts, communities, their staff, and who may do what.
+
+pub(super) mod audit;
+pub(super) mod communities;
+pub(super) mod invitations;
+pub(super) mod me;
+pub(super) mod offices;
+pub(super) mod sessions;
+pub(super) mod staff;

@@ -1,0 +1,223 @@
+//! Staff routes for the estate's notice board (公告栏).
+
+mod public;
+mod views;
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::api::http::reply;
+use crate::api::render::print::board::{render_entry, render_stair_poster};
+use crate::api::routes::governance::board::views::{
+    BoardAccounts, BoardEntry, BoardFeedItem, BoardPeriod, BoardQuery, EntryPath, LastAccounts,
+};
+use crate::api::views::agenda::{Annex, convert_all};
+use crate::api::{Body, Call, CommunityPath, Page, PathParams, PendingAnswer, QueryParams, Router, add_routes};
+use crate::assembly::board::EntryKind;
+use crate::assembly::convener::Convener;
+use crate::flows::accounts::{access, communities};
+use crate::flows::base::fields;
+use crate::flows::governance::board::{self, FinalCost, NewEntry};
+use crate::flows::voting::shares;
+use crate::flows::{Error, Right};
+
+/// The size limit of a request body. The longest allowed text fits even if every character is escaped.
+const MAX_ENTRY_BYTES: usize = 256 * 1024;
+
+pub(in crate::api::routes) fn routes(router: &mut Router) {
+    add_routes!(
+        router,
+        list_board,
+        post_entry,
+        show_board_defaults,
+        print_stair_poster,
+        show_entry,
+        print_entry,
+        take_entry_down
+    );
+    public::routes(router);
+}
+
+/// A new entry for the notice board.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewBoardEntry {
+    #[schema(value_type = EntryKind)]
+    kind: String,
+    #[schema(min_length = 1, max_length = 200, example = "停水通知")]
+    title: String,
+    /// The text, with one paragraph per line. The service adds greeting, signature and date. May be empty if the entry has
+    /// `annexes`, `accounts` or `final_sum`.
+    #[serde(default)]
+    #[schema(max_length = 20000)]
+    text: String,
+    /// The body that signs the entry. The default is the owners' committee.
+    #[schema(value_type = Option<Convener>)]
+    signer: Option<String>,
+    /// The period that the entry covers. Required for the kind `accounts`.
+    period: Option<BoardPeriod>,
+    /// Files that were uploaded as annexes. The kind `accounts` needs at least one.
+    #[serde(default)]
+    annexes: Vec<Annex>,
+    /// The id of an entry of the same kind that this one replaces.
+    corrects: Option<String>,
+    /// Only for the kind `accounts`. The opening balance must match the closing balance of the previous period.
+    accounts: Option<BoardAccounts>,
+    /// Only for the kind `fund`: the final cost of a project that the owners approved. The entry then shows each unit's share.
+    final_sum: Option<NewFinalCost>,
+}
+
+/// The final cost of a project that the owners approved.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = NewFinalSum)]
+struct NewFinalCost {
+    /// The id of the poll that approved the project. Its result must be final.
+    poll: String,
+    /// The index of the item on the poll's agenda, from 0.
+    item: u16,
+    /// The final cost in fen (0.01 yuan). It cannot exceed the approved amount.
+    amount: u64,
+}
+
+impl NewBoardEntry {
+    fn parse(self) -> Result<NewEntry, Error> {
+        let defaults = NewEntry::new(fields::parse_enum("kind", &self.kind)?, self.title, self.text);
+        Ok(NewEntry {
+            signer: self.signer.map(|word| fields::parse_enum("signer", &word)).transpose()?.unwrap_or(defaults.signer),
+            period: self.period.as_ref().map(BoardPeriod::parse).transpose()?,
+            annexes: convert_all(self.annexes),
+            corrects: self.corrects,
+            accounts: self.accounts.map(Into::into),
+            final_sum: self.final_sum.map(|NewFinalCost { poll, item, amount }| FinalCost { poll, item, amount }),
+            ..defaults
+        })
+    }
+}
+
+/// A request to take down an entry or only its files.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct BoardTakeDown {
+    /// If true, only the files are taken down and the text stays public.
+    only_files: bool,
+}
+
+/// Default values for a new entry.
+#[derive(Serialize, ToSchema)]
+struct BoardDefaults {
+    /// The suggested signer.
+    signer: Convener,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    last_accounts: Option<LastAccounts>,
+    /// The approved projects whose final cost can be split between the units.
+    works: Vec<ApprovedProject>,
+}
+
+/// A project whose cost was approved in a poll with a final result.
+#[derive(Serialize, ToSchema)]
+#[schema(as = CarriedWork)]
+struct ApprovedProject {
+    poll: String,
+    poll_title: String,
+    /// The index of the item on the poll's agenda, from 0.
+    item: usize,
+    /// The title of the agenda item, or the name of the winning offer.
+    name: String,
+    /// The approved amount in fen (0.01 yuan).
+    voted_sum: u64,
+}
+
+/// List the entries of the notice board, including the notices of the estate's polls.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/board",
+    tag = "notices", params(CommunityPath, BoardQuery),
+    responses((status = 200, description = "A page, newest first", body = inline(Page<BoardFeedItem>))))]
+fn list_board(call: Call, path: PathParams<CommunityPath>, query: QueryParams<BoardQuery>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        reply::json(200, &query.load_page(ctx, access.community())?)
+    })
+}
+
+/// Post an entry on the board.
+///
+/// The entry is public at once and cannot be edited. To correct it, post a new entry with `corrects`.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/board",
+    tag = "notices", params(CommunityPath), request_body = NewBoardEntry,
+    responses((status = 201, description = "Posted", body = BoardEntry, headers(("Location" = String)))))]
+fn post_entry(call: Call, path: PathParams<CommunityPath>, body: Body<NewBoardEntry, MAX_ENTRY_BYTES>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let entry = board::post_staff_entry(ctx, &access, body.read()?.parse()?)?;
+        let location = format!("/api/v1/communities/{}/board/{}", path.community, entry.row.id);
+        Ok(reply::with_header(reply::json(201, &BoardEntry::new(ctx, entry)?)?, "Location", location))
+    })
+}
+
+/// Get default values for a new entry: the signer, the latest accounts and the approved projects.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/board/defaults",
+    tag = "notices", params(CommunityPath),
+    responses((status = 200, description = "Default values for a new entry", body = BoardDefaults)))]
+fn show_board_defaults(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let works = shares::list_carried_costs(ctx, access.community())?.into_iter().map(|(poll, poll_title, cost)| {
+            ApprovedProject { poll, poll_title, item: cost.item, name: cost.name, voted_sum: cost.amount }
+        });
+        let works = works.collect();
+        let signer = board::suggest_signer(ctx, access.community())?;
+        reply::json(200, &BoardDefaults { signer, last_accounts: LastAccounts::find(ctx, access.community())?, works })
+    })
+}
+
+/// Get a poster for the stairwells, with the QR code of the estate's page.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/board/poster",
+    tag = "notices", params(CommunityPath),
+    responses((status = 200, description = "HTML, one A4 page", body = String, content_type = "text/html")))]
+fn print_stair_poster(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
+    let service = call.shared_service();
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        Ok(reply::page(&render_stair_poster(&service, &communities::get(ctx, &access)?).to_html()))
+    })
+}
+
+/// Get an entry of the board.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/board/{entry}",
+    tag = "notices", params(EntryPath),
+    responses((status = 200, description = "The entry", body = BoardEntry)))]
+fn show_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let entry = board::load_entry(ctx, access.community(), &path.entry)?;
+        reply::json(200, &BoardEntry::new(ctx, entry)?)
+    })
+}
+
+/// Get an entry as A4 pages to print.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/board/{entry}/print",
+    tag = "notices", params(EntryPath),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
+fn print_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
+    let service = call.shared_service();
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let (community, entry) = (communities::get(ctx, &access)?, board::load_entry(ctx, access.community(), &path.entry)?);
+        Ok(reply::page(&render_entry(ctx, &service, &community, &entry)?.to_html()))
+    })
+}
+
+/// Take down an entry or its files, to remove personal data.
+///
+/// This cannot be undone. The board still shows the entry's number, kind and date, and says that it was taken down. Files that
+/// are not used elsewhere are deleted within 7 days.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/board/{entry}/take-down",
+    tag = "notices", params(EntryPath), request_body = BoardTakeDown,
+    responses((status = 200, description = "The entry after the take-down", body = BoardEntry)))]
+fn take_entry_down(call: Call, path: PathParams<EntryPath>, body: Body<BoardTakeDown>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let entry = board::take_down_entry(ctx, &access, &path.entry, body.read()?.only_files)?;
+        reply::json(200, &BoardEntry::new(ctx, entry)?)
+    })
+}

@@ -1,0 +1,144 @@
+//! Issues (议事厅) and objections to named lists: for visitors ([`public`]), and for the staff and the property company
+//! ([`handle`]). [`company`] lists and removes the company's accounts.
+
+mod company;
+mod handle;
+mod public;
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::api::{Page, Router, to_rfc3339};
+use crate::flows::governance::issues::links::{Link, LinkKind, LinkStage, LinkTarget};
+use crate::flows::governance::issues::{self, IssueCount, IssueProgress};
+use crate::flows::{Context, Error};
+use crate::store::governance::issue::{Issue, IssueState, Party};
+
+pub(in crate::api::routes) fn routes(router: &mut Router) {
+    public::routes(router);
+    handle::routes(router);
+    company::routes(router);
+}
+
+/// Path parameters of an issue.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct IssuePath {
+    /// The community's id.
+    community: String,
+    /// The issue's number.
+    #[param(value_type = i64, minimum = 1)]
+    issue: String,
+}
+
+/// Parses a number in a path. Any other text gives [`Error::NotFound`].
+fn parse_number<T: std::str::FromStr>(text: &str) -> Result<T, Error> {
+    text.parse().ok().ok_or(Error::NotFound)
+}
+
+/// The public view of an issue.
+#[derive(Serialize, ToSchema)]
+struct PublicIssue {
+    number: i64,
+    /// The id of the named list, if the issue is an objection to one.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    list: Option<String>,
+    #[schema(format = DateTime)]
+    at: String,
+    /// `new` until the staff accept the issue. An objection to a list is unresolved until it is `closed`.
+    state: IssueState,
+    /// A summary written by the staff. Missing while the issue is `new`.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    summary: Option<String>,
+    /// The responsible party. Missing while the issue is `new`.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    party: Option<Party>,
+    /// The deadline for the answer.
+    #[schema(format = Date)]
+    due: String,
+    overdue: bool,
+    /// Progress reports and answers, oldest first.
+    replies: Vec<IssueReply>,
+    /// The meetings, named lists and polls that resulted from the issue.
+    links: Vec<IssueLink>,
+}
+
+/// A public progress report or the final answer.
+#[derive(Serialize, ToSchema)]
+struct IssueReply {
+    #[schema(format = DateTime)]
+    at: String,
+    party: Party,
+    /// Whether the staff entered the reply on behalf of the property company.
+    relayed: bool,
+    /// Missing if the staff took the text down.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    text: Option<String>,
+    /// Whether this reply closed the issue.
+    closes: bool,
+}
+
+/// A meeting, named list or poll that resulted from an issue.
+#[derive(Serialize, ToSchema)]
+struct IssueLink {
+    kind: LinkKind,
+    id: String,
+    /// The stage of the linked item. In the stage `preparing`, only the staff can see the item.
+    stage: LinkStage,
+    /// For a meeting, the id of its newest board entry: the agenda, the resolutions or the cancellation.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    entry: Option<String>,
+}
+
+/// The number of issues across all pages.
+#[derive(Serialize, ToSchema)]
+#[schema(as = IssueFigures)]
+struct IssueCounts {
+    /// The number of issues that are not closed.
+    open: i64,
+    /// The number of issues that the staff have not accepted yet. `open` includes them.
+    waiting: i64,
+    closed: i64,
+}
+
+impl From<IssueCount> for IssueCounts {
+    fn from(IssueCount { open, waiting, closed }: IssueCount) -> Self {
+        Self { open, waiting, closed }
+    }
+}
+
+impl From<IssueProgress> for PublicIssue {
+    fn from(IssueProgress { row, is_overdue, replies, links }: IssueProgress) -> Self {
+        let to_reply = |issues::PublishedReply { at, party, is_relayed, text, closes }: issues::PublishedReply| IssueReply {
+            at: to_rfc3339(at),
+            party,
+            relayed: is_relayed,
+            text,
+            closes,
+        };
+        Self {
+            number: row.number,
+            list: row.list_id,
+            at: to_rfc3339(row.at),
+            state: row.state,
+            summary: row.summary,
+            party: row.party,
+            due: row.due,
+            overdue: is_overdue,
+            replies: replies.into_iter().map(to_reply).collect(),
+            links: links
+                .into_iter()
+                .map(|(Link { kind, id }, LinkTarget { stage, entry })| IssueLink { kind, id, stage, entry })
+                .collect(),
+        }
+    }
+}
+
+fn build_issue_page<T>(
+    ctx: &mut Context<'_>,
+    rows: Vec<Issue>,
+    fetch_limit: i64,
+    to_view: impl FnMut(IssueProgress) -> T,
+) -> Result<Page<T>, Error> {
+    let loaded: Vec<IssueProgress> = rows.into_iter().map(|row| issues::load_progress(ctx, row)).collect::<Result<_, _>>()?;
+    Ok(Page::new(loaded, fetch_limit, |issue| [issue.row.number.to_string()], to_view))
+}

@@ -1,0 +1,160 @@
+//! Public routes for named lists, and the routes with which an owner responds.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::api::http::download::send_annex;
+use crate::api::http::reply;
+use crate::api::routes::governance::lists::comments::ListComment;
+use crate::api::routes::governance::lists::lines::ListRemark;
+use crate::api::routes::governance::lists::{NamedLists, respond_with_lists};
+use crate::api::views::agenda::convert_all;
+use crate::api::views::lists::{ListPath, ListView};
+use crate::api::views::rolls::Address;
+use crate::api::{Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, to_rfc3339};
+use crate::assembly::list::Way;
+use crate::flows::governance::lists;
+use crate::flows::governance::lists::lines::{OwnerComment, RankedLine, Response};
+use crate::flows::governance::lists::own::{self, Participation};
+use crate::flows::owners::pass;
+
+/// Path parameters of an annex of a list.
+#[derive(Deserialize, utoipa::IntoParams)]
+struct ListAnnexPath {
+    /// The community's id.
+    community: String,
+    /// The list's id.
+    list: String,
+    /// SHA-256 of the file, as in the list.
+    sha256: String,
+}
+
+/// An owner's response to a list.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = NewOwnLine)]
+struct NewResponse {
+    /// A random id that the client generates. Sending the same id again has no effect.
+    #[schema(pattern = "^[0-9a-f]{32}$")]
+    id: String,
+    /// For each question, the index of the chosen option (from 0), or `null` for no answer.
+    #[serde(default)]
+    answers: Vec<Option<usize>>,
+    comment: Option<ListRemark>,
+    /// Set to true to withdraw the earlier response. Comments on a draft cannot be withdrawn.
+    #[serde(default)]
+    withdraw: bool,
+}
+
+/// The owner's flats, latest response and comments in a list.
+#[derive(Serialize, ToSchema)]
+#[schema(as = OwnList)]
+struct MyParticipation {
+    /// The flats for which the owner answers.
+    units: Vec<Address>,
+    /// The area in 0.01 m².
+    area: u64,
+    /// The latest response, even if a co-owner or the staff entered it.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    line: Option<MyResponse>,
+    /// The owner's comments on a draft.
+    comments: Vec<ListComment>,
+}
+
+/// A voter's latest response.
+#[derive(Serialize, ToSchema)]
+#[schema(as = OwnLine)]
+struct MyResponse {
+    answers: Vec<Option<usize>>,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    comment: Option<ListRemark>,
+    way: Way,
+    #[schema(format = DateTime)]
+    at: String,
+    withdrawn: bool,
+}
+
+impl From<RankedLine> for MyResponse {
+    fn from(RankedLine { row, content, .. }: RankedLine) -> Self {
+        let Response { answers, comment, is_withdrawal } = content.statement;
+        let (comment, at) = (comment.map(ListRemark::from), to_rfc3339(row.signed_at));
+        Self { answers, comment, way: content.way, at, withdrawn: is_withdrawal }
+    }
+}
+
+impl From<Participation> for MyParticipation {
+    fn from(Participation { units, area, last, comments }: Participation) -> Self {
+        Self { units: convert_all(units), area, line: last.map(MyResponse::from), comments: convert_all(comments) }
+    }
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_public_lists, show_public_list, download_list_annex, show_own_line, add_own_line);
+}
+
+/// List the published lists of an estate.
+#[utoipa::path(get, path = "/api/v1/public/communities/{community}/lists",
+    tag = "lists", security(()), params(CommunityPath), responses((status = 200, description = "The lists", body = NamedLists)))]
+fn list_public_lists(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let lists = lists::list_public(ctx, &path.community)?;
+        respond_with_lists(ctx, &lists)
+    })
+}
+
+/// Get a published list.
+#[utoipa::path(get, path = "/api/v1/public/communities/{community}/lists/{list}",
+    tag = "lists", security(()), params(ListPath), responses((status = 200, description = "The list", body = ListView)))]
+fn show_public_list(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let list = lists::load_public(ctx, &path.community, &path.list)?;
+        reply::json(200, &ListView::new(ctx, &list)?)
+    })
+}
+
+/// Download an annex of a published list.
+#[utoipa::path(get, path = "/api/v1/public/communities/{community}/lists/{list}/annexes/{sha256}",
+    tag = "lists", security(()),
+    params(ListAnnexPath, ("Range" = Option<String>, Header, description = "A single range of bytes")),
+    responses((status = 200, description = "The file", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
+        headers(("ETag" = String))),
+        (status = 206, description = "The requested range", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
+        headers(("ETag" = String)))))]
+async fn download_list_annex(call: Call, path: PathParams<ListAnnexPath>) -> Answer {
+    let pending =
+        call.query_anonymous_value(move |ctx| Ok(lists::find_public_annex(ctx, &path.community, &path.list, &path.sha256)?));
+    let (title, file) = pending.await?;
+    send_annex(&call, &title, file).await
+}
+
+/// Get your own response to a list, as an owner.
+#[utoipa::path(get, path = "/api/v1/public/communities/{community}/lists/{list}/own",
+    tag = "lists", security(()), params(ListPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
+    responses((status = 200, description = "The owner's flats, latest response and comments", body = MyParticipation)))]
+fn show_own_line(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
+    let pass = call.secret();
+    call.query_anonymous(move |ctx| {
+        let list = lists::load_public(ctx, &path.community, &path.list)?;
+        let owner = pass::authenticate(ctx, &path.community, &pass)?;
+        reply::json(200, &MyParticipation::from(own::load_participation(ctx, &list, &owner)?))
+    })
+}
+
+/// Respond to a list, as an owner.
+///
+/// The response is not secret: the chair, the members and the supervisors can read it with the owner's name. It replaces the
+/// voter's earlier response, except that comments on a draft accumulate. A voter can send at most 30 responses to one list.
+#[utoipa::path(post, path = "/api/v1/public/communities/{community}/lists/{list}/own",
+    tag = "lists", security(()), params(ListPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
+    request_body = NewResponse, responses((status = 200, description = "The owner's flats, latest response and comments", body = MyParticipation)))]
+async fn add_own_line(call: Call, path: PathParams<ListPath>, body: Body<NewResponse>) -> Answer {
+    let pass = call.secret();
+    call.write_anonymous(body.raw_bytes(), move |ctx| {
+        let list = lists::load_public(ctx, &path.community, &path.list)?;
+        let NewResponse { id, answers, comment, withdraw } = body.read()?;
+        let owner = pass::authenticate(ctx, &path.community, &pass)?;
+        let statement = Response { answers, comment: comment.map(OwnerComment::from), is_withdrawal: withdraw };
+        Ok(Ok(reply::json(200, &MyParticipation::from(own::submit_response(ctx, &list, &owner, id, statement)?))?))
+    })
+    .await
+}

@@ -1,0 +1,345 @@
+//! Public routes with which owners open a petition, sign it and withdraw their signatures.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use zeroize::Zeroizing;
+
+use crate::api::http::reply;
+use crate::api::render::print::petitions::render_form;
+use crate::api::routes::governance::petitions::PetitionPath;
+use crate::api::routes::governance::petitions::views::{
+    PetitionChallenge, PetitionPass, PetitionThreshold, PetitionView, ViewerRole,
+};
+use crate::api::state::limits::Submission;
+use crate::api::views::agenda::convert_all;
+use crate::api::views::rolls::{Address, Unit};
+use crate::api::{Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, to_rfc3339};
+use crate::assembly::list::Way;
+use crate::assembly::petition::PetitionKind;
+use crate::election::weight::Weight;
+use crate::flows::accounts::communities;
+use crate::flows::base::{fields, law};
+use crate::flows::governance::petitions::opening::{self, NewPetition};
+use crate::flows::governance::petitions::proof::Claimant;
+use crate::flows::governance::petitions::signing::{self, Signer};
+use crate::flows::governance::petitions::{self, Petition, signatures};
+use crate::flows::owners::claimed_identity::ClaimedIdentity;
+use crate::flows::owners::rolls;
+use crate::flows::{Context, Result};
+use crate::store::TextEnum as _;
+
+/// The identity that a person claims. It is not verified yet.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct Petitioner {
+    unit: Unit,
+    /// The name as written on the roll.
+    #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
+    name: Zeroizing<String>,
+    /// Only if the estate has no roll: the mobile number that receives the code. Otherwise it is ignored.
+    #[schema(value_type = Option<String>)]
+    phone: Option<Zeroizing<String>>,
+    /// Only if the estate has no roll: the area that the person owns, in 0.01 m².
+    area: Option<i64>,
+}
+
+impl From<Petitioner> for Claimant {
+    fn from(Petitioner { unit, name, phone, area }: Petitioner) -> Self {
+        Self { identity: ClaimedIdentity { unit: unit.into(), name }, phone, area }
+    }
+}
+
+/// An owner's claimed identity, with the SMS code that they received.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct PetitionerProof {
+    owner: Petitioner,
+    #[schema(value_type = String, max_length = 100)]
+    challenge: Zeroizing<String>,
+    /// The six-digit code from the SMS.
+    #[schema(value_type = String, max_length = 20)]
+    code: Zeroizing<String>,
+}
+
+/// The number and total area of all owners, as declared by the initiator. Only for an estate without a roll.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = StatedOwners)]
+struct DeclaredOwnerTotals {
+    people: u64,
+    /// The area in 0.01 m².
+    area: u64,
+}
+
+/// A new petition and its initiator.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = NewPetition)]
+struct PetitionRequest {
+    /// `meeting` asks for an extraordinary assembly (临时会议), `recall` for a recall (罢免), and `first_meeting` for the first
+    /// assembly (首次业主大会).
+    #[schema(example = "meeting")]
+    kind: String,
+    /// The proposal for the assembly, with its reasons. May be empty only for `first_meeting`.
+    #[serde(default)]
+    #[schema(max_length = 1000)]
+    text: String,
+    entitled: Option<DeclaredOwnerTotals>,
+    owner: Petitioner,
+    #[schema(value_type = String, max_length = 100)]
+    challenge: Zeroizing<String>,
+    /// The six-digit code from the SMS.
+    #[schema(value_type = String, max_length = 20)]
+    code: Zeroizing<String>,
+}
+
+/// A petition that was just opened.
+#[derive(Serialize, ToSchema)]
+struct OpenedPetition {
+    id: String,
+    /// The initiator's pass.
+    pass: PetitionPass,
+}
+
+/// The current threshold for one kind of petition in this estate.
+#[derive(Serialize, ToSchema)]
+#[schema(as = PetitionTerms)]
+struct PetitionRequirement {
+    kind: PetitionKind,
+    threshold: PetitionThreshold,
+}
+
+/// The public view of an estate's petitions.
+#[derive(Serialize, ToSchema)]
+struct PublicPetitions {
+    /// The petitions that were handed in, newest first. Petitions without a roll are not listed.
+    items: Vec<PetitionView>,
+    kinds: Vec<PetitionRequirement>,
+    /// Whether the estate has a roll. If not, the initiator declares the estate's totals, and each signer declares a phone number
+    /// and an area.
+    has_roll: bool,
+    /// The number of days during which a petition can be signed and handed in.
+    open_days: u16,
+}
+
+/// The status of one owner's signature on a petition.
+#[derive(Serialize, ToSchema)]
+#[schema(as = OwnSignature)]
+struct SignatureStatus {
+    signed: bool,
+    /// The owner's latest signature or withdrawal.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    line: Option<LatestSignatureAction>,
+}
+
+/// An owner's latest signature or withdrawal.
+#[derive(Serialize, ToSchema)]
+#[schema(as = OwnSignatureLine)]
+struct LatestSignatureAction {
+    units: Vec<Address>,
+    /// The area in 0.01 m².
+    area: u64,
+    /// How it was collected. `phone` means that the owner sent it; otherwise the initiator entered it.
+    way: Way,
+    #[schema(format = DateTime)]
+    at: String,
+}
+
+impl SignatureStatus {
+    fn load(ctx: &mut Context<'_>, petition: &Petition, signer: &Signer) -> Result<Self> {
+        let last = signing::find_own_line(ctx, petition, signer)?;
+        let signed = last.as_ref().is_some_and(signatures::is_signature);
+        let line = last.map(|line| LatestSignatureAction {
+            units: convert_all(line.content.units),
+            area: line.content.area,
+            way: line.content.way,
+            at: to_rfc3339(line.row.signed_at),
+        });
+        Ok(Self { signed, line })
+    }
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(
+        router,
+        list_public_petitions,
+        request_opening_code,
+        open_petition,
+        show_petition,
+        print_petition_form,
+        request_signer_code,
+        create_signer_pass,
+        show_own_signature,
+        sign_petition,
+        withdraw_signature
+    );
+}
+
+/// List the petitions that were handed in, and the thresholds for new petitions.
+#[utoipa::path(get, path = "/api/v1/public/communities/{community}/petitions",
+    tag = "petitions", security(()), params(CommunityPath),
+    responses((status = 200, description = "Petitions and thresholds", body = PublicPetitions)))]
+fn list_public_petitions(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let law = law::of_community(&communities::load_public(ctx, &path.community)?)?;
+        let entitled = rolls::latest(ctx, &path.community)?.map(|version| version.total()).transpose()?;
+        let to_requirement =
+            |&kind: &PetitionKind| PetitionRequirement { kind, threshold: PetitionThreshold::new(kind.threshold(law), entitled) };
+        let kinds = PetitionKind::ALL.iter().map(to_requirement).collect();
+        let public_petitions = petitions::list_public(ctx, &path.community)?;
+        let items = PetitionView::list(ctx, &public_petitions, ViewerRole::Anybody)?;
+        reply::json(200, &PublicPetitions { items, kinds, has_roll: entitled.is_some(), open_days: opening::OPEN_DAYS })
+    })
+}
+
+/// Request an SMS code to open a petition.
+///
+/// The reply does not reveal whether a code was sent, and the staff do not see the message.
+#[utoipa::path(post, path = "/api/v1/public/communities/{community}/petition-code",
+    tag = "petitions", security(()), params(CommunityPath), request_body = Petitioner,
+    responses((status = 202, description = "The code's challenge", body = PetitionChallenge)))]
+async fn request_opening_code(call: Call, path: PathParams<CommunityPath>, body: Body<Petitioner>) -> Answer {
+    call.check_attempt_limit()?;
+    call.write_anonymous(body.raw_bytes(), move |ctx| {
+        let challenge = opening::send_code(ctx, &path.community, &body.read()?.into())?;
+        Ok(Ok(reply::json(202, &PetitionChallenge { challenge })?))
+    })
+    .await
+}
+
+/// Open a petition, as an owner.
+///
+/// No approval is needed, and the initiator becomes the first signer. The petition keeps the current roll, phone numbers and
+/// threshold, even if they change later.
+#[utoipa::path(post, path = "/api/v1/public/communities/{community}/petitions",
+    tag = "petitions", security(()), params(CommunityPath), request_body = PetitionRequest,
+    responses((status = 201, description = "The petition's id and the initiator's pass", body = OpenedPetition)))]
+async fn open_petition(call: Call, path: PathParams<CommunityPath>, body: Body<PetitionRequest>) -> Answer {
+    call.check_attempt_limit()?;
+    let submitter = call.count_submission(Submission::Petition);
+    call.write_anonymous(body.raw_bytes(), move |ctx| {
+        let PetitionRequest { kind, text, entitled, owner, challenge, code } = body.read()?;
+        let entitled = entitled.map(|DeclaredOwnerTotals { people, area }| Weight { people, area });
+        let new = NewPetition { kind: fields::parse_enum("kind", &kind)?, text, entitled };
+        match opening::open_petition(ctx, &path.community, (&owner.into(), submitter), (&challenge, &code), &new)? {
+            Ok((petition, initiator)) => {
+                let pass = initiator.write_long_lived_pass(ctx, &path.community)?.into();
+                Ok(Ok(reply::json(201, &OpenedPetition { id: petition.row.id, pass })?))
+            }
+            Err(refusal) => Ok(Err(refusal)),
+        }
+    })
+    .await
+}
+
+/// Get a petition.
+///
+/// A petition is not publicly listed until it is handed in. Before that, visitors need its link.
+#[utoipa::path(get, path = "/api/v1/public/communities/{community}/petitions/{petition}",
+    tag = "petitions", security(()), params(PetitionPath), responses((status = 200, description = "The petition", body = PetitionView)))]
+fn show_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let petition = petitions::load_petition(ctx, &path.community, &path.petition)?;
+        reply::json(200, &PetitionView::new(ctx, &petition, ViewerRole::Anybody)?)
+    })
+}
+
+/// Get a petition as a printable page, with its QR code and empty lines to sign on.
+#[utoipa::path(get, path = "/api/v1/public/communities/{community}/petitions/{petition}/sheet",
+    tag = "petitions", security(()), params(PetitionPath),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
+fn print_petition_form(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
+    let service = call.shared_service();
+    call.query_anonymous(move |ctx| {
+        let petition = petitions::load_petition(ctx, &path.community, &path.petition)?;
+        let (html, policy) = render_form(ctx, service.web_origin(), &petition)?.to_html_with_policy();
+        Ok(reply::with_header(reply::with_html_headers(reply::raw(html), policy), "X-Robots-Tag", "noindex".into()))
+    })
+}
+
+/// Request an SMS code to sign a petition or to check your signature.
+///
+/// The code goes to the phone that the roll had when the petition began. The reply does not reveal whether a code was sent, and the
+/// staff do not see the message.
+#[utoipa::path(post, path = "/api/v1/public/communities/{community}/petitions/{petition}/code",
+    tag = "petitions", security(()), params(PetitionPath), request_body = Petitioner,
+    responses((status = 202, description = "The code's challenge", body = PetitionChallenge)))]
+async fn request_signer_code(call: Call, path: PathParams<PetitionPath>, body: Body<Petitioner>) -> Answer {
+    call.check_attempt_limit()?;
+    call.write_anonymous(body.raw_bytes(), move |ctx| {
+        let claimant = Claimant::from(body.read()?);
+        let petition = petitions::load_petition(ctx, &path.community, &path.petition)?;
+        let challenge = signing::send_code(ctx, &petition, &claimant)?;
+        Ok(Ok(reply::json(202, &PetitionChallenge { challenge })?))
+    })
+    .await
+}
+
+/// Exchange the SMS code for a signer's pass.
+///
+/// The pass is valid for one hour, and only for this petition.
+#[utoipa::path(post, path = "/api/v1/public/communities/{community}/petitions/{petition}/pass",
+    tag = "petitions", security(()), params(PetitionPath), request_body = PetitionerProof,
+    responses((status = 201, description = "The pass", body = PetitionPass)))]
+async fn create_signer_pass(call: Call, path: PathParams<PetitionPath>, body: Body<PetitionerProof>) -> Answer {
+    call.check_attempt_limit()?;
+    call.write_anonymous(body.raw_bytes(), move |ctx| {
+        let PetitionerProof { owner, challenge, code } = body.read()?;
+        let petition = petitions::load_petition(ctx, &path.community, &path.petition)?;
+        match signing::issue_pass(ctx, &petition, &owner.into(), (&challenge, &code))? {
+            Ok(pass) => Ok(Ok(reply::json(201, &PetitionPass::from(pass))?)),
+            Err(refusal) => Ok(Err(refusal)),
+        }
+    })
+    .await
+}
+
+fn load_for_signer(ctx: &mut Context<'_>, path: &PetitionPath, pass: &str) -> Result<(Petition, Signer)> {
+    let petition = petitions::load_petition(ctx, &path.community, &path.petition)?;
+    let signer = signing::authenticate_signer(ctx, &petition, pass)?;
+    Ok((petition, signer))
+}
+
+/// Get the status of your own signature.
+#[utoipa::path(get, path = "/api/v1/public/communities/{community}/petitions/{petition}/signature",
+    tag = "petitions", security(()), params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The signer's pass")),
+    responses((status = 200, description = "The status of the owner's signature", body = SignatureStatus)))]
+fn show_own_signature(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
+    let pass = call.secret();
+    call.query_anonymous(move |ctx| {
+        let (petition, signer) = load_for_signer(ctx, &path, &pass)?;
+        reply::json(200, &SignatureStatus::load(ctx, &petition, &signer)?)
+    })
+}
+
+/// Sign a petition.
+///
+/// The initiator and the supervisors can see the signer's flat and name. Signing again changes nothing.
+#[utoipa::path(put, path = "/api/v1/public/communities/{community}/petitions/{petition}/signature",
+    tag = "petitions", security(()), params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The signer's pass")),
+    responses((status = 200, description = "The status of the owner's signature", body = SignatureStatus)))]
+async fn sign_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
+    let pass = call.secret();
+    let signed = call.write_anonymous_value(move |ctx| {
+        let (mut petition, signer) = load_for_signer(ctx, &path, &pass)?;
+        signing::sign_petition(ctx, &mut petition, &signer)?;
+        reply::json(200, &SignatureStatus::load(ctx, &petition, &signer)?)
+    });
+    Ok(reply::send(signed.await?))
+}
+
+/// Withdraw your signature.
+///
+/// This is possible until the petition is handed in, even if the initiator entered the signature.
+#[utoipa::path(delete, path = "/api/v1/public/communities/{community}/petitions/{petition}/signature",
+    tag = "petitions", security(()), params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The signer's pass")),
+    responses((status = 200, description = "The status of the owner's signature", body = SignatureStatus)))]
+async fn withdraw_signature(call: Call, path: PathParams<PetitionPath>) -> Answer {
+    let pass = call.secret();
+    let withdrawn = call.write_anonymous_value(move |ctx| {
+        let (mut petition, signer) = load_for_signer(ctx, &path, &pass)?;
+        signing::withdraw_signature(ctx, &mut petition, &signer)?;
+        reply::json(200, &SignatureStatus::load(ctx, &petition, &signer)?)
+    });
+    Ok(reply::send(withdrawn.await?))
+}

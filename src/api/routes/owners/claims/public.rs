@@ -1,0 +1,187 @@
+//! Routes for claimants, without an account: submit a claim, add documents, check its state, withdraw it.
+
+use actix_web::web::Payload;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use zeroize::Zeroizing;
+
+use crate::api::http::reply;
+use crate::api::routes::owners::claims::StoredFile;
+use crate::api::state::limits::Submission;
+use crate::api::state::uploads::Uploader;
+use crate::api::views::rolls::Unit;
+use crate::api::{Answer, Body, Call, CommunityPath, PathParams, Router, add_routes, to_rfc3339};
+use crate::flows::base::fields;
+use crate::flows::base::files::Kind;
+use crate::flows::owners::claims::{self, ClaimInput};
+use crate::store::owners::claim::{ClaimStatus, RejectionReason};
+
+/// Path parameters of a claim.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct ClaimNumberPath {
+    /// The claim's number.
+    number: String,
+}
+
+/// Path parameters of a claim's document.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct ClaimFilePath {
+    /// The claim's number.
+    number: String,
+    /// The document's id.
+    file: String,
+}
+
+/// A claim by somebody who is missing from the roll or wrongly listed.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewClaim {
+    unit: Unit,
+    /// The name as written on the document.
+    #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
+    name: Zeroizing<String>,
+    /// A mainland China mobile number. It is stored encrypted.
+    #[schema(value_type = String, max_length = 20)]
+    phone: Zeroizing<String>,
+    /// The legal basis: `certificate` 不动产权证书, `contract` 购房合同, `judgment` 判决或裁决, `inheritance` 继承, `construction` 合法建造,
+    /// `handover` 已交付、尚未登记.
+    #[schema(example = "certificate")]
+    basis: String,
+    /// Further remarks.
+    #[schema(value_type = Option<String>, max_length = 500)]
+    note: Option<Zeroizing<String>>,
+}
+
+/// Number and secret of a new claim. They cannot be shown again.
+#[derive(Serialize, ToSchema)]
+#[schema(as = ClaimMade)]
+struct CreatedClaim {
+    /// The claim's number: 8 characters, of which the last is a check character. It identifies the claim but grants no access.
+    #[schema(example = "K7P4-92XD")]
+    number: String,
+    /// The secret that gives access to the claim. Send it in the `Yepiao-Secret` header.
+    #[schema(value_type = String)]
+    secret: Zeroizing<String>,
+}
+
+/// The state of a claim.
+#[derive(Serialize, ToSchema)]
+struct ClaimState {
+    number: String,
+    state: ClaimStatus,
+    #[schema(format = DateTime)]
+    created_at: String,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = DateTime, nullable = false))]
+    decided_at: Option<String>,
+    /// Reason for a rejection.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    reason: Option<RejectionReason>,
+    /// The preparatory group's answer.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(value_type = String, nullable = false))]
+    answer: Option<Zeroizing<String>>,
+    files: Vec<StoredFile>,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, submit_claim, show_claim_state, attach_file, detach_file, withdraw_claim);
+}
+
+/// Register as an owner.
+///
+/// Owners use this if they are missing from the roll or wrongly listed. The reply does not reveal who is on the roll.
+#[utoipa::path(post, path = "/api/v1/public/communities/{community}/claims",
+    tag = "claims", operation_id = "submit", security(()), params(CommunityPath), request_body = NewClaim,
+    responses((status = 201, description = "Number and secret", body = CreatedClaim)))]
+async fn submit_claim(call: Call, path: PathParams<CommunityPath>, body: Body<NewClaim>) -> Answer {
+    call.check_attempt_limit()?;
+    let submitter = call.count_submission(Submission::Claim);
+    call.write_anonymous(body.raw_bytes(), move |ctx| {
+        let NewClaim { unit, name, phone, basis, note } = body.read()?;
+        let input = ClaimInput { unit: unit.into(), name, phone, basis: fields::parse_enum("basis", &basis)?, note };
+        let created_claim = claims::submit(ctx, &path.community, input, submitter)?;
+        Ok(Ok(reply::json(201, &CreatedClaim { number: created_claim.number.grouped(), secret: created_claim.secret })?))
+    })
+    .await
+}
+
+/// Get the state of a claim.
+#[utoipa::path(get, path = "/api/v1/public/claims/{number}",
+    tag = "claims", operation_id = "state", security(()),
+    params(ClaimNumberPath, ("Yepiao-Secret" = String, Header, description = "The claim's secret")),
+    responses((status = 200, description = "The claim's state", body = ClaimState)))]
+async fn show_claim_state(call: Call, path: PathParams<ClaimNumberPath>) -> Answer {
+    call.check_attempt_limit()?;
+    let secret = call.secret();
+    let state = call.query_anonymous_value(move |ctx| {
+        let claim = claims::find_by_secret(ctx, &path.number, &secret)?;
+        let (person, files) = claims::load_private_data(ctx, &claim)?;
+        let state = ClaimState {
+            number: claim.number,
+            state: claim.state,
+            created_at: to_rfc3339(claim.created_at),
+            decided_at: claim.decided_at.map(to_rfc3339),
+            reason: claim.reason,
+            answer: person.and_then(|person| person.answer),
+            files: files.into_iter().map(StoredFile::from).collect(),
+        };
+        reply::json(200, &state)
+    });
+    Ok(reply::send(state.await?))
+}
+
+/// Add a photo or document to a claim.
+///
+/// The body is the file: JPEG, PNG, WebP or PDF, at most 10 MiB. Up to six files can be added while the claim is undecided.
+/// Location and camera data are removed from photos.
+#[utoipa::path(post, path = "/api/v1/public/claims/{number}/files",
+    tag = "claims", operation_id = "attach", security(()),
+    params(ClaimNumberPath, ("Yepiao-Secret" = String, Header, description = "The claim's secret")),
+    request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The file"),
+    responses((status = 201, description = "The stored file", body = StoredFile)))]
+async fn attach_file(call: Call, path: PathParams<ClaimNumberPath>, payload: Payload) -> Answer {
+    call.check_attempt_limit()?;
+    let secret = call.secret();
+    let (number, secret_copy) = (path.number.clone(), secret.clone());
+    call.query_anonymous_value(move |ctx| Ok(claims::check_undecided(&claims::find_by_secret(ctx, &number, &secret_copy)?)?))
+        .await?;
+    let upload = call.receive_upload(payload, Kind::Claim, Uploader::Visitor).await?;
+    let stored = call.write_anonymous_value(move |ctx| {
+        let claim = claims::find_by_secret(ctx, &path.number, &secret)?;
+        reply::json(201, &StoredFile::from(claims::add_document(ctx, &claim, &upload)?))
+    });
+    Ok(reply::send(stored.await?))
+}
+
+/// Remove a photo or document from an undecided claim.
+#[utoipa::path(delete, path = "/api/v1/public/claims/{number}/files/{file}",
+    tag = "claims", operation_id = "detach", security(()),
+    params(ClaimFilePath, ("Yepiao-Secret" = String, Header, description = "The claim's secret")),
+    responses((status = 204, description = "Deleted")))]
+async fn detach_file(call: Call, path: PathParams<ClaimFilePath>) -> Answer {
+    call.check_attempt_limit()?;
+    let secret = call.secret();
+    call.write_anonymous_value(move |ctx| {
+        let claim = claims::find_by_secret(ctx, &path.number, &secret)?;
+        Ok(claims::remove_document(ctx, &claim, &path.file)?)
+    })
+    .await?;
+    Ok(reply::send(reply::no_content()))
+}
+
+/// Withdraw an undecided claim.
+///
+/// Its personal data are erased at once.
+#[utoipa::path(delete, path = "/api/v1/public/claims/{number}",
+    tag = "claims", operation_id = "withdraw", security(()),
+    params(ClaimNumberPath, ("Yepiao-Secret" = String, Header, description = "The claim's secret")),
+    responses((status = 204, description = "Withdrawn")))]
+async fn withdraw_claim(call: Call, path: PathParams<ClaimNumberPath>) -> Answer {
+    call.check_attempt_limit()?;
+    let secret = call.secret();
+    call.write_anonymous_value(move |ctx| {
+        let claim = claims::find_by_secret(ctx, &path.number, &secret)?;
+        Ok(claims::withdraw(ctx, &claim)?)
+    })
+    .await?;
+    Ok(reply::send(reply::no_content()))
+}

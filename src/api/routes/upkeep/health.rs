@@ -1,0 +1,62 @@
+//! Health checks and metrics.
+
+use actix_web::HttpResponse;
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::api::background::disk::{DiskSpace, FreeSpace};
+use crate::api::http::reply;
+use crate::api::{Answer, Call, Code, Router, add_routes};
+use crate::flows::base::clock;
+use crate::flows::{Error, Fault};
+use crate::store;
+
+/// The service's state.
+#[derive(Serialize, ToSchema)]
+struct Health {
+    /// Always `up`.
+    status: &'static str,
+}
+
+pub(in crate::api::routes) fn routes(router: &mut Router) {
+    add_routes!(router, check_live, check_ready, show_metrics);
+}
+
+/// Check that the process responds.
+#[utoipa::path(get, path = "/health/live",
+    tag = "health", operation_id = "live", security(()), responses((status = 200, description = "The service runs", body = Health)))]
+async fn check_live(_call: Call) -> Answer {
+    Ok(HttpResponse::Ok().json(Health { status: "up" }))
+}
+
+/// Check that the database is reachable, writable and up to date, that its disk has free space, and that the clock is plausible.
+#[utoipa::path(get, path = "/health/ready",
+    tag = "health", operation_id = "ready", security(()), responses((status = 200, description = "Requests can be served", body = Health)))]
+async fn check_ready(call: Call) -> Answer {
+    let is_ready = call.query_anonymous_value(|ctx| match store::pending_names(ctx.conn) {
+        Ok(pending) if pending.is_empty() => {
+            clock::check(ctx)?;
+            if store::is_read_only(ctx.conn)? { Err(store::StoreError::ReadOnly.into()) } else { Ok(true) }
+        }
+        Ok(_) => Ok(false),
+        Err(store::MigrationFault::Store(error)) => Err(Error::Internal(Fault::Store(error)).into()),
+        Err(_) => Ok(false),
+    });
+    if !is_ready.await? {
+        return Err(call.problem(Code::Busy.into()));
+    }
+    if DiskSpace::for_database(call.service().database_url()).is_some_and(|disk| disk.free_space_level() == FreeSpace::Full) {
+        return Err(call.problem(Code::DiskFull.into()));
+    }
+    Ok(reply::send(reply::json(200, &Health { status: "up" }).map_err(|failure| call.problem(failure))?))
+}
+
+/// Get Prometheus metrics.
+///
+/// The reverse proxy should not expose the metrics to the public.
+#[utoipa::path(get, path = "/metrics",
+    tag = "health", operation_id = "metrics", security(()), responses((status = 200, description = "The metrics in Prometheus text format", body = String, content_type = "text/plain")))]
+async fn show_metrics(call: Call) -> Answer {
+    let text = call.service().metrics().render(call.service().pool(), call.service().caches());
+    Ok(HttpResponse::Ok().content_type("text/plain; version=0.0.4").body(text))
+}

@@ -1,0 +1,24 @@
+//! Routes for the count: progress, trustees' submissions, and the files that prove the result. All are public, except those that
+//! need a trustee's link and the secrecy statistics for staff. The record is public only for a limited period.
+
+mod files;
+mod participants;
+mod progress;
+mod readers;
+mod result;
+mod secrecy;
+mod trustee;
+
+pub(in crate::api::routes) use files::HEAD_PATHS;
+
+use crate::api::Router;
+
+pub(in crate::api::routes) fn routes(router: &mut Router) {
+    progress::routes(router);
+    files::routes(router);
+    readers::routes(router);
+    result::routes(router);
+    participants::routes(router);
+    secrecy::routes(router);
+    trustee::routes(router);
+}
