@@ -13,7 +13,7 @@
     reason = "a test may panic"
 )]
 
-#[path = "../service/cluster.rs"]
+#[path = "../service/support/cluster.rs"]
 #[expect(dead_code, reason = "other tests disturb the database")]
 mod cluster;
 mod content;

@@ -12,80 +12,19 @@
     reason = "a test may panic"
 )]
 
-mod annexes;
+mod accounts;
 #[path = "../election/interop/archive.rs"]
 #[expect(dead_code, reason = "other tests cut archives as well")]
 mod archive;
-mod backups;
-mod board;
-mod casting;
-mod choice;
-mod claims;
-mod cluster;
-mod counting;
-mod course;
-mod crowds;
-mod damage;
-mod decisions;
-mod desk;
-mod document;
-mod durability;
-mod election;
-mod extent;
-mod filing;
-mod frame;
-mod gateway;
-mod holidays;
-mod issues;
-mod large;
-mod lists;
-mod machines;
-mod meetings;
-mod messages;
-mod mishaps;
-mod moving;
-mod named_lists;
-mod names;
-mod next_vote;
-mod nominations;
-mod notices;
-mod offices;
-mod one_roll;
-mod opening;
-mod pages;
-mod paper;
-mod people;
-mod petitions;
-mod pictures;
-mod places;
-mod plan;
-mod polls;
-mod privacy;
-mod privacy_road;
-mod privacy_roll;
-mod publication;
-mod races;
-mod rehearsal;
-mod retention;
-mod rolls;
-mod rolls_brought;
-mod rolls_kept;
-mod routes;
-mod security;
-mod server;
-mod sessions;
-mod setup;
-mod site;
-mod slept;
-mod sms_mock;
-mod sms_providers;
-mod system;
-mod terms;
-mod tls;
+mod base;
+mod governance;
+mod owners;
+mod support;
 #[path = "../election/interop/tool.rs"]
 #[expect(dead_code, reason = "other tests ask more of it")]
 mod tool;
-mod whole;
+mod upkeep;
+mod voting;
 
 // As in the program.
 #[global_allocator]
@@ -94,7 +33,8 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 // tests/run compiles tests without optimisation. Cargo watches this variable, so a benchmark never reuses that build.
 const _: Option<&str> = option_env!("YEPIAO_UNOPTIMISED_TESTS");
 
-/// Runs each of these functions of a [`server::Server`] as two tests, one on each engine. Those behind `with pages:` need the built pages.
+/// Runs each of these functions of a [`support::server::Server`] as two tests, one on each engine. Those behind `with pages:`
+/// need the built pages.
 #[macro_export]
 macro_rules! stories {
     (with pages: $($name:ident),+ $(,)?) => {
@@ -108,13 +48,13 @@ macro_rules! stories {
             #[test]
             $(#[$on_sqlite])?
             fn sqlite() {
-                super::$name(&$crate::server::Server::on_sqlite());
+                super::$name(&$crate::support::server::Server::on_sqlite());
             }
 
             #[test]
             #[ignore = $on_postgres]
             fn postgres() {
-                super::$name(&$crate::server::Server::on_postgres());
+                super::$name(&$crate::support::server::Server::on_postgres());
             }
         }
     };

@@ -1,0 +1,183 @@
+//! No visitor harms all: floods of objections and claims, and uploads that are many, large or stalled.
+
+use std::io::Write as _;
+use std::net::TcpStream;
+
+use serde_json::{Value, json};
+
+use crate::owners::claims::{Held, of, submit};
+use crate::owners::large::execute;
+use crate::stories;
+use crate::support::pictures::PAPER;
+use crate::support::server::{Answer, Server};
+use crate::voting::casting::world::Open;
+use crate::voting::polls::{ROLL, Stage, matter};
+
+/// The numbers from 2 to `last`, as the table `series`.
+fn series(last: u32) -> String {
+    format!("WITH RECURSIVE series (n) AS (SELECT 2 UNION ALL SELECT n + 1 FROM series WHERE n < {last})")
+}
+
+/// Adds others like the only objection, up to this number.
+fn copy_objection(server: &Server, last: u32) {
+    let statements = format!(
+        "INSERT INTO objections (id, poll_id, number, version, about, state, at, masked_name, person, text) {} \
+         SELECT id || n, poll_id, n, 1, about, state, at, '李*', person, text FROM objections, series; \
+         UPDATE polls SET next_objection = {last} + 1;",
+        series(last)
+    );
+    execute(server, &statements);
+}
+
+fn large_paper() -> Vec<u8> {
+    let mut paper = PAPER.as_bytes().to_vec();
+    paper.resize(10 << 20, b'\n');
+    paper
+}
+
+fn object(server: &Server, poll: &str, about: &str, text: &str) -> Answer {
+    let body = json!({ "about": about, "name": "王小明", "room": "1栋101", "contact": "13904317788", "text": text });
+    server.post(&format!("/api/v1/public/polls/{poll}/objections"), &body)
+}
+
+fn flood_objections(server: &Server) {
+    let stage = Stage::new(server, &[matter("是否选聘绿园物业")]);
+    stage.publishes(ROLL);
+    for _ in 0..3 {
+        assert_eq!(object(server, &stage.id, "roll", "面积不对").ok(201)["number"], 1);
+    }
+    copy_objection(server, 1000);
+    // An address is quiet for its first ten.
+    let statuses: Vec<u16> = (0..8).map(|turn| object(server, &stage.id, "roll", &format!("第 {turn} 次")).status).collect();
+    assert_eq!(statuses, [201, 201, 201, 201, 201, 201, 201, 429]);
+
+    let path = format!("{}/objection-answers", stage.poll);
+    let answer = |numbers: Vec<u32>, summary: &str| {
+        let answer = json!({ "decision": "rejected", "summary": summary, "answer": "重复提交，没有新的事实" });
+        stage.chair.post(&path, &json!({ "numbers": numbers, "answer": answer }))
+    };
+    let waiting = || stage.chair.get(&format!("{}/objections?answered=false&limit=200", stage.poll)).ok(200)["items"].take();
+    assert_eq!(answer(vec![2], "第一次").ok(200)["numbers"], json!([2]));
+    answer(vec![3, 5000], "重复").problem(422, "field_invalid");
+    assert_eq!(waiting()[1]["number"], 3, "nothing is half answered");
+    assert_eq!(answer((2..=1000).collect(), "重复").ok(200)["numbers"].as_array().unwrap().len(), 998);
+    assert_eq!(waiting().as_array().unwrap().len(), 8);
+    assert_eq!(stage.public("/objections?limit=2").ok(200)["items"][1]["answer"]["summary"], "第一次");
+    object(server, &stage.id, "roll", "又有地方了").ok(201);
+}
+
+fn flood_claims(server: &Server) {
+    let community = server.operator().founds("湖光小区");
+    let held = submit(server, &community, &of("3-2-501", "王小明", "13904310001"));
+    held.attaches(server, "application/pdf", PAPER.as_bytes()).ok(201);
+    execute(
+        server,
+        &format!(
+            "INSERT INTO claims (id, community_id, version, number, secret_digest, state, building, stair, room, basis, created_at) {} \
+             SELECT id || n, community_id, 1, number || n, secret_digest, state, building, stair, room, basis, created_at \
+             FROM claims, series; UPDATE files SET bytes = {};",
+            series(2000),
+            512 << 20
+        ),
+    );
+    let path = format!("/api/v1/public/communities/{community}/claims");
+    let taken = (0..10).filter(|_| server.post(&path, &of("3-2-502", "李四", "13904310002")).status == 201).count();
+    assert_eq!(taken, 9);
+    held.attaches(server, "application/pdf", PAPER.as_bytes()).problem(409, "claim_files_full");
+    // Another estate has its own quota.
+    let other = submit(server, &server.operator().founds("东风小区"), &of("1-1-101", "张三", "13904310003"));
+    other.attaches(server, "application/pdf", PAPER.as_bytes()).ok(201);
+}
+
+fn a_flood_of_objections_is_merged_and_answered_at_once(server: &Server) {
+    flood_objections(server);
+}
+
+fn a_flood_of_claims_leaves_room_and_their_files_have_a_quota(server: &Server) {
+    flood_claims(server);
+}
+
+stories!(a_flood_of_objections_is_merged_and_answered_at_once, a_flood_of_claims_leaves_room_and_their_files_have_a_quota);
+
+#[test]
+fn a_flood_of_objections_does_not_lock_out_a_denial() {
+    let server = Server::on_sqlite();
+    let poll = Open::new(&server, 2).poll.poll;
+    object(&server, &poll, "notice", "公告不对").ok(201);
+    copy_objection(&server, 10_000);
+    object(&server, &poll, "notice", "还是不对").problem(429, "too_many_objections");
+    object(&server, &poll, "ballot", "我没投过").ok(201);
+}
+
+#[test]
+fn a_flood_of_issues_ends_at_the_limit_of_its_own_estate() {
+    let server = Server::on_sqlite();
+    let operator = server.operator();
+    let [flooded, other] =
+        ["湖光小区", "东风小区"].map(|name| format!("/api/v1/public/communities/{}/issues", operator.founds(name)));
+    let raise = |path: &str, text: &str| {
+        server.post(path, &json!({ "name": "王小明", "room": "101", "contact": "13904317788", "text": text }))
+    };
+    raise(&flooded, "漏水").ok(201);
+    let copied = "community_id, version, at, person, text, secret_digest, state, due, handling";
+    let select = format!("{} SELECT id || n, n, '李*', {copied} FROM issues, series", series(9_999));
+    execute(&server, &format!("INSERT INTO issues (id, number, masked_name, {copied}) {select};"));
+    raise(&flooded, "还在漏").ok(201);
+    raise(&flooded, "漏得更多了").problem(429, "too_many_issues");
+    raise(&other, "漏水").ok(201);
+}
+
+#[test]
+fn stalled_uploads_hold_up_neither_staff_nor_other_addresses() {
+    let server = Server::of_the_program_with(None, &["--proxies", "1"]);
+    let operator = server.operator();
+    let community = operator.founds("湖光小区");
+    let chair = operator.brings(&community, "chair");
+    let held = submit(&server, &community, &of("3-2-501", "王小明", "13904310001"));
+    let stall = |address: &str| {
+        let mut stream = TcpStream::connect(server.address()).unwrap();
+        let (number, secret) = (&held.number, &held.secret);
+        let head = format!(
+            "POST /api/v1/public/claims/{number}/files HTTP/1.1\r\nHost: x\r\nYepiao-Secret: {secret}\r\n\
+             X-Forwarded-For: {address}\r\nContent-Length: 1000000\r\n\r\n%PDF-"
+        );
+        stream.write_all(head.as_bytes()).unwrap();
+        stream
+    };
+    let _one_visitor: Vec<TcpStream> = (0..32).map(|_| stall("203.0.113.1")).collect();
+    held.asks(&server).ok(200);
+    held.attaches(&server, "application/pdf", PAPER.as_bytes()).ok(201);
+    let _many: Vec<TcpStream> = (2..34).map(|last| stall(&format!("203.0.113.{last}"))).collect();
+    held.asks(&server).ok(200);
+    chair.uploads(&community, ROLL.as_bytes());
+}
+
+#[test]
+fn large_uploads_wait_for_their_turn_until_the_address_has_had_its_share() {
+    let server = Server::of_the_program(None);
+    let open = Open::new(&server, 6);
+    let teller = open.poll.appoints("teller");
+    let ballots: Vec<_> = open.voters.iter().map(|voter| (open.token(&teller, voter), open.ballot(voter, 0, 1))).collect();
+    let community = server.operator().founds("湖光小区");
+    let claims: Vec<_> = (0..4).map(|_| submit(&server, &community, &of("3-2-501", "王小明", "13904310001"))).collect();
+    let paper = large_paper();
+    server.memory();
+    let mut codes: Vec<Value> = std::thread::scope(|scope| {
+        let (server, paper) = (&server, &paper);
+        let send = |held| scope.spawn(move || Held::attaches(held, server, "application/pdf", paper));
+        let sent: Vec<_> = claims.iter().cycle().take(24).map(send).collect();
+        let mut ballots = ballots.iter();
+        let answer = |sent: std::thread::ScopedJoinHandle<'_, Answer>| {
+            // Ballots of another estate are taken while files still wait.
+            if let Some((token, ballot)) = ballots.next() {
+                open.cast(token, ballot, None).ok(201);
+            }
+            serde_json::from_str::<Value>(&sent.join().unwrap().text).unwrap()["code"].take()
+        };
+        sent.into_iter().map(answer).collect()
+    });
+    codes.retain(|code| !code.is_null());
+    assert_eq!(codes, ["upload_quota"; 4]);
+    let peak = server.memory();
+    assert!(peak < 400, "{peak} MiB");
+}

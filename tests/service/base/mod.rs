@@ -1,0 +1,14 @@
+//! Tests of what holds for all routes: access, privacy, lists, pages and the OpenAPI document.
+
+pub(crate) mod crowds;
+pub(crate) mod document;
+pub(crate) mod frame;
+pub(crate) mod lists;
+pub(crate) mod pages;
+pub(crate) mod privacy;
+pub(crate) mod privacy_road;
+pub(crate) mod privacy_roll;
+pub(crate) mod races;
+pub(crate) mod routes;
+pub(crate) mod security;
+pub(crate) mod site;

@@ -1,0 +1,160 @@
+//! The routes of issues, and the property company on all routes.
+
+use serde_json::json;
+
+use super::Who::{Anybody, Roles, SignedIn};
+use super::{Known, World, code, none, request, request_as, routes};
+use crate::governance::issues::{Raised, assign, leak};
+use crate::stories;
+use crate::support::pictures::PAPER;
+use crate::support::server::{Person, Server};
+
+const HANDLERS: &[&str] = &["chair", "member", "supervisor"];
+const ISSUES: &str = "/api/v1/communities/{community}/issues";
+
+/// An issue of the owners' committee with a photo and a reply, and somebody of the property company.
+pub(super) struct Issues<'s> {
+    pub(super) raised: Raised,
+    photo: String,
+    company: Person<'s>,
+}
+
+impl<'s> Issues<'s> {
+    /// Its version after the assignment and the reply.
+    pub(super) const ETAG: &'static str = "\"3\"";
+
+    pub(super) fn new(server: &'s Server, chair: &Person<'s>, community: &str) -> Self {
+        let raised = Raised::new(server, community, &leak());
+        raised.add_photo(server, 60).ok(204);
+        assign(chair, &raised, "owners_committee").ok(200);
+        chair.post(&format!("{}/replies", raised.path), &json!({ "text": "已联系维修单位" })).ok(200);
+        let photo = raised.look(chair).ok(200)["photos"][0].as_str().unwrap().to_owned();
+        Self { raised, photo, company: chair.brings(community, "property_company") }
+    }
+
+    pub(super) fn fill(&self, template: &str) -> String {
+        template
+            .replace("/company-staff/{account}", &format!("/company-staff/{}", self.company.id))
+            .replace("{issue}", "1")
+            .replace("{picture}", &self.photo)
+            .replace("{reply}", "1")
+    }
+}
+
+pub(super) const TABLE: &[Known] = &[
+    Known { method: "GET", path: ISSUES, who: Roles(HANDLERS), body: none, done: 200 },
+    Known { method: "GET", path: "/api/v1/communities/{community}/issues/{issue}", who: Roles(HANDLERS), body: none, done: 200 },
+    Known {
+        method: "POST",
+        path: "/api/v1/communities/{community}/issues/{issue}/look",
+        who: Roles(HANDLERS),
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/communities/{community}/issues/{issue}/photos/{picture}",
+        who: Roles(HANDLERS),
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "PUT",
+        path: "/api/v1/communities/{community}/issues/{issue}/assignment",
+        who: Roles(HANDLERS),
+        body: |_| json!({ "summary": "8 栋屋顶漏水", "party": "residents_committee" }),
+        done: 200,
+    },
+    Known {
+        method: "POST",
+        path: "/api/v1/communities/{community}/issues/{issue}/replies",
+        who: Roles(HANDLERS),
+        body: |_| json!({ "text": "周五上门查看" }),
+        done: 200,
+    },
+    Known {
+        method: "POST",
+        path: "/api/v1/communities/{community}/issues/{issue}/links",
+        who: Roles(HANDLERS),
+        body: |world| json!({ "kind": "poll", "id": world.polls.of("") }),
+        done: 200,
+    },
+    Known {
+        method: "DELETE",
+        path: "/api/v1/communities/{community}/issues/{issue}/replies/{reply}",
+        who: Roles(HANDLERS),
+        body: none,
+        done: 204,
+    },
+    Known { method: "GET", path: "/api/v1/public/communities/{community}/issues", who: Anybody, body: none, done: 200 },
+    Known { method: "POST", path: "/api/v1/public/communities/{community}/issues", who: Anybody, body: |_| leak(), done: 201 },
+    Known { method: "GET", path: "/api/v1/public/communities/{community}/issues/{issue}", who: Anybody, body: none, done: 200 },
+    // The table has only text for a file; the stories about issues add pictures.
+    Known {
+        method: "POST",
+        path: "/api/v1/public/communities/{community}/issues/{issue}/photos",
+        who: Anybody,
+        body: |_| PAPER.into(),
+        done: 415,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/communities/{community}/company-staff",
+        who: Roles(&["chair", "operator", "member", "supervisor", "teller", "auditor"]),
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "DELETE",
+        path: "/api/v1/communities/{community}/company-staff/{account}",
+        who: Roles(&["chair", "operator"]),
+        body: none,
+        done: 204,
+    },
+];
+
+/// In an estate with a roll, polls, claims and nominations, it asks every route that needs a session.
+fn the_property_company_tries_to_see_owners(server: &Server) {
+    let world = World::new(server);
+    let Issues { raised, company, .. } = &world.issues;
+    let ask_estate = || {
+        let (mut answered, mut refused) = (Vec::new(), 0);
+        for route in routes() {
+            if matches!(route.known.who, Anybody) || !route.known.path.contains("{community}") {
+                continue;
+            }
+            let answer = route.complete(request(&world, Some(company), route.known), &route.body(&world)).send();
+            if answer.status == 200 {
+                let owners = [("owner", "张三"), ("raiser's surname", "慕"), ("room", "8-1-601"), ("phone", "1390431")];
+                let text = if route.known.path.ends_with("{picture}") { "" } else { &answer.text };
+                crate::base::privacy::nowhere(&route.place, text, &owners);
+                answered.push(route.place.replace(ISSUES, "…"));
+            } else {
+                assert_eq!(code(&answer), (404, "not_found".into()), "{}", route.place);
+                refused += 1;
+            }
+        }
+        assert!(refused > 150, "{refused}");
+        answered
+    };
+    assert_eq!(ask_estate(), ["GET …"]);
+    assert_eq!(company.get(&world.path(ISSUES)).ok(200)["items"], json!([]));
+
+    assign(&world.people["chair"], raised, "property_company").ok(200);
+    let its_own = ["GET …", "GET …/{issue}", "POST …/{issue}/look", "GET …/{issue}/photos/{picture}", "POST …/{issue}/replies"];
+    assert_eq!(ask_estate(), its_own);
+
+    // What spans all estates does not name this one, apart from the account's own entry.
+    for route in routes().iter().filter(|route| !route.known.path.contains("{community}")) {
+        let ask = || route.complete(request_as(&world, Some(company), route.known, |path| path), &route.body(&world)).send();
+        match route.known.who {
+            Roles(_) => assert_eq!(code(&ask()), (403, "forbidden".into()), "{}", route.place),
+            SignedIn if route.known.method == "GET" => {
+                assert_eq!(ask().text.contains(&world.community), route.known.path == "/api/v1/me", "{}", route.place);
+            }
+            SignedIn | Anybody => {}
+        }
+    }
+}
+
+stories!(the_property_company_tries_to_see_owners);

@@ -1,0 +1,114 @@
+//! The routes of the committee's meetings and of duties; `meetings.rs` has the stories.
+
+use std::cell::RefCell;
+
+use serde_json::{Value, json};
+
+use super::Who::Roles;
+use super::{Known, Who, World, none};
+use crate::governance::meetings::{plan, record, scan, step};
+use crate::governance::terms::day;
+use crate::support::server::{Person, Server};
+
+const READERS: Who = Roles(&["chair", "member", "supervisor"]);
+const WRITERS: Who = Roles(&["chair", "member"]);
+const MEETINGS: &str = "/api/v1/communities/{community}/meetings";
+const MEETING: &str = "/api/v1/communities/{community}/meetings/{meeting}";
+const MINUTES: &str = "/api/v1/communities/{community}/meetings/{meeting}/minutes";
+const SCAN: &str = "/api/v1/communities/{community}/meetings/{meeting}/scans/{file}";
+const TICK: &str = "/api/v1/communities/{community}/duties/{duty}/{subject}/tick";
+
+/// The meeting that is asked for.
+#[derive(Default)]
+pub(super) struct Meetings(RefCell<Value>);
+
+fn needs_minutes(template: &str) -> bool {
+    ["/minutes", "/notice", "/scans"].iter().any(|part| template.contains(&format!("{{meeting}}{part}")))
+}
+
+impl Meetings {
+    /// A new meeting in the state that a route needs.
+    pub(super) fn refresh(&self, server: &Server, chair: &Person<'_>, community: &str, template: &str) {
+        if !template.contains("{meeting}") {
+            return;
+        }
+        let all = format!("/api/v1/communities/{community}/meetings");
+        let mut meeting = chair.post(&all, &plan(&json!(day(server, 0)))).ok(201);
+        let path = format!("{all}/{}", meeting["id"].as_str().unwrap());
+        if template.ends_with("/cancel") {
+            step(chair, &path, "agenda").ok(200);
+        }
+        if needs_minutes(template) {
+            record(chair, &path, 0, &[]).ok(200);
+        }
+        if template == SCAN {
+            meeting = scan(chair, &path).ok(201);
+        }
+        self.0.replace(meeting);
+    }
+
+    pub(super) fn etag(template: &str) -> Option<&'static str> {
+        template.contains("{meeting}").then_some(if needs_minutes(template) { "\"2\"" } else { "\"1\"" })
+    }
+
+    pub(super) fn fill(&self, template: &str) -> String {
+        let meeting = self.0.borrow();
+        let scan = meeting["scans"][0]["id"].as_str().unwrap_or("none");
+        let filled = template.replace("{meeting}/scans/{file}", &format!("{{meeting}}/scans/{scan}"));
+        filled.replace("{meeting}", meeting["id"].as_str().unwrap()).replace("{duty}/{subject}", "file_change/none")
+    }
+}
+
+fn today(world: &World<'_>) -> Value {
+    plan(&json!(day(world.server, 0)))
+}
+
+pub(super) const TABLE: &[Known] = &[
+    Known { method: "GET", path: MEETINGS, who: READERS, body: none, done: 200 },
+    Known { method: "POST", path: MEETINGS, who: WRITERS, body: today, done: 201 },
+    Known { method: "GET", path: "/api/v1/communities/{community}/meetings/attendance", who: READERS, body: none, done: 200 },
+    Known { method: "GET", path: MEETING, who: READERS, body: none, done: 200 },
+    Known { method: "PUT", path: MEETING, who: WRITERS, body: today, done: 200 },
+    Known { method: "DELETE", path: MEETING, who: WRITERS, body: none, done: 204 },
+    Known {
+        method: "POST",
+        path: "/api/v1/communities/{community}/meetings/{meeting}/agenda",
+        who: WRITERS,
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "POST",
+        path: "/api/v1/communities/{community}/meetings/{meeting}/cancel",
+        who: WRITERS,
+        body: |_| json!({ "reason": "改期" }),
+        done: 200,
+    },
+    Known {
+        method: "PUT",
+        path: MINUTES,
+        who: WRITERS,
+        body: |_| json!({ "present": [], "guests": "王书记", "resolutions": [] }),
+        done: 200,
+    },
+    Known { method: "GET", path: MINUTES, who: READERS, body: none, done: 200 },
+    Known {
+        method: "POST",
+        path: "/api/v1/communities/{community}/meetings/{meeting}/notice",
+        who: WRITERS,
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "POST",
+        path: "/api/v1/communities/{community}/meetings/{meeting}/scans",
+        who: WRITERS,
+        body: |_| json!(crate::support::pictures::PAPER),
+        done: 201,
+    },
+    Known { method: "GET", path: SCAN, who: READERS, body: none, done: 200 },
+    Known { method: "DELETE", path: SCAN, who: WRITERS, body: none, done: 204 },
+    // No member has changed.
+    Known { method: "PUT", path: TICK, who: READERS, body: none, done: 404 },
+    Known { method: "DELETE", path: TICK, who: READERS, body: none, done: 404 },
+];

@@ -1,0 +1,51 @@
+//! What an estate keeps between two polls is written on SQLite, and read on PostgreSQL after `yepiao move`.
+
+use super::{World, allowed, routes};
+use crate::support::cluster::Database;
+use crate::support::server::{Server, program};
+
+const COMPARED: [&str; 6] = ["/lists", "/petitions", "/terms", "/meetings", "/board", "/issues"];
+
+/// Drafts and printed sheets have the time of asking. Stored times are compared by `move` itself.
+fn drop_times_of_day(text: &str) -> String {
+    let is_time = |piece: &&str| matches!(piece.as_bytes(), [b'0'..=b'9', b'0'..=b'9', b':', ..]);
+    text.split_inclusive(|sign| !matches!(sign, '0'..='9' | ':' | '.')).filter(|piece| !is_time(piece)).collect()
+}
+
+#[test]
+#[ignore = "needs PostgreSQL"]
+fn lists_petitions_terms_meetings_board_and_issues_read_the_same_after_a_move() {
+    let target = Database::new();
+    let server = Server::of_the_program_with(None, &["--log", "warn"]);
+    let world = World::new(&server);
+    let close = world.path("/api/v1/communities/{community}/lists/{list}/close");
+    world.people["chair"].request("POST", &close).send().ok(200);
+    let known = routes().into_iter().map(|route| route.known).filter(|known| known.method == "GET" && known.done == 200);
+    let requests: Vec<_> = known
+        .filter(|known| COMPARED.iter().any(|part| known.path.contains(part)))
+        // A workbook is compressed, with the time of asking inside.
+        .filter(|known| !known.path.ends_with(".xlsx"))
+        .inspect(|known| world.refresh(known.path))
+        .map(|known| (world.path(known.path), allowed(&world, known).map(|person| format!("Bearer {}", person.token))))
+        .collect();
+    assert!(COMPARED.iter().all(|part| requests.iter().any(|(path, _)| path.contains(part))));
+    let pass = world.petition.1.clone();
+    let read_all = |server: &Server| {
+        Vec::from_iter(requests.iter().map(|(path, token)| {
+            let (name, value) = token.as_ref().map_or(("Yepiao-Secret", &pass), |token| ("Authorization", token));
+            let answer = server.request("GET", path).header(name, value).send();
+            assert_eq!(answer.status, 200, "{path}: {}", answer.text);
+            drop_times_of_day(&answer.text)
+        }))
+    };
+    // A petition shows who has read it, so the first reading differs from all later ones.
+    read_all(&server);
+    let before = read_all(&server);
+    server.kill();
+    program(&["move", "--database", server.database(), "--to", target.url()]).ok();
+
+    let after = read_all(&server.serving(target.url()));
+    for ((path, _), (before, after)) in requests.iter().zip(before.iter().zip(&after)) {
+        assert_eq!(before, after, "{path}");
+    }
+}

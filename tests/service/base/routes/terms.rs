@@ -1,0 +1,93 @@
+//! The routes of the committee's term; `terms.rs` has the stories.
+
+use serde_json::{Value, json};
+
+use super::Who::{Anybody, Roles};
+use super::{Known, Who, World, none};
+use crate::support::server::{Person, Server};
+
+const KEEPERS: Who = Roles(&["chair", "supervisor"]);
+
+/// Three of five seats are taken. Nobody is on the roll, so its changes leave the term alone.
+fn committee(server: &Server) -> Value {
+    let members = json!([{ "name": "周五", "office": "director" }, { "name": "吴八" }, { "name": "赵六" }]);
+    json!({ "starts_on": crate::governance::terms::day(server, -30), "ends_on": crate::governance::terms::day(server, 1000), "seats": 5, "members": members })
+}
+
+pub(super) fn enter(server: &Server, chair: &Person<'_>, community: &str) -> Value {
+    chair.post(&format!("/api/v1/communities/{community}/terms"), &committee(server)).ok(201)
+}
+
+fn member(world: &World<'_>, position: usize) -> Value {
+    world.term["members"][position]["id"].clone()
+}
+
+/// It comes last, because its last route replaces the term.
+pub(super) const TABLE: &[Known] = &[
+    Known { method: "GET", path: "/api/v1/public/communities/{community}/terms/current", who: Anybody, body: none, done: 200 },
+    Known {
+        method: "GET",
+        path: "/api/v1/communities/{community}/terms",
+        who: Roles(&["chair", "member", "supervisor"]),
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "PUT",
+        path: "/api/v1/communities/{community}/terms/{term}",
+        who: KEEPERS,
+        body: |world| json!({ "starts_on": world.term["starts_on"], "ends_on": world.term["ends_on"], "director": member(world, 1) }),
+        done: 200,
+    },
+    Known {
+        method: "PUT",
+        path: "/api/v1/communities/{community}/terms/{term}/members/{member}",
+        who: KEEPERS,
+        body: |_| json!({ "name": "周武" }),
+        done: 200,
+    },
+    Known {
+        method: "POST",
+        path: "/api/v1/communities/{community}/terms/{term}/members",
+        who: KEEPERS,
+        body: |_| json!({ "name": "孙七" }),
+        done: 201,
+    },
+    Known {
+        method: "POST",
+        path: "/api/v1/communities/{community}/terms/{term}/events",
+        who: KEEPERS,
+        body: |world| json!({ "kind": "resigned", "member": member(world, 2) }),
+        done: 201,
+    },
+    Known {
+        method: "DELETE",
+        path: "/api/v1/communities/{community}/terms/{term}/events/{event}",
+        who: KEEPERS,
+        body: none,
+        done: 404,
+    },
+    Known {
+        method: "POST",
+        path: "/api/v1/communities/{community}/terms/{term}/invitations",
+        who: KEEPERS,
+        body: |world| json!({ "member": member(world, 0) }),
+        done: 201,
+    },
+    // The director has no account.
+    Known { method: "POST", path: "/api/v1/communities/{community}/terms/{term}/hand-over", who: KEEPERS, body: none, done: 409 },
+    Known {
+        method: "POST",
+        path: "/api/v1/communities/{community}/terms/{term}/polls",
+        who: Roles(&["chair", "member"]),
+        body: |world| json!({ "purpose": "recall", "recalls": [{ "member": member(world, 0) }] }),
+        done: 201,
+    },
+    Known {
+        method: "POST",
+        path: "/api/v1/communities/{community}/terms",
+        who: KEEPERS,
+        body: |world| committee(world.server),
+        done: 201,
+    },
+];

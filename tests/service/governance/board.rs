@@ -1,0 +1,158 @@
+//! The estate's page and its board. `extent.rs` posts the final shares of a repair.
+
+use serde_json::{Value, json};
+use yepiao::crypto::hash::Digest;
+
+use crate::stories;
+use crate::support::server::{Answer, Server};
+use crate::upkeep::retention::{wait_days, wait_for};
+use crate::voting::annexes::{attach, pdf};
+use crate::voting::notices::frozen;
+use crate::voting::polls::{ROLL, Stage, matter};
+
+fn text(value: &Value) -> &str {
+    value.as_str().unwrap()
+}
+
+/// The public path of a community's path.
+fn to_public(community: &str) -> String {
+    community.replace("/v1/", "/v1/public/")
+}
+
+fn post(stage: &Stage<'_>, entry: &Value) -> Answer {
+    stage.chair.post(&format!("{}/board", stage.community), entry)
+}
+
+fn assert_refused(answer: &Answer, pointer: &str, advice: &str) {
+    let problem = answer.problem(422, "field_invalid");
+    assert_eq!(problem["errors"][0]["pointer"], pointer, "{problem}");
+    assert!(answer.text.contains(advice), "{problem}");
+}
+
+fn every_estate_has_a_page_with_its_polls_and_notices_newest_first(server: &Server) {
+    let stage = Stage::new(server, &[matter("是否续聘")]);
+    let public = to_public(&stage.community);
+    let estate = server.get(&public).ok(200);
+    assert_eq!((&estate["polls"], estate.get("owners")), (&json!([]), None));
+
+    let first = post(&stage, &json!({ "kind": "notice", "title": "停水<通知>", "text": "明天\t停水。\r\n请储水。" })).ok(201);
+    server.wait(60);
+    let (_, notice) = frozen(&stage.chair, &stage.poll, &json!(["北门"]));
+    server.wait(60);
+    stage.publishes(ROLL);
+    let contract = post(&stage, &json!({ "kind": "contract", "title": "物业合同", "text": "已签订。" })).ok(201);
+    let correction = json!({ "kind": "notice", "title": "停水改期", "text": "改为后天。", "corrects": first["id"] });
+    let second = post(&stage, &correction).ok(201);
+    assert_refused(&post(&stage, &correction), "/corrects", "");
+
+    let (mut lines, mut query) = (Vec::new(), String::new());
+    loop {
+        let page = server.get(&format!("{public}/board?limit=1{query}")).ok(200);
+        lines.push(page["items"][0].clone());
+        let Some(next) = page["next"].as_str() else { break };
+        query = format!("&cursor={next}");
+    }
+    let digests: Vec<&Value> = lines.iter().map(|line| &line["digest"]).collect();
+    assert_eq!(digests, [&second, &contract, &notice, &first].map(|posted| &posted["digest"]));
+    assert_eq!((text(&lines[2]["poll"]), &lines[3]["corrected"]), (stage.id.as_str(), &json!(true)));
+    assert!(text(&lines[2]["title"]).contains("筹备组"));
+    assert_eq!(server.get(&format!("{public}/board?kind=contract")).ok(200)["items"], json!([lines[1]]));
+    let estate = server.get(&public).ok(200);
+    assert_eq!(estate["polls"][0]["state"], "roll_published");
+    assert!(estate["owners"].as_u64().unwrap() > 0);
+
+    let entry = format!("{public}/board/{}", text(&first["id"]));
+    let shown = server.get(&entry).ok(200);
+    assert_eq!((&shown["corrected_by"], text(&shown["content"]["text"])), (&second["id"], "明天 停水。\n请储水。"));
+    assert_eq!(Digest::of(&server.get(&format!("{entry}/frozen")).bytes).to_string(), text(&first["digest"]));
+    let printed = server.get(&format!("{entry}/print")).text;
+    for words in ["停水&lt;通知&gt;", "已有更正", "业主委员会", &text(&first["digest"])[..8]] {
+        assert!(printed.contains(words), "{words}");
+    }
+    let poster = stage.chair.get(&format!("{}/board/poster", stage.community)).text;
+    assert!(poster.contains(&format!("/e/{}", text(&estate["id"]))) && poster.contains("<svg"));
+
+    let rehearsal = stage.chair.post(&format!("{}/rehearsal", stage.community), &json!({})).ok(201);
+    for path in ["", "/board"] {
+        server.get(&format!("/api/v1/public/communities/{}{path}", text(&rehearsal["id"]))).problem(404, "not_found");
+    }
+    let listed = server.get("/api/v1/public/communities").ok(200);
+    assert_eq!(listed["items"], json!([{ "id": estate["id"], "name": estate["name"], "address": estate["address"] }]));
+
+    for _ in 3..50 {
+        post(&stage, &json!({ "kind": "notice", "title": "通知", "text": "又一份。" })).ok(201);
+    }
+    post(&stage, &json!({ "kind": "notice", "title": "通知", "text": "又一份。" })).problem(409, "board_day_full");
+}
+
+fn accounts_add_up_and_continue_each_other(server: &Server) {
+    let stage = Stage::new(server, &[matter("是否续聘")]);
+    assert_eq!(stage.chair.get(&format!("{}/board/defaults", stage.community)).ok(200)["signer"], "preparatory_group");
+    let details = attach(&stage.chair, &stage.community, "明细", &pdf("明细"));
+    let accounts = |from: &str, until: &str, [opening, income, spent, closing]: [u64; 4]| {
+        json!({ "kind": "accounts", "title": "公共收益", "period": { "from": from, "until": until }, "annexes": [details],
+            "accounts": { "opening": opening, "income": income, "spent": spent, "closing": closing } })
+    };
+    let spring = |figures| accounts("2025-01-01", "2025-03-31", figures);
+    let summer = |figures| accounts("2025-04-01", "2025-06-30", figures);
+    let example = [1_200_000, 850_000, 430_000, 1_620_000];
+    assert_refused(&post(&stage, &spring([1_200_000, 850_000, 430_000, 1_620_001])), "/accounts/closing", "16,200.00");
+    let mut without_file = spring(example);
+    without_file["annexes"] = json!([]);
+    assert_refused(&post(&stage, &without_file), "/annexes", "");
+    let first = post(&stage, &spring(example)).ok(201);
+    assert_refused(&post(&stage, &spring(example)), "/period/from", "");
+    assert_refused(&post(&stage, &summer(example)), "/accounts/opening", "16,200.00");
+    let second = post(&stage, &summer([1_620_000, 100, 0, 1_620_100])).ok(201);
+
+    let mut correction = spring([1_200_000, 850_000, 440_000, 1_610_000]);
+    correction["corrects"] = first["id"].clone();
+    post(&stage, &correction).ok(201);
+    let public = to_public(&stage.community);
+    let entry = format!("{public}/board/{}", text(&second["id"]));
+    assert_eq!(server.get(&entry).ok(200)["content"]["previous_closing"], 1_610_000);
+    assert!(server.get(&format!("{entry}/print")).text.contains("期末余额：16,201.00 元"));
+    let last = &server.get(&public).ok(200)["last_accounts"];
+    assert_eq!((&last["entry"], &last["accounts"]["closing"]), (&second["id"], &json!(1_620_100)));
+}
+
+fn personal_data_are_taken_down_and_other_files_are_kept(server: &Server) {
+    let mut stage = Stage::new(server, &[matter("是否续聘")]);
+    let files = ["kept", "mistake"].map(|name| attach(&stage.chair, &stage.community, name, &pdf(name)));
+    let entries = files.each_ref().map(|file| {
+        let entry = json!({ "kind": "contract", "title": "张三丰的合同", "text": "电话 13904310001", "annexes": [file] });
+        format!("/board/{}", text(&post(&stage, &entry).ok(201)["id"]))
+    });
+    let (community, public) = (stage.community.clone(), to_public(&stage.community));
+    let open = |entry: usize, file: usize| {
+        server.get(&format!("{public}{}/annexes/{}", entries[entry], text(&files[file]["sha256"]))).status
+    };
+    assert_eq!([open(0, 0), open(1, 1), open(0, 1)], [200, 200, 404]);
+
+    let take_down = |entry: usize| format!("{community}{}/take-down", entries[entry]);
+    let left = stage.chair.post(&take_down(1), &json!({ "only_files": true })).ok(200);
+    assert_eq!((text(&left["state"]), &left["content"]["annexes"], open(1, 1)), ("files_taken_down", &json!([]), 404));
+    wait_days(server, &mut stage.chair, 8);
+    let stored = format!("{community}/annexes/{}", text(&files[1]["sha256"]));
+    wait_for("the file is deleted", || stage.chair.get(&stored).status == 404);
+    assert_eq!(open(0, 0), 200);
+
+    for (index, entry) in entries.iter().enumerate() {
+        stage.chair.post(&take_down(index), &json!({ "only_files": false })).ok(200);
+        let left = server.get(&format!("{public}{entry}")).ok(200);
+        assert_eq!((text(&left["state"]), &left["number"], left.get("content")), ("taken_down", &json!(index + 1), None));
+        for part in ["frozen", "print"] {
+            server.get(&format!("{public}{entry}/{part}")).problem(404, "not_found");
+        }
+    }
+    let (lines, log) =
+        (server.get(&format!("{public}/board")).text, stage.chair.get(&format!("{community}/audit?limit=200")).text);
+    assert_eq!((lines.matches("taken_down").count(), log.matches("\"board.taken_down\"").count()), (2, 3));
+    assert!(!lines.contains("张三丰") && !log.contains("张三丰"));
+}
+
+stories!(
+    every_estate_has_a_page_with_its_polls_and_notices_newest_first,
+    accounts_add_up_and_continue_each_other,
+    personal_data_are_taken_down_and_other_files_are_kept,
+);

@@ -1,0 +1,250 @@
+//! The estate's issues (议事厅), the property company, and objections to a named list. `routes/issues.rs` has the company on every route.
+
+use serde_json::{Value, json};
+
+use crate::base::privacy::nowhere;
+use crate::stories;
+use crate::support::pictures::{GPS, contains, photo};
+use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
+use crate::upkeep::retention::{wait_days, wait_for};
+
+const NAME: &str = "慕容晓月";
+const ROOM: &str = "8-1-601";
+const PHONE: &str = "13904319911";
+
+pub(crate) fn leak() -> Value {
+    json!({ "name": NAME, "room": ROOM, "contact": PHONE, "text": format!("我是{NAME}，卧室顶上一下雨就滴水，电话{PHONE}") })
+}
+
+fn with(mut body: Value, field: &str, value: Value) -> Value {
+    body[field] = value;
+    body
+}
+
+/// An issue, with its addresses for the staff and for the public.
+pub(crate) struct Raised {
+    pub(crate) path: String,
+    pub(crate) public: String,
+    pub(crate) secret: String,
+}
+
+impl Raised {
+    pub(crate) fn new(server: &Server, community: &str, body: &Value) -> Self {
+        let made = server.post(&format!("/api/v1/public/communities/{community}/issues"), body).ok(201);
+        let rest = format!("communities/{community}/issues/{}", made["number"]);
+        Self {
+            path: format!("/api/v1/{rest}"),
+            public: format!("/api/v1/public/{rest}"),
+            secret: made["secret"].as_str().unwrap().to_owned(),
+        }
+    }
+
+    pub(crate) fn add_photo(&self, server: &Server, width: u32) -> Answer {
+        let request = server.request("POST", &format!("{}/photos", self.public)).header("Yepiao-Secret", &self.secret);
+        request.raw("application/octet-stream", &photo(width, 40)).send()
+    }
+
+    pub(crate) fn look(&self, person: &Person<'_>) -> Answer {
+        person.request("POST", &format!("{}/look", self.path)).send()
+    }
+
+    fn reply(&self, person: &Person<'_>, body: &Value) -> Answer {
+        person.post(&format!("{}/replies", self.path), body)
+    }
+}
+
+pub(crate) fn assign(person: &Person<'_>, issue: &Raised, party: &str) -> Answer {
+    let body = json!({ "summary": "8 栋屋顶漏水", "party": party });
+    person.put(&format!("{}/assignment", issue.path), &person.get(&issue.path).etag(), &body)
+}
+
+/// How many issues 今天 shows as overdue, new and open.
+fn count_tasks(person: &Person<'_>) -> [i64; 3] {
+    let work = person.get("/api/v1/work").ok(200);
+    let tasks = work["communities"][0]["tasks"].as_array().unwrap();
+    ["issues_overdue", "issues_new", "issues_open"]
+        .map(|kind| tasks.iter().find(|task| task["kind"] == kind).map_or(0, |task| task["count"].as_i64().unwrap()))
+}
+
+fn found_estate(server: &Server) -> (String, Person<'_>) {
+    let operator = server.operator();
+    let community = operator.founds("湖光小区");
+    let chair = operator.brings(&community, "chair");
+    (community, chair)
+}
+
+fn a_leak_is_raised_assigned_overdue_and_answered(server: &Server) {
+    let (community, mut chair) = found_estate(server);
+    let mut company = chair.brings(&community, "property_company");
+    let all = format!("/api/v1/public/communities/{community}/issues");
+    let refused = server.post(&all, &with(with(leak(), "text", json!(" ")), "name", json!("")));
+    assert!(refused.status == 422 && refused.text.contains("/text") && refused.text.contains("/name"), "{}", refused.text);
+    server.post(&all, &with(leak(), "shares", json!(["everything"]))).problem(422, "field_invalid");
+
+    let body = with(leak(), "shares", json!(["room"]));
+    let first = Raised::new(server, &community, &body);
+    let issue = Raised::new(server, &community, &body);
+    assert_eq!(first.path, issue.path, "sent twice");
+    first.add_photo(server, 60).problem(404, "not_found");
+    for width in [60, 60, 70, 80] {
+        issue.add_photo(server, width).ok(204);
+    }
+    assert!(issue.add_photo(server, 90).text.contains("files_full"));
+
+    let today = server.now().to_zoned(jiff::tz::TimeZone::fixed(jiff::tz::offset(8))).date();
+    let shown = server.get(&issue.public).ok(200);
+    assert_eq!((&shown["state"], &shown["due"]), (&json!("new"), &json!((today + jiff::Span::new().days(10)).to_string())));
+    assert_eq!(server.get(&all).ok(200), json!({ "items": [], "count": { "open": 1, "waiting": 1, "closed": 0 } }));
+    assert_eq!(count_tasks(&chair), [0, 1, 0]);
+    issue.reply(&chair, &json!({ "text": "收到" })).problem(409, "issue_not_assigned");
+    issue.look(&company).problem(404, "not_found");
+
+    let late = json!({ "summary": "漏水", "party": "property_company", "due": "2001-01-01" });
+    assert_eq!(chair.put(&format!("{}/assignment", issue.path), "\"1\"", &late).status, 422);
+    assert_eq!(assign(&chair, &issue, "property_company").ok(200)["name"], "慕**");
+    let whole = issue.look(&chair).ok(200);
+    assert_eq!(whole["contact"], PHONE);
+    assert_eq!(whole["disclosure_due"]["day"], (today + jiff::Span::new().days(7)).to_string());
+    let seen = issue.look(&company).ok(200);
+    let expected = ["", ROOM, "", "我是***，卧室顶上一下雨就滴水，电话***"];
+    assert_eq!(["name", "room", "contact", "text"].map(|field| seen[field].as_str().unwrap()), expected);
+    let picture = format!("{}/photos/{}", issue.path, seen["photos"][2].as_str().unwrap());
+    let stored = company.get(&picture);
+    assert!(stored.status == 200 && !contains(&stored.bytes, GPS.as_bytes()));
+    issue.reply(&company, &json!({ "text": "不归我们管", "party": "owners_committee" })).problem(403, "forbidden");
+    issue.reply(&company, &json!({ "text": "已去过顶楼东户" })).ok(200);
+    chair.request("DELETE", &format!("{}/replies/1", issue.path)).send().ok(204);
+    chair.request("DELETE", &format!("{}/replies/2", issue.path)).send().problem(404, "not_found");
+    issue.reply(&chair, &json!({ "text": "材料已订" })).ok(200);
+
+    // The tenth day is still in time.
+    wait_days(server, &mut chair, 10);
+    assert_eq!((count_tasks(&chair), &server.get(&issue.public).ok(200)["overdue"]), ([0, 0, 1], &json!(false)));
+    wait_days(server, &mut chair, 1);
+    assert_eq!((count_tasks(&chair), &server.get(&issue.public).ok(200)["overdue"]), ([1, 0, 1], &json!(true)));
+
+    company = server.signs_in(&company.login, PASSWORD);
+    issue.reply(&company, &json!({ "text": "已修好", "closes": true })).ok(200);
+    for answer in [issue.look(&company), company.get(&picture), issue.reply(&company, &json!({ "text": "再说一句" }))] {
+        answer.problem(409, "issue_closed");
+    }
+    let listed = server.get(&all);
+    let shown = &listed.ok(200)["items"][0];
+    assert_eq!((&shown["state"], &shown["overdue"], count_tasks(&chair)), (&json!("closed"), &json!(false), [0; 3]));
+    let replies: Vec<_> = shown["replies"].as_array().unwrap().iter().map(|one| json!([one["text"], one["relayed"]])).collect();
+    assert_eq!(json!(replies), json!([[null, false], ["材料已订", true], ["已修好", false]]));
+    let sealed = [("name", NAME), ("room", ROOM), ("phone", PHONE), ("text", "卧室顶上"), ("secret", issue.secret.as_str())];
+    nowhere("the public list", &listed.text, &sealed);
+    nowhere("the public list", &listed.text, &[("surname", "慕")]);
+    let audit = chair.get(&format!("/api/v1/communities/{community}/audit?limit=200")).text;
+    assert_eq!(audit.matches("\"looked.issue\"").count(), 3);
+    nowhere("the audit log", &audit, &sealed);
+    nowhere("the database", &server.stolen().unwrap_or_default(), &sealed);
+
+    let reopened = issue.reply(&chair, &json!({ "text": "又漏了，请物业再看", "party": "owners_committee" })).ok(200);
+    assert_eq!(reopened["state"], "open");
+    issue.look(&company).ok(200);
+}
+
+fn the_chair_appoints_and_removes_the_company(server: &Server) {
+    let operator = server.operator();
+    let [community, other] = ["湖光小区", "南湖小区"].map(|name| operator.founds(name));
+    let chair = operator.brings(&community, "chair");
+    let estate = format!("/api/v1/communities/{community}");
+    let link = chair.invites(&community, "property_company");
+    assert_eq!(server.post("/api/v1/invitations/look", &json!({ "secret": link })).ok(200)["role"], "property_company");
+    let company = server.accepts(&link);
+    let me = company.get("/api/v1/me").ok(200);
+    assert_eq!((&me["roles"], &me["company_of"]), (&json!([]), &json!([{ "community": community, "name": "湖光小区" }])));
+    assert_eq!(chair.get(&format!("{estate}/company-staff")).ok(200)["items"][0]["account"], json!(company.id));
+
+    let join = |person: &Person<'_>, link: String| person.post("/api/v1/invitations/join", &json!({ "secret": link }));
+    assert!(join(&company, chair.invites(&community, "property_company")).text.contains("role_held"));
+    let canvasser = chair.brings(&community, "canvasser");
+    for (person, role) in [(&company, "canvasser"), (&canvasser, "property_company")] {
+        assert!(join(person, chair.invites(&community, role)).text.contains("conflict_of_interest"), "{role}");
+    }
+
+    // A link for a new password would hand the chair another estate's issues once the account serves that one too.
+    let reset = || chair.request("POST", &format!("{estate}/staff/{}/reset", company.id)).send();
+    let earlier = secret(reset().ok(201)["link"].as_str().unwrap());
+    join(&company, operator.invites(&other, "property_company")).ok(204);
+    reset().problem(403, "not_superior");
+    assert_eq!(server.post("/api/v1/invitations/look", &json!({ "secret": earlier })).ok(200)["state"], "withdrawn");
+
+    let issue = Raised::new(server, &community, &leak());
+    assign(&chair, &issue, "property_company").ok(200);
+    let look = || company.request("POST", &format!("{}/look", issue.path)).header("Idempotency-Key", "again").send();
+    look().ok(200);
+    chair.request("DELETE", &format!("{estate}/company-staff/{}", company.id)).send().ok(204);
+    look().problem(404, "not_found");
+    company.get(&format!("{estate}/issues")).problem(404, "not_found");
+}
+
+fn an_issue_leads_to_a_survey_to_which_anybody_can_object(server: &Server) {
+    let (community, mut chair) = found_estate(server);
+    chair.takes(&community, "楼栋,单元,房号,专有面积,权利人姓名,证件号码\n1,1,101,89.56,张三,990104194702218134\n".as_bytes());
+    let (estate, all) = (format!("/api/v1/communities/{community}"), format!("/api/v1/public/communities/{community}/issues"));
+    let issue = Raised::new(server, &community, &leak());
+    let survey =
+        json!({ "purpose": "opinion", "title": "屋顶怎么修", "questions": [{ "text": "怎么修", "options": ["补", "翻新"] }] });
+    let list = chair.post(&format!("{estate}/lists"), &survey).ok(201)["id"].as_str().unwrap().to_owned();
+    let link = |kind: &str| chair.post(&format!("{}/links", issue.path), &json!({ "kind": kind, "id": list }));
+    link("list").problem(409, "issue_not_assigned");
+    assign(&chair, &issue, "owners_committee").ok(200);
+    assert_eq!([link("poll").status, link("meeting").status, link("list").status, link("list").status], [422, 422, 200, 200]);
+    let links = || server.get(&issue.public).ok(200)["links"].clone();
+    assert_eq!(links(), json!([{ "kind": "list", "id": list, "stage": "preparing" }]));
+    let objecting = with(leak(), "list", json!(list));
+    server.post(&all, &objecting).problem(404, "not_found");
+    let path = format!("{estate}/lists/{list}");
+    chair.request("POST", &format!("{path}/publish")).header("If-Match", &chair.get(&path).etag()).send().ok(200);
+    assert_eq!(links()[0]["stage"], "running");
+
+    // The objector's flat is not even on the roll.
+    let objection = Raised::new(server, &community, &objecting);
+    let count = |query: &str| server.get(&format!("{all}{query}")).ok(200)["count"].clone();
+    let of_list = format!("?list={list}");
+    assert_eq!(count(&of_list), json!({ "open": 1, "waiting": 1, "closed": 0 }));
+    assert_eq!(count(""), json!({ "open": 1, "waiting": 0, "closed": 0 }));
+    assert_eq!(server.get(&format!("{all}?list=%00")).status / 100, 4);
+    assert_eq!(assign(&chair, &objection, "property_company").status, 422);
+    assign(&chair, &objection, "residents_committee").ok(200);
+    objection.reply(&chair, &json!({ "text": "下周调解" })).ok(200);
+    wait_days(server, &mut chair, 11);
+    assert_eq!((count_tasks(&chair), &count(&of_list)["open"]), ([1, 0, 1], &json!(1)), "answered, and still unresolved");
+    objection.reply(&chair, &json!({ "text": "双方已达成一致", "closes": true })).ok(200);
+    assert_eq!(count(&of_list), json!({ "open": 0, "waiting": 0, "closed": 1 }));
+    let first = chair.get(&format!("{estate}/issues?limit=1")).ok(200);
+    let second = chair.get(&format!("{estate}/issues?limit=1&cursor={}", first["next"].as_str().unwrap())).ok(200);
+    assert_eq!([&first["items"][0]["number"], &second["items"][0]["number"]], [2, 1]);
+}
+
+fn what_is_sealed_of_an_issue_is_erased_after_three_years(server: &Server) {
+    let (community, mut chair) = found_estate(server);
+    let issue = Raised::new(server, &community, &leak());
+    issue.add_photo(server, 60).ok(204);
+    assign(&chair, &issue, "owners_committee").ok(200);
+    issue.reply(&chair, &json!({ "text": "已修好", "closes": true })).ok(200);
+    wait_days(server, &mut chair, 3 * 365 - 10);
+    let upcoming = chair.get(&format!("/api/v1/communities/{community}/retention")).ok(200)["upcoming"].clone();
+    assert_eq!((&upcoming[0]["kind"], &issue.look(&chair).ok(200)["name"]), (&json!("issue"), &json!(NAME)));
+    let hold = format!("/api/v1/communities/{community}/retention/hold");
+    chair.post(&hold, &json!({ "reason": "业主已起诉" })).ok(204);
+    wait_days(server, &mut chair, 60);
+    chair.request("DELETE", &hold).send().ok(204);
+    assert_eq!(issue.look(&chair).ok(200)["name"], NAME, "a dispute keeps it, and 30 days more");
+    wait_days(server, &mut chair, 32);
+    wait_for("the issue is erased", || chair.get(&issue.path).ok(200)["name"] == "**");
+    let left = issue.look(&chair);
+    nowhere("what is left", &left.text, &[("name", NAME), ("room", ROOM), ("phone", PHONE), ("text", "卧室顶上")]);
+    assert_eq!(left.ok(200)["photos"], json!([]));
+    assert_eq!(server.get(&issue.public).ok(200)["replies"][0]["text"], "已修好");
+}
+
+stories!(
+    a_leak_is_raised_assigned_overdue_and_answered,
+    the_chair_appoints_and_removes_the_company,
+    an_issue_leads_to_a_survey_to_which_anybody_can_object,
+    what_is_sealed_of_an_issue_is_erased_after_three_years
+);

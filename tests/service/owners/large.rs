@@ -1,0 +1,152 @@
+//! Estates with thousands of flats: nobody waits long for somebody else's work, and nobody sees half of it.
+
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::{Duration, Instant};
+
+use diesel::Connection as _;
+use diesel::connection::SimpleConnection as _;
+use serde_json::{Value, json};
+
+use crate::stories;
+use crate::support::server::{PASSWORD, Person, Server};
+use crate::voting::casting::size::estate;
+use crate::voting::opening::Announced;
+
+/// Runs statements behind the service's back.
+pub(crate) fn execute(server: &Server, statements: &str) {
+    match server.database().strip_prefix("sqlite:") {
+        Some(path) => {
+            let mut connection = diesel::SqliteConnection::establish(path).unwrap();
+            connection.batch_execute(&format!("PRAGMA busy_timeout = 10000; BEGIN IMMEDIATE; {statements} COMMIT;")).unwrap();
+        }
+        None => {
+            let mut connection = diesel::PgConnection::establish(server.database()).unwrap();
+            connection.batch_execute(&format!("BEGIN; {statements} COMMIT;")).unwrap();
+        }
+    }
+}
+
+/// The number of flats on the roll, as its buildings have them.
+fn flats(person: &Person<'_>, community: &str) -> u64 {
+    let buildings = person.get(&format!("/api/v1/communities/{community}/roll/buildings")).ok(200);
+    buildings["items"].as_array().unwrap().iter().map(|building| building["units"].as_u64().unwrap()).sum()
+}
+
+fn a_large_roll_is_seen_whole_or_not_at_all(server: &Server) {
+    let operator = server.operator();
+    let community = operator.founds("湖光小区");
+    let chair = operator.brings(&community, "chair");
+    let member = operator.brings(&community, "member");
+    chair.takes(&community, estate(10).as_bytes());
+    let import = chair.uploads(&community, estate(3000).as_bytes());
+    let done = AtomicBool::new(false);
+    std::thread::scope(|scope| {
+        scope.spawn(|| {
+            let taken = chair.request("POST", &format!("{import}/take")).header("If-Match", "\"1\"").json(&json!({})).send();
+            done.store(true, Ordering::SeqCst);
+            assert_eq!(taken.ok(201)["version"]["residential"], 3000);
+        });
+        while !done.load(Ordering::SeqCst) {
+            let seen = flats(&member, &community);
+            assert!(matches!(seen, 10 | 3000), "{seen}");
+        }
+    });
+    assert_eq!(flats(&member, &community), 3000);
+    // One of the last flats, and the phone of its owner.
+    let found = chair.get(&format!("/api/v1/communities/{community}/roll/units?q=13-2-2902")).ok(200);
+    let unit = format!("/api/v1/communities/{community}/roll/units/{}/look", found["items"][0]["id"].as_str().unwrap());
+    let owners = chair.post(&unit, &json!({ "purpose": "call" })).ok(200)["owners"].clone();
+    assert_eq!(owners[0]["phones"], json!(["13804312398"]), "{owners}");
+    // Opening a version compares its digests.
+    let versions = format!("/api/v1/communities/{community}/roll/versions");
+    let newest = chair.get(&versions).ok(200)["items"][0]["id"].as_str().unwrap().to_owned();
+    assert_eq!(chair.get(&format!("{versions}/{newest}/changes")).ok(200)["items"].as_array().unwrap().len(), 50);
+}
+
+fn a_roll_that_was_half_written_is_taken_back(server: &Server) {
+    let operator = server.operator();
+    let community = operator.founds("湖光小区");
+    let chair = operator.brings(&community, "chair");
+    let before = chair.takes(&community, estate(300).as_bytes());
+    // What a power cut leaves: a version that ends some flats and adds one.
+    let columns = "community_id, 2, origin, reason, parking_as_area, totals, salt, digest, masked_digest, made_by, 0";
+    execute(server, &format!("
+            INSERT INTO rolls (id, community_id, number, origin, reason, parking_as_area, totals, salt, digest, masked_digest, made_by, made_at, complete)
+                SELECT 'half', {columns}, FALSE FROM rolls WHERE community_id = '{community}';
+            UPDATE roll_units SET until = 2 WHERE community_id = '{community}' AND building = '1';
+            INSERT INTO roll_units (id, community_id, place, building, stair, room, since, until, content)
+                SELECT 'new', community_id, 'zz', building, stair, 'zz', 2, NULL, content FROM roll_units WHERE community_id = '{community}' LIMIT 1;"));
+    assert_eq!(flats(&chair, &community), 300);
+    let import = chair.uploads(&community, estate(301).as_bytes());
+    let take = || chair.request("POST", &format!("{import}/take")).header("If-Match", "\"1\"").json(&json!({})).send();
+    let begun = Instant::now();
+    let mut taken = take();
+    while taken.status == 503 && begun.elapsed() < Duration::from_secs(30) {
+        assert!(taken.header("retry-after").is_some());
+        std::thread::sleep(Duration::from_millis(200));
+        taken = take();
+    }
+    assert_eq!((&taken.ok(201)["version"]["number"], flats(&chair, &community)), (&json!(2), 301));
+    let path = format!("/api/v1/communities/{community}/roll/versions/{}", before["id"].as_str().unwrap());
+    assert_eq!(chair.get(&path).ok(200)["digest"], before["digest"]);
+}
+
+fn many_voters_are_frozen_together(server: &Server) {
+    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let poll = Announced::asking(server, &estate(1500), &items);
+    let made = json!({ "made_by": "authority" });
+    let freeze =
+        || poll.chair.request("POST", &format!("{}/voters", poll.path)).header("Idempotency-Key", "k").json(&made).send();
+    let frozen = freeze().ok(201);
+    // Every fifth flat belongs to a neighbour.
+    assert_eq!((&frozen["voters"], &frozen["waiting"]), (&json!(1200), &json!(1200)));
+    assert_eq!(freeze().ok(201), frozen, "the stored reply");
+    poll.chair.post(&format!("{}/voters", poll.path), &made).problem(409, "voters_frozen");
+    let list = |query: &str| poll.chair.get(&format!("{}/slips/deliveries/list?{query}", poll.path)).ok(200);
+    let all: Value = list("limit=200&building=5");
+    assert_eq!(all["items"].as_array().unwrap().len(), 192);
+    assert!(all["items"].as_array().unwrap().iter().all(|slip| slip["state"] == "waiting" && slip["building"] == "5"));
+    assert!(all["next"].is_null());
+    let stairs = poll.chair.get(&format!("{}/slips/deliveries", poll.path)).ok(200)["stairs"].clone();
+    let waiting: u64 = stairs.as_array().unwrap().iter().map(|stair| stair["waiting"].as_u64().unwrap()).sum();
+    assert_eq!(waiting, 1200);
+}
+
+stories!(a_large_roll_is_seen_whole_or_not_at_all, a_roll_that_was_half_written_is_taken_back, many_voters_are_frozen_together);
+
+/// Somebody else has the database for longer than anybody should wait.
+#[test]
+fn who_would_wait_too_long_is_told_when_to_try_again() {
+    let first = Server::on_sqlite();
+    let server = first.beside_with_real_clock();
+    let operator = server.signs_in(&first.operator().login, PASSWORD);
+    let path = server.database().strip_prefix("sqlite:").unwrap();
+    let mut other = diesel::SqliteConnection::establish(path).unwrap();
+    other.batch_execute("PRAGMA busy_timeout = 10000; BEGIN IMMEDIATE").unwrap();
+    let begun = Instant::now();
+    let refused = server.try_sign_in(&operator.login, PASSWORD);
+    // Only a debug build, or a service whose clock can be set, waits ten seconds.
+    assert!(cfg!(debug_assertions) || begun.elapsed() < Duration::from_secs(10));
+    refused.problem(503, "busy");
+    assert!(refused.header("retry-after").unwrap().parse::<u32>().unwrap() > 0);
+    // Who only reads does not notice.
+    operator.get("/api/v1/communities").ok(200);
+    other.batch_execute("COMMIT").unwrap();
+    server.signs_in(&operator.login, PASSWORD);
+}
+
+#[test]
+#[ignore = "needs a release build"]
+fn a_poll_with_more_voters_than_a_record_holds_is_refused_at_its_first_step() {
+    let server = Server::of_the_program_with(None, &["--log", "warn"]);
+    let operator = server.operator();
+    let community = operator.founds("湖光小区");
+    let chair = operator.brings(&community, "chair");
+    // Five flats have four owners.
+    let version = chair.takes(&community, estate(62_505).as_bytes())["id"].clone();
+    let polls = format!("/api/v1/communities/{community}/polls");
+    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let poll = chair.post(&polls, &json!({ "title": "业主大会", "items": items })).ok(201);
+    let step = chair.request("POST", &format!("{polls}/{}/publish-roll", poll["id"].as_str().unwrap()));
+    step.header("If-Match", "\"1\"").json(&json!({ "roll_version": version })).send().problem(409, "poll_too_large");
+}

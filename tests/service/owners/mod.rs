@@ -1,0 +1,11 @@
+//! Tests of the roll of owners, their claims, and the messages to their phones.
+
+pub(crate) mod claims;
+pub(crate) mod decisions;
+pub(crate) mod large;
+pub(crate) mod messages;
+pub(crate) mod one_roll;
+pub(crate) mod rolls;
+pub(crate) mod rolls_brought;
+pub(crate) mod rolls_kept;
+pub(crate) mod sms_providers;

@@ -1,0 +1,8 @@
+//! Helpers for the tests: a server, a database, and stand-ins for other systems.
+
+pub(crate) mod cluster;
+pub(crate) mod election;
+pub(crate) mod gateway;
+pub(crate) mod pictures;
+pub(crate) mod server;
+pub(crate) mod sms_mock;

@@ -1,0 +1,183 @@
+//! `yepiao backup --rotate`, and what `doctor` says about its folder.
+
+use std::fs;
+use std::os::unix::fs::PermissionsExt as _;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::time::{Duration, SystemTime};
+
+use crate::support::cluster::{Database, programs};
+use crate::support::server::{Said, program};
+
+/// Runs `backup --rotate` as the timer does, with its settings in the environment. `tools` is the whole `PATH`.
+pub(crate) fn rotate(database: &str, folder: &Path, keep: &str, tools: &Path) -> Said {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
+    command.args(["--lang", "en", "backup", "--rotate"]).env_clear().env("PATH", tools);
+    command.env("YEPIAO_DATABASE", database).env("YEPIAO_BACKUP_DIR", folder).env("YEPIAO_BACKUP_KEEP", keep);
+    let output = command.output().unwrap();
+    let text = |bytes| String::from_utf8(bytes).unwrap();
+    Said { code: output.status.code(), out: text(output.stdout), err: text(output.stderr) }
+}
+
+/// The folder that has `pg_dump`: that of the server's own programs, or one on the `PATH`.
+fn find_dump_tools() -> Option<PathBuf> {
+    let beside_server = programs().and_then(|folder| Some(folder.join("initdb").canonicalize().ok()?.parent()?.to_owned()));
+    let path = std::env::var_os("PATH").unwrap_or_default();
+    beside_server.into_iter().chain(std::env::split_paths(&path)).find(|folder| folder.join("pg_dump").exists())
+}
+
+/// A `pg_dump` in `folder` that runs `script` in its place. `$REAL` is the real one.
+pub(crate) fn wrap_pg_dump(folder: &Path, script: &str) {
+    let real = find_dump_tools().unwrap();
+    let source = folder.join("script");
+    fs::write(&source, format!("#!/bin/sh\nPATH=/usr/bin:/bin REAL={}\n{script}\n", real.join("pg_dump").display())).unwrap();
+    // A file that this process has had open for writing can be busy while another test starts a program.
+    assert!(Command::new("install").arg(&source).arg(folder.join("pg_dump")).status().unwrap().success());
+    std::os::unix::fs::symlink(real.join("pg_restore"), folder.join("pg_restore")).unwrap();
+}
+
+fn list_names(folder: &Path) -> Vec<String> {
+    let mut names: Vec<String> =
+        fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().file_name().into_string().unwrap()).collect();
+    names.sort();
+    names
+}
+
+fn new_backup(said: &Said) -> PathBuf {
+    said.ok().lines().next().unwrap().into()
+}
+
+#[test]
+fn only_its_own_oldest_backups_are_deleted_and_only_after_a_good_one() {
+    let disk = tempfile::tempdir().unwrap();
+    let (file, folder) = (disk.path().join("yepiao.db"), disk.path().join("backups"));
+    let database = format!("sqlite:{}", file.display());
+    program(&["migrate", "--database", &database]).ok();
+    let rotate = |keep: &str| rotate(&database, &folder, keep, disk.path());
+    assert!(program(&["backup", "--rotate", "--database", &database]).impossible().contains("YEPIAO_BACKUP_DIR"));
+    assert!(program(&["backup", "--database", &database]).impossible().contains("<FILE>"));
+    assert!(rotate("").impossible().contains("mounted") && !folder.exists());
+
+    fs::create_dir(&folder).unwrap();
+    let others = [
+        ".yepiao-unfinished-running",
+        "notes.txt",
+        "yepiao-2020-01-01.db",
+        "yepiao-auto-20200101T000000Z.db.keep",
+        "yepiao-auto-2020011T000000Z.db",
+        "yepiao-auto-20990101T000000Z.db",
+    ];
+    let old: Vec<String> = (10..24).map(|day| format!("yepiao-auto-202001{day}T000000Z.db")).collect();
+    for name in others.iter().copied().chain(old.iter().map(String::as_str)) {
+        fs::write(folder.join(name), "old").unwrap();
+    }
+    let abandoned = fs::File::create(folder.join(".yepiao-unfinished-killed")).unwrap();
+    abandoned.set_modified(SystemTime::now() - Duration::from_secs(86_400)).unwrap();
+    for keep in ["0", "-1", "many"] {
+        assert!(rotate(keep).impossible().contains("at least 1"), "{keep}");
+    }
+    let first = new_backup(&rotate(""));
+    assert_eq!(first.metadata().unwrap().permissions().mode() & 0o777, 0o600);
+    assert_eq!(list_names(&folder).len(), others.len() + 14);
+    assert!(!folder.join(&old[0]).exists() && folder.join(&old[1]).exists());
+
+    let [second, third] = ["2", "2"].map(|keep| new_backup(&rotate(keep)));
+    let kept = list_names(&folder);
+    assert!(second < third && second.exists() && third.exists() && kept.len() == others.len() + 2, "{kept:?}");
+    assert!(others.iter().all(|name| folder.join(name).exists()), "{kept:?}");
+    let restored = format!("sqlite:{}", disk.path().join("restored.db").display());
+    program(&["restore", "--database", &restored, third.to_str().unwrap()]).ok();
+
+    let mut bytes = fs::read(&file).unwrap();
+    let middle = bytes.len() / 2;
+    bytes[middle..].fill(0xff);
+    fs::write(&file, bytes).unwrap();
+    rotate("1").impossible();
+    assert_eq!(list_names(&folder), kept, "a damaged database replaces no backup");
+}
+
+#[test]
+fn a_database_that_took_the_place_of_a_lost_one_pushes_out_no_backup() {
+    let (disk, folder) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
+    let secrets = disk.path().join("secrets.toml");
+    program(&["secrets", "--test", "--out", secrets.to_str().unwrap()]).ok();
+    let [lost, new, restored] = ["lost", "new", "restored"].map(|name| format!("sqlite:{}/{name}.db", disk.path().display()));
+    let settings = ["--secrets-file", secrets.to_str().unwrap(), "--backup-dir", folder.path().to_str().unwrap()];
+    let run = |command: &[&str], database: &str| program(&[command, &settings[..], &["--database", database][..]].concat());
+    let invite = |database: &str| run(&["admin", "invite", "--role", "operator"], database).ok();
+    let rotate = |database: &str| rotate(database, folder.path(), "1", disk.path());
+    for database in [&lost, &new] {
+        program(&["migrate", "--database", database]).ok();
+    }
+    // As in `yepiao setup`, the first backup comes before the first invitation.
+    rotate(&lost).ok();
+    invite(&lost);
+    let good = new_backup(&rotate(&lost));
+    let kept = list_names(folder.path());
+
+    assert!(rotate(&new).impossible().contains("of another database"));
+    invite(&new);
+    assert!(rotate(&new).impossible().contains("of another database"));
+    assert_eq!(list_names(folder.path()), kept);
+    let said = run(&["doctor"], &new);
+    assert!(said.code == Some(1) && said.out.contains("BAD   database and backups: "), "{said:?}");
+
+    program(&["restore", "--database", &restored, good.to_str().unwrap()]).ok();
+    assert!(!run(&["doctor"], &restored).out.contains("another database"));
+    fs::remove_file(new_backup(&rotate(&restored))).unwrap();
+    // With the backups out of the way, the folder goes to the new database.
+    rotate(&new).ok();
+    rotate(&new).ok();
+    rotate(&restored).impossible();
+}
+
+#[test]
+#[ignore = "needs PostgreSQL"]
+fn postgres_is_dumped_and_a_dump_that_was_cut_short_replaces_nothing() {
+    let (database, elsewhere) = (Database::migrated(), Database::new());
+    let tools = find_dump_tools().expect("pg_dump");
+    let [folder, broken_tools] = [(); 2].map(|()| tempfile::tempdir().unwrap());
+    let rotate = |tools: &Path| rotate(database.url(), folder.path(), "1", tools);
+    let [first, second] = [(); 2].map(|()| new_backup(&rotate(&tools)));
+    assert!(!first.exists() && second.extension().unwrap() == "dump");
+
+    assert!(rotate(broken_tools.path()).impossible().contains("install pg_dump"));
+    wrap_pg_dump(broken_tools.path(), r#""$REAL" "$@"; for file; do :; done; truncate --size=-40 "$file""#);
+    assert!(rotate(broken_tools.path()).impossible().contains("pg_restore"));
+    assert_eq!(list_names(folder.path()), [second.file_name().unwrap().to_str().unwrap()]);
+
+    let mut restore = Command::new(tools.join("pg_restore"));
+    assert!(
+        restore.args(["--exit-on-error", "--no-owner", "--dbname", elsewhere.url()]).arg(&second).status().unwrap().success()
+    );
+    assert!(program(&["migrate", "--database", elsewhere.url()]).ok().contains("nothing to do"));
+}
+
+#[test]
+fn the_doctor_fails_without_a_backup_of_the_last_two_days() {
+    let disk = tempfile::tempdir().unwrap();
+    let (secrets, folder) = (disk.path().join("secrets.toml"), disk.path().join("backups"));
+    let database = format!("sqlite:{}", disk.path().join("yepiao.db").display());
+    program(&["secrets", "--test", "--out", secrets.to_str().unwrap()]).ok();
+    program(&["migrate", "--database", &database]).ok();
+    let doctor = |folder: &str| {
+        let command = ["doctor", "--database", &database, "--secrets-file", secrets.to_str().unwrap(), "--backup-dir", folder];
+        program(&[&command[..], &["--test-clock", "--test-clock-from", "2026-03-10T12:00:00Z"]].concat())
+    };
+    let fails_with = |words: &str| {
+        let said = doctor(folder.to_str().unwrap());
+        let line = said.out.lines().find(|line| line.starts_with("BAD   automatic backups"));
+        assert!(said.code == Some(1) && line.is_some_and(|line| line.contains(words)), "{said:?}");
+    };
+    assert!(doctor("").ok().contains("NOTE  automatic backups: not set up"));
+    fails_with("takes neither backups nor checkpoints");
+    fs::create_dir(&folder).unwrap();
+    fs::write(folder.join("yepiao-auto-20990101T000000Z.db"), "of a wrong clock").unwrap();
+    fails_with("there is none");
+    fs::write(folder.join("yepiao-auto-20260308T115900Z.db"), "too old").unwrap();
+    fails_with("of 2026-03-08T11:59:00Z, is older than two days");
+    fs::write(folder.join("yepiao-auto-20260308T123000Z.db"), "new enough").unwrap();
+    let said = doctor(folder.to_str().unwrap()).ok();
+    assert!(said.contains("good  automatic backups: the last good one is of 2026-03-08T12:30:00Z; 2 in"), "{said}");
+    assert!(said.contains("copy them elsewhere") && said.contains("disk of backups"), "{said}");
+}

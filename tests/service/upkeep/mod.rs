@@ -1,0 +1,12 @@
+//! Tests of running the service: setup, backups, failures, retention, and moving data.
+
+pub(crate) mod backups;
+pub(crate) mod desk;
+pub(crate) mod durability;
+pub(crate) mod machines;
+pub(crate) mod moving;
+pub(crate) mod rehearsal;
+pub(crate) mod retention;
+pub(crate) mod setup;
+pub(crate) mod system;
+pub(crate) mod tls;

@@ -1,0 +1,289 @@
+//! The end of personal data: a record that is no longer public, erasure with its notice and its hold, and an estate that leaves.
+//! `tests/released/erasure.rs` searches the whole database of a filed poll.
+
+use std::time::{Duration, Instant};
+
+use serde_json::{Value, json};
+
+use crate::accounts::offices;
+use crate::owners::claims;
+use crate::owners::rolls_brought::CODED;
+use crate::stories;
+use crate::support::pictures::PAPER;
+use crate::support::server::{PASSWORD, Person, Server, program};
+use crate::upkeep::rehearsal::{OF_THE_SERVICE, tables};
+use crate::voting::casting::world::{Open, roll};
+use crate::voting::opening::DAY;
+
+/// The files that have something about every voter.
+const FILES: [&str; 5] = ["record", "people.bel", "area.bel", "opening/people.json", "opening/area.json"];
+
+/// Lets days pass, and signs the person in again.
+pub(crate) fn wait_days<'s>(server: &'s Server, person: &mut Person<'s>, days: u32) {
+    (0..days / 40).for_each(|_| server.wait(40 * DAY));
+    server.wait(days % 40 * DAY + 1);
+    *person = server.signs_in(&person.login, PASSWORD);
+}
+
+#[track_caller]
+pub(crate) fn wait_for(what: &str, holds: impl Fn() -> bool) {
+    let begun = Instant::now();
+    while !holds() {
+        assert!(begun.elapsed() < Duration::from_secs(60), "{what}");
+        std::thread::sleep(Duration::from_millis(100));
+    }
+}
+
+fn count_rows<const N: usize>(server: &Server, names: [&str; N]) -> [i64; N] {
+    let all = tables(server.database(), "SELECT 1");
+    names.map(|name| all[name])
+}
+
+fn find_task(person: &Person<'_>, kind: &str) -> Option<Value> {
+    let work = person.get("/api/v1/work").ok(200);
+    work["communities"][0]["tasks"].as_array().unwrap().iter().find(|task| task["kind"] == kind).cloned()
+}
+
+/// An import, which is announced after 30 days, shows that the timer has looked at this community since.
+fn wait_for_timer<'s>(server: &'s Server, chair: &mut Person<'s>, community: &str) {
+    let import = chair.uploads(community, CODED.as_bytes());
+    wait_days(server, chair, 30);
+    wait_for("the import is announced", || find_task(chair, "erasures").is_some());
+    chair.request("DELETE", &import).header("If-Match", "\"1\"").send().ok(204);
+}
+
+/// A poll in which one of four has voted, cancelled just now.
+fn cancelled(server: &Server) -> Open<'_> {
+    let open = Open::new(server, 4);
+    let (chair, voter) = (&open.poll.chair, &open.voters[0]);
+    let token = open.token(&open.poll.appoints("teller"), voter);
+    open.cast(&token, &open.ballot(voter, 0, 1), None).ok(201);
+    let cancel =
+        chair.request("POST", &format!("{}/cancel", open.poll.path)).header("If-Match", &chair.get(&open.poll.path).etag());
+    cancel.json(&json!({ "reason": "重新表决" })).send().ok(200);
+    open
+}
+
+fn after_30_days_the_record_is_for_staff_and_owners(server: &Server) {
+    let operator = server.operator();
+    let stranger = operator.brings(&operator.founds("南湖小区"), "chair");
+    let mut open = cancelled(server);
+    let record = server.get(&open.path("record")).bytes;
+    let credential = open.voters[0].credential.to_string();
+    wait_days(server, &mut open.poll.chair, 29);
+    for file in FILES {
+        assert_eq!(server.get(&open.path(file)).status, 200, "{file}");
+    }
+    assert!(server.get(&open.path("log/entries")).text.contains(&credential));
+
+    wait_days(server, &mut open.poll.chair, 1);
+    let (chair, community) = (&open.poll.chair, &open.poll.community);
+    let outsiders = [operator, stranger].map(|person| server.signs_in(&person.login, PASSWORD));
+    for file in FILES.map(|file| open.path(file)) {
+        server.request("GET", &file).header("Range", "bytes=0-9").send().problem(410, "record_not_public");
+        for outsider in &outsiders {
+            outsider.get(&file).problem(410, "record_not_public");
+        }
+        let given = chair.get(&file);
+        assert_eq!((given.status, given.header("cache-control")), (200, Some("no-store")), "{file}");
+    }
+    assert_eq!(chair.get(&open.path("record")).bytes, record);
+    let entries = server.get(&open.path("log/entries")).text;
+    assert!(!entries.contains(&credential) && entries.contains("重新表决"), "{entries}");
+    assert!(chair.get(&open.path("log/entries")).text.contains(&credential));
+    assert_eq!(server.get(&format!("/api/v1/public/polls/{}", open.poll.poll)).ok(200)["record_access"], "restricted");
+
+    // Somebody who is not on the roll gets the same reply, and no code.
+    let who = |name: &str| json!({ "unit": { "building": "1栋", "stair": "1", "room": "101" }, "name": name });
+    let [nobody, owner] = ["没有此人", "业主甲"].map(|name| server.post(&open.path("record/code"), &who(name)).ok(202));
+    let sent = || {
+        let outbox = server.get("/api/test-outbox").ok(200);
+        outbox
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter(|sms| sms["text"].as_str().unwrap().contains("下载选举档案"))
+            .cloned()
+            .collect::<Vec<_>>()
+    };
+    wait_for("the code is sent", || !sent().is_empty());
+    let sms = sent();
+    assert_eq!((sms.len(), &sms[0]["phone"]), (1, &json!("13804310000")));
+    let code = sms[0]["text"].as_str().unwrap().split_once("验证码 ").unwrap().1.get(..6).unwrap();
+    let prove = |name: &str, asked: &Value| {
+        let mut body = who(name);
+        (body["challenge"], body["code"]) = (asked["challenge"].clone(), json!(code));
+        server.post(&open.path("record/pass"), &body)
+    };
+    assert!(prove("没有此人", &nobody).status >= 400 && prove("没有此人", &owner).status >= 400);
+    let pass = prove("业主甲", &owner).ok(201)["secret"].as_str().unwrap().to_owned();
+    let download = |pass: &str| server.request("GET", &open.path("record")).header("Yepiao-Secret", pass).send();
+    assert_eq!(download(&pass).bytes, record);
+    download(&pass.replacen('.', ".9", 1)).problem(410, "record_not_public");
+
+    let log = chair.get(&format!("/api/v1/communities/{community}/audit?limit=200")).ok(200);
+    let logged =
+        |action: &str| log["items"].as_array().unwrap().iter().filter(|entry| entry["action"] == action).collect::<Vec<_>>();
+    assert_eq!(logged("looked.record").len(), FILES.len() + 2);
+    let by_owners = logged("looked.record_for_roll_unit");
+    assert!(by_owners.len() == 1 && by_owners[0]["room"].as_str().unwrap().contains("101"), "{by_owners:?}");
+    server.wait(3600);
+    download(&pass).problem(410, "record_not_public");
+}
+
+fn erasure_is_announced_held_by_a_dispute_and_leaves_what_is_in_use(server: &Server) {
+    let open = cancelled(server);
+    let (community, record) = (open.poll.community.clone(), open.path("record"));
+    let mut chair = server.signs_in(&open.poll.chair.login, PASSWORD);
+    let at = |rest: &str| format!("/api/v1/communities/{community}/{rest}");
+    // The flat of the third owner is sold twice. A poll that goes on uses the second version.
+    let sold = |name: &str, phone: &str| {
+        let lines = roll(4)
+            .lines()
+            .map(|line| {
+                if line.contains("业主丙") {
+                    format!("1,1,102,82.00,{name},{},{phone}", crate::support::election::id_number(phone[10..].parse().unwrap()))
+                } else {
+                    line.to_owned()
+                }
+            })
+            .collect::<Vec<_>>();
+        chair.takes(&community, lines.join("\n").as_bytes())["id"].as_str().unwrap().to_owned()
+    };
+    let first = chair.get(&at("roll/versions")).ok(200)["items"][0]["id"].as_str().unwrap().to_owned();
+    let (second, newest) = (sold("买家一", "13904310001"), sold("买家二", "13904310002"));
+    let running =
+        chair.post(&at("polls"), &json!({ "title": "再次表决", "items": [crate::voting::polls::matter("换物业")] })).ok(201);
+    let publish = chair.request("POST", &at(&format!("polls/{}/publish-roll", running["id"].as_str().unwrap())));
+    publish.header("If-Match", "\"1\"").json(&json!({ "roll_version": second })).send().ok(200);
+    let kept = ["ballots", "poll_voters", "roll_units", "roll_contacts", "file_contents"];
+    assert_eq!(count_rows(server, kept), [1, 4, 6, 4, 2]);
+
+    // Nothing is announced before the last 30 days of the three years.
+    wait_days(server, &mut chair, 3 * 365 - 62);
+    wait_for_timer(server, &mut chair, &community);
+    let upcoming = |chair: &Person<'_>| {
+        let all = chair.get(&at("retention")).ok(200)["upcoming"].clone();
+        all.as_array()
+            .unwrap()
+            .iter()
+            .map(|one| one["kind"].as_str().unwrap().to_owned())
+            .filter(|kind| kind != "import")
+            .collect::<std::collections::BTreeSet<_>>()
+    };
+    assert!(upcoming(&chair).is_empty());
+    let claim = claims::submit(server, &community, &claims::of("1-1-101", "王小明", "13904310009"));
+    claim.attaches(server, "application/pdf", PAPER.as_bytes()).ok(201);
+    let claim = at(&format!("claims/{}", chair.get(&at("claims")).ok(200)["items"][0]["id"].as_str().unwrap()));
+    let reject = chair.request("POST", &format!("{claim}/reject")).header("If-Match", "\"2\"");
+    reject.json(&json!({ "reason": "not_proven", "answer": "看不清" })).send().ok(200);
+    wait_days(server, &mut chair, 4);
+    wait_for("poll and roll are announced", || upcoming(&chair).len() == 2);
+
+    chair.post(&at("retention/hold"), &json!({ "reason": "业主已起诉" })).ok(204);
+    wait_days(server, &mut chair, 1000);
+    assert!(find_task(&chair, "erasure_held").is_some() && find_task(&chair, "erasures").is_none());
+    assert_eq!(chair.get(&at("retention")).ok(200)["hold"]["reason"], "业主已起诉");
+    chair.request("DELETE", &at("retention/hold")).send().ok(204);
+    let due: jiff::Timestamp = find_task(&chair, "erasures").unwrap()["due"].as_str().unwrap().parse().unwrap();
+    assert_eq!((due.as_second() - server.now().as_second() + 3600) / i64::from(DAY), 30);
+    wait_days(server, &mut chair, 29);
+    wait_for("the claim is announced too", || upcoming(&chair).len() == 3);
+    assert_eq!(count_rows(server, kept), [1, 4, 6, 4, 3]);
+    assert_eq!(chair.get(&record).status, 200);
+    assert_eq!(chair.request("POST", &format!("{claim}/look")).send().ok(200)["claimant"]["name"], "王小明");
+
+    let import = chair.uploads(&community, CODED.as_bytes());
+    wait_days(server, &mut chair, 3);
+    wait_for("all is erased", || upcoming(&chair).is_empty());
+    assert_eq!(count_rows(server, kept), [0, 0, 5, 3, 0]);
+    chair.get(&record).problem(410, "erased");
+    let voters = |version: &str| chair.get(&at(&format!("roll/versions/{version}/voters")));
+    voters(&first).problem(410, "erased");
+    let restore = chair.request("POST", &at(&format!("roll/versions/{first}/restore")));
+    restore.json(&json!({ "base": newest, "reason": "恢复" })).send().problem(410, "erased");
+    // Opening a version checks its digest.
+    for version in [&second, &newest] {
+        chair.get(&at(&format!("roll/versions/{version}/overlaps"))).ok(200);
+    }
+    let units = chair.get(&at("roll/units")).ok(200);
+    let look = |unit: &Value| {
+        chair.post(&at(&format!("roll/units/{}/look", unit["id"].as_str().unwrap())), &json!({ "purpose": "call" })).ok(200)
+    };
+    let phones: Vec<Value> =
+        units["items"].as_array().unwrap().iter().map(|unit| look(unit)["owners"][0]["phones"].clone()).collect();
+    assert_eq!(json!(phones), json!([["13804310000"], ["13904310002"], [], []]));
+    assert!(open.begin(&open.voters[0]).status < 500);
+    crate::voting::next_vote::begins_from_an_erased_poll(&chair, &open.poll.path, &newest);
+
+    wait_days(server, &mut chair, 30);
+    wait_for("the import is announced", || find_task(&chair, "erasures").is_some());
+    wait_days(server, &mut chair, 30);
+    wait_for("the import is erased", || chair.get(&import).ok(200)["state"] == "discarded");
+}
+
+stories!(after_30_days_the_record_is_for_staff_and_owners, erasure_is_announced_held_by_a_dispute_and_leaves_what_is_in_use);
+
+fn erases_one_estate_and_leaves_the_other(server: &Server) {
+    let operator = server.operator();
+    let [leaving, staying] = ["湖光小区", "南湖小区"].map(|name| operator.founds(name));
+    let [chair, both] = ["chair", "member"].map(|role| operator.brings(&leaving, role));
+    both.post("/api/v1/invitations/join", &json!({ "secret": operator.invites(&staying, "chair") })).ok(204);
+    both.takes(&staying, roll(2).as_bytes());
+    let office = offices::create(&operator, "street", "湖滨街道", None);
+    let clerk = server.accepts(&offices::invite(&operator, &office));
+    for estate in [&leaving, &staying] {
+        offices::assign(&operator, estate, &office);
+    }
+    let counts = || {
+        let mut all = tables(server.database(), "SELECT 1");
+        all.retain(|name, _| !OF_THE_SERVICE.contains(&name.as_str()) && name != "memberships");
+        all
+    };
+    let before = counts();
+    // The clerk has no role of their own, and is in the log of the leaving estate alone.
+    clerk.invites(&leaving, "chair");
+    chair.takes(&leaving, roll(4).as_bytes());
+    claims::submit(server, &leaving, &claims::of("1-1-101", "王小明", "13904310009"));
+    let at = |rest: &str| format!("/api/v1/communities/{leaving}{rest}");
+    chair.request("POST", &at("/rehearsal")).send().ok(201);
+    let secrets = server.folder().join("secrets.toml");
+    let erase = |more: &[&str]| {
+        let service = [
+            "--database",
+            server.database(),
+            "--secrets-file",
+            secrets.to_str().unwrap(),
+            "--public-url",
+            "https://vote.example.cn",
+        ];
+        program(&[&["admin", "erase-community", &leaving], service.as_slice(), more].concat())
+    };
+    for more in [[].as_slice(), &["--confirm", "南湖小区"]] {
+        assert!(erase(more).impossible().contains("--confirm '湖光小区'"));
+    }
+    chair.post(&at("/retention/hold"), &json!({ "reason": "业主已起诉" })).ok(204);
+    assert!(erase(&["--confirm", "湖光小区"]).impossible().contains("dispute"));
+    chair.request("DELETE", &at("/retention/hold")).send().ok(204);
+
+    assert!(erase(&["--confirm", "湖光小区"]).ok().contains("only there (1)"));
+    assert_eq!((counts(), count_rows(server, ["communities", "memberships"])), (before, [1, 1]));
+    assert_eq!((chair.get("/api/v1/me").status, server.try_sign_in(&chair.login, PASSWORD).status), (401, 401));
+    both.get(&at("")).problem(404, "not_found");
+    assert_eq!(both.get(&format!("/api/v1/communities/{staying}/roll/units")).ok(200)["items"].as_array().unwrap().len(), 2);
+    operator.get("/api/v1/me").ok(200);
+    clerk.get(&at("")).problem(404, "not_found");
+    let overview = server.signs_in(&clerk.login, PASSWORD).get(&format!("/api/v1/offices/{office}/overview")).ok(200);
+    assert_eq!((overview["items"].as_array().unwrap().len(), &overview["items"][0]["community"]), (1, &json!(staying)));
+}
+
+#[test]
+fn the_operator_erases_an_estate_on_sqlite() {
+    erases_one_estate_and_leaves_the_other(&Server::of_the_program(None));
+}
+
+#[test]
+#[ignore = "needs PostgreSQL"]
+fn the_operator_erases_an_estate_on_postgres() {
+    erases_one_estate_and_leaves_the_other(&Server::of_the_program(Some(crate::support::cluster::Database::new())));
+}

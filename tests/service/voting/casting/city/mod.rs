@@ -1,0 +1,84 @@
+//! What many estates on one service cost, beside a few. By hand: `benches/city` runs it, and docs/reference/performance.md says what it measures.
+
+mod gauges;
+mod large;
+mod report;
+mod seed;
+mod small;
+
+use gauges::Gauges;
+use report::Report;
+use seed::City;
+
+use crate::support::cluster::Database;
+use crate::support::server::Server;
+use crate::voting::casting::rate::{MEASURED, asked};
+
+/// What an instance may use beside its caches, in MiB.
+const MEMORY_BESIDE_CACHES: u64 = 200;
+
+/// What can be chosen. Memory is measured through whatever runs.
+#[derive(Clone, Copy)]
+enum Row {
+    Ballots,
+    Request,
+    Idle,
+    Overview,
+    Opening,
+}
+
+impl Row {
+    fn is_chosen(self) -> bool {
+        let name = match self {
+            Self::Ballots => "ballots",
+            Self::Request => "request",
+            Self::Idle => "idle",
+            Self::Overview => "overview",
+            Self::Opening => "opening",
+        };
+        std::env::var("CITY_ROWS").ok().is_none_or(|rows| rows.split(',').any(|row| row == name))
+    }
+}
+
+/// The size of this run, in percent of the full one.
+fn size() -> usize {
+    usize::try_from(asked("CITY_SIZE", 100)).unwrap()
+}
+
+/// A number of the full run, at the size of this one.
+fn scale(full: usize) -> usize {
+    (full * size()).div_ceil(100)
+}
+
+fn measure_city(engine: &'static str, instances: &[Server]) {
+    let (city, gauges) = (City::new(instances), Gauges::new(instances));
+    let mut report = Report::new(engine);
+    let cache_limit = u64::from(asked("YEPIAO_CACHE_MIB", 256));
+    report.note(&format!("instances: {}; size: {} %; caches: {cache_limit} MiB", instances.len(), size()));
+    let mut memory = 0;
+    if [Row::Idle, Row::Overview, Row::Opening].into_iter().any(Row::is_chosen) {
+        small::measure(&city, &gauges, &mut report);
+        memory = gauges.peak_memory();
+        report.note(&format!("memory with the small polls, setting them up included: {memory} MiB"));
+    }
+    if [Row::Ballots, Row::Request].into_iter().any(Row::is_chosen) {
+        memory = memory.max(large::measure(&city, &gauges, &mut report));
+    }
+    report.memory(memory, cache_limit + MEMORY_BESIDE_CACHES);
+    // The figures of a smaller city are too few to be held to an aim.
+    assert!(size() < 100 || report.missed == 0, "{engine}: {} aims were missed", report.missed);
+}
+
+#[test]
+#[ignore = "measures; by hand"]
+fn sqlite() {
+    measure_city("SQLite", &[Server::of_the_program_with(None, &MEASURED)]);
+}
+
+#[test]
+#[ignore = "measures; by hand"]
+fn postgres() {
+    let first = Server::of_the_program_with(Some(Database::durable()), &MEASURED);
+    let second = first.program_beside();
+    measure_city("PostgreSQL", &[first, second]);
+}

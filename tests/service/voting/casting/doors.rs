@@ -1,0 +1,233 @@
+//! 上门: visits from phones that were without signal, the register, the public notice, and reminders.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use serde_json::{Value, json};
+
+use super::deliveries::{assigns, listed};
+use super::world::{Open, is_told_of, phone};
+use crate::stories;
+use crate::support::pictures;
+use crate::support::server::{Answer, Person, Server};
+use crate::voting::notices;
+use crate::voting::opening::DAY;
+use crate::voting::paper::Desk;
+
+fn path(open: &Open<'_>, rest: &str) -> String {
+    format!("{}/{rest}", open.poll.path)
+}
+
+fn doors(open: &Open<'_>) -> Value {
+    open.poll.chair.get(&path(open, "doors")).ok(200)
+}
+
+/// A visit by a phone whose clock is years ahead.
+fn visit(id: u8, number: i64, outcome: &str) -> Value {
+    json!({ "id": format!("{id:032x}"), "number": number, "outcome": outcome, "at": "2099-01-01T00:00:00Z" })
+}
+
+fn with(mut body: Value, field: &str, value: Value) -> Value {
+    body[field] = value;
+    body
+}
+
+fn takes_back(open: &Open<'_>, staff: &Person<'_>, id: u8) -> Answer {
+    staff.request("POST", &path(open, &format!("visits/{id:032x}/take-back"))).send()
+}
+
+fn register(open: &Open<'_>) -> String {
+    open.poll.chair.get(&path(open, "doors/register")).text
+}
+
+fn count_reminders(open: &Open<'_>) -> usize {
+    let messages = open.poll.chair.get(&format!("/api/v1/communities/{}/messages", open.poll.community)).ok(200);
+    messages["items"].as_array().unwrap().iter().filter(|message| message.to_string().contains("vote_reminder")).count()
+}
+
+/// Lets some days pass, until noon.
+fn wait_days<'s>(open: &mut Open<'s>, server: &'s Server, days: u32) {
+    server.wait_until(12);
+    open.poll.wait(server, days * DAY);
+}
+
+fn a_wish_at_a_door_is_a_task_until_it_is_met(server: &Server) {
+    let desk = Desk::new(server, 3, &[], 1);
+    let open = &desk.open;
+    let count_wishes = || {
+        let work = desk.tellers[0].get("/api/v1/work").ok(200);
+        let tasks = work["communities"][0]["polls"][0]["tasks"].as_array().unwrap();
+        tasks.iter().find(|task| task["kind"] == "door_wishes").map(|task| task["count"].clone())
+    };
+    let notes = |id, voter: usize, outcome| {
+        open.poll.chair.post(&path(open, "visits"), &visit(id, open.voters[voter].number, outcome)).ok(200)
+    };
+    notes(1, 0, "wants_paper");
+    notes(2, 1, "wants_help");
+    assert_eq!(count_wishes(), Some(json!(2)));
+    desk.gives(0);
+    assert_eq!(count_wishes(), Some(json!(1)));
+    notes(3, 1, "wish_met");
+    assert_eq!(count_wishes(), None);
+}
+
+fn a_slip_that_two_phones_report_is_delivered_once(server: &Server) {
+    let open = Open::new(server, 4);
+    let (chair, voter, visits) = (&open.poll.chair, &open.voters[0], path(&open, "visits"));
+    let (first, second) = (open.poll.appoints("canvasser"), open.poll.appoints("teller"));
+    assigns(&open, &first, &json!(["1栋"]));
+    let own = first.get(&path(&open, "doors")).ok(200)["doors"].clone();
+    assert_eq!(own.as_array().unwrap().len(), 2);
+    first.post(&visits, &visit(9, 3, "refused")).problem(403, "other_building");
+
+    let handed = |id| with(visit(id, 1, "in_person"), "slip", own[0]["slip"].clone());
+    let door = first.post(&visits, &handed(1)).ok(200);
+    assert_eq!(door["state"], "handed_over");
+    assert!(door["visits"][0]["at"].as_str().unwrap().parse::<jiff::Timestamp>().unwrap() <= server.now());
+    assert_eq!(first.post(&visits, &handed(1)).ok(200), door);
+    second.post(&visits, &handed(1)).problem(422, "field_invalid");
+    assert_eq!(second.post(&visits, &handed(2)).ok(200)["visits"][1]["conflicts"], true);
+    assert_eq!(listed(&open, voter)["deliveries"].as_array().unwrap().len(), 1);
+    assert!(register(&open).contains("（待核对）"));
+    open.attest(&second, voter, &open.page(voter).pairing).problem(403, "same_hand");
+
+    takes_back(&open, &second, 1).problem(403, "forbidden");
+    let door = takes_back(&open, &first, 1).ok(200);
+    assert_eq!(takes_back(&open, &first, 1).ok(200), door);
+    assert_eq!(first.post(&visits, &handed(1)).ok(200), door, "a late copy does not bring it back");
+    assert_eq!((&door["state"], &door["visits"][0]["conflicts"]), (&json!("handed_over"), &json!(false)));
+    assert_eq!(listed(&open, voter)["deliveries"][1]["handed_by"], json!(second.id));
+    assert_eq!(takes_back(&open, chair, 2).ok(200)["state"], "waiting");
+
+    // The same when the desk takes a delivery back.
+    first.post(&visits, &handed(5)).ok(200);
+    second.post(&visits, &handed(6)).ok(200);
+    let wrong = format!("slips/deliveries/{}/take-back", listed(&open, voter)["deliveries"][2]["id"].as_str().unwrap());
+    chair.post(&path(&open, &wrong), &json!({ "because": "other" })).ok(204);
+    assert_eq!(listed(&open, voter)["deliveries"][3]["handed_by"], json!(second.id));
+    assert_eq!(takes_back(&open, chair, 6).ok(200)["state"], "waiting");
+
+    // A slip that was carried in vain was in hand as well.
+    let neighbour = &open.voters[1];
+    first.post(&visits, &visit(3, 2, "nobody_home")).ok(200);
+    open.attest(&first, neighbour, &open.page(neighbour).pairing).problem(403, "same_hand");
+
+    // The phone did not hear of the replacement, whose serial would make the old slip work again.
+    chair.post(&path(&open, "voters/1/slip"), &json!({ "because": "lost" })).ok(204);
+    assert!(first.post(&visits, &handed(4)).text.contains("slip_void"));
+    assert!(own[0]["serial"].is_string() && doors(&open)["doors"][0]["serial"].is_null());
+}
+
+fn a_right_ends_with_its_role(server: &Server) {
+    let open = Open::new(server, 4);
+    let (poll, voter, visits) = (&open.poll, &open.voters[0], path(&open, "visits"));
+    let canvasser = poll.chair.brings(&poll.community, "canvasser");
+    assigns(&open, &canvasser, &json!(["1栋"]));
+    let attests = || open.attest(&canvasser, voter, &open.page(voter).pairing);
+    let tasks = || canvasser.get("/api/v1/work").ok(200)["communities"][0]["polls"][0]["tasks"].clone();
+    let card = || canvasser.get(&format!("/api/v1/communities/{}/roll/card?unit=1-1-101", poll.community)).ok(200);
+    let tap = || canvasser.request("POST", &visits).header("Idempotency-Key", "tap").json(&visit(1, 2, "nobody_home")).send();
+
+    // As long as the chair has named nobody, each canvasser of the estate confirms owners; until one of them is named, each delivers.
+    attests().ok(204);
+    poll.office("PUT", &poll.chair.brings(&poll.community, "teller"), "teller").ok(204);
+    tap().ok(200);
+    attests().problem(403, "not_serving");
+    poll.office("PUT", &canvasser, "canvasser").ok(204);
+    attests().ok(204);
+    assert!(tasks() != json!([]) && card()["polls"] != json!([]));
+
+    poll.office("DELETE", &canvasser, "canvasser").ok(204);
+    attests().problem(403, "not_serving");
+    tap().problem(403, "not_serving");
+    canvasser.post(&visits, &visit(2, 1, "refused")).problem(403, "not_serving");
+    assert_eq!((tasks(), &card()["polls"]), (json!([]), &json!([])));
+
+    // A role that is given again does not bring back the office.
+    poll.office("PUT", &canvasser, "canvasser").ok(204);
+    let role = format!("/api/v1/communities/{}/staff/{}/roles/canvasser", poll.community, canvasser.id);
+    poll.chair.request("DELETE", &role).header("If-Match", "\"2\"").send().ok(204);
+    canvasser.post("/api/v1/invitations/join", &json!({ "secret": poll.chair.invites(&poll.community, "canvasser") })).ok(204);
+    attests().problem(403, "not_serving");
+}
+
+fn the_register_has_recipients_attempts_and_the_public_notice(server: &Server) {
+    let open = Open::new(server, 4);
+    let (chair, visits, all) = (&open.poll.chair, path(&open, "visits"), doors(&open)["doors"].clone());
+    let draft = || chair.request("POST", &path(&open, "doors/notice")).send();
+    draft().problem(409, "nobody_unreachable");
+    chair.post(&path(&open, "doors/photo-rule"), &json!({ "photo_rule": "unsigned" })).ok(204);
+
+    let handed = with(visit(1, 1, "household"), "slip", all[0]["slip"].clone());
+    for (field, value) in [
+        ("id", json!("1")),
+        ("photo", json!("?")),
+        ("come_back_at", json!("2026-05-02T10:00:00Z")),
+        ("recipient", json!({ "signed_stub": false, "signature": "M1 1\"/>" })),
+    ] {
+        chair.post(&visits, &with(handed.clone(), field, value)).problem(422, "field_invalid");
+    }
+    chair.post(&visits, &with(handed.clone(), "slip", all[1]["slip"].clone())).problem(403, "slip_unknown");
+    let recipient = json!({ "name": "<i>钱多多", "relation": "配偶", "signed_stub": false, "signature": "M17 23L405 211" });
+    let handed = with(with(handed, "recipient", recipient), "photo", json!(STANDARD.encode(pictures::photo(40, 30))));
+    chair.post(&visits, &handed).ok(200);
+    let photo = chair.get(&path(&open, &format!("visits/{:032x}/photo", 1)));
+    assert!(photo.header("content-type") == Some("image/jpeg") && !photo.text.contains(pictures::GPS));
+    assert!(server.stolen().is_none_or(|disk| !disk.contains("钱多多") && !disk.contains("M17 23")));
+    chair.post(&visits, &with(visit(2, 2, "letterbox"), "slip", all[1]["slip"].clone())).ok(200);
+    chair.post(&visits, &visit(3, 3, "nobody_home")).ok(200);
+
+    let notice = path(&open, &format!("notices/{}", draft().ok(201)["notice"].as_str().unwrap()));
+    let text = chair.get(&notice).ok(200);
+    assert!(text["parts"][3]["text"].as_str().unwrap().ends_with("\n2-1-101"), "{text}");
+    chair.put(&notice, "\"2\"", &notices::filled(&text, &json!(["A"]))).ok(200);
+    assert_eq!(doors(&open)["unreachable"], 1);
+    notices::froze(chair, &notice, "\"3\"").ok(200);
+    assert_eq!(doors(&open)["unreachable"], 0);
+    assert!(!register(&open).contains("公告送达"), "it does not hang yet");
+    notices::seen(chair, &notice, "place=A&seen=hangs").ok(201);
+    let sheet = register(&open);
+    for told in
+        ["&lt;i&gt;钱多多", "配偶", "M17 23L405 211", "有照片", "缺送达照片", "家中无人", "公告送达 1 户", "无送达记录 1 户"]
+    {
+        assert_eq!(sheet.matches(told).count(), 1, "{told}: {sheet}");
+    }
+    assert_eq!(chair.get(&path(&open, "doors/lists")).text.matches("<section").count(), 2);
+}
+
+fn reminders_go_to_those_who_asked_and_in_a_stair_to_those_who_have_not_voted(server: &Server) {
+    // Voters 1 to 3 live in building 1 and have phones.
+    let mut open = Open::new(server, 6);
+    let ask =
+        |at: usize| server.post(&open.path("cast-sessions/reminder"), &json!({ "session": open.page(&open.voters[at]).session }));
+    assert_eq!(ask(0).ok(200), ask(0).ok(200));
+    ask(3).problem(409, "reminder_without_phone");
+    for (id, number) in [(1, 2), (2, 3), (3, 1), (4, 2)] {
+        open.poll.chair.post(&path(&open, "visits"), &visit(id, number, "wants_reminder")).ok(200);
+    }
+    // The wish of voter 1 on the page stays, and so does the first wish of voter 2.
+    for id in 2..=4 {
+        takes_back(&open, &open.poll.chair, id).ok(200);
+    }
+    assert_eq!(open.poll.chair.get(&path(&open, "reminders")).ok(200)["requested"], 2);
+    let (teller, voter) = (open.poll.appoints("teller"), &open.voters[0]);
+    open.cast(&open.token(&teller, voter), &open.ballot(voter, 0, 1), None);
+    assert_eq!((open.turnout(), count_reminders(&open)), (1, 0));
+
+    wait_days(&mut open, server, 8);
+    is_told_of(server, &phone(2), "vote_reminder");
+    assert_eq!(count_reminders(&open), 2, "the list would show that one of the two has voted");
+    let remind = |building| open.poll.chair.post(&path(&open, "reminders"), &json!({ "building": building, "stair": "1" }));
+    remind("1").ok(202);
+    remind("1").problem(409, "stair_reminded");
+    remind("9").problem(404, "not_found");
+    is_told_of(server, &phone(4), "vote_reminder");
+    assert_eq!(count_reminders(&open), 4);
+}
+
+stories!(
+    a_wish_at_a_door_is_a_task_until_it_is_met,
+    a_slip_that_two_phones_report_is_delivered_once,
+    a_right_ends_with_its_role,
+    the_register_has_recipients_attempts_and_the_public_notice,
+    reminders_go_to_those_who_asked_and_in_a_stair_to_those_who_have_not_voted
+);

@@ -1,0 +1,210 @@
+//! A large estate from its roll to its filing bundle, with the time and the memory of every step, list, print and export. By hand, as
+//! `rate`: docs/reference/performance.md says how.
+
+use std::cell::RefCell;
+use std::time::{Duration, Instant};
+
+use serde_json::{Value, json};
+
+use super::rate::at_once;
+use super::size::{asked, estate, paths};
+use super::world::Open;
+use crate::support::cluster::Database;
+use crate::support::pictures::PAPER;
+use crate::support::server::{Answer, PASSWORD, Server};
+use crate::voting::opening::{Announced, DAY, later, make_key};
+use crate::voting::paper::{Desk, tally, weight};
+
+/// The service's limit, 200 MB, in MiB.
+const MEMORY: u64 = 190;
+const WORKBOOK: &str = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+const SHEETS: &[&str] = &[
+    "proxy_form",
+    "help_form",
+    "offline_form",
+    "boxes",
+    "summary",
+    "details",
+    "members",
+    "minutes",
+    "whereabouts",
+    "checklist",
+    "poster",
+];
+
+/// What a step took. The clock includes PostgreSQL and this test; the processor's time and the memory are the service's.
+struct Cost {
+    step: String,
+    clock: Duration,
+    processor: Duration,
+    memory: u64,
+}
+
+struct Meter<'s> {
+    server: &'s Server,
+    costs: RefCell<Vec<Cost>>,
+}
+
+impl Meter<'_> {
+    fn measure<T>(&self, step: &str, work: impl FnOnce() -> T) -> T {
+        let (begun, before) = (Instant::now(), self.server.total_processor());
+        let done = work();
+        let (clock, processor) = (begun.elapsed(), self.server.total_processor() - before);
+        let memory = self.server.memory();
+        eprintln!("{:7} ms clock {:7} ms processor {memory:4} MiB  {step}", clock.as_millis(), processor.as_millis());
+        self.costs.borrow_mut().push(Cost { step: step.to_owned(), clock, processor, memory });
+        done
+    }
+
+    #[track_caller]
+    fn measure_answer(&self, step: &str, send: impl FnOnce() -> Answer) {
+        let answer = self.measure(step, send);
+        assert!(answer.status < 300, "{step}: {}", answer.text);
+    }
+
+    /// Gets every path of the API whose parameters are among `ids`; each list also searched and as a spreadsheet.
+    fn read_everything(&self, stage: &str, desk: &Desk<'_>, ids: &[(&str, &str)]) {
+        let staff = [&desk.open.poll.chair, &desk.tellers[0]].map(|person| self.server.signs_in(&person.login, PASSWORD));
+        let lists = paths("/api/v1/", Some("count"));
+        let mut patterns = paths("/api/v1/", None);
+        patterns.extend(SHEETS.iter().map(|sheet| format!("/api/v1/communities/{{community}}/polls/{{poll}}/sheets/{sheet}")));
+        patterns.push("/api/v1/communities/{community}/roll/card?unit=3-2-501".into());
+        for pattern in patterns {
+            let path = ids.iter().fold(pattern.clone(), |path, (name, id)| path.replace(name, id));
+            let ways = [("", "", "*/*"), (", searched", "?q=501&count=true", "*/*"), (", saved", "", WORKBOOK)];
+            let count = if lists.contains(&pattern) { ways.len() } else { usize::from(!path.contains('{')) };
+            for (way, query, media) in &ways[..count] {
+                let step = format!("{stage}: {}{way}", pattern.replace("/api/v1", "").replace("/communities/{community}", ""));
+                let requests =
+                    staff.iter().map(|person| person.request("GET", &format!("{path}{query}")).header("Accept", media));
+                let status = self.measure(&step, || requests.map(|request| request.send().status).find(|status| *status != 403));
+                // Not everything exists at every stage, but lists do.
+                assert!(status.is_none_or(|status| status < 500) && (count == 1 || status == Some(200)), "{step}: {status:?}");
+            }
+        }
+    }
+}
+
+fn open_poll<'s>(meter: &Meter<'s>, flats: u32) -> (Open<'s>, String) {
+    let server = meter.server;
+    let operator = server.operator();
+    let community = operator.founds("湖光小区");
+    let chair = meter.measure("sign in", || operator.brings(&community, "chair"));
+    let file = estate(flats);
+    let import = meter.measure("upload the roll", || chair.uploads(&community, file.as_bytes()));
+    for rest in ["", "/causes", "/changes", "/columns", "/questions", "/rows?state=waiting"] {
+        meter.measure_answer(&format!("look at the import{rest}"), || chair.get(&format!("{import}{rest}")));
+    }
+    let take = chair.request("POST", &format!("{import}/take")).header("If-Match", "\"1\"").json(&json!({}));
+    let version = meter.measure("take the roll", || take.send().ok(201))["version"]["id"].as_str().unwrap().to_owned();
+    let polls = format!("/api/v1/communities/{community}/polls");
+    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let poll = chair.post(&polls, &json!({ "title": "业主大会", "items": items })).ok(201)["id"].as_str().unwrap().to_owned();
+    let path = format!("{polls}/{poll}");
+    let mut poll = Announced { chair, community, poll, path, waited: 0 };
+    meter.measure("publish the roll", || poll.step("publish-roll", &json!({ "roll_version": version })));
+    poll.wait(server, 13 * DAY);
+    meter.measure("announce", || {
+        poll.step("announce", &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }))
+    });
+    let post = |rest: &str, body: Value| poll.chair.post(&format!("{}/{rest}", poll.path), &body);
+    meter
+        .measure_answer("freeze the voters", || post("voters", json!({ "made_by": "service", "because": "业主同意由系统制作" })));
+    let trustees = make_key(server, &poll);
+    meter.measure("prepare the opening", || poll.prepares_by(&json!({})));
+    meter.measure_answer("print the slips of a building", || post("slips/sheet", json!({ "building": "1" })));
+    meter.measure_answer("print all slips", || post("slips/sheet", json!({})));
+    (meter.measure("export all slips, and open", || Open::after(server, poll, trustees, 21 * DAY)), version)
+}
+
+/// A tenth of the voters get a paper and hand it in. Returns the tellers' count.
+fn vote_on_paper(meter: &Meter<'_>, desk: &Desk<'_>) -> Value {
+    let issue = |some: &[super::world::Voter]| {
+        desk.does(0, "", &json!({ "count": some.len() })).ok(201);
+        let voters: Vec<Value> = some.iter().map(|voter| json!({ "number": voter.number })).collect();
+        desk.does(0, "issue", &json!({ "voters": voters, "handed": true })).ok(200)["papers"].as_array().unwrap().clone()
+    };
+    let voters = &desk.open.voters[..desk.open.voters.len() / 10];
+    let papers: Vec<Value> = meter.measure("issue papers", || voters.chunks(500).flat_map(issue).collect());
+    meter.measure_answer("print the papers", || desk.does(0, "forms", &json!({})));
+    meter.measure("take in envelopes", || {
+        for paper in &papers {
+            desk.takes(paper["serial"].as_str().unwrap(), "sound").ok(200);
+        }
+    });
+    let people = u64::try_from(papers.len()).unwrap();
+    let all = weight(people, papers.iter().map(|paper| paper["area"].as_u64().unwrap()).sum());
+    tally([0, people, 0, 0], &all, &all)
+}
+
+/// The last voters of the list vote on their phones.
+fn vote_online(desk: &Desk<'_>) {
+    let (open, percent) = (&desk.open, usize::try_from(asked("ONLINE", &[60])[0]).unwrap());
+    for some in open.voters[open.voters.len() * (100 - percent) / 100..].chunks(1000) {
+        let witness = desk.server.signs_in(&desk.tellers[1].login, PASSWORD);
+        at_once(
+            4,
+            some,
+            || (),
+            |(), _, voter| drop(open.cast(&open.token(&witness, voter), &open.ballot(voter, 0, 1), None).ok(201)),
+        );
+    }
+}
+
+fn count_votes(meter: &Meter<'_>, desk: &mut Desk<'_>, counted: &Value) {
+    meter.measure("close", || desk.closes());
+    meter.measure("seal the papers, and sum up", || {
+        for teller in 0..2 {
+            desk.does(teller, "tally", counted).ok(200);
+        }
+        desk.does(1, "seal", &desk.scans(0, PAPER.as_bytes()).ok(200)).ok(200);
+        desk.open.count_comes_to("signing");
+    });
+    meter.measure("decrypt", || desk.open.opens());
+    desk.open.poll.wait(desk.server, 0);
+    meter.measure_answer("publish the result", || desk.open.step("publish-result"));
+}
+
+fn hold_poll(server: &Server, flats: u32) -> Vec<Cost> {
+    let meter = Meter { server, costs: RefCell::default() };
+    let (open, version) = open_poll(&meter, flats);
+    let (community, poll) = (open.poll.community.clone(), open.poll.poll.clone());
+    let ids = [("{community}", community.as_str()), ("{poll}", &poll), ("{version}", &version)];
+    let mut desk = Desk::of(open);
+    let stair = json!({ "building": "1", "stair": "1" });
+    meter.measure_answer("remind a stair", || desk.open.poll.chair.post(&format!("{}/reminders", desk.open.poll.path), &stair));
+    let counted = vote_on_paper(&meter, &desk);
+    meter.measure("vote online", || vote_online(&desk));
+    meter.read_everything("voting", &desk, &ids);
+    count_votes(&meter, &mut desk, &counted);
+    meter.read_everything("published", &desk, &ids);
+    meter.costs.into_inner()
+}
+
+/// Holds the poll in estates of each size. In the last, no step may pass the limit of memory, or take more than twice as long for
+/// each flat as in the first.
+fn compare_sizes(database: impl Fn() -> Option<Database>) {
+    let sizes = asked("FLATS", &[3_750, 37_500]);
+    let hold = |flats: &u32| hold_poll(&Server::of_the_program_with(database(), &["--log", "warn"]), *flats);
+    let costs: Vec<Vec<Cost>> = sizes.iter().map(hold).collect();
+    // Steps that are over in a moment vary too much.
+    let grew = |small: Duration, large: Duration| large.as_secs() > 0 && large * sizes[0] > small * 2 * sizes[sizes.len() - 1];
+    let is_over = |(small, large): &(&Cost, &Cost)| {
+        large.memory > MEMORY || grew(small.clock, large.clock) || grew(small.processor, large.processor)
+    };
+    let over: Vec<&str> =
+        costs[0].iter().zip(&costs[costs.len() - 1]).filter(is_over).map(|(_, cost)| cost.step.as_str()).collect();
+    assert!(over.is_empty(), "{over:#?}");
+}
+
+#[test]
+#[ignore = "measures; by hand"]
+fn sqlite() {
+    compare_sizes(|| None);
+}
+
+#[test]
+#[ignore = "measures; by hand"]
+fn postgres() {
+    compare_sizes(|| Some(Database::durable()));
+}

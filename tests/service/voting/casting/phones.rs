@@ -1,0 +1,152 @@
+//! Phones of voters: landlines, numbers that two share, numbers that cannot be read.
+
+use serde_json::{Value, json};
+
+use super::organiser::of_room;
+use super::remote::{PHONE, by_day, came, next};
+use super::world::{Open, Voter, alter, is_told_of, roll};
+use crate::stories;
+use crate::support::election::{codes, next_code};
+use crate::support::server::{Answer, Person, Server};
+use crate::voting::opening::Announced;
+
+/// An open poll of six owners. On its roll, these phones stand in the place of others.
+fn with_phones<'s>(server: &'s Server, phones: &[(&str, &str)]) -> Open<'s> {
+    let mut file = roll(6);
+    for (before, after) in phones {
+        assert!(file.contains(before), "{before}");
+        file = file.replace(before, after);
+    }
+    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let mut open = Open::of(server, Announced::ruled(server, &file, &items, &[]));
+    open.poll.chair = by_day(server, &open.poll.chair);
+    open
+}
+
+fn asks(open: &Open<'_>, voter: &Voter) -> Answer {
+    open.server.post(&open.path("cast-sessions/code"), &json!({ "session": open.page(voter).session }))
+}
+
+/// The messages of a kind that failed, as the staff sees them.
+fn failed(chair: &Person<'_>, community: &str, template: &str) -> Vec<Value> {
+    let listed = chair.get(&format!("/api/v1/communities/{community}/messages?limit=200")).ok(200);
+    let all = listed["items"].as_array().unwrap().iter();
+    all.filter(|message| message["state"] == "failed" && message["template"] == template).cloned().collect()
+}
+
+fn a_landline_keeps_nobody_from_being_told(server: &Server) {
+    let open = with_phones(server, &[("13804310000", "0431-88123456"), ("13804310002", "0431-88123457/13804310002")]);
+    let (landline, both, mobile) = (of_room(&open, "1-1-101"), of_room(&open, "1-1-102"), of_room(&open, "1-1-103"));
+    // The first number that takes SMS gets the code; without one the staff helps.
+    assert_eq!(asks(&open, both).ok(201)["phone"], "138****0002");
+    asks(&open, landline).problem(409, "voter_has_no_phone");
+    let teller = open.poll.appoints("teller");
+    for voter in [landline, both, mobile] {
+        open.cast(&open.token(&teller, voter), &open.ballot(voter, 0, 1), None).ok(201);
+    }
+    is_told_of(server, "13804310002", "ballot_received");
+    is_told_of(server, "13804310004", "ballot_received");
+    let chair = &open.poll.chair;
+    let seen = failed(chair, &open.poll.community, "ballot_received");
+    assert_eq!((seen.len(), &seen[0]["because"]), (1, &json!("undeliverable")), "{seen:?}");
+    // What the message is about is done all the same.
+    let void = format!("{}/voters/{}/void-ballot", open.poll.path, landline.number);
+    chair.post(&void, &json!({ "reason": "不是本人投的" })).ok(200);
+    assert_eq!(failed(chair, &open.poll.community, "ballot_voided").len(), 1);
+    let tellers = [teller, open.poll.appoints("teller")];
+    let voter = open.voters.iter().position(|own| own.number == landline.number).unwrap();
+    let desk = crate::voting::paper::Desk { server, open, tellers };
+    for teller in &desk.tellers {
+        desk.names(teller, "teller").ok(204);
+    }
+    desk.does(0, "", &json!({ "count": 1 })).ok(201);
+    assert_eq!(desk.votes(voter)["fate"], "valid");
+}
+
+fn a_number_that_cannot_be_read_harms_nobody_else(server: &Server) {
+    let open = with_phones(server, &[]);
+    alter(server, "UPDATE poll_voters SET phone = 'demo.AAAA' WHERE room = '101' AND building = '1'");
+    let (spoiled, sound) = (of_room(&open, "1-1-101"), of_room(&open, "1-1-102"));
+    let teller = open.poll.appoints("teller");
+    for voter in [spoiled, sound] {
+        open.cast(&open.token(&teller, voter), &open.ballot(voter, 0, 1), None).ok(201);
+    }
+    is_told_of(server, "13804310002", "ballot_received");
+    let chair = &open.poll.chair;
+    assert_eq!(failed(chair, &open.poll.community, "ballot_received").len(), 1);
+    let void = format!("{}/voters/{}/void-ballot", open.poll.path, spoiled.number);
+    chair.post(&void, &json!({ "reason": "不是本人投的" })).ok(200);
+}
+
+fn two_who_share_a_phone_get_their_codes_in_turn(server: &Server) {
+    let open = with_phones(server, &[("13804310002", "13804310000")]);
+    let phone = "13804310000";
+    let (wife, husband) = (of_room(&open, "1-1-101"), of_room(&open, "1-1-102"));
+    let first = asks(&open, wife).ok(201);
+    assert_eq!(first["wait_seconds"], 0);
+    next_code(server, phone, 0);
+    let page = open.page(husband);
+    let asked = server.now();
+    let second = server.post(&open.path("cast-sessions/code"), &json!({ "session": page.session })).ok(201);
+    let wait = second["wait_seconds"].as_i64().unwrap();
+    assert!((40..=62).contains(&wait), "{second}");
+    let sends_at: jiff::Timestamp = second["sends_at"].as_str().unwrap().parse().unwrap();
+    assert!((sends_at.as_second() - asked.as_second() - wait).abs() <= 2, "{second}");
+    assert_eq!(codes(server, phone).len(), 1, "a carrier would drop it");
+    server.wait(u32::try_from(wait).unwrap());
+    let code = next_code(server, phone, 1);
+    let body = json!({ "session": page.session, "level": "sms", "challenge": second["challenge"], "typed": code });
+    server.post(&open.path("cast-sessions/confirm"), &body).ok(200);
+    // Five in an hour: then the answer says when the next one can come.
+    for sent in 2..5 {
+        server.wait(63);
+        asks(&open, wife).ok(201);
+        next_code(server, phone, sent);
+    }
+    let refused = asks(&open, husband);
+    let body = refused.problem(429, "phone_busy");
+    let seconds: i64 = refused.header("retry-after").unwrap().parse().unwrap();
+    assert!((3000..3600).contains(&seconds), "{seconds}");
+    assert!(body["detail"].as_str().unwrap().contains("分钟"), "{body}");
+    assert_eq!(came(server, phone, "code").len(), 5);
+}
+
+fn a_shared_phone_gets_one_reminder_and_equal_notices_a_minute_apart(server: &Server) {
+    let open = with_phones(server, &[("13804310002", "13804310000")]);
+    let chair = &open.poll.chair;
+    let queued = |template: &str| -> Vec<Value> {
+        let listed = chair.get(&format!("/api/v1/communities/{}/messages?limit=200", open.poll.community)).ok(200);
+        listed["items"].as_array().unwrap().iter().filter(|message| message["template"] == template).cloned().collect()
+    };
+    chair.post(&format!("{}/reminders", open.poll.path), &json!({ "building": "1", "stair": "1" })).ok(202);
+    assert_eq!(queued("vote_reminder").len(), 2, "three voters have two phones");
+
+    let teller = open.poll.appoints("teller");
+    for voter in [of_room(&open, "1-1-101"), of_room(&open, "1-1-102")] {
+        open.cast(&open.token(&teller, voter), &open.ballot(voter, 0, 1), None).ok(201);
+    }
+    // The clock is set forward only when the service has put a message off.
+    let is_put_off = |message: &Value| {
+        message["state"] == "waiting" && message["at"].as_str().unwrap().parse::<jiff::Timestamp>().unwrap() > server.now()
+    };
+    next(server, "ballot_received", 0);
+    for _ in 0..600 {
+        if came(server, PHONE, "ballot_received").len() == 2 || queued("ballot_received").iter().any(is_put_off) {
+            break;
+        }
+        std::thread::sleep(std::time::Duration::from_millis(50));
+    }
+    server.wait(63);
+    next(server, "ballot_received", 1);
+    let outbox = server.get("/api/test-outbox").ok(200);
+    let sent = outbox.as_array().unwrap().iter().filter(|message| message["template"] == "ballot_received");
+    let times: Vec<i64> = sent.map(|message| message["at"].as_i64().unwrap()).collect();
+    assert!(times[1] - times[0] > 30_000, "{times:?}");
+}
+
+stories!(
+    a_shared_phone_gets_one_reminder_and_equal_notices_a_minute_apart,
+    a_landline_keeps_nobody_from_being_told,
+    a_number_that_cannot_be_read_harms_nobody_else,
+    two_who_share_a_phone_get_their_codes_in_turn
+);

@@ -1,0 +1,258 @@
+//! What a request costs in estates of 600, 6,000 and 60,000 flats. By hand, as `rate`: docs/reference/performance.md says how.
+
+use std::collections::BTreeMap;
+use std::time::{Duration, Instant};
+
+use diesel::connection::SimpleConnection as _;
+use diesel::{Connection as _, SqliteConnection};
+use serde_json::{Value, json};
+
+use super::world::{Open, name, number, phone};
+use crate::support::server::{PASSWORD, Person, Server};
+use crate::voting::opening::{Announced, later};
+
+const DAY: u32 = 24 * 3600;
+/// Requests of which the processor's time is taken together.
+const TIMES: u32 = 20;
+
+/// A file with so many flats: 60 in a stair, 4 stairs in a building. Every fifth flat belongs to the owner of the one before.
+pub(crate) fn estate(flats: u32) -> String {
+    let mut file = String::from("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n");
+    for flat in 0..flats {
+        let owner = flat - flat / 5 - u32::from(flat % 5 == 4);
+        let (building, stair, room) = (1 + flat / 240, 1 + flat / 60 % 4, 100 * (1 + flat % 60 / 2) + 1 + flat % 2);
+        let (name, number, phone) = (name(owner), number(owner), phone(owner));
+        file.push_str(&format!("{building},{stair},{room},{}.00,业主{name},{number},{phone}\n", 80 + flat % 100));
+    }
+    file
+}
+
+/// The paths of the interface with GET that begin so, and whether each has a parameter.
+pub(super) fn paths(beginning: &str, parameter: Option<&str>) -> Vec<String> {
+    let document: Value = serde_norway::from_str(include_str!("../../../../openapi.yaml")).unwrap();
+    let fits = |(path, item): &(&String, &Value)| {
+        let named =
+            |name: &str| item["get"]["parameters"].as_array().is_some_and(|all| all.iter().any(|one| one["name"] == name));
+        path.starts_with(beginning) && !item["get"].is_null() && parameter.is_none_or(named)
+    };
+    document["paths"].as_object().unwrap().iter().filter(fits).map(|(path, _)| path.clone()).collect()
+}
+
+/// What each request costs, by estate.
+#[derive(Default)]
+struct Costs {
+    sizes: Vec<u32>,
+    rows: BTreeMap<String, Vec<Option<Duration>>>,
+}
+
+impl Costs {
+    /// Takes the processor's time of a request that is answered with 200.
+    fn take(&mut self, server: &Server, stage: &str, path: &str, shown: &str) {
+        let asks = || server.get(path).status == 200;
+        // The first one may read what is kept then.
+        let cost = asks().then(|| {
+            let before = server.processor();
+            assert!((0..TIMES).all(|_| asks()));
+            (server.processor() - before) / TIMES
+        });
+        let row = self.rows.entry(format!("{stage}: {shown}")).or_default();
+        row.resize(self.sizes.len() - 1, None);
+        row.push(cost);
+    }
+
+    /// All public paths of a poll that answer.
+    fn take_all(&mut self, server: &Server, stage: &str, poll: &str) {
+        for path in paths("/api/v1/public/polls/{poll}", None) {
+            let more = match path.rsplit('/').next().unwrap() {
+                "{file}" => &["opening.json", "election.json", "trustees.json"][..],
+                "inclusion" => &["?index=0&size=1"],
+                "consistency" => &["?old=1&size=1"],
+                "roll" | "participants" => &["", "?limit=1", "?room=3-2-501", "?cursor=WyIzMDAiXQ"],
+                // Files that are as large as the estate, and things that have an address of their own.
+                "record" | "people.bel" | "area.bel" | "{photo}" | "{tracker}" => &[],
+                _ => &[""],
+            };
+            for more in more {
+                let shown = format!("{}{more}", path.strip_prefix("/api/v1/public/polls/{poll}").unwrap().replace("{file}", ""));
+                let asked = format!("{}{more}", path.replace("{poll}", poll).replace("{file}", ""));
+                self.take(server, stage, &asked, &shown);
+            }
+        }
+    }
+
+    /// Prints what was answered in every estate, the dearest growth first. None may cost more than twice as much.
+    fn print(&self, engine: &str) {
+        let mut rows: Vec<(u128, String)> = Vec::new();
+        for (name, costs) in &self.rows {
+            let costs: Vec<u128> = costs.iter().flatten().map(Duration::as_micros).collect();
+            if costs.len() == self.sizes.len() {
+                let growth = 100 * costs[costs.len() - 1] / costs[0].max(1);
+                rows.push((growth, format!("{costs:?} µs | {name}")));
+            }
+        }
+        rows.sort_by(|one, other| other.cmp(one));
+        println!("{engine}, flats: {:?}", self.sizes);
+        for (growth, row) in &rows {
+            println!("{}.{:02} times | {row}", growth / 100, growth % 100);
+        }
+        assert!(rows[0].0 <= 200, "{}", rows[0].1);
+    }
+}
+
+/// The numbers in a variable, or these.
+pub(super) fn asked(variable: &str, otherwise: &[u32]) -> Vec<u32> {
+    let read = |text: String| text.split(',').map(|number| number.parse().expect("numbers with commas")).collect();
+    std::env::var(variable).map_or(otherwise.to_vec(), read)
+}
+
+/// Two thirds of the voters have voted, as far as turnout and participants are concerned.
+fn let_vote(server: &Server, poll: &str) {
+    let path = server.database().strip_prefix("sqlite:").expect("SQLite");
+    let mut connection = SqliteConnection::establish(path).unwrap();
+    let votes = format!(
+        "PRAGMA busy_timeout = 10000; INSERT INTO participation SELECT poll_id, point, 1, 1, NULL FROM poll_voters \
+         WHERE poll_id = '{poll}' AND number % 3 <> 0 AND point NOT IN (SELECT credential FROM participation WHERE poll_id = '{poll}');"
+    );
+    connection.batch_execute(&votes).unwrap();
+}
+
+/// A poll from its published roll to its published result.
+fn whole_poll(costs: &mut Costs, flats: u32) {
+    let server = Server::of_the_program_with(None, &["--log", "warn"]);
+    let operator = server.operator();
+    let community = operator.founds("湖光小区");
+    let chair = operator.brings(&community, "chair");
+    let begun = Instant::now();
+    let version = chair.takes(&community, estate(flats).as_bytes())["id"].as_str().unwrap().to_owned();
+    eprintln!("{flats} flats: on the roll after {:.1?}", begun.elapsed());
+    let polls = format!("/api/v1/communities/{community}/polls");
+    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let poll = chair.post(&polls, &json!({ "title": "业主大会", "items": items })).ok(201)["id"].as_str().unwrap().to_owned();
+    let path = format!("{polls}/{poll}");
+    let mut poll = Announced { chair, community, poll, path, waited: 0 };
+    poll.step("publish-roll", &json!({ "roll_version": version }));
+    costs.take_all(&server, "roll published", &poll.poll);
+    poll.wait(&server, 13 * DAY);
+    poll.step("announce", &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }));
+    let mut open = Open::of(&server, poll);
+    let teller = open.poll.appoints("teller");
+    open.votes(&teller, 0, 0, 1);
+    let_vote(&server, &open.poll.poll);
+    costs.take_all(&server, "voting", &open.poll.poll);
+    let id = open.poll.poll.clone();
+    let path = server.database().strip_prefix("sqlite:").unwrap().to_owned();
+    // The count goes by the log, which has one ballot.
+    let only = format!(
+        "PRAGMA busy_timeout = 10000; DELETE FROM participation WHERE poll_id = '{id}' AND ballots = 1 AND credential <> '{}'",
+        open.voters[0].credential
+    );
+    SqliteConnection::establish(&path).unwrap().batch_execute(&only).unwrap();
+    open.ends(None);
+    open.opens();
+    open.step("publish-result").ok(200);
+    let_vote(&server, &id);
+    costs.take_all(&server, "result published", &id);
+    eprintln!("{flats} flats: done after {:.1?}", begun.elapsed());
+}
+
+/// How long somebody at the desk waits for an answer.
+fn waits(person: &Person<'_>, path: &str) -> Duration {
+    let mut took = (0..5).map(|_| {
+        let begun = Instant::now();
+        person.get(path).ok(200);
+        begun.elapsed()
+    });
+    let first = took.next().unwrap();
+    took.fold(first, Duration::max)
+}
+
+#[test]
+#[ignore = "measures; by hand"]
+fn public_requests_by_size_of_the_estate() {
+    let mut costs = Costs::default();
+    for flats in asked("FLATS", &[600, 6_000, 60_000]) {
+        costs.sizes.push(flats);
+        whole_poll(&mut costs, flats);
+    }
+    costs.print("SQLite");
+}
+
+/// The desk of an estate whose people vote, and of somebody who looks after several.
+#[test]
+#[ignore = "measures; by hand"]
+fn lists_of_the_desk() {
+    let server = Server::of_the_program_with(None, &["--log", "warn"]);
+    let flats = asked("FLATS", &[6_000])[0];
+    let operator = server.operator();
+    let communities = asked("COMMUNITIES", &[20])[0];
+    let mut people = Vec::new();
+    for at in 0..communities {
+        let community = operator.founds(&format!("小区{at}"));
+        let chair = operator.brings(&community, "chair");
+        let begun = Instant::now();
+        let import = chair.uploads(&community, estate(flats).as_bytes());
+        let uploaded = begun.elapsed();
+        let looked = waits(&chair, &import);
+        let listed = waits(&chair, &format!("{import}/rows?state=waiting&limit=50"));
+        if at == 0 {
+            println!("upload {uploaded:.2?}, import {looked:.2?}, its rows {listed:.2?}");
+        }
+        chair.request("POST", &format!("{import}/take")).header("If-Match", "\"1\"").json(&json!({})).send().ok(201);
+        people.push((community, chair));
+    }
+    let (community, chair) = people.swap_remove(0);
+    let version = chair.get(&format!("/api/v1/communities/{community}/roll/versions")).ok(200)["items"][0]["id"].clone();
+    let version = version.as_str().unwrap().to_owned();
+    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let open = Open::of(&server, Announced::of(&server, chair, community, &version, 0, &items, &[]));
+    let chair = server.signs_in(&open.poll.chair.login, PASSWORD);
+    let community = &open.poll.community;
+    let teller = chair.brings(community, "teller");
+    chair.request("PUT", &format!("{}/staff/{}/roles/teller", open.poll.path, teller.id)).send().ok(204);
+    for _ in 0..flats.div_ceil(500) {
+        teller.post(&format!("{}/papers", open.poll.path), &json!({ "count": 500 })).ok(201);
+    }
+    let mut asked: Vec<String> = paths("/api/v1/communities/{community}", Some("count"));
+    asked.extend(
+        ["/slips/deliveries/list", "/slips/deliveries", "/turnout", "/road"]
+            .map(|rest| format!("/api/v1/communities/{{community}}/polls/{{poll}}{rest}")),
+    );
+    for path in asked {
+        let filled = path.replace("{community}", community).replace("{poll}", &open.poll.poll).replace("{version}", &version);
+        for query in ["", "?count=true", "?q=501&count=true"] {
+            let path = format!("{filled}{query}");
+            let answered = [&chair, &teller].into_iter().find(|person| person.get(&path).status == 200);
+            if let Some(person) = answered {
+                println!("{:.2?}: {path}", waits(person, &path));
+            }
+        }
+    }
+    let card = format!("/api/v1/communities/{community}/roll/card?unit=3-2-501");
+    println!("{:.2?}: {card}", waits(&chair, &card));
+    println!("work of {communities} communities: {:.2?}", waits(&server.signs_in(&operator.login, PASSWORD), "/api/v1/work"));
+}
+
+/// A neighbour keeps writing while a large roll is uploaded and taken.
+#[test]
+#[ignore = "measures; by hand"]
+fn others_wait_while_a_roll_is_taken() {
+    for (engine, database) in [("SQLite", None), ("PostgreSQL", Some(crate::support::cluster::Database::durable()))] {
+        let server = Server::of_the_program_with(database, &["--log", "warn"]);
+        let operator = server.operator();
+        let community = operator.founds("湖光小区");
+        let (chair, file) = (operator.brings(&community, "chair"), estate(asked("FLATS", &[60_000])[0]));
+        let (begun, mut waits) = (Instant::now(), Vec::new());
+        std::thread::scope(|scope| {
+            let taking = scope.spawn(|| chair.takes(&community, file.as_bytes()));
+            while !taking.is_finished() {
+                let asked = Instant::now();
+                operator.founds("南湖小区");
+                waits.push(asked.elapsed());
+                std::thread::sleep(Duration::from_millis(20));
+            }
+        });
+        let longest = waits.iter().max().unwrap();
+        println!("{engine}: taken after {:.1?}; the longest of {} other writes took {longest:.2?}", begun.elapsed(), waits.len());
+        assert!(*longest < Duration::from_secs(1));
+    }
+}

@@ -1,0 +1,95 @@
+//! Turnout by day and by stair, as the desk draws it.
+
+use serde_json::{Value, json};
+
+use super::world::Open;
+use crate::stories;
+use crate::support::server::{PASSWORD, Person, Server, secret};
+use crate::voting::paper::Desk;
+
+const DAY: u32 = 24 * 3600;
+
+fn days(open: &Open<'_>, person: &Person<'_>) -> Vec<Value> {
+    person.get(&format!("{}/turnout/days", open.poll.path)).ok(200)["days"].as_array().unwrap().clone()
+}
+
+/// The people of the last three days. The last day has to be the whole turnout.
+fn last_three(open: &Open<'_>) -> Vec<u64> {
+    let days = days(open, &open.poll.chair);
+    assert_eq!(days.last().unwrap()["took_part"], open.server.get(&open.path("turnout")).ok(200)["turnout"]["took_part"]);
+    days[days.len() - 3..].iter().map(|day| day["took_part"]["people"].as_u64().unwrap()).collect()
+}
+
+fn votes(desk: &Desk<'_>, voter: usize, seed: u8) {
+    let (open, voter) = (&desk.open, &desk.open.voters[voter]);
+    open.cast(&open.token(&desk.tellers[1], voter), &open.ballot(voter, 0, seed), None).ok(201);
+}
+
+fn sign_in_again(desk: &mut Desk<'_>) {
+    desk.open.poll.wait(desk.server, 0);
+    for teller in &mut desk.tellers {
+        *teller = desk.server.signs_in(&teller.login, PASSWORD);
+    }
+}
+
+fn each_voter_counts_from_the_day_of_the_first_vote_that_is_not_void(server: &Server) {
+    let revote = json!({ "key": "revote", "value": "once", "basis": "S", "source": "议事规则" });
+    let mut desk = Desk::new(server, 6, &[revote], 1);
+    server.wait_until(23);
+    sign_in_again(&mut desk);
+    votes(&desk, 0, 1);
+    votes(&desk, 1, 1);
+    // The next day in Beijing, the same one in UTC.
+    server.wait(2 * 3600);
+    sign_in_again(&mut desk);
+    votes(&desk, 0, 2);
+    desk.votes(2);
+    server.wait(DAY);
+    sign_in_again(&mut desk);
+    let open = &mut desk.open;
+    assert_eq!(last_three(open), [2, 3, 3]);
+    let today = server.now().to_zoned(jiff::tz::offset(8).to_time_zone()).date();
+    assert_eq!(days(open, &open.poll.chair).last().unwrap()["day"], today.to_string());
+
+    let void = format!("{}/voters/{}/void-ballot", open.poll.path, open.voters[1].number);
+    open.poll.chair.post(&void, &json!({ "reason": "本人说没有投过" })).ok(200);
+    assert_eq!(last_three(open), [1, 2, 2]);
+
+    open.poll.wait(server, 30 * DAY);
+    open.poll.comes_to("closed");
+    let closed = days(open, &open.poll.chair);
+    open.poll.wait(server, 2 * DAY);
+    assert_eq!(days(open, &open.poll.chair), closed);
+}
+
+fn a_stair_names_its_canvassers_who_count_only_their_buildings(server: &Server) {
+    let desk = Desk::new(server, 4, &[], 1);
+    let open = &desk.open;
+    (0..4).for_each(|voter| votes(&desk, voter, 1));
+    let invitations = format!("/api/v1/communities/{}/invitations", open.poll.community);
+    let link = open.poll.chair.post(&invitations, &json!({ "role": "canvasser", "buildings": ["2号楼"] })).ok(201);
+    let canvasser = server.accepts(&secret(link["link"].as_str().unwrap()));
+    let stairs = open.poll.chair.get(&format!("{}/turnout", open.poll.path)).ok(200)["stairs"].take();
+    let name = canvasser.get("/api/v1/me").ok(200)["name"].take();
+    assert_eq!((&stairs[0]["canvassers"], &stairs[1]["canvassers"]), (&json!([]), &json!([name])));
+    assert_eq!(days(open, &canvasser).last().unwrap()["took_part"], stairs[1]["turnout"]["took_part"]);
+    let saved = crate::base::lists::rows(&crate::base::lists::saves(&canvasser, &format!("{}/turnout", open.poll.path)));
+    let voted = stairs[1]["turnout"]["took_part"]["people"].to_string();
+    assert_eq!((saved.len(), saved[0][4].as_str(), saved[1][0].as_str(), &saved[1][4]), (2, "已投人数", "2", &voted));
+
+    // The street office sees the whole estate's.
+    let row =
+        crate::accounts::offices::read_first_row(server, &crate::accounts::offices::supervise(server, &open.poll.community));
+    let whole = server.get(&open.path("turnout")).ok(200);
+    assert_eq!((&row["poll"]["state"], &row["next"]["kind"]), (&json!("open"), &json!("voting_ends")), "{row}");
+    assert_eq!(row["next"]["poll"], row["poll"]["id"]);
+    assert_eq!(
+        (&row["poll"]["took_part"], &row["poll"]["entitled"]),
+        (&whole["turnout"]["took_part"], &whole["turnout"]["entitled"])
+    );
+}
+
+stories!(
+    each_voter_counts_from_the_day_of_the_first_vote_that_is_not_void,
+    a_stair_names_its_canvassers_who_count_only_their_buildings
+);

@@ -1,0 +1,248 @@
+//! Steps that rest on notices, objections and legal periods: each of them looks, and whoever goes on says why for each period.
+
+use serde_json::{Value, json};
+
+use crate::stories;
+use crate::support::election::{Election, form};
+use crate::support::server::{Answer, Server};
+use crate::voting::notices::{begun, encoded, filled, froze, seen};
+use crate::voting::opening::{Announced, BOARDS, DAY, later, make_key};
+use crate::voting::polls::{DAY as MILLIS, ROLL, Stage, election, matter, rfc3339, time};
+
+/// An announced poll with everything but photos of its notice from all boards; the notice.
+fn prepared<'s>(server: &'s Server, plan: &Value) -> (Announced<'s>, String) {
+    let poll = Announced::new(server);
+    poll.chair.post(&format!("{}/voters", poll.path), &json!({ "made_by": "service", "because": "业主同意" })).ok(201);
+    make_key(server, &poll);
+    poll.chair.post(&format!("{}/opening", poll.path), plan).ok(201);
+    let (notice, _) = poll.notice();
+    hangs(&poll, &notice, BOARDS[0]);
+    (poll, notice)
+}
+
+fn hangs(poll: &Announced<'_>, notice: &str, board: &str) {
+    seen(&poll.chair, notice, &format!("place={}&seen=hangs", encoded(board))).ok(201);
+}
+
+/// The chair takes a step, whatever comes of it.
+fn tries(poll: &Announced<'_>, step: &str, body: &Value) -> Answer {
+    let etag = poll.chair.get(&poll.path).etag();
+    poll.chair.request("POST", &format!("{}/{step}", poll.path)).header("If-Match", &etag).json(body).send()
+}
+
+fn blockers(poll: &Announced<'_>) -> Vec<Value> {
+    poll.chair.get(&format!("{}/road", poll.path)).ok(200)["next"]["blockers"].as_array().unwrap().clone()
+}
+
+fn codes(blockers: &[Value]) -> Vec<&str> {
+    blockers.iter().map(|blocker| blocker["code"].as_str().unwrap()).collect()
+}
+
+fn pointers(problem: &Value) -> Vec<&str> {
+    problem["errors"].as_array().unwrap().iter().map(|error| error["pointer"].as_str().unwrap()).collect()
+}
+
+/// What `GET /api/v1/work` says about the poll.
+fn waiting(poll: &Announced<'_>) -> Value {
+    let work = poll.chair.get("/api/v1/work").ok(200);
+    let polls = work["communities"][0]["polls"].as_array().unwrap().clone();
+    polls.into_iter().find(|own| own["poll"] == poll.poll.as_str()).unwrap()
+}
+
+fn still_announced(poll: &Announced<'_>) {
+    std::thread::sleep(std::time::Duration::from_secs(3));
+    assert_eq!(poll.state(), "announced");
+}
+
+fn a_late_photo_does_not_shorten_the_voting(server: &Server) {
+    let latest = later(13 * DAY, 45);
+    let (mut poll, notice) = prepared(server, &json!({ "extend_until": latest }));
+    // Weeks before, everybody can see which board is missing.
+    let missing = blockers(&poll);
+    assert_eq!(codes(&missing), ["too_early", "notice_not_posted"]);
+    assert!(missing[1]["words"]["zh"].as_str().unwrap().contains(BOARDS[1]), "{missing:?}");
+    let work = waiting(&poll);
+    assert!(work["opening_lacks"][0]["words"]["zh"].as_str().unwrap().contains(BOARDS[1]), "{work}");
+    let kinds: Vec<&str> = work["tasks"].as_array().unwrap().iter().map(|task| task["kind"].as_str().unwrap()).collect();
+    assert!(kinds.contains(&"opening_blocked") && kinds.contains(&"notices_to_post"), "{work}");
+
+    // The last photo comes so late that the fifteen days end after the announced beginning.
+    poll.wait(server, 10 * DAY);
+    hangs(&poll, &notice, BOARDS[1]);
+    let late = blockers(&poll);
+    assert_eq!(codes(&late), ["too_early", "period_runs"]);
+    assert_eq!((&late[1]["period"], &late[1]["can_be_set_aside"]), (&json!("notice"), &json!(true)));
+    // What the road says can be done.
+    assert_eq!(pointers(&tries(&poll, "open", &json!({})).problem(422, "field_invalid")), ["/override_reasons/notice"]);
+    let reason = "2号楼公告栏维修，照片晚了";
+    let shown = poll.step("open", &json!({ "override_reasons": { "notice": reason } }));
+    assert_eq!((&shown["state"], &shown["overrides"][0]["period"]), (&json!("announced"), &json!("notice")));
+    assert_eq!(codes(&blockers(&poll)), ["too_early"]);
+    tries(&poll, "open", &json!({ "override_reasons": { "notice": reason } })).problem(409, "too_early");
+    assert_eq!(waiting(&poll)["opening_lacks"], json!([]));
+
+    // It begins at its time and has all its days.
+    poll.wait(server, 11 * DAY + 60);
+    poll.comes_to("open");
+    let open = poll.chair.get(&poll.path).ok(200);
+    assert_eq!(open["meeting"]["closes"], shown["meeting"]["closes"]);
+    assert_eq!(open["overrides"][0]["reason"], reason);
+
+    // An extension names the latest end; it does not open the poll again.
+    let road = |poll: &Announced<'_>| -> Value {
+        let stops = poll.chair.get(&format!("{}/road", poll.path)).ok(200)["stops"].as_array().unwrap().clone();
+        stops.into_iter().find(|stop| stop["state"] == "open").unwrap()["reached_at"].clone()
+    };
+    let opened = road(&poll);
+    let refused = tries(&poll, "extend", &json!({ "until": later(poll.waited, 300) })).problem(422, "extension_too_long");
+    assert_eq!(time(refused["latest"].as_str().unwrap()), time(&latest), "{refused}");
+    poll.wait(server, DAY);
+    tries(&poll, "extend", &json!({ "until": refused["latest"] })).ok(200);
+    assert_eq!(road(&poll), opened);
+    let periods = poll.chair.get(&poll.path).ok(200)["periods"].clone();
+    let window = periods.as_array().unwrap().iter().find(|own| own["period"] == "vote_window").unwrap();
+    assert_eq!(window["ends"], refused["latest"]);
+}
+
+fn a_voting_that_begins_late_is_begun_by_a_person(server: &Server) {
+    let (mut poll, notice) = prepared(server, &json!({}));
+    poll.wait(server, 10 * DAY);
+    hangs(&poll, &notice, BOARDS[1]);
+    poll.wait(server, 11 * DAY + 60);
+    still_announced(&poll);
+    // The fifteen days are over now, and still nobody has decided to take days from the voting.
+    poll.wait(server, 6 * DAY);
+    still_announced(&poll);
+    let short = tries(&poll, "open", &json!({})).problem(422, "vote_window");
+    assert_eq!(pointers(&short), ["/override_reasons/vote_window"]);
+    let shown = poll.step("open", &json!({ "override_reason": "照片晚交，业主同意缩短" }));
+    assert_eq!((&shown["state"], &shown["overrides"][0]["period"]), (&json!("open"), &json!("vote_window")));
+    // Nobody said how long it may be extended, and the answer names the field.
+    let refused = tries(&poll, "extend", &json!({ "until": later(poll.waited, 6) })).problem(409, "no_extension");
+    assert!(refused["detail"].as_str().unwrap().contains("extend_until"), "{refused}");
+    // It closes by itself.
+    poll.wait(server, 5 * DAY);
+    poll.comes_to("closed");
+}
+
+fn a_notice_without_a_photo_from_everywhere_needs_a_reason_that_names_it(server: &Server) {
+    let (mut poll, _) = prepared(server, &json!({}));
+    poll.wait(server, 21 * DAY + 60);
+    still_announced(&poll);
+    let refused = tries(&poll, "open", &json!({ "override_reason": "公告栏已拆除" })).problem(422, "field_invalid");
+    assert_eq!(pointers(&refused), ["/override_reasons/notice"]);
+    poll.step("open", &json!({ "override_reasons": { "notice": "2号楼公告栏已拆除" } }));
+    assert_eq!(poll.state(), "open");
+}
+
+fn the_latest_extension_is_named_when_the_opening_is_prepared(server: &Server) {
+    let poll = Announced::new(server);
+    poll.chair.post(&format!("{}/voters", poll.path), &json!({ "made_by": "service", "because": "业主同意" })).ok(201);
+    make_key(server, &poll);
+    let opening = format!("{}/opening", poll.path);
+    let refused =
+        poll.chair.post(&opening, &json!({ "extend_until": later(poll.waited, 400) })).problem(422, "extension_not_allowed");
+    let closes = poll.chair.get(&poll.path).ok(200)["meeting"]["closes"].clone();
+    assert_eq!(time(refused["latest"].as_str().unwrap()), time(closes.as_str().unwrap()) + 15 * MILLIS, "{refused}");
+    poll.chair.post(&opening, &json!({ "extend_until": refused["latest"] })).ok(201);
+}
+
+fn each_period_that_is_cut_short_has_its_own_reason(server: &Server) {
+    let stage = Stage::new(server, &[matter("是否选聘绿园物业")]);
+    stage.publishes(ROLL);
+    let now = stage.now();
+    let mut meeting =
+        json!({ "opens": rfc3339(now + 3 * MILLIS), "closes": rfc3339(now + 13 * MILLIS), "override_reason": "街道要求" });
+    let both = ["/override_reasons/roll", "/override_reasons/notice"];
+    assert_eq!(pointers(&stage.step("announce", &meeting).problem(422, "field_invalid")), both);
+    // Without any reason the first period is named as before, and the others beside it.
+    meeting.as_object_mut().unwrap().remove("override_reason");
+    assert_eq!(pointers(&stage.step("announce", &meeting).problem(409, "period_runs")), both);
+    meeting["override_reasons"] = json!({ "roll": "名册去年核对过" });
+    assert_eq!(pointers(&stage.step("announce", &meeting).problem(422, "field_invalid")), both[1..]);
+    meeting["override_reasons"]["weather"] = json!("下雪");
+    stage.step("announce", &meeting).problem(400, "bad_body");
+    meeting["override_reasons"] = json!({ "roll": "名册去年核对过", "notice": "水管爆裂，等不了" });
+    stage.step("announce", &meeting).ok(200);
+    let public = stage.public("").ok(200);
+    let said: Vec<(&str, &str)> = public["overrides"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|own| (own["period"].as_str().unwrap(), own["reason"].as_str().unwrap()))
+        .collect();
+    assert_eq!(said, [("roll", "名册去年核对过"), ("notice", "水管爆裂，等不了")]);
+    let steps = stage.public("/steps").ok(200);
+    assert_eq!(steps["items"][1]["override_reason"], "名册公示期：名册去年核对过\n会议公告期：水管爆裂，等不了");
+}
+
+fn a_corrected_roll_hangs_before_anybody_is_nominated(server: &Server) {
+    let mut stage = Stage::new(server, &[election()]);
+    let freeze = |stage: &Stage<'_>| {
+        let (notice, draft) = begun(&stage.chair, &stage.poll, &json!({ "kind": "roll" }));
+        stage.chair.put(&notice, "\"1\"", &filled(&draft, &json!(BOARDS))).ok(200);
+        froze(&stage.chair, &notice, "\"2\"").ok(200);
+        notice
+    };
+    let hang = |stage: &Stage<'_>, notice: &str, boards: &[&str]| {
+        for board in boards {
+            seen(&stage.chair, notice, &format!("place={}&seen=hangs", encoded(board))).ok(201);
+        }
+    };
+    stage.publishes(ROLL);
+    hang(&stage, &freeze(&stage), &BOARDS);
+    let corrected = ROLL.replace("89.56", "98.56");
+    stage.wait_until(stage.now() + MILLIS);
+    stage.publishes(&corrected);
+    // Only the old version hangs on the boards.
+    assert_eq!((&stage.period("roll")["waits_for_notice"], &stage.period("roll")["ends"]), (&json!(true), &Value::Null));
+    stage.wait_until(stage.now() + 20 * MILLIS);
+    assert_eq!(stage.road()["blockers"][0]["code"], "notice_not_posted");
+    stage.step("open-nomination", &json!({})).problem(409, "notice_not_posted");
+    let notice = freeze(&stage);
+    hang(&stage, &notice, &BOARDS[..1]);
+    stage.step("open-nomination", &json!({})).problem(409, "notice_not_posted");
+    hang(&stage, &notice, &BOARDS[1..]);
+    // The period begins with the notice, and every date says so.
+    let period = stage.period("roll");
+    stage.step("open-nomination", &json!({})).problem(409, "period_runs");
+    assert_eq!(stage.road()["earliest"], period["ends"]);
+    stage.public("/roll").ok(200);
+    stage.wait_for("roll");
+    stage.step("open-nomination", &json!({})).ok(200);
+    assert_eq!(stage.period("roll")["ends"], period["ends"]);
+}
+
+fn a_cancelled_poll_is_begun_again_with_what_it_had(server: &Server) {
+    let election = Election::nominating(server);
+    let [accepted, rejected, gone] = ["101", "102", "103"].map(|room| election.nominates(room, &form()));
+    election.accept(&accepted);
+    for member in &election.members {
+        let verdict = json!({ "verdict": "reject", "reasons": ["owes_property_fee"], "note": "欠费" });
+        election.does(member, &rejected, "reviews", &verdict).ok(200);
+    }
+    gone.asks(server, "POST", "/withdraw").send().ok(204);
+    let again = format!("{}/begin-again", election.path());
+    election.chair.request("POST", &again).send().problem(409, "wrong_state");
+    let contact = json!({ "name": "王书记", "phone": "0431-88880000", "place": "社区服务站" });
+    election.chair.put(&format!("{}/contact", election.path()), &election.chair.get(&election.path()).etag(), &contact).ok(200);
+    let before = election.step("cancel", &json!({ "reason": "公告贴晚了" })).ok(200);
+    let made = election.chair.request("POST", &again).send();
+    let poll = made.ok(201);
+    assert_eq!((poll["state"].as_str(), poll["id"] == before["id"]), (Some("draft"), false));
+    assert_eq!((&poll["title"], &poll["items"], &poll["rules"]), (&before["title"], &before["items"], &before["rules"]));
+    assert_eq!(poll["contact"]["name"], "王书记");
+    let listed = election.chair.get(&format!("{}/nominations", made.header("location").unwrap())).ok(200);
+    let standing: Vec<&str> = listed["items"].as_array().unwrap().iter().map(|one| one["standing"].as_str().unwrap()).collect();
+    assert_eq!(standing, ["accepted"], "{listed}");
+}
+
+stories!(
+    a_late_photo_does_not_shorten_the_voting,
+    a_voting_that_begins_late_is_begun_by_a_person,
+    a_notice_without_a_photo_from_everywhere_needs_a_reason_that_names_it,
+    the_latest_extension_is_named_when_the_opening_is_prepared,
+    each_period_that_is_cut_short_has_its_own_reason,
+    a_corrected_roll_hangs_before_anybody_is_nominated,
+    a_cancelled_poll_is_begun_again_with_what_it_had
+);

@@ -1,0 +1,49 @@
+//! From proxies and the envelope desk without a network to the bundle for the office.
+
+mod bundle;
+mod mandates;
+mod offline;
+
+use serde_json::{Value, json};
+
+use crate::support::pictures::PAPER;
+use crate::support::server::{Answer, Person};
+use crate::voting::paper::Desk;
+
+impl Desk<'_> {
+    fn at(&self, rest: &str) -> String {
+        format!("{}/{rest}", self.open.poll.path)
+    }
+
+    fn uploads(&self, person: &Person<'_>, folder: &str) -> Answer {
+        person.request("POST", &self.at(&format!("documents/{folder}"))).raw("application/pdf", PAPER.as_bytes()).send()
+    }
+
+    fn box_opening(&self) -> Value {
+        json!({ "opened_at": self.server.now().to_string(), "place": "<b>活动室", "boxes": "1号箱", "witnesses": ["见证甲", "见证乙"],
+            "seals_intact": true, "remark": "" })
+    }
+
+    /// Both tellers enter these totals and seal the sheet, and the trustees open the sums. Returns the verified result.
+    fn counts(&mut self, tally: &Value) -> Value {
+        for teller in 0..2 {
+            self.does(teller, "tally", tally).ok(200);
+        }
+        self.does(1, "seal", &self.scans(0, PAPER.as_bytes()).ok(200)).ok(200);
+        self.open.count_comes_to("signing");
+        self.open.opens();
+        self.open.result()
+    }
+}
+
+/// A body with some fields changed.
+fn with(body: &Value, changes: &Value) -> Value {
+    let mut body = body.clone();
+    body.as_object_mut().unwrap().extend(changes.as_object().unwrap().clone());
+    body
+}
+
+#[track_caller]
+fn refused_at(answer: &Answer, pointer: &str) {
+    assert_eq!(answer.problem(422, "field_invalid")["errors"][0]["pointer"], pointer);
+}

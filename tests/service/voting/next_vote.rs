@@ -1,0 +1,259 @@
+//! The votes after the first: their convener, what they take over, the estate's own rules, and two of them at once.
+
+use serde_json::{Value, json};
+
+use crate::stories;
+use crate::support::server::{Answer, PASSWORD, Person, Server};
+use crate::voting::casting::world::{Open, roll};
+use crate::voting::notices::{begun, filled, froze};
+use crate::voting::opening::{Announced, DAY, TRUSTEES, later, make_key};
+use crate::voting::paper::Desk;
+
+fn renewal(title: &str) -> Value {
+    let item = json!({ "type": "matter", "subject": "property_company", "title": "是否续聘绿园物业", "text": "续聘三年。" });
+    json!({ "title": title, "items": [item] })
+}
+
+fn roll_days(count: u32) -> Value {
+    json!({ "key": "roll_publish_days", "value": { "count": count, "unit": "days" }, "basis": "S", "source": "议事规则第九条" })
+}
+
+fn path_of(poll: &Value) -> String {
+    format!("/api/v1/communities/{}/polls/{}", poll["community"].as_str().unwrap(), poll["id"].as_str().unwrap())
+}
+
+fn rule_of(chair: &Person<'_>, poll: &str, key: &str) -> Value {
+    let rules = chair.get(&format!("{poll}/rules")).ok(200);
+    rules["rules"].as_array().unwrap().iter().find(|rule| rule["key"] == key).unwrap()["value"].clone()
+}
+
+fn change(chair: &Person<'_>, poll: &str, rest: &str, body: &Value) -> Answer {
+    chair.put(&format!("{poll}{rest}"), &chair.get(poll).etag(), body)
+}
+
+fn publish_roll(chair: &Person<'_>, poll: &str, version: &Value) -> Answer {
+    let request = chair.request("POST", &format!("{poll}/publish-roll")).header("If-Match", &chair.get(poll).etag());
+    request.json(&json!({ "roll_version": version })).send()
+}
+
+/// An estate with a roll: its path, its chair, and the roll's version.
+fn estate(server: &Server) -> (String, Person<'_>, Value) {
+    let operator = server.operator();
+    let community = operator.founds("湖光小区");
+    let chair = operator.brings(&community, "chair");
+    let version = chair.takes(&community, roll(4).as_bytes())["id"].clone();
+    (format!("/api/v1/communities/{community}"), chair, version)
+}
+
+fn the_convener_signs_notices_and_forms(server: &Server) {
+    let (estate, chair, version) = estate(server);
+    let first = chair.post(&format!("{estate}/polls"), &renewal("业主大会")).ok(201);
+    assert_eq!(first["convener"], "preparatory_group");
+    let poll = path_of(&first);
+    publish_roll(&chair, &poll, &version).ok(200);
+    let (notice, draft) = begun(&chair, &poll, &json!({ "kind": "roll" }));
+    chair.put(&notice, "\"1\"", &filled(&draft, &json!(["大门口"]))).ok(200);
+    let frozen = froze(&chair, &notice, "\"2\"").ok(200);
+    assert!(frozen["parts"].to_string().contains("湖光小区业主大会筹备组"));
+
+    for (convener, signature, name) in [
+        ("owners_committee", "湖光小区业主委员会", "业主委员会"),
+        ("renewal_group", "湖光小区业主委员会换届小组", "换届小组"),
+        ("management_board", "湖光小区物业管理委员会", "物业管理委员会"),
+        ("residents_committee", "湖光小区所在社区居民委员会", "居民委员会"),
+        ("street_office", "湖光小区所在地街道办事处", "街道办事处"),
+    ] {
+        let mut body = renewal("业主大会");
+        body["convener"] = json!(convener);
+        assert_eq!(change(&chair, &poll, "", &body).ok(200)["convener"], convener);
+        let parts = begun(&chair, &poll, &json!({ "kind": "roll" })).1["parts"].clone();
+        assert!(parts.as_array().unwrap().iter().any(|part| part["text"] == signature), "{parts}");
+        assert!(parts.to_string().contains(&format!("向{name}书面提出")) && !parts.to_string().contains("筹备组"), "{parts}");
+        assert!(!parts.to_string().contains("第十二条"), "the article on the preparatory group: {parts}");
+        let form = chair.get(&format!("{poll}/sheets/objection_form")).text;
+        assert!(form.contains(&format!("交给{name}")) && !form.contains("筹备组"), "{form}");
+    }
+    // A program that does not know the field does not change it, and what is frozen stays.
+    assert_eq!(change(&chair, &poll, "", &renewal("业主大会")).ok(200)["convener"], "street_office");
+    assert_eq!(
+        server.get(&format!("/api/v1/public/polls/{}", first["id"].as_str().unwrap())).ok(200)["convener"],
+        "street_office"
+    );
+    assert_eq!(chair.get(&notice).ok(200)["parts"], frozen["parts"]);
+
+    let cancel = chair.request("POST", &format!("{poll}/cancel")).header("If-Match", &chair.get(&poll).etag());
+    cancel.json(&json!({ "reason": "重新表决" })).send().ok(200);
+    assert_eq!(chair.request("POST", &format!("{poll}/begin-again")).send().ok(201)["convener"], "street_office");
+}
+
+fn the_next_vote_begins_from_the_last(server: &Server) {
+    let last = Announced::ruled(server, &roll(4), &renewal("")["items"], &[roll_days(10)]);
+    let (chair, next) = (&last.chair, format!("{}/next", last.path));
+    let contact = json!({ "name": "王书记", "phone": "0431-88880000", "place": "社区服务站", "boxes": ["3栋门厅"] });
+    change(chair, &last.path, "/contact", &contact).ok(200);
+    let (notice, draft) = begun(chair, &last.path, &json!({ "kind": "meeting" }));
+    chair.put(&notice, "\"1\"", &filled(&draft, &json!(["东门", "活动室"]))).ok(200);
+    let (teller, gone) = (last.appoints("teller"), last.appoints("canvasser"));
+    make_key(server, &last);
+    let role = format!("/api/v1/communities/{}/staff/{}/roles/canvasser", last.community, gone.id);
+    chair.request("DELETE", &role).header("If-Match", "\"1\"").send().ok(204);
+    let newest = chair.takes(&last.community, roll(5).as_bytes())["id"].clone();
+
+    let handover = chair.get(&next).ok(200);
+    assert_eq!((&handover["roll"]["version"], &handover["roll"]["changed_units"]), (&newest, &json!(1)), "{handover}");
+    assert_eq!(handover["trustees"], json!({ "names": TRUSTEES, "needed": 2 }));
+    assert_eq!(handover["rules"], json!({ "saved": false, "changes": [roll_days(10)], "dropped": [] }));
+    assert_eq!(handover["staff"].as_array().unwrap().len(), 1, "{handover}");
+
+    let made = chair.post(&next, &renewal("续聘表决")).ok(201);
+    let poll = path_of(&made);
+    assert_eq!((&made["state"], &made["began_from"], &made["contact"]), (&json!("draft"), &json!(last.poll), &contact));
+    // Nobody was elected.
+    assert_eq!(made["convener"], "preparatory_group");
+    assert_eq!(rule_of(chair, &poll, "roll_publish_days")["count"], 10);
+    let staff = chair.get(&format!("{poll}/staff")).ok(200)["items"].clone();
+    assert_eq!((staff.as_array().unwrap().len(), &staff[0]["account"]), (1, &json!(teller.id)), "{staff}");
+    // A draft has no trustees and notices of its own, and passes on those of the vote before it.
+    let further = chair.get(&format!("{poll}/next")).ok(200);
+    assert_eq!((&further["trustees"], &further["notice_places"]), (&handover["trustees"], &json!(["东门", "活动室"])));
+    publish_roll(chair, &poll, &newest).ok(200);
+    assert_eq!(begun(chair, &poll, &json!({ "kind": "roll" })).1["places"], json!(["东门", "活动室"]));
+    server.get(&format!("/api/v1/public/polls/{}/trustees", made["id"].as_str().unwrap())).problem(404, "not_found");
+
+    // Only a chair appoints.
+    let by_member = chair.brings(&last.community, "member").post(&next, &renewal("另一次表决")).ok(201);
+    assert_eq!(chair.get(&format!("{}/staff", path_of(&by_member))).ok(200)["items"], json!([]));
+}
+
+/// For the story of erasure, which has waited the years.
+pub(crate) fn begins_from_an_erased_poll(chair: &Person<'_>, erased: &str, newest_roll: &str) {
+    let handover = chair.get(&format!("{erased}/next")).ok(200);
+    assert_eq!((&handover["erased"], &handover["staff"]), (&json!(true), &json!([])), "{handover}");
+    assert_eq!(handover["roll"], json!({ "version": newest_roll }));
+    assert_eq!(handover["trustees"]["names"], json!(TRUSTEES));
+    assert_eq!(chair.post(&format!("{erased}/next"), &renewal("续聘表决")).ok(201)["state"], "draft");
+}
+
+fn every_new_poll_starts_from_the_estates_rules(server: &Server) {
+    let (estate, chair, _) = estate(server);
+    let create = || path_of(&chair.post(&format!("{estate}/polls"), &renewal("业主大会")).ok(201));
+    let save = |changes: &Value| chair.request("PUT", &format!("{estate}/rules")).json(&json!({ "changes": changes })).send();
+    let before = create();
+    let usual = rule_of(&chair, &before, "roll_publish_days");
+    let too_short = json!({ "key": "notice_days", "value": { "count": 3, "unit": "days" }, "basis": "S", "source": "议事规则" });
+    assert_eq!(save(&json!([too_short])).problem(422, "field_invalid")["errors"][0]["code"], "fixed_by_law");
+
+    // The desk sends every rule that is not the statute's. Only those that differ are the estate's.
+    let parking = json!({ "key": "parking_as_area", "value": true, "basis": "S", "source": "议事规则第十条" });
+    let mut changes = chair.get(&format!("{before}/rules")).ok(200)["rules"].as_array().unwrap().clone();
+    changes.retain(|rule| rule["basis"] != "L" && rule["key"] != "roll_publish_days" && rule["key"] != "parking_as_area");
+    changes.extend([roll_days(12), parking.clone()]);
+    assert_eq!(save(&json!(changes)).ok(200), json!({ "saved": true, "changes": [roll_days(12), parking], "dropped": [] }));
+    assert_eq!(rule_of(&chair, &before, "roll_publish_days"), usual);
+    let after = create();
+    assert_eq!(rule_of(&chair, &after, "roll_publish_days")["count"], 12);
+    // A roll is counted as the estate's polls need it.
+    let version = chair.takes(estate.rsplit('/').next().unwrap(), roll(5).as_bytes())["id"].clone();
+    publish_roll(&chair, &after, &version).ok(200);
+
+    // What was chosen for one poll does not replace them.
+    change(&chair, &before, "/rules", &json!({ "changes": [roll_days(10)] })).ok(200);
+    let next = path_of(&chair.post(&format!("{before}/next"), &renewal("续聘表决")).ok(201));
+    assert_eq!(rule_of(&chair, &next, "roll_publish_days")["count"], 12);
+    save(&json!([])).ok(200);
+    assert_eq!(rule_of(&chair, &create(), "roll_publish_days"), usual);
+}
+
+fn rules_that_the_place_does_not_allow_are_left_out(server: &Server) {
+    let operator = server.operator();
+    let community = operator.founds_under("湖光小区", "national");
+    let (estate, chair) = (format!("/api/v1/communities/{community}"), operator.brings(&community, "chair"));
+    let parking = json!({ "key": "parking_as_area", "value": true, "basis": "S", "source": "议事规则第十条" });
+    chair.request("PUT", &format!("{estate}/rules")).json(&json!({ "changes": [roll_days(3), parking] })).send().ok(200);
+    let own = chair.get(&estate).ok(200);
+    let moved =
+        json!({ "name": own["name"], "address": own["address"], "rules": "jilin-changchun", "time_zone": own["time_zone"] });
+    change(&chair, &estate, "", &moved).ok(200);
+    let rules = chair.get(&format!("{estate}/rules")).ok(200);
+    assert_eq!((&rules["changes"], &rules["dropped"]), (&json!([parking]), &json!([roll_days(3)])));
+    let poll = path_of(&chair.post(&format!("{estate}/polls"), &renewal("业主大会")).ok(201));
+    assert_eq!(rule_of(&chair, &poll, "parking_as_area"), true);
+}
+
+fn a_gap_of_a_template_is_never_public(server: &Server) {
+    let (estate, chair, version) = estate(server);
+    let mut unfilled = renewal("续聘表决");
+    unfilled["items"][0]["text"] = json!("续聘【请填写：续聘几年】年。");
+    let poll = path_of(&chair.post(&format!("{estate}/polls"), &unfilled).ok(201));
+    assert!(chair.get(&format!("{poll}/road")).text.contains("gaps_unfilled"));
+    publish_roll(&chair, &poll, &version).problem(409, "gaps_unfilled");
+    let (notice, draft) = begun(&chair, &poll, &json!({ "kind": "draft_rules" }));
+    chair.put(&notice, "\"1\"", &filled(&draft, &json!(["大门口"]))).ok(200);
+    froze(&chair, &notice, "\"2\"").problem(409, "gaps_unfilled");
+    change(&chair, &poll, "", &renewal("续聘表决")).ok(200);
+    publish_roll(&chair, &poll, &version).ok(200);
+    let refused = change(&chair, &poll, "", &unfilled).problem(422, "field_invalid");
+    assert_eq!(refused["errors"][0]["pointer"], "/items/0/text");
+    assert!(refused["errors"][0]["detail"].as_str().unwrap().contains("续聘几年"), "{refused}");
+}
+
+fn two_polls_of_one_estate_are_open_at_once(server: &Server) {
+    let (estate, chair, version) = estate(server);
+    let community = estate.rsplit('/').next().unwrap().to_owned();
+    let first = chair.post(&format!("{estate}/polls"), &renewal("续聘表决")).ok(201);
+    publish_roll(&chair, &path_of(&first), &version).ok(200);
+    let mut body = renewal("续聘表决");
+    body["convener"] = json!("owners_committee");
+    let second = chair.post(&format!("{}/next", path_of(&first)), &body).ok(201);
+    let is_warned = || chair.get(&format!("{}/road", path_of(&second))).text.contains("same_title");
+    assert!(is_warned());
+    change(&chair, &path_of(&second), "", &renewal("物业费表决")).ok(200);
+    assert!(!is_warned());
+    publish_roll(&chair, &path_of(&second), &version).ok(200);
+
+    server.wait(13 * DAY);
+    let [(first, first_keys), (mut second, second_keys)] = [first, second].map(|made| {
+        let (chair, poll) = (server.signs_in(&chair.login, PASSWORD), made["id"].as_str().unwrap().to_owned());
+        let poll = Announced { chair, community: community.clone(), poll, path: path_of(&made), waited: 13 * DAY };
+        poll.step("announce", &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }));
+        poll.chair.post(&format!("{}/voters", poll.path), &json!({ "made_by": "service", "because": "业主同意" })).ok(201);
+        let keys = make_key(server, &poll);
+        poll.prepares();
+        (poll, keys)
+    });
+    let first = Open::after(server, first, first_keys, 21 * DAY);
+    (second.chair, second.waited) = (server.signs_in(&chair.login, PASSWORD), first.poll.waited);
+    let [first, mut second] = [first, Open::after(server, second, second_keys, 1)].map(Desk::of);
+
+    let work = first.tellers[0].get("/api/v1/work").ok(200);
+    let titles: Vec<&Value> = work["communities"][0]["polls"].as_array().unwrap().iter().map(|poll| &poll["title"]).collect();
+    assert_eq!(titles, ["续聘表决", "物业费表决"]);
+    // A slip, a paper and a teller belong to one poll.
+    second.open.begin(&first.open.voters[0]).problem(403, "not_proven");
+    first.does(0, "", &json!({ "count": 2 })).ok(201);
+    second.takes(&first.gives(3), "sound").problem(404, "paper_unknown");
+    assert_eq!(first.tellers[0].post(&format!("{}/papers", second.open.poll.path), &json!({ "count": 1 })).status, 403);
+    // Having voted in one is nothing to the other.
+    first.open.votes(&first.tellers[0], 0, 0, 1);
+    for voter in 0..3 {
+        second.open.votes(&second.tellers[0], voter, 0, 1);
+    }
+    assert_eq!((first.open.turnout(), second.open.turnout()), (1, 3));
+
+    second.open.ends(None);
+    second.open.opens();
+    assert_eq!(second.open.result()["certified"]["items"][0]["readings"]["by_rule"]["verdict"], "carried");
+    for sheet in ["summary", "details", "minutes", "poster"] {
+        let text = second.open.poll.chair.get(&format!("{}/sheets/{sheet}", second.open.poll.path)).text;
+        assert!(text.contains("物业费表决") && text.contains("业主委员会") && !text.contains("筹备组"), "{sheet}: {text}");
+    }
+}
+
+stories!(
+    the_convener_signs_notices_and_forms,
+    the_next_vote_begins_from_the_last,
+    every_new_poll_starts_from_the_estates_rules,
+    rules_that_the_place_does_not_allow_are_left_out,
+    a_gap_of_a_template_is_never_public,
+    two_polls_of_one_estate_are_open_at_once,
+);

@@ -1,0 +1,191 @@
+//! The proposed calendar, and the warnings before steps that cannot be taken back.
+
+use serde_json::{Value, json};
+
+use crate::stories;
+use crate::support::election::{Election, Nominee, form, id_number, next_code, roll};
+use crate::support::server::{Person, Server};
+use crate::voting::notices::{begun, encoded, filled, froze, seen};
+use crate::voting::opening::{Announced, BOARDS, TRUSTEES};
+use crate::voting::polls::{DAY, ROLL, Stage, election, matter, rfc3339, time};
+
+fn read_road(chair: &Person<'_>, poll: &str) -> Value {
+    chair.get(&format!("{poll}/road")).ok(200)
+}
+
+/// Each warning as its code, its notice, and `!` if it is overdue.
+fn list_warnings(answer: &Value) -> Vec<String> {
+    let line = |warning: &Value| {
+        let mark = (warning["overdue"] == true).then_some("!");
+        [warning["code"].as_str(), warning["notice"].as_str(), mark].into_iter().flatten().collect::<Vec<_>>().join(" ")
+    };
+    answer["warnings"].as_array().unwrap().iter().map(line).collect()
+}
+
+fn find_stage(answer: &Value, state: &str) -> Value {
+    answer["plan"].as_array().unwrap().iter().find(|stage| stage["state"] == state).unwrap().clone()
+}
+
+/// Freezes a notice as it is drafted; its path.
+fn freeze(chair: &Person<'_>, poll: &str, kind: &str) -> String {
+    let (notice, draft) = begun(chair, poll, &json!({ "kind": kind }));
+    chair.put(&notice, "\"1\"", &filled(&draft, &json!(BOARDS))).ok(200);
+    froze(chair, &notice, "\"2\"").ok(200);
+    notice
+}
+
+fn post(chair: &Person<'_>, notice: &str, boards: &[&str]) {
+    for board in boards {
+        seen(chair, notice, &format!("place={}&seen=hangs", encoded(board))).ok(201);
+    }
+}
+
+fn the_proposed_days_allow_for_late_posting_and_the_earliest_are_warned_of(server: &Server) {
+    let mut stage = Stage::new(server, &[matter("是否通过《业主大会议事规则》")]);
+    server.wait_until(12);
+    stage.wait_until(0);
+    let road = |stage: &Stage<'_>| read_road(&stage.chair, &stage.poll);
+    assert_eq!(list_warnings(&road(&stage)), ["text_missing"]);
+    stage.publishes(ROLL);
+    post(&stage.chair, &freeze(&stage.chair, &stage.poll, "roll"), &BOARDS);
+    stage.wait_for("roll");
+
+    let now = road(&stage);
+    let preview = |days: &Value| {
+        stage.step("preview", &json!({ "step": "announce", "opens": days["opens"], "closes": days["closes"] })).ok(200)
+    };
+    let earliest = preview(&now["next"]);
+    assert!(list_warnings(&earliest).contains(&"voting_short".to_owned()), "{earliest}");
+    let proposed = preview(&now["proposed_voting"]);
+    assert_eq!(list_warnings(&proposed), ["text_missing"]);
+    assert_eq!(find_stage(&proposed, "announced"), find_stage(&now, "announced"));
+
+    stage.step("announce", &now["proposed_voting"]).ok(200);
+    let notice = freeze(&stage.chair, &stage.poll, "meeting");
+    stage.wait_until(stage.now() + 2 * DAY);
+    assert_eq!(list_warnings(&road(&stage)), ["notice_unposted meeting"]);
+    assert_eq!([stage.period("roll"), stage.period("notice")].map(|period| period["lacks_photos"] == true), [false, true]);
+    post(&stage.chair, &notice, &BOARDS);
+    assert_eq!(list_warnings(&road(&stage)), [""; 0]);
+    assert_eq!(stage.period("notice")["lacks_photos"], false);
+    assert!(time(stage.period("notice")["ends"].as_str().unwrap()) <= time(now["proposed_voting"]["opens"].as_str().unwrap()));
+}
+
+fn a_missed_notice_and_an_overlap_stay_in_sight_up_to_the_filing(server: &Server) {
+    let mut stage = Stage::new(server, &[matter("换物业")]);
+    let road = |stage: &Stage<'_>| read_road(&stage.chair, &stage.poll);
+    stage.publishes(ROLL);
+    post(&stage.chair, &freeze(&stage.chair, &stage.poll, "roll"), &BOARDS[..1]);
+    let planned = find_stage(&road(&stage), "open");
+    stage.wait_until(stage.now() + 13 * DAY);
+    assert!(find_stage(&road(&stage), "open")["from"].as_str() > planned["from"].as_str());
+
+    let next = stage.road();
+    stage.step("announce", &json!({ "opens": next["opens"], "closes": next["closes"] })).ok(200);
+    let notice = freeze(&stage.chair, &stage.poll, "meeting");
+    stage.wait_until(stage.now() + 4 * DAY);
+    assert_eq!(list_warnings(&road(&stage)), ["notice_unposted roll !", "notice_unposted meeting !"]);
+    post(&stage.chair, &notice, &BOARDS);
+    stage.step("open", &json!({ "override_reasons": { "notice": "照片晚了" } })).ok(200);
+    let late = road(&stage);
+    assert_eq!(list_warnings(&late), ["notice_unposted roll !", "periods_overlap meeting !"]);
+    let tasks = stage.chair.get("/api/v1/work").ok(200)["communities"][0]["polls"][0]["tasks"].to_string();
+    assert!(tasks.contains("notices_to_post"), "{tasks}");
+    let (filing, sheet) = (
+        stage.chair.get(&format!("{}/filing", stage.poll)).ok(200),
+        stage.chair.get(&format!("{}/sheets/checklist", stage.poll)),
+    );
+    for warning in late["warnings"].as_array().unwrap() {
+        let words = warning["words"]["zh"].as_str().unwrap();
+        assert!(filing["warnings"].to_string().contains(words) && sheet.text.contains(words), "{words}");
+    }
+}
+
+fn nominations_have_a_deadline_and_namesakes_are_pointed_out(server: &Server) {
+    let operator = server.operator();
+    let community = operator.founds("湖光小区");
+    let chair = operator.brings(&community, "chair");
+    let members = [chair.brings(&community, "member"), chair.brings(&community, "member")];
+    let roll = format!("{}2,1,201,80.00,张三,{},13900000050\n", roll(), id_number(50));
+    let version = chair.takes(&community, roll.as_bytes())["id"].clone();
+    let made =
+        chair.post(&format!("/api/v1/communities/{community}/polls"), &json!({ "title": "首次业主大会", "items": [election()] }));
+    let poll = Election { server, community, chair, members, poll: made.ok(201)["id"].as_str().unwrap().into() };
+    let (chair, path) = (&poll.chair, poll.path());
+    assert_eq!(list_warnings(&read_road(chair, &path)), ["notice_unwritten group_formed"]);
+    poll.step("publish-roll", &json!({ "roll_version": version })).ok(200);
+    poll.step("open-nomination", &json!({ "override_reason": "街道同意" })).ok(200);
+
+    let ends = || time(server.get(&format!("/api/v1/public/polls/{}", poll.poll)).ok(200)["nomination_ends"].as_str().unwrap());
+    let proposed = ends();
+    assert!(proposed > server.now().as_millisecond() + 10 * DAY);
+    let (notice, mut draft) = begun(chair, &path, &json!({ "kind": "call_for_candidates" }));
+    assert_eq!(draft["window"]["until"], find_stage(&read_road(chair, &path), "nominating")["until"]);
+    // The deadline on the boards is the one that holds. Midnight in Beijing is 16:00 UTC of the day that ends.
+    draft["window"]["until"] = json!(rfc3339(proposed + 3 * DAY)[..10]);
+    chair.put(&notice, "\"1\"", &filled(&draft, &json!(BOARDS))).ok(200);
+    froze(chair, &notice, "\"2\"").ok(200);
+    post(chair, &notice, &BOARDS);
+    assert_eq!(ends(), proposed + 3 * DAY);
+
+    poll.accept(&poll.nominates("101", &form()));
+    let sent = poll.asks_for_code("2-201", "张三").ok(202);
+    let code = next_code(server, "13900000050", 0);
+    poll.accept(&Nominee::of(&poll.tries(("2-201", "张三"), &sent["challenge"], &code, &form()).ok(201)));
+    let expected = ["nomination_runs", "notice_unwritten group_formed !", "notice_unwritten roll !", "namesakes"];
+    assert_eq!(list_warnings(&read_road(chair, &path)), expected);
+    let numbers: Vec<Value> = chair.get(&format!("{path}/candidates")).ok(200)["groups"][0]["members"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|one| one["number"].clone())
+        .collect();
+    // Warnings forbid nothing.
+    poll.step("publish-candidates", &json!({ "rule": "strokes", "order": numbers, "reason": "按报名先后" })).ok(200);
+}
+
+fn the_preparation_warns_of_few_trustees_and_asks_for_nothing_twice(server: &Server) {
+    let poll = Announced::new(server);
+    let (chair, path) = (&poll.chair, poll.path.as_str());
+    let blockers = read_road(chair, path)["next"]["blockers"].clone();
+    assert_eq!([&blockers[0]["code"], &blockers[1]["code"]], ["trustees_missing", "voters_not_frozen"]);
+    let warned_of = |trustees: Value| {
+        chair.post(&format!("{path}/trustees"), &trustees).ok(201);
+        list_warnings(&read_road(chair, path)).into_iter().find(|code| code.ends_with("trustee"))
+    };
+    assert_eq!(warned_of(json!({ "singles": TRUSTEES[..1] })).as_deref(), Some("single_trustee"));
+    assert_eq!(warned_of(json!({ "singles": TRUSTEES[..2] })).as_deref(), Some("no_spare_trustee"));
+    assert_eq!(warned_of(json!({ "members": TRUSTEES, "threshold": 2 })), None);
+
+    let draft = |kind: &str, part: &str| {
+        let parts = begun(chair, path, &json!({ "kind": kind })).1["parts"].clone();
+        parts.as_array().unwrap().iter().find(|text| text["part"] == part).unwrap()["text"].as_str().unwrap().to_owned()
+    };
+    let is_open = |kind: &str, part: &str| draft(kind, part).contains("【请填写】");
+    assert!(is_open("voting_opens", "place_and_way") && is_open("counting", "matter"));
+    freeze(chair, path, "meeting");
+    chair.brings(&poll.community, "teller");
+    assert!(!is_open("voting_opens", "place_and_way") && !is_open("counting", "matter"));
+}
+
+stories!(
+    the_preparation_warns_of_few_trustees_and_asks_for_nothing_twice,
+    the_proposed_days_allow_for_late_posting_and_the_earliest_are_warned_of,
+    a_missed_notice_and_an_overlap_stay_in_sight_up_to_the_filing,
+    nominations_have_a_deadline_and_namesakes_are_pointed_out
+);
+
+#[test]
+fn a_model_text_that_nobody_adapted_is_warned_of() {
+    let server = Server::on_sqlite();
+    let models = [
+        include_str!("../../../src/web/src/desk/items/models/rules_of_procedure.txt"),
+        include_str!("../../../src/web/src/desk/items/models/management_rules.txt"),
+    ];
+    for model in models {
+        let mut item = matter("是否通过《业主大会议事规则》");
+        item["text"] = model.trim().into();
+        let stage = Stage::new(&server, &[item]);
+        assert_eq!(list_warnings(&read_road(&stage.chair, &stage.poll)), ["text_unadapted"]);
+    }
+}

@@ -1,0 +1,57 @@
+//! A by-election and a 换届, each from the click on the term to the committee that follows.
+
+use serde_json::{Value, json};
+
+use super::estate::Estate;
+use super::road::{STAND, announce_draft};
+use super::votes::{Choice, Voting};
+use super::{DAY, FIVE, owner, voter_of};
+use crate::governance::terms::{current, day, names};
+use crate::stories;
+use crate::support::server::{PASSWORD, Server};
+use crate::voting::casting::world::Open;
+
+/// Holds a poll of the current term, in which all who vote want `winners`. Returns the term afterwards.
+fn elect<'s>(server: &'s Server, estate: &Estate<'s>, purpose: &str, [stand, winners]: [&[&str]; 2], waited: &mut u32) -> Value {
+    let chair = server.signs_in(&estate.chair.login, PASSWORD);
+    let term = current(&chair, &estate.community);
+    let path = format!("/api/v1/communities/{}/terms/{}/polls", estate.community, term["id"].as_str().unwrap());
+    let draft = chair.post(&path, &json!({ "purpose": purpose })).ok(201);
+    let (poll, candidates) = announce_draft(server, estate, draft["id"].as_str().unwrap().to_owned(), stand, *waited);
+    let mut voting = Voting::new(Open::planned(server, poll, &json!({})), candidates);
+    let teller = voting.open.poll.appoints("teller");
+    let others = ["欧阳春", "赵六", "孙七", "钱八"].map(|name| *owner(name));
+    for voter in FIVE.map(|(name, _)| voter_of(name)).iter().chain(&others) {
+        voting.casts(server, &voting.attended(&teller, voter), voter, Choice { elects: winners, favours: true });
+    }
+    voting.open.ends(None);
+    voting.open.opens();
+    voting.open.step("publish-result").ok(200);
+    voting.open.poll.step("make-final", &json!({ "override_reason": "全体业主都已确认结果" }));
+    *waited = voting.open.poll.waited;
+    current(&voting.open.poll.chair, &estate.community)
+}
+
+fn a_by_election_fills_the_seat_and_a_renewal_begins_the_next_term(server: &Server) {
+    let estate = Estate::new(server);
+    let terms = format!("/api/v1/communities/{}/terms", estate.community);
+    let members = ["张三", "李四", "王小明", "欧阳春"].map(|name| json!({ "name": name }));
+    let typed = json!({ "starts_on": day(server, -400), "ends_on": day(server, 300), "seats": 5, "members": members });
+    let first = estate.chair.post(&terms, &typed).ok(201);
+
+    let mut waited = 0;
+    let filled = elect(server, &estate, "by_election", [&["钱八", "冯十"], &["冯十"]], &mut waited);
+    assert_eq!(names(&filled, "sitting"), ["张三", "李四", "王小明", "欧阳春", "冯十"]);
+    assert_eq!((&filled["id"], &filled["ends_on"]), (&first["id"], &first["ends_on"]));
+
+    // Otherwise a period would end on a weekend or in the May holidays, and last longer.
+    server.wait(3 * DAY);
+    waited += 3 * DAY;
+    let next = elect(server, &estate, "renewal", [&STAND, &STAND[1..]], &mut waited);
+    let (mut sitting, mut winners) = (names(&next, "sitting"), STAND[1..].to_vec());
+    sitting.sort_unstable();
+    winners.sort_unstable();
+    assert_eq!((sitting, &next["number"], &next["starts_on"]), (winners, &json!(2), &json!(day(server, 0))));
+}
+
+stories!(a_by_election_fills_the_seat_and_a_renewal_begins_the_next_term);

@@ -1,0 +1,83 @@
+//! 退出和除名: two candidates are struck off after the announcement. They stay on the ballot, get no seat, and the next by rank follow.
+
+use serde_json::{Value, json};
+
+use super::estate::Estate;
+use super::road::announced;
+use super::votes::Voting;
+use super::{FIVE, FOUR, choice, owner, voter_of};
+use crate::stories;
+use crate::support::server::{Answer, Person, Server};
+use crate::voting::casting::world::Open;
+
+/// The chair strikes the candidate at a place of the ballot off.
+fn strikes(chair: &Person<'_>, poll: &str, place: usize, body: &Value) -> Answer {
+    chair.post(&format!("{poll}/candidates/{place}/strike"), body)
+}
+
+fn whoever_is_struck_off_gets_no_seat_and_the_next_follows(server: &Server) {
+    let (poll, candidates) = announced(server, Estate::new(server), &[]);
+    let place = |name: &str| candidates.iter().position(|known| known == name).unwrap();
+    // Before the voting: by name, so that nobody is struck off by mistake, and with a reason.
+    let sold = json!({ "name": "丁一", "cause": "ineligible", "reason": "房屋已经出售" });
+    strikes(&poll.chair, &poll.path, place("张三"), &sold).problem(422, "field_invalid");
+    strikes(&poll.chair, &poll.path, place("丁一"), &json!({ "name": "丁一", "cause": "died" })).problem(422, "field_invalid");
+    strikes(&poll.chair, &poll.path, 99, &sold).problem(404, "not_found");
+    let shown = strikes(&poll.chair, &poll.path, place("丁一"), &sold).ok(200)["struck"].clone();
+    assert_eq!(
+        (&shown[0]["name"], &shown[0]["reason"], &shown[0]["index"]),
+        (&json!("丁一"), &json!("房屋已经出售"), &Value::Null)
+    );
+    strikes(&poll.chair, &poll.path, place("丁一"), &sold).problem(409, "struck_already");
+    poll.chair
+        .brings(&poll.community, "member")
+        .post(&format!("{}/candidates/0/strike", poll.path), &sold)
+        .problem(403, "forbidden");
+
+    let voting = Voting::new(Open::planned(server, poll, &json!({})), candidates);
+    let teller = voting.open.poll.appoints("teller");
+    for (name, _) in FIVE {
+        let voter = voter_of(name);
+        let token = voting.attended(&teller, &voter);
+        voting.casts(server, &token, &voter, choice(name));
+    }
+    // While people vote: everybody sees it at once, and the log has both.
+    let withdrew = json!({ "name": "欧阳春\u{200e}", "cause": "withdrew" });
+    let place = voting.candidates.iter().position(|known| known == "欧阳春").unwrap();
+    strikes(&voting.open.poll.chair, &voting.open.poll.path, place, &withdrew).ok(200);
+    let public = server.get(&format!("/api/v1/public/polls/{}", voting.open.poll.poll)).ok(200)["struck"].clone();
+    let struck: Vec<(&str, bool)> =
+        public.as_array().unwrap().iter().map(|one| (one["name"].as_str().unwrap(), one["index"].is_u64())).collect();
+    assert!(struck.contains(&("丁一", true)) && struck.contains(&("欧阳春", true)), "{public}");
+    for name in ["欧阳春", "赵六", "孙七", "钱八"] {
+        let token = voting.attended(&teller, owner(name));
+        voting.casts(server, &token, owner(name), FOUR);
+    }
+    let mut open = voting.open;
+    open.ends(None);
+    strikes(&open.poll.chair, &open.poll.path, 0, &withdrew).problem(422, "field_invalid");
+    open.opens();
+
+    // Four are no committee, where five are the least. Without the strikes 丁一 would be tied with 钱八 for the last seat, and 欧阳春 elected.
+    let result = open.result();
+    let committee = &result["certified"]["items"][0];
+    let mut elected: Vec<&str> =
+        committee["elected"].as_array().unwrap().iter().map(|one| one["name"].as_str().unwrap()).collect();
+    elected.sort_unstable();
+    let mut expected = ["张三", "李四", "王小明", "钱八"];
+    expected.sort_unstable();
+    assert_eq!(
+        (elected.as_slice(), &committee["readings"]["by_rule"]["verdict"]),
+        (expected.as_slice(), &json!("too_few_elected"))
+    );
+    let sentences = committee["sentences"].to_string();
+    assert!(
+        sentences.contains("不符合任职条件，不能当选（房屋已经出售）") && sentences.contains("本人已退出，不能当选。"),
+        "{sentences}"
+    );
+    let late = json!({ "name": voting.candidates[0], "cause": "withdrew" });
+    let refused = strikes(&open.poll.chair, &open.poll.path, 0, &late).problem(409, "counted_already");
+    assert!(refused["title"].as_str().unwrap().contains("候补委员依次递补"), "{refused}");
+}
+
+stories!(whoever_is_struck_off_gets_no_seat_and_the_next_follows);
