@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// What the pages are built from, in `src/web`.
-const SOURCES: [&str; 24] = [
+const SOURCES: [&str; 17] = [
     "api-docs.html",
     "assembly",
     "credentials.html",
@@ -30,14 +30,7 @@ const SOURCES: [&str; 24] = [
     "trustee.html",
     "tsconfig.json",
     "verify.html",
-    "vite.api-docs.config.ts",
     "vite.config.ts",
-    "vite.desk.config.ts",
-    "vite.doors.config.ts",
-    "vite.estate.config.ts",
-    "vite.help.config.ts",
-    "vite.vote.config.ts",
-    "vite.trustee.config.ts",
     "vote.html",
 ];
 /// The manual, which becomes pages too. It is read where it lies.

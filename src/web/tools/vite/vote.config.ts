@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
 import { defineConfig, type Plugin } from 'vite';
-import pages from './vite.config.ts';
+import pages from '../../vite.config.ts';
 
 /** Names the owner's worker in the page, so that it is on its way before any script runs. */
 const preloadSealer = (): Plugin => ({

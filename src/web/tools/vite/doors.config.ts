@@ -12,7 +12,7 @@ const worker = (): Plugin => ({
       .filter((name) => name.startsWith('assets/') && !name.startsWith('assets/doors-subtitles-'))
       .map((name) => `/${name}`)
       .sort();
-    const written = readFileSync(new URL('src/doors/worker.js', import.meta.url), 'utf8');
+    const written = readFileSync(new URL('../../src/doors/worker.js', import.meta.url), 'utf8');
     this.emitFile({ type: 'asset', fileName: 'doors-worker.js', source: `const ASSETS = ${JSON.stringify(assets)};\n${written}` });
   },
 });

@@ -1,5 +1,5 @@
 import { defineConfig } from 'vite';
-import pages from './vite.config.ts';
+import pages from '../../vite.config.ts';
 
 // The estate's page is built by itself, so that what it borrows from a poll's page does not split that page's files.
 export default defineConfig({

@@ -1,5 +1,5 @@
 import { defineConfig } from 'vite';
-import { manual } from './tools/manual.ts';
+import { manual } from '../manual.ts';
 
 // The manual. Its pages have no script, so the style is the only entry.
 export default defineConfig({

@@ -1,8 +1,8 @@
 import vue from '@vitejs/plugin-vue';
 import { defineConfig } from 'vite';
-import pages from './vite.config.ts';
+import pages from '../../vite.config.ts';
 
-// The trustees' page, apart from the others for the same reason as the desk (`vite.desk.config.ts`).
+// The trustees' page, apart from the others for the same reason as the desk (`tools/vite/desk.config.ts`).
 export default defineConfig({
   plugins: [vue({ features: { optionsAPI: false } })],
   build: {

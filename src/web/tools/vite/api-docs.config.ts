@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { defineConfig, type Plugin } from 'vite';
 
-const read = (name: string): string => readFileSync(new URL(`node_modules/rapidoc/${name}`, import.meta.url), 'utf8');
+const read = (name: string): string => readFileSync(new URL(`../../node_modules/rapidoc/${name}`, import.meta.url), 'utf8');
 
 /** Browsers keep assets for ever, so the name has a digest of the content. */
 function asset(extension: string, source: string) {
