@@ -1,6 +1,6 @@
 //! The layers, `cli > api > flows > store > assembly > election > crypto`: names go downwards only, and each layer keeps away from
 //! what it must not know. Every path in every source file is looked at, also in macros and attributes; comments and texts are
-//! no paths, because a real lexer tells them apart.
+//! no paths, because a real lexer tells them apart. Inside `flows`, the areas have an order of the same kind.
 
 use std::fmt;
 use std::path::Path;
@@ -9,6 +9,18 @@ use proc_macro2::{Delimiter, Ident, TokenStream, TokenTree};
 
 /// From the lowest to the highest. `src/lib.rs` and `src/main.rs` stand above all of them.
 const LAYERS: [&str; 7] = ["crypto", "election", "assembly", "store", "flows", "api", "cli"];
+
+/// From the lowest to the highest. A flow names only its own area and those before it.
+const AREAS: [&str; 6] = ["base", "accounts", "owners", "voting", "governance", "upkeep"];
+
+/// The folders whose modules are sorted into areas.
+const WITH_AREAS: [&str; 3] = ["src/store/", "src/flows/", "src/api/routes/"];
+
+/// The one flow outside the areas. It may name all of them, and all may name it.
+const REACTIONS: &str = "src/flows/reactions.rs";
+
+/// What `src/flows/mod.rs` imports from areas after `base`, with the area. Naming one of these counts as naming its area.
+const REEXPORTED: [(&str, &str); 2] = [("CommunityAccess", "accounts"), ("Right", "accounts")];
 
 /// The one file that may name a layer above its own: it keeps the paths of modules that moved from `election` to `assembly`.
 const RELEASED_PATHS: &str = "src/election/released_paths.rs";
@@ -39,14 +51,14 @@ const KEPT: &[Kept] = &[
     kept("csv", &["src/assembly/roll_import/file/delimited.rs"], "spreadsheets are read in one place"),
     kept(
         "image",
-        &["src/api/picture/mod.rs", "src/api/picture/tests.rs", "src/api/qr.rs"],
+        &["src/api/render/picture/mod.rs", "src/api/render/picture/tests.rs", "src/api/render/qr.rs"],
         "pictures are decoded in one place, and only codes are drawn elsewhere",
     ),
     kept("diesel*", &["src/store/"], "only store names diesel"),
     kept("actix*", &["src/api/"], "only api names actix"),
     kept(
         "ureq",
-        &["src/api/gateway/", "src/cli/client.rs"],
+        &["src/api/outside/gateway/", "src/cli/client.rs"],
         "only the gateway of messages and commands that use a service ask other machines",
     ),
     kept("utoipa*", &["src/api/"], "only api names utoipa"),
@@ -73,7 +85,9 @@ const READ_ALONE: &[&str] = &["src/cli/verify", "src/cli/trustee"];
 /// The files outside `api::routes` that may name it: one serves the routes, the other exports their OpenAPI document.
 const ROUTE_USERS: &[&str] = &["src/api/server.rs", "src/api/mod.rs"];
 
-/// Modules of `flows` that build on `flows::polls`, which therefore may not name them.
+const POLLS: &str = "src/flows/voting/polls/";
+
+/// Modules of `flows::voting` that build on `polls`, which therefore may not name them.
 const ABOVE_POLLS: &[&str] = &["opening", "casting", "counting", "doors", "paper", "timeline", "review", "ties", "restart"];
 
 /// A path as it stands in a source, resolved.
@@ -282,24 +296,50 @@ fn touches(name: &Name, pattern: &str) -> bool {
     begins_alike && is_path && (long_enough || name.imported || name.glob)
 }
 
+/// Whether `name` is in one of these areas of `flows`, or gives access to one.
+fn touches_area(name: &Name, areas: &[&str]) -> bool {
+    let reexported = REEXPORTED.iter().filter(|(_, area)| areas.contains(area)).map(|(item, _)| item);
+    areas.iter().chain(reexported).any(|target| touches(name, &format!("crate::flows::{target}")))
+}
+
+/// Whether an import of `src/flows/mod.rs` would let an area reach a later one under another path.
+fn hides_area(name: &Name) -> bool {
+    let path: Vec<&str> = name.segments.iter().map(String::as_str).collect();
+    match path.strip_prefix(&["crate", "flows"]).unwrap_or(&path) {
+        [area, .., item] if REEXPORTED.contains(&(*item, *area)) => false,
+        [area, ..] => name.imported && AREAS[1..].contains(area),
+        [] => false,
+    }
+}
+
 /// The rule about modules within a layer that `name` breaks in `file`.
 fn broken_module_rule(file: &str, name: &Name) -> Option<&'static str> {
     let module = module_of(file);
     let names_routes = || touches(name, "crate::api::routes");
     match module.iter().map(String::as_str).collect::<Vec<_>>().as_slice() {
         ["api", "routes"] => None,
-        ["api", "routes", own, ..] => {
-            // `pub(in crate::api::routes)` imports nothing.
-            let is_foreign = name.segments.get(3).map_or(name.imported, |other| other != own);
-            (names_routes() && is_foreign).then_some("routes share through api::paths and api::views, not with each other")
+        ["api", "routes", ..] => {
+            // A resource is an area and a module in it. `pub(in crate::api::routes)` imports nothing.
+            let is_foreign = name.segments.get(3..5).map_or(name.imported, |resource| Some(resource) != module.get(2..4));
+            (names_routes() && is_foreign).then_some("routes share through api::http::paths and api::views, not with each other")
         }
         ["api", ..] => (names_routes() && !ROUTE_USERS.contains(&file)).then_some("only the server names the routes"),
-        ["flows", "polls", ..] => {
-            let is_above = ABOVE_POLLS.iter().any(|above| touches(name, &format!("crate::flows::{above}")));
-            is_above.then_some("polls may not name the flows that build on it")
+        ["flows"] => hides_area(name).then_some("this import hides its area: list it in REEXPORTED"),
+        ["flows", area, ..] => {
+            let position = AREAS.iter().position(|known| known == area)?;
+            if touches_area(name, &AREAS[position + 1..]) {
+                return Some("a flow may not name a later area: move the code down, or call it through flows::reactions");
+            }
+            let is_above = || ABOVE_POLLS.iter().any(|above| touches(name, &format!("crate::flows::voting::{above}")));
+            (file.starts_with(POLLS) && is_above()).then_some("polls may not name the flows that build on it")
         }
         _ => None,
     }
+}
+
+fn lacks_area(file: &str) -> bool {
+    let Some(inner) = WITH_AREAS.iter().find_map(|folder| file.strip_prefix(folder)) else { return false };
+    inner != "mod.rs" && file != REACTIONS && !inner.split_once('/').is_some_and(|(folder, _)| AREAS.contains(&folder))
 }
 
 fn violations(file: &str, source: &str) -> Vec<Violation> {
@@ -308,6 +348,9 @@ fn violations(file: &str, source: &str) -> Vec<Violation> {
     let mut found = Vec::new();
     if own.is_none() && !top {
         found.push(Violation { file: file.into(), line: 1, path: file.into(), rule: "is in no layer".into() });
+    }
+    if lacks_area(file) {
+        found.push(Violation { file: file.into(), line: 1, path: file.into(), rule: "is in no area".into() });
     }
     let own = if top { LAYERS.len() } else { own.unwrap_or(0) };
     for name in names(file, source) {
@@ -363,10 +406,30 @@ fn sources(folder: &Path, found: &mut Vec<(String, String)>) {
     }
 }
 
-#[test]
-fn names_go_downwards_only() {
+/// The path and the text of each file below `src`.
+fn read_sources() -> Vec<(String, String)> {
     let mut files = Vec::new();
     sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"), &mut files);
+    files
+}
+
+/// A rule about a path that is gone would pass whatever the code does.
+#[test]
+fn the_rules_name_paths_that_exist() {
+    let files = read_sources();
+    let exists = |start: &str| files.iter().any(|(name, _)| name.starts_with(start));
+    let kept = KEPT.iter().flat_map(|kept| kept.by);
+    let listed = kept.chain(READ_ALONE).chain(ROUTE_USERS).chain(&WITH_AREAS).chain(&[RELEASED_PATHS, REACTIONS, POLLS]);
+    let mut gone: Vec<String> = listed.filter(|start| !exists(start)).map(ToString::to_string).collect();
+    let areas = AREAS.iter().map(|area| format!("src/flows/{area}"));
+    let modules = areas.chain(ABOVE_POLLS.iter().map(|above| format!("src/flows/voting/{above}")));
+    gone.extend(modules.filter(|module| !exists(&format!("{module}/")) && !exists(&format!("{module}.rs"))));
+    assert!(gone.is_empty(), "the rules name paths that do not exist: {gone:?}");
+}
+
+#[test]
+fn names_go_downwards_only() {
+    let files = read_sources();
     assert!(files.iter().any(|(name, _)| name == "src/crypto/group.rs"), "no sources found");
     let found: Vec<String> = files.iter().flat_map(|(name, source)| violations(name, source)).map(|v| v.to_string()).collect();
     assert!(found.is_empty(), "\n{}", found.join("\n"));
@@ -430,7 +493,7 @@ fn layers_above_are_seen_in_every_disguise() {
     judge("src/assembly/course/mod.rs", "use crate::{election, store};", &[(1, "crate::store")]);
     judge(RELEASED_PATHS, "pub use crate::assembly::course;", &[]);
     judge("src/crypto/hash.rs", "use crate::election::json;", &[(1, "crate::election::json")]);
-    judge("src/flows/cast.rs", "use crate::{store, election, api};", &[(1, "crate::api")]);
+    judge("src/flows/voting/cast.rs", "use crate::{store, election, api};", &[(1, "crate::api")]);
     judge(
         "src/cli/verify.rs",
         "use crate::{election::audit, crypto, cli::lang, store, flows};",
@@ -442,16 +505,51 @@ fn layers_above_are_seen_in_every_disguise() {
 
 #[test]
 fn modules_within_a_layer_keep_their_order() {
-    judge("src/api/middleware.rs", "use crate::api::{problem, routes};", &[(1, "crate::api::routes")]);
-    judge("src/api/print/mod.rs", "fn f() { super::routes::openapi() }", &[(1, "crate::api::routes::openapi")]);
+    judge("src/api/http/middleware.rs", "use crate::api::{http::problem, routes};", &[(1, "crate::api::routes")]);
+    judge("src/api/render/print/mod.rs", "fn f() { super::super::routes::openapi() }", &[(1, "crate::api::routes::openapi")]);
     judge("src/api/server.rs", "use crate::api::routes;", &[]);
-    let card = "src/api/routes/rolls/card.rs";
-    judge(card, "use crate::api::routes::claims::Claim;", &[(1, "crate::api::routes::claims::Claim")]);
+    let card = "src/api/routes/owners/rolls/card.rs";
+    judge(card, "use crate::api::routes::owners::claims::Claim;", &[(1, "crate::api::routes::owners::claims::Claim")]);
+    judge(card, "use crate::api::routes::voting::rolls;", &[(1, "crate::api::routes::voting::rolls")]);
+    judge(card, "use crate::api::routes::owners;", &[(1, "crate::api::routes::owners")]);
     judge(card, "use crate::api::routes;", &[(1, "crate::api::routes")]);
-    judge("src/api/routes/demo.rs", "use super::sessions;", &[(1, "crate::api::routes::sessions")]);
-    judge(card, "use crate::api::{routes::rolls::units, views::voters}; pub(in crate::api::routes) struct Card;", &[]);
-    judge("src/flows/polls/plan.rs", "use crate::flows::{counting, rolls};", &[(1, "crate::flows::counting")]);
-    judge("src/flows/timeline.rs", "use crate::flows::{counting, polls};", &[]);
+    judge("src/api/routes/upkeep/demo.rs", "use super::system;", &[(1, "crate::api::routes::upkeep::system")]);
+    judge("src/api/routes/upkeep/mod.rs", "use super::voting::polls;", &[(1, "crate::api::routes::voting::polls")]);
+    judge(card, "use crate::api::{routes::owners::rolls::units, views::voters}; pub(in crate::api::routes) struct Card;", &[]);
+    let plan = "src/flows/voting/polls/plan.rs";
+    judge(plan, "use crate::flows::voting::{counting, log};", &[(1, "crate::flows::voting::counting")]);
+    judge(plan, "use crate::flows::voting;", &[(1, "crate::flows::voting")]);
+    judge("src/flows/voting/timeline.rs", "use crate::flows::voting::{counting, polls};", &[]);
+}
+
+#[test]
+fn a_flow_names_no_later_area() {
+    for (own, area) in AREAS.iter().enumerate() {
+        for (other, named) in AREAS.iter().enumerate() {
+            let found = violations(&format!("src/flows/{area}/one.rs"), &format!("use crate::flows::{named}::other;"));
+            assert_eq!(found.len(), usize::from(other > own), "{area} names {named}");
+        }
+    }
+    let staff = "src/flows/accounts/staff.rs";
+    judge(staff, "fn f() { super::super::voting::polls::lock() }", &[(1, "crate::flows::voting::polls::lock")]);
+    judge(staff, "use crate::flows; use crate::flows::*;", &[(1, "crate::flows"), (1, "crate::flows::*")]);
+    judge(staff, "use crate::flows::{CommunityAccess, reactions}; pub(in crate::flows) fn f() {}", &[]);
+    judge(REACTIONS, "use crate::flows::{base::fields, upkeep::retention};", &[]);
+    judge("src/flows/base/fields.rs", "use crate::flows::{Context, Right};", &[(1, "crate::flows::Right")]);
+    let head = "src/flows/mod.rs";
+    judge(
+        head,
+        "pub(crate) use voting::polls::Poll; use self::owners::rolls;",
+        &[(1, "voting::polls::Poll"), (1, "crate::flows::owners::rolls")],
+    );
+    judge(head, "pub(crate) mod voting; use accounts::roles::Right; use base::vault::Vault;", &[]);
+}
+
+#[test]
+fn a_module_outside_the_areas_is_seen() {
+    for file in ["src/flows/cast.rs", "src/store/misc/ballot.rs", "src/api/routes/polls/mod.rs"] {
+        judge(file, "", &[(1, file)]);
+    }
 }
 
 #[test]
@@ -483,9 +581,9 @@ fn what_a_layer_may_not_touch_is_seen_in_every_disguise() {
         "use diesel::prelude::*; use actix_web::App; use utoipa::OpenApi;",
         &[(1, "diesel::prelude::*"), (1, "actix_web::App"), (1, "utoipa::OpenApi")],
     );
-    judge("src/store/schema.rs", "diesel::table! { polls (id) { id -> Text, } } use diesel_derives::X;", &[]);
+    judge("src/store/base/schema.rs", "diesel::table! { polls (id) { id -> Text, } } use diesel_derives::X;", &[]);
     judge("src/api/ballots.rs", "use actix_web::web; use utoipa_actix_web::App; use std::time::Instant;", &[]);
-    judge("src/flows/cast.rs", "use std::time::SystemTime;", &[(1, "std::time::SystemTime")]);
+    judge("src/flows/voting/cast.rs", "use std::time::SystemTime;", &[(1, "std::time::SystemTime")]);
     let whole_std = violations(tally, "use std as s;");
     assert!(whole_std.iter().any(|violation| violation.rule.contains("files")), "{whole_std:?}");
     assert!(!violations(tally, "use std::*;").is_empty());
