@@ -1,4 +1,4 @@
-//! The use cases of the service, one per file. Every flow is a plain function that takes a [`Context`] (database connection,
+//! The use cases of the service, grouped in six areas. Every flow is a plain function that takes a [`Context`] (database connection,
 //! time, randomness, keys) and its input. Flows do not depend on HTTP or the system clock, so tests, the command line and the API
 //! call the same functions.
 //!
@@ -7,8 +7,9 @@
 //! [`Error::Internal`] is a failure of the program or the machine and is only logged. An error rolls back the transaction, so a
 //! refusal that must be stored (such as a failed sign-in attempt) is returned inside `Ok` instead.
 //!
-//! Only [`access`](accounts::access) checks rights. A flow that reads or changes a community's data takes an
-//! [`accounts::access::CommunityAccess`], which only [`access`](accounts::access) can create.
+//! [`access`](accounts::access) checks the rights of staff. A flow that acts for a staff member of a community takes an
+//! [`accounts::access::CommunityAccess`], which only that module can create. Other flows take a plain id: public reads, owners'
+//! requests, scheduled work, and helpers whose caller has checked the right. Terms and petitions also check roles themselves.
 
 pub(crate) mod accounts;
 pub(crate) mod base;
