@@ -1,4 +1,4 @@
-/** What totals can show of choices, in the same words on every page and in `yepiao verify`. */
+/** What totals can show of choices, in the same words on every page. `yepiao verify` reports the same facts. */
 import { said, type Said } from '../audit/said.ts';
 
 /** From about so many voters in a channel on, its totals seldom show a choice. */
@@ -28,7 +28,7 @@ export function describeChannels({ electronic, paper }: { readonly electronic: C
       return [
         said(
           `${zh}投票的 ${voters} 人中，至少 ${exposed} 人的某项选择可以从合计推算出来。`,
-          `For at least ${exposed} of the ${voters} who voted ${en}, a choice follows from the totals.`,
+          `For at least ${exposed} of the ${voters} who voted ${en}, at least one choice could be deduced from the totals.`,
         ),
       ];
     }

@@ -19,7 +19,7 @@ export const W = {
   invitation: said('自己核对票数', 'Count the votes yourself'),
   whyExposed: said(
     '法律要求按面积公布合计，而各户面积不同，所以有时能倒推出来。这不影响结果有效。',
-    'The law requires totals by floor area. Homes differ in size, so a total can sometimes reveal how one voted. The result is still valid.',
+    'The law requires totals by floor area. Homes differ in size, so a total can sometimes reveal how a household voted. The result is still valid.',
   ),
   intro: said(
     '选举档案是一次表决的全部记录，装在一个文件里（record.zip），投票截止后在公开页的“文件下载”里。打开它，这一页就从头核对每张选票、每个签名、合计和法定比例。单独的选票档案（.bel）也能打开。',
@@ -47,6 +47,7 @@ export const W = {
   lookupNotRelied: said('但这份档案有检查没有通过，不能采信。', 'But not every check of this record passed: do not rely on it.'),
   facts: said('这是哪次表决', 'About this vote'),
   file: said('档案的文件名', 'File name'),
+  fileNamed: (name: string) => said(`档案的文件名 ${name}`, `File: ${name}`),
   election: said('表决', 'Vote'),
   id: said('编号', 'Id'),
   fingerprint: said('选举校验码', 'Fingerprint'),
@@ -71,7 +72,7 @@ export const W = {
   people: said('人数', 'People'),
   area: said('面积', 'Area'),
   entitled: said('有权投票', 'Entitled'),
-  tookPart: said('参加表决', 'Took part'),
+  tookPart: said('参加表决', 'Turnout'),
   electronic: said('网上', 'Online'),
   assisted: said('协助', 'With help'),
   paper: said('纸质', 'On paper'),

@@ -82,7 +82,7 @@ export async function chooseAll({ page, chosen }: Voter, each: (name: string) =>
     const last = /核对|Review/.test(await main(page).innerText());
     const asks = (await candidates.count()) > 1 && !/还可选 0 人|\b0 left/.test(await page.innerText('.foot'));
     await main(page).click();
-    if (asks) await page.getByRole('button', { name: /就选这些|That is all/ }).click();
+    if (asks) await page.getByRole('button', { name: /就选这些|^Continue$/ }).click();
     if (last) break;
     await page.locator('.step', { hasText: String(item + 1) }).waitFor();
   }

@@ -125,7 +125,7 @@ export function recordConclusion(report: RecordReport): Said {
     case 'counted':
       return said(
         '各项检查都通过：按档案里的网上选票、纸质选票和法律重新计算，得到的就是这个结果。',
-        'This record is valid: the result is what follows by law from the ballots in it, online and on paper.',
+        'This record is valid: the result matches its online and paper ballots under the legal counting rules.',
       );
     case 'cancelled':
       return said(

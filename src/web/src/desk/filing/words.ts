@@ -33,7 +33,7 @@ export const T = {
     '计票完成以后，才能打印各表、下载备案包。别的材料现在就可以准备。',
     'Sheets and bundle come when the vote is counted. The other papers can be prepared now.',
   ),
-  remedy: said('去处理', 'See to it'),
+  remedy: said('去处理', 'Resolve'),
   print: said('1. 打印，签字', '1. Print and sign'),
   minutes: said('填写会议记录', 'Write the minutes'),
   minutesHint: said('日期、人数、面积和决定由系统写好，这里只填系统不知道的。', 'Dates, figures and decisions are filled in for you.'),

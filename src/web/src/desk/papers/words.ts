@@ -94,7 +94,7 @@ export const T = {
   retry: said('再试一次', 'Try again'),
   before: said('刚才登记的', 'Recorded just now'),
 
-  count: said('计票', 'Count the papers'),
+  count: said('计票', 'Count paper ballots'),
   countWhen: said('投票截止以后，两位计票人在这里各自计票。', 'When the voting has ended, two tellers count here, each alone.'),
   noPapers: said(
     '没有收回纸质选票，这一页不用清点。手机上投的票，由计票受托人开票。',

@@ -26,7 +26,7 @@ const ADVICE = {
   voting: said('请不要对外说哪一户用纸质选票、哪一户用手机。', 'Tell nobody whether a home voted on paper or by phone.'),
   counted: said(
     '人数少或者意见一致时，依法公布的合计难免这样。这不影响结果有效，不用另做处理。请不要推算，也不要对外说哪一户用纸质选票、哪一户用手机。',
-    'With few voters, or if all agree, the totals that the law requires cannot avoid that. The result stands, and nothing needs to be done. Do not work choices out, and tell nobody whether a home voted on paper or by phone.',
+    'With few voters, or if all agree, the totals that the law requires cannot avoid that. The result stands, and nothing needs to be done. Do not try to work out how anyone voted, or reveal whether a household voted on paper or by phone.',
   ),
 };
 

@@ -177,7 +177,7 @@ export const STEPS: Readonly<Partial<Record<StepAction, Said>>> = {
 
 /** What the card of the next step says. */
 export const NEXT = {
-  handle: said('去办理', 'See to it'),
+  handle: said('去办理', 'Resolve'),
   toNotices: said('去写公告、张贴', 'To the notices'),
   postNotice: said('先把公告贴出去', 'First hang the notice'),
   periodWaits: said('每个位置都贴好、拍了照，公告的天数才开始算。', 'Its days count once it hangs in each place with a photo.'),
@@ -223,7 +223,7 @@ export const NEXT = {
   emptyBoxes: said('先登记票箱里的信封，再计票', 'First record the envelopes in the boxes'),
   emptyBoxesHow: said(
     '两位计票人在“收票台”确认每个票箱，逐个扫信封；扫完以后，到“计票”登记开箱。',
-    'Two tellers confirm each box and scan its envelopes. Then they record the opening under “Count the papers”.',
+    'Two tellers confirm each box and scan its envelopes. Then they record the opening under “Count paper ballots”.',
   ),
   toOpening: said('扫完了，去登记开箱', 'All scanned: record the opening'),
   callTellersToBoxes: said('请通知他们用自己的账号登录，打开“收票台”。', 'Ask them to sign in with their own accounts and take in the envelopes.'),
@@ -235,7 +235,7 @@ export const NEXT = {
     '演示里没有真的纸质选票：点页面最上面的“请大家开票计票”。',
     'The demo has no real paper ballots: press “Count the votes” at the top of the page.',
   ),
-  callTellers: said('请通知他们用自己的账号登录，打开“计票”。', 'Ask them to sign in with their own accounts and open “Count the papers”.'),
+  callTellers: said('请通知他们用自己的账号登录，打开“计票”。', 'Ask them to sign in with their own accounts and open “Count paper ballots”.'),
   followCount: said('看计票进展', 'Follow the count'),
   trustees: said('请计票受托人签名、开票', 'The trustees sign and decrypt the totals'),
   trusteesHow: said('受托人在各自的电脑上做，做完就有结果。', 'Each does it on their own computer; then the result is there.'),

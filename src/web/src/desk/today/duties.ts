@@ -60,7 +60,7 @@ export const DUTIES: Readonly<Record<OpenDuty['duty'], DutyDisplay>> = {
   answer_issue: { name: said('答复业主提的事', 'Answer an owner’s issue'), screenPath: 'issues' },
 };
 
-const OPEN_LABEL = said('去办理', 'See to it');
+const OPEN_LABEL = said('去办理', 'Resolve');
 const DUE_TODAY = said('今天到期', 'due today');
 /** A duty is highlighted this many days before it is due. */
 const WARNING_DAYS = 7;

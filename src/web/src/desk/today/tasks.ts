@@ -76,7 +76,7 @@ function urgencyOf({ kind, oldest, due }: Schema<'Task'>, poll: Schema<'PollWork
   const days = dayAt(now) - dayAt(oldest);
   if (days <= 0) return { due: T.sinceToday };
   if (days > 99) return { due: said(`${day(oldest).zh}起`, `since ${day(oldest).en}`), tone: 'warn' };
-  return { due: said(`已等 ${days} 天`, `${days} ${days === 1 ? 'day' : 'days'} waiting`), tone: days >= LONG_WAIT ? 'warn' : undefined };
+  return { due: said(`已等 ${days} 天`, `waiting ${days} ${days === 1 ? 'day' : 'days'}`), tone: days >= LONG_WAIT ? 'warn' : undefined };
 }
 
 /** Skips a task whose kind has no label: the next step has its own card, and a newer service may send unknown kinds. */

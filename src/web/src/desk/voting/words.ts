@@ -28,7 +28,7 @@ export const T = {
   when: said('投票开始以后，这里显示还差多少、该去哪个单元。', 'Once the voting has begun, this shows what is missing and which stairs to visit.'),
   byStair: said('全部单元的数字', 'The figures of all stairs'),
   gap: said('离三分之二还差多少', 'How far from two thirds'),
-  tookPart: said('参与表决', 'Took part'),
+  tookPart: said('参与表决', 'Turnout'),
   ownBuildings: said('这里只有您负责的楼栋。', 'Only your own buildings are shown.'),
   ownBuildingsButGap: said('“还差多少”是全小区的；其余只有您负责的楼栋。', 'The gap is that of the whole estate; all else is about your own buildings.'),
   mostOpen: said('未投最多的单元', 'Where most have not voted'),

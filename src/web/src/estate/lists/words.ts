@@ -79,7 +79,7 @@ export const T = {
     '这次没有通过，不能照这个方案办。商量以后，可以请发起方重新表决。',
     'It did not pass, so this plan cannot go ahead. After more talks, its convener can put it to a new vote.',
   ),
-  tookPart: said('参与', 'Took part'),
+  tookPart: said('参与', 'Turnout'),
   absent: said('没有参与', 'Did not take part'),
   objectionsNote: said(
     '表决结果和异议分开记。表决通过，不等于异议已经解决，也不代替有关部门的手续。',

@@ -63,7 +63,7 @@ export const T = {
 
   sign: said('我要签名', 'Sign'),
   signNow: said('确定签名', 'Sign it'),
-  view: said('查看', 'Look'),
+  view: said('查看', 'View'),
   viewOrWithdraw: said('查看或撤回我的签名', 'See or withdraw my signature'),
   seeSigned: said('您已签名：查看或撤回', 'You have signed: see or withdraw it'),
   viewMySignature: said('查我家的记录', 'See my own entry'),

@@ -35,8 +35,8 @@ const width = (part: number, all: number): string => `${all > 0 ? (100 * part) /
       <b><span class="unseen">{{ say(W.favour) }}</span>{{ shortPercent(favour[side], whole[side]) }}</b>
     </p>
     <p>
-      <span v-for="{ name, both } in item.options" :key="name" class="legend"><b :class="name" />{{ say(answerName(name)) }} {{ say(people(both.people)) }}</span>
-      <span v-if="unanswered > 0" class="legend"><b class="unanswered" />{{ say(W.unanswered) }} {{ say(people(unanswered)) }}</span>
+      <span v-for="{ name, both } in item.options" :key="name" class="legend"><b :class="name" />{{ say(W.legend(answerName(name), people(both.people))) }}</span>
+      <span v-if="unanswered > 0" class="legend"><b class="unanswered" />{{ say(W.legend(W.unanswered, people(unanswered))) }}</span>
       <span class="legend">{{ say(isSpecial ? W.threeQuarters : W.half) }}</span>
     </p>
   </section>

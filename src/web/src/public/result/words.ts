@@ -4,16 +4,17 @@ import { area, count } from '../../base/figures.ts';
 import type { Standing } from './ranking.ts';
 
 export const W = {
-  tookPart: said('参与', 'Took part:'),
+  tookPart: said('参与', 'Turnout:'),
   people: said('人数', 'People'),
   area: said('面积', 'Area'),
   rank: said('名次', 'Rank'),
   outcome: said('结果', 'Outcome'),
   fewer: said('收起', 'Show fewer'),
   matters: said('表决事项', 'Proposals'),
-  otherMatters: said('其他事项', 'Other proposals'),
+  otherMatters: said('其他事项', 'Proposals'),
   markMeans: said('同意的比例，竖线是通过所需', 'Share in favour; the line marks the majority needed'),
   favour: said('同意', 'in favour'),
+  legend: (answer: Said, votes: Said) => said(`${answer.zh} ${votes.zh}`, `${answer.en}: ${votes.en}`),
   unanswered: said('空白、无效', 'blank or invalid'),
   half: said('须过半', 'needs more than half'),
   threeQuarters: said('须四分之三', 'needs three quarters'),

@@ -24,7 +24,7 @@ const facts = computed((): Said[] => {
   );
   return [
     said(`有权表决：${entitled}`, `Entitled: ${entitled}`),
-    said(`参加表决：${took}`, `Took part: ${took}`),
+    said(`参加表决：${took}`, `Turnout: ${took}`),
     said(`计入的电子选票 ${log.counting} 张，纸质选票 ${log.papers} 张`, `Ballots that count: ${log.counting} electronic, ${log.papers} on paper`),
     said(
       `作废的电子选票 ${voids.length} 张（作废的纸质选票不在其中，见计票表）`,

@@ -67,7 +67,7 @@ async function send(): Promise<void> {
 const early = computed(() => {
   if (sending.value) return say(W.sending);
   if (wait.value === 0) return '';
-  return wait.value > 120 ? `${Math.ceil(wait.value / 60)} ${say(W.resendInMinutes)}` : `${wait.value} ${say(W.resendIn)}`;
+  return say(wait.value > 120 ? W.resendInMinutes(Math.ceil(wait.value / 60)) : W.resendIn(wait.value));
 });
 const tick = (): void => void (wait.value = Math.min(86_400, Math.max(0, Math.ceil(((state.sent?.again ?? 0) - Date.now()) / 1000))));
 const ticking = window.setInterval(tick, 500);

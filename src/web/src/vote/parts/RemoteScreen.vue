@@ -90,7 +90,7 @@ onBeforeUnmount(() => clearInterval(ticking));
     <BoxesField id="last-four" ref="four" :long="4" :code="false" :typed="typed.lastFour" @typed="typed.lastFour = $event" />
     <p class="soft">{{ say(W.why) }}</p>
     <div class="foot"><button type="submit" class="button main" :disabled="busy || typed.code.length < 6 || typed.lastFour.length < 4">{{ say(W.open) }}</button></div>
-    <p v-if="wait > 0" class="soft">{{ wait }} {{ say(W.resendIn) }}</p>
+    <p v-if="wait > 0" class="soft">{{ say(W.resendIn(wait)) }}</p>
     <button v-else type="button" class="button" :disabled="busy" @click="send">{{ say(W.resend) }}</button>
     <button type="button" class="quiet" @click="another">{{ say(W.other) }}</button>
     <p>{{ say(W.notGot) }}</p>

@@ -16,9 +16,9 @@ export const T = {
   original: said('选票的内容是中文原文。', 'The official ballot text is in Chinese.'),
   next: said('下一步', 'Next'),
   toReview: said('去核对', 'Review'),
-  unused: (count: number) => said(`还可以再选 ${String(count)} 人。不再选了吗？`, `You may choose ${String(count)} more. Is that all?`),
+  unused: (count: number) => said(`还可以再选 ${String(count)} 人。不再选了吗？`, `You may choose ${String(count)} more. Continue with fewer?`),
   chooseMore: said('再看看', 'Choose more'),
-  thatIsAll: said('就选这些', 'That is all'),
+  thatIsAll: said('就选这些', 'Continue'),
   first: said('请先选一项。', 'Please make a choice first.'),
 
   onlyOne: said('只选一个。', 'Choose one.'),

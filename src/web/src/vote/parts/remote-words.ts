@@ -15,7 +15,7 @@ export const W = {
   why: said('短信可能被别人看到，所以还要这四位。', 'Others may see a message, so these four are needed as well.'),
   open: said('打开选票', 'Open the ballot'),
   resend: said('重新发一次', 'Send another'),
-  resendIn: said('秒后可以重新发', 's until another can be sent'),
+  resendIn: (seconds: number) => said(`${String(seconds)} 秒后可以重新发`, `Resend in ${String(seconds)} s`),
   other: said('换一个编号', 'Another number'),
   notGot: said('收不到验证码，或手机号换了，请打公告上的电话，工作人员会帮您用纸质选票。', 'If no code comes, or your number has changed, call the number on the notice; the staff will help you to a paper ballot.'),
 } as const;
