@@ -16,10 +16,11 @@ use crate::api::http::{enums, tags};
     info(
         title = "Yepiao 业票",
         description = "Verifiable voting for homeowners' assemblies.\n\n\
-                       Times are RFC 3339 in UTC, ids are opaque texts, and problems are RFC 9457. Lists come in pages: send `next` \
+                       A community is an estate (小区), and a poll is one vote of its owners.\n\n\
+                       Times are RFC 3339 in UTC, IDs are opaque strings, and errors follow RFC 9457. Lists come in pages: send `next` \
                        as `cursor` to get the next page. Send the ETag of an object in If-Match to change it.\n\n\
                        Malformed HTTP is answered without a body, and the connection closes: 400 (a control character in a \
-                       header, an invalid request line), 408 (a head that is not complete within 15 seconds) or 431 (a head \
+                       header, an invalid request line), 408 (headers that are not complete within 15 seconds) or 431 (headers \
                        above 128 KiB or 96 fields).",
     ),
     components(schemas(ProblemBody, FieldProblem))

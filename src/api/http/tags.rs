@@ -22,7 +22,7 @@ const GROUPS: [(&str, &[Tag]); 11] = [
         ("staff", "Staff", "Invite the staff of an estate and give them roles."),
     ]),
     ("Register owners", &[
-        ("imports", "Roll imports", "Upload a spreadsheet, resolve its doubtful rows, and make it the owner roll 业主名册."),
+        ("imports", "Roll imports", "Upload a spreadsheet, resolve its flagged rows, and make it the owner roll 业主名册."),
         ("claims", "Self-registration", "Owners who are missing from the roll or recorded wrongly register 业主登记; staff confirm or reject each claim."),
         ("units", "Units", "Look up and correct the flats and other units of the newest roll."),
         ("rolls", "Roll versions", "Compare and restore versions of the roll, and list the voters of each."),

@@ -204,7 +204,7 @@ pub(super) fn routes(router: &mut Router) {
 /// Upload a file with a roll and start an import.
 ///
 /// Accepts `.xlsx`, `.xls`, `.et`, and `.csv` in UTF-8, GB18030 or UTF-16, regardless of the file name. The roll does not change
-/// yet. Only the chair and members may do this.
+/// yet: resolve the flagged rows with `…/decisions`, then finish with `…/take`. Only the chair and members may do this.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/roll/imports",
     tag = "imports", operation_id = "begin", params(CommunityPath),
     request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The file, 16 MiB at most"),

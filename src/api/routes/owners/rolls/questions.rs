@@ -64,7 +64,7 @@ async fn download_questions(call: Call, path: PathParams<ImportPath>, query: Que
     Ok(reply::file(XLSX_MEDIA_TYPE, "questions.xlsx", &bytes))
 }
 
-/// Upload the completed workbook of questions.
+/// Upload the completed workbook of rows to review.
 ///
 /// The answers replace the file's cells and are checked like any other cell. Only the chair and members may do this.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/roll/imports/{import}/answers",

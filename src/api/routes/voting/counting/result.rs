@@ -354,7 +354,7 @@ impl PollResult {
     }
 }
 
-/// Get the result of a counted poll.
+/// Get the result (tally) of a counted poll.
 #[utoipa::path(get, path = "/api/v1/public/polls/{poll}/result",
     tag = "counting", operation_id = "outcome", security(()), params(PublicPollPath),
     responses((status = 200, description = "The result", body = PollResult, headers(("ETag" = String)))))]
@@ -367,7 +367,7 @@ fn show_result(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
 
 /// Download the signed certificate of the result.
 ///
-/// The certificate is a compact JWS (EdDSA). The verification key is in the opening.
+/// The certificate is a compact JWS (EdDSA). The verification key is in the poll's opening statement.
 #[utoipa::path(get, path = "/api/v1/public/polls/{poll}/certificate.jws",
     tag = "counting", operation_id = "certificate", security(()), params(PublicPollPath),
     responses((status = 200, description = "A JWS", body = String, content_type = "text/plain")))]
