@@ -3,26 +3,14 @@
 //!
 //! | module | what it does |
 //! |---|---|
-//! | [`routes`] | the handlers, one file per resource |
-//! | [`paths`](http::paths), [`views`] | path parameters and JSON forms that several routes share |
-//! | [`router`](http::router) | adds handlers to the server and to the OpenAPI document |
-//! | [`call`](http::call) | handles one request: caller, transaction, errors |
-//! | [`list`](http::list) | searches, filters, orders and counts the lists of the staff, and saves them as spreadsheets |
-//! | [`problem`](http::problem) | the table of all refusals: status, code, Chinese and English text |
-//! | [`service`](state::service), [`server`] | the shared state; starting and stopping |
-//! | [`transaction`](state::transaction), [`write_queue`](state::write_queue) | one transaction; the queue of writers |
-//! | [`middleware`](http::middleware) | middleware around every request |
-//! | [`ballot_queue`](background::ballot_queue) | checks ballots and writes them to the log |
-//! | [`counting`](background::counting) | runs the count and caches the files of records |
-//! | [`schedule`](background::schedule) | runs timed work, without a request |
-//! | [`disk`](background::disk) | monitors free disk space |
-//! | [`backups`](background::backups) | the backup folder, and the checkpoints that are saved to it |
-//! | [`checks`](background::checks) | what `yepiao doctor` and the page 系统 check |
-//! | [`gateway`](outside::gateway), [`identity`](outside::identity) | SMS; real-name services |
-//! | [`print`](mod@render::print) | everything that is printed |
-//! | [`pages`](render::pages) | the web pages |
-//! | [`site`](render::site) | the footer of the pages, and the notice on personal data |
-//! | [`tour`](state::tour) | actions that visitors request from the demo's simulated people |
+//! | [`server`] | starts and stops the service |
+//! | [`routes`] | the handlers, by area, with a file or folder for each resource |
+//! | [`views`] | JSON types that several routes share |
+//! | [`http`] | requests and replies; [`http::call`] handles one request: caller, transaction, errors |
+//! | [`state`] | what all requests share: the [`Service`], transactions, caches and limits |
+//! | [`background`] | work outside a request: the ballot queue, counting, timers, backups and checks |
+//! | [`outside`] | SMS gateways and real-name services |
+//! | [`render`] | web pages, printed sheets and pictures |
 
 pub(crate) mod background;
 mod http;

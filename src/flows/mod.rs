@@ -2,6 +2,9 @@
 //! time, randomness, keys) and its input. Flows do not depend on HTTP or the system clock, so tests, the command line and the API
 //! call the same functions.
 //!
+//! The flows are divided into areas: [`base`], [`accounts`], [`owners`], [`voting`], [`governance`] and [`upkeep`]. A flow
+//! imports only its own area and earlier ones. The few calls into a later area go through [`reactions`].
+//!
 //! Errors: [`Error::Refused`] and [`Error::InvalidFields`] are shown to the caller, with a code that the API translates.
 //! [`Error::NotFound`] means that an object does not exist or is hidden from the caller; both cases must look the same.
 //! [`Error::Internal`] is a failure of the program or the machine and is only logged. An error rolls back the transaction, so a
