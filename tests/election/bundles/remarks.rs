@@ -51,7 +51,7 @@ fn choices_that_the_totals_show_are_told() {
     for words in [
         "The credentials were made outside the service",
         "6 of 8 owners (75%) have an area unlike all others",
-        "For at least 6 of the 6 who voted by phone, a choice follows from the totals",
+        "For at least 6 of the 6 who voted by phone, at least one choice could be deduced from the totals",
         "People could vote for 0 days and 0 hours; the rules have 5 to 60 days",
         "not cosigned by jiedao.example.cn/w1",
         "Item 1, against: chosen by 1 (electronic); the area tells which home",

@@ -177,9 +177,9 @@ pub(in crate::cli) fn describe_exposure(record: &AuditedRecord, lang: Language) 
         (Some(count @ 1..), Language::Chinese) => {
             Some(format!("{way}投票的 {voters} 人中，至少 {count} 人的某项选择可以从合计推算出来。"))
         }
-        (Some(count @ 1..), Language::English) => {
-            Some(format!("For at least {count} of the {voters} who voted {way}, a choice follows from the totals."))
-        }
+        (Some(count @ 1..), Language::English) => Some(format!(
+            "For at least {count} of the {voters} who voted {way}, at least one choice could be deduced from the totals."
+        )),
         _ if !is_small(voters) => None,
         (_, Language::Chinese) => {
             Some(format!("{way}投票的只有 {voters} 人，不到 {SAFE_VOTERS} 人：从合计可能推算出其中一些人的选择。"))

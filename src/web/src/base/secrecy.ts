@@ -1,4 +1,4 @@
-/** What totals can show of choices, in the same words on every page. `yepiao verify` reports the same facts. */
+/** What totals can show of choices, in the same words on every page and in `yepiao verify`. */
 import { said, type Said } from '../audit/said.ts';
 
 /** From about so many voters in a channel on, its totals seldom show a choice. */
