@@ -111,8 +111,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         "invite" => service.invite_into(text("community"), text("role")),
         "reset-password" => service.reset_password(text("login")),
         _ => {
-            let changed = service.reseal().map_err(|fault| describe_start_fault(&fault, lang))?;
-            print(&format!("{}: {changed}\n", lang.pick("重新加密", "sealed again")), lang)?;
+            let reencrypted_count = service.reseal().map_err(|fault| describe_start_fault(&fault, lang))?;
+            print(&format!("{}: {reencrypted_count}\n", lang.pick("重新加密", "sealed again")), lang)?;
             return Ok(Exit::Good);
         }
     };
@@ -175,20 +175,22 @@ fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result
     let accept_loss = matches.get_flag("accept-loss");
     let mut paths: Vec<PathBuf> = matches.get_many::<PathBuf>("checkpoints").into_iter().flatten().cloned().collect();
     if let Some(folder) = options::backup_folder(matches) {
-        let waiting = service.list_waiting_polls().map_err(|fault| describe_start_fault(&fault, lang))?;
+        let waiting_polls = service.list_waiting_polls().map_err(|fault| describe_start_fault(&fault, lang))?;
         // Keep a path whose existence cannot be checked, so that it causes an error instead of counting as a missing checkpoint.
-        paths.extend(waiting.iter().map(|poll| folder.checkpoint_path(poll)).filter(|path| path.try_exists().unwrap_or(true)));
+        paths.extend(
+            waiting_polls.iter().map(|poll| folder.checkpoint_path(poll)).filter(|path| path.try_exists().unwrap_or(true)),
+        );
     }
-    let read = |path: &PathBuf| {
+    let read_file = |path: &PathBuf| {
         let note = kept_note(&files::read(path, lang)?);
         note.map_err(|fault| Unusable(format!("{}: {}", shown(path), printable(&fault.to_string(), 200))))
     };
-    let notes = paths.iter().map(read).collect::<Result<Vec<Note>, Unusable>>()?;
+    let notes = paths.iter().map(read_file).collect::<Result<Vec<Note>, Unusable>>()?;
     service.record_proven_losses(&notes).map_err(|fault| describe_start_fault(&fault, lang))?;
     let mut answers = Vec::new();
     for (path, note) in paths.iter().zip(&notes) {
-        let confirmed = service.confirm_log(note, accept_loss).map(|(poll, verdict)| (poll, Some(verdict)));
-        answers.push((shown(path), confirmed));
+        let confirmation = service.confirm_log(note, accept_loss).map(|(poll, verdict)| (poll, Some(verdict)));
+        answers.push((shown(path), confirmation));
     }
     for poll in matches.get_many::<String>("without-checkpoint").into_iter().flatten() {
         answers.push((
@@ -214,17 +216,17 @@ fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result
     errors.dedup();
     let messages = messages.concat()
         + &describe_undone_changes(service.possible_loss_since().map_err(|fault| describe_start_fault(&fault, lang))?, lang);
-    let waiting = service.list_unconfirmed_logs().map_err(|fault| describe_start_fault(&fault, lang))?;
+    let waiting_polls = service.list_unconfirmed_logs().map_err(|fault| describe_start_fault(&fault, lang))?;
     print(&messages, lang)?;
     if !errors.is_empty() {
         return Err(Unusable(errors.join("\n")));
     }
-    if waiting.is_empty() {
+    if waiting_polls.is_empty() {
         print(lang.pick("已核对，恢复签名\n", "they fit: it signs again\n"), lang)?;
         return Ok(Exit::Good);
     }
-    let head = lang.pick("还缺检查点的表决", "polls whose checkpoint is still to be shown");
-    print(&format!("{head}: {}\n{}\n", waiting.len(), waiting.join("\n")), lang)?;
+    let heading = lang.pick("还缺检查点的表决", "polls whose checkpoint is still to be shown");
+    print(&format!("{heading}: {}\n{}\n", waiting_polls.len(), waiting_polls.join("\n")), lang)?;
     Ok(Exit::Invalid)
 }
 
@@ -240,12 +242,12 @@ fn describe_possible_loss(poll: &str, verdict: Option<&RestoreVerdict>, lang: La
             "its log is whole and goes on. Warning: this checkpoint is no newer than the backup, so ",
         ),
     };
-    let next = lang.pick(
+    let next_step = lang.pick(
         "不能证明备份以后没有人投过票。公开页会写明恢复过，请业主查票；以后找到更新的检查点或回执，请再运行一次",
         "nothing proves that nobody voted after the backup. The poll's page tells of the restore and asks owners to check their \
          ballots; if a newer checkpoint or receipt turns up, run this again",
     );
-    format!("{poll}: {what}{next}\n")
+    format!("{poll}: {what}{next_step}\n")
 }
 
 /// Formats the time of the backup's last log entry. Without an entry, returns "the voting began".

@@ -63,8 +63,8 @@ pub(super) fn create_temp_file_beside(path: &Path, lang: Language) -> Result<Nam
 
 /// Syncs a temporary file to disk and renames it to `path`. Fails if `path` exists.
 pub(super) fn sync_and_rename(file: NamedTempFile, path: &Path, lang: Language) -> Result<(), Unusable> {
-    let persisted = file.as_file().sync_all().and_then(|()| file.persist_noclobber(path).map_err(|error| error.error));
-    persisted.map(drop).map_err(|error| fault(path, lang.pick("不能写入", "cannot be written"), &error, lang))
+    let persist_result = file.as_file().sync_all().and_then(|()| file.persist_noclobber(path).map_err(|error| error.error));
+    persist_result.map(drop).map_err(|error| fault(path, lang.pick("不能写入", "cannot be written"), &error, lang))
 }
 
 /// Verifies the audit log in a database. `path` is used only in error messages.

@@ -50,7 +50,7 @@ fn format_line(finding: &Finding, lang: Language) -> String {
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let holidays = options::read_holidays(matches, lang);
     let (https_ca_file, backup_folder) = (options::https_ca_file(matches), options::backup_folder(matches));
-    let loaded = load_secrets(matches, lang);
+    let secrets_result = load_secrets(matches, lang);
     let setup = Setup {
         now: options::now(matches),
         has_test_clock: matches.get_flag("test-clock"),
@@ -64,7 +64,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         replication: options::replication(matches),
         backup_folder: backup_folder.as_ref(),
         holidays: holidays.as_ref().map(Option::as_ref).map_err(|Unusable(message)| message.clone()),
-        secrets: loaded.as_ref().map_err(String::clone).map(|LoadedSecrets { keys, is_test, sender }| KeyedSetup {
+        secrets: secrets_result.as_ref().map_err(String::clone).map(|LoadedSecrets { keys, is_test, sender }| KeyedSetup {
             is_test: *is_test,
             sms: sender.as_ref().map_err(String::clone),
             has_real_names: check_identity(options::identity_url(matches), keys).map_err(|fault| fault.to_string()),

@@ -64,7 +64,7 @@ pub(super) fn run(name: &str, matches: &ArgMatches, lang: Language) -> Option<Re
 
 /// Converts a service error into a message: a topic in the user's language, followed by the original error text.
 pub(super) fn describe_start_fault(fault: &StartFault, lang: Language) -> Unusable {
-    let head = match fault {
+    let heading = match fault {
         StartFault::Secrets(_) => lang.pick("密钥不能用", "secrets"),
         StartFault::TestClock => lang.pick("测试时钟只能配合测试密钥", "test clock"),
         StartFault::PublicUrl => lang.pick("公开网址不对", "public address"),
@@ -75,5 +75,5 @@ pub(super) fn describe_start_fault(fault: &StartFault, lang: Language) -> Unusab
         StartFault::Machine(_) => lang.pick("系统出错", "machine"),
         StartFault::Refused(_) => lang.pick("不能这样做", "refused"),
     };
-    Unusable(format!("{head}: {}", super::terminal::printable(&fault.to_string(), 400)))
+    Unusable(format!("{heading}: {}", super::terminal::printable(&fault.to_string(), 400)))
 }

@@ -33,12 +33,12 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     random(lang)?.fill_bytes(&mut id);
     let outcome =
         moving::move_database(&mut source, &mut target, &hex::encode(id)).map_err(|fault| describe_fault(&fault, lang))?;
-    let next = lang.pick(
+    let next_step = lang.pick(
         "下一步：把 YEPIAO_DATABASE 改成新的地址，密钥文件不变，再启动服务。旧文件不能再用来启动；它有业主资料，新数据库有了备份以后请删除。",
         "Next: set YEPIAO_DATABASE to the new database, keep the secrets file, and start the service. The old file no longer serves. It \
          has personal data: delete it once the new database has a backup.",
     );
-    print(&format!("{}\n{next}\n", describe_outcome(&outcome, lang)), lang)?;
+    print(&format!("{}\n{next_step}\n", describe_outcome(&outcome, lang)), lang)?;
     Ok(Exit::Good)
 }
 

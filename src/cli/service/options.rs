@@ -219,9 +219,9 @@ pub(super) fn read_secrets(matches: &ArgMatches, lang: Language) -> Result<Zeroi
 #[cfg(unix)]
 fn check_file_is_private(path: &Path, lang: Language) -> Result<(), Unusable> {
     use std::os::unix::fs::PermissionsExt as _;
-    let found =
+    let file_metadata =
         std::fs::metadata(path).map_err(|error| files::fault(path, lang.pick("不能读取", "cannot be read"), &error, lang))?;
-    if found.permissions().mode() & 0o077 != 0 {
+    if file_metadata.permissions().mode() & 0o077 != 0 {
         let what = lang.pick("别人也能读；请先 chmod 600", "others can read it; chmod 600 first");
         return Err(Unusable(format!("{}: {what}", shown(path))));
     }
@@ -326,8 +326,8 @@ pub(super) fn replication(matches: &ArgMatches) -> Replication {
 
 /// Opens the service that the options describe.
 pub(super) fn service(matches: &ArgMatches, lang: Language) -> Result<Service, Unusable> {
-    let opened = Service::open_with_replication(settings(matches, lang)?, replication(matches));
-    Ok(opened.map_err(|fault| super::describe_start_fault(&fault, lang))?.with_version(crate::cli::version::label()))
+    let open_result = Service::open_with_replication(settings(matches, lang)?, replication(matches));
+    Ok(open_result.map_err(|fault| super::describe_start_fault(&fault, lang))?.with_version(crate::cli::version::label()))
 }
 
 /// The SMS gateway's URL and the sender's signature.
@@ -401,11 +401,11 @@ fn open_connection(matches: &ArgMatches, lang: Language) -> Result<(Connection, 
 pub(super) fn migrate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     check_sqlite_files(matches, false, lang)?;
     let (mut connection, _) = open_connection(matches, lang)?;
-    let done = store::migrate(&mut connection).map_err(|fault| super::describe_start_fault(&fault.into(), lang))?;
-    let text = if done.is_empty() {
+    let applied_migrations = store::migrate(&mut connection).map_err(|fault| super::describe_start_fault(&fault.into(), lang))?;
+    let text = if applied_migrations.is_empty() {
         lang.pick("已经是最新版本\n", "nothing to do\n").to_owned()
     } else {
-        format!("{}: {}\n", lang.pick("已更新", "applied"), done.join(", "))
+        format!("{}: {}\n", lang.pick("已更新", "applied"), applied_migrations.join(", "))
     };
     print(&text, lang)?;
     Ok(Exit::Good)

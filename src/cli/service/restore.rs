@@ -49,11 +49,11 @@ fn migrate_and_mark_restored(
     let mut bytes = [0; 10];
     rng.fill_bytes(&mut bytes);
     let id = uuid::Builder::from_unix_timestamp_millis(u64::try_from(now).unwrap_or(0), &bytes).into_uuid().to_string();
-    let marked = store::write(connection, |connection| {
+    let mark_result = store::write(connection, |connection| {
         restoration::mark_restored(connection, &id, now, source)?;
         Ok(restoration::latest(connection)?.and_then(|row| row.kept_until))
     });
-    marked.map_err(|error: StoreError| describe_start_fault(&error.into(), lang))
+    mark_result.map_err(|error: StoreError| describe_start_fault(&error.into(), lang))
 }
 
 /// Describes which changes after `since`, other than votes, a restore may have undone, and how to redo each.
@@ -78,12 +78,12 @@ pub(super) fn describe_undone_changes(since: Option<i64>, lang: Language) -> Str
 }
 
 fn print_next_steps(what: &str, since: Option<i64>, lang: Language) -> Result<Exit, Unusable> {
-    let next = lang.pick(
+    let next_step = lang.pick(
         "已经恢复。进行中的表决先停着，下一步请运行 yepiao admin resume：它会拿备份文件夹里的检查点来核对；存在别处的，把文件名写在命令后面",
         "marked as restored: a poll that is open goes on when its last signed checkpoint is given: yepiao admin resume FILE… (those in \
          the backup folder need not be named)",
     );
-    print(&format!("{what}\n{}{next}\n", describe_undone_changes(since, lang)), lang)?;
+    print(&format!("{what}\n{}{next_step}\n", describe_undone_changes(since, lang)), lang)?;
     Ok(Exit::Good)
 }
 
@@ -105,19 +105,19 @@ fn check_target_is_absent(target: &Path, lang: Language) -> Result<(), Unusable>
 
 /// Copies the journal files of a database that was not closed cleanly, so that its newest entries are restored too. The copies
 /// are deleted when the returned value is dropped, unless SQLite has already deleted them.
-fn copy_journals(file: &Path, new: &Path, lang: Language) -> Result<Vec<TempPath>, Unusable> {
-    let mut copied = Vec::new();
+fn copy_journals(file: &Path, new_database: &Path, lang: Language) -> Result<Vec<TempPath>, Unusable> {
+    let mut copied_journals = Vec::new();
     for end in ["-wal", "-journal"] {
         let from = PathBuf::from(format!("{}{end}", file.display()));
         if !from.exists() {
             continue;
         }
-        let to = PathBuf::from(format!("{}{end}", new.display()));
+        let to = PathBuf::from(format!("{}{end}", new_database.display()));
         let bytes = read(&from, lang)?;
-        let written = std::fs::write(&to, bytes).and_then(|()| TempPath::try_from_path(&to));
-        copied.push(written.map_err(|error| fault(&to, lang.pick("不能写入", "cannot be written"), &error, lang))?);
+        let write_result = std::fs::write(&to, bytes).and_then(|()| TempPath::try_from_path(&to));
+        copied_journals.push(write_result.map_err(|error| fault(&to, lang.pick("不能写入", "cannot be written"), &error, lang))?);
     }
-    Ok(copied)
+    Ok(copied_journals)
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
@@ -142,16 +142,17 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let target = Path::new(target);
     check_target_is_absent(target, lang)?;
     let bytes = read(file, lang)?;
-    let new = create_temp_file_beside(target, lang)?;
-    std::fs::write(new.path(), &bytes)
+    let new_database = create_temp_file_beside(target, lang)?;
+    std::fs::write(new_database.path(), &bytes)
         .map_err(|error| fault(target, lang.pick("不能写入", "cannot be written"), &error, lang))?;
-    let _journals = copy_journals(file, new.path(), lang)?;
-    let mut copy = store::open_and_verify_backup(new.path()).map_err(|fault| describe_backup_fault(file, &fault, lang))?;
+    let _journals = copy_journals(file, new_database.path(), lang)?;
+    let mut copy =
+        store::open_and_verify_backup(new_database.path()).map_err(|fault| describe_backup_fault(file, &fault, lang))?;
     verify_audit_log(file, &mut copy, lang)?;
     let since = migrate_and_mark_restored(&mut copy, &hex::encode(digest(&SHA256, &bytes)), &mut rng, lang)?;
     drop(copy);
     // Verify the file again in its final state.
-    drop(store::open_and_verify_backup(new.path()).map_err(|fault| describe_backup_fault(file, &fault, lang))?);
-    sync_and_rename(new, target, lang)?;
+    drop(store::open_and_verify_backup(new_database.path()).map_err(|fault| describe_backup_fault(file, &fault, lang))?);
+    sync_and_rename(new_database, target, lang)?;
     print_next_steps(&shown(target), since, lang)
 }

@@ -44,7 +44,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     // Backups dated in the future were made while the clock was wrong. They are neither counted nor deleted.
     backups.retain(|backup| backup.made_at < now.saturating_add(60_000));
     // Two backups made in the same second must still get different names that sort in order.
-    let made_at = backups.last().map_or(now, |last| now.max(last.made_at.saturating_add(1000)));
+    let made_at = backups.last().map_or(now, |newest_backup| now.max(newest_backup.made_at.saturating_add(1000)));
 
     let url = options::database(matches);
     let is_sqlite = store::sqlite_path(url).is_some();
@@ -75,14 +75,14 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     // Sync the folder, so that the new backup is on disk before an old one is deleted. Errors are ignored, because some file
     // systems cannot sync a folder.
     drop(std::fs::File::open(folder.path()).and_then(|folder| folder.sync_all()));
-    for old in backups.iter().rev().skip(keep.saturating_sub(1)) {
-        match std::fs::remove_file(&old.path) {
-            Ok(()) => print(&format!("{}: {}\n", lang.pick("已删除旧备份", "deleted"), shown(&old.path)), lang)?,
+    for old_backup in backups.iter().rev().skip(keep.saturating_sub(1)) {
+        match std::fs::remove_file(&old_backup.path) {
+            Ok(()) => print(&format!("{}: {}\n", lang.pick("已删除旧备份", "deleted"), shown(&old_backup.path)), lang)?,
             Err(error) if error.kind() == io::ErrorKind::NotFound => {}
             Err(error) => {
                 let what =
                     lang.pick("新的备份已经做好，但这份旧的删不掉", "the new backup is good, but this old one cannot be deleted");
-                return Err(fault(&old.path, what, &error, lang));
+                return Err(fault(&old_backup.path, what, &error, lang));
             }
         }
     }

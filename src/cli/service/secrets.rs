@@ -38,12 +38,12 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let text = generate(matches.get_flag("test"), lang)?;
     let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty()).map_or(PathBuf::from("."), PathBuf::from);
     // A temporary file is created with mode 0600, so other users can never read the keys.
-    let written = NamedTempFile::new_in(folder).and_then(|mut file| {
+    let write_result = NamedTempFile::new_in(folder).and_then(|mut file| {
         file.write_all(text.as_bytes())?;
         file.as_file().sync_all()?;
         file.persist_noclobber(&path).map_err(|error| error.error)
     });
-    written.map_err(|error| fault(&path, lang.pick("不能写入", "cannot be written"), &error, lang))?;
+    write_result.map_err(|error| fault(&path, lang.pick("不能写入", "cannot be written"), &error, lang))?;
     print(&format!("{}\n", shown(&path)), lang)?;
     Ok(Exit::Good)
 }

@@ -58,11 +58,11 @@ fn init_logging(matches: &ArgMatches, lang: Language) -> Result<(), Unusable> {
     let filter =
         EnvFilter::builder().parse(filter).map_err(|_| Unusable(lang.pick("--log: 写法不对", "--log: not a filter").into()))?;
     let builder = tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr).with_ansi(false);
-    let set = match matches.get_one::<String>("log-format").map(String::as_str) {
+    let init_result = match matches.get_one::<String>("log-format").map(String::as_str) {
         Some("json") => builder.json().flatten_event(true).try_init(),
         _ => builder.try_init(),
     };
-    set.map_err(|error| Unusable(error.to_string()))
+    init_result.map_err(|error| Unusable(error.to_string()))
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
@@ -70,15 +70,15 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     if matches.get_flag("test-clock") {
         complain(lang.pick("测试时钟：这不是正式的服务", "test clock: this is no real service"));
     }
-    let listen = matches.get_one::<String>("listen").map_or("", String::as_str);
+    let listen_address = matches.get_one::<String>("listen").map_or("", String::as_str);
     let service =
         options::service(matches, lang)?.with_template_set(options::sms_templates(matches)).with_site(options::site(matches));
     let service = super::sms::connect_provider(service, matches, lang)?;
     let service = service.with_backup_folder(options::backup_folder(matches)).with_https_ca_file(options::https_ca_file(matches));
     let cache_bytes = matches.get_one::<u64>("cache-mib").map_or(DEFAULT_CACHE_BYTES, |mib| mib.saturating_mul(1 << 20));
     let service = service.with_cache_bytes(cache_bytes);
-    let running = service.start(listen).map_err(|fault| describe_start_fault(&fault, lang))?;
-    complain(&format!("{} http://{}", lang.pick("正在监听", "listening on"), running.address()));
-    running.wait().map_err(|fault| describe_start_fault(&fault, lang))?;
+    let running_service = service.start(listen_address).map_err(|fault| describe_start_fault(&fault, lang))?;
+    complain(&format!("{} http://{}", lang.pick("正在监听", "listening on"), running_service.address()));
+    running_service.wait().map_err(|fault| describe_start_fault(&fault, lang))?;
     Ok(Exit::Good)
 }

@@ -111,8 +111,9 @@ fn read_phone(lang: Language) -> Result<Zeroizing<String>, Unusable> {
         complain(lang.pick("请输入手机号，再按回车：", "Type a mobile number and press Enter:"));
     }
     let mut line = Zeroizing::new(String::new());
-    let read = input.lock().take(MAX_LINE_BYTES).read_line(&mut line);
-    read.map_err(|error| Unusable(format!("{}: {error}", lang.pick("读不到手机号", "the phone number cannot be read"))))?;
+    let read_result = input.lock().take(MAX_LINE_BYTES).read_line(&mut line);
+    read_result
+        .map_err(|error| Unusable(format!("{}: {error}", lang.pick("读不到手机号", "the phone number cannot be read"))))?;
     Ok(line)
 }
 
@@ -126,8 +127,8 @@ pub(super) fn run_test(service: Service, matches: &ArgMatches, lang: Language) -
         )));
     }
     let code = service.send_test_sms(&read_phone(lang)?).map_err(|fault| not_sent(&describe_sms_fault(&fault, lang)))?;
-    let accepted =
+    let success_message =
         lang.pick("短信公司已接受。手机应当收到验证码", "The provider took the message. The phone should get the code");
-    print(&format!("{accepted} {code}\n"), lang)?;
+    print(&format!("{success_message} {code}\n"), lang)?;
     Ok(Exit::Good)
 }

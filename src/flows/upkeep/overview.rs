@@ -179,7 +179,7 @@ fn load_batch(ctx: &mut Context<'_>, estates: &[Community], streets: &HashMap<St
         let main_poll = sorted_polls.pop();
         let chair = if with_chair.contains(id) {
             ChairState::Joined
-        } else if with_invited_chair.iter().flatten().any(|invited| invited == id) {
+        } else if with_invited_chair.iter().flatten().any(|invited_estate| invited_estate == id) {
             ChairState::Invited
         } else {
             ChairState::Missing
@@ -202,7 +202,7 @@ fn load_batch(ctx: &mut Context<'_>, estates: &[Community], streets: &HashMap<St
                 .min()
                 .cloned(),
             deadlines: list_deadlines(estate, &data, issue_deadline, ctx.now)?,
-            term_ends_on: data.term.map(|stored| stored.term.ends_on),
+            term_ends_on: data.term.map(|stored_term| stored_term.term.ends_on),
         });
     }
     Ok(rows)
@@ -226,9 +226,9 @@ fn list_deadlines(
     now: Millis,
 ) -> Result<Vec<Deadline>> {
     let today = communities::local_date(estate, now)?;
-    let open_duties = duties::list_for_overview(estate, data, today)?.into_iter().map(|open| {
-        let is_poll_duty = data.polls.iter().any(|poll| poll.row.id == open.subject);
-        (open.duty, open.due.value, is_poll_duty.then_some(open.subject))
+    let open_duties = duties::list_for_overview(estate, data, today)?.into_iter().map(|open_duty| {
+        let is_poll_duty = data.polls.iter().any(|poll| poll.row.id == open_duty.subject);
+        (open_duty.duty, open_duty.due.value, is_poll_duty.then_some(open_duty.subject))
     });
     let mut deadlines: Vec<Deadline> = open_duties
         .chain(issue_deadline.map(|day| (Duty::AnswerIssue, day, None)))
@@ -247,7 +247,7 @@ fn find_next_poll_deadline(poll: &Poll, now: Millis) -> Result<Option<Deadline>>
     // The end of a period is exclusive, usually midnight. Subtract 1 ms to get the period's last day.
     let last_moment = tasks::current_period_end(poll, now).map(|end| end.saturating_sub(1));
     let (kind, at) = match poll.phase() {
-        Phase::Announced => (DeadlineKind::VotingBegins, poll.course.announced().map(|announced| announced.opens)),
+        Phase::Announced => (DeadlineKind::VotingBegins, poll.course.announced().map(|announcement| announcement.opens)),
         Phase::Open => (DeadlineKind::VotingEnds, last_moment),
         Phase::RollPublished | Phase::CandidatesPublished | Phase::Published => (DeadlineKind::PublicationEnds, last_moment),
         _ => return Ok(None),

@@ -51,8 +51,10 @@ pub(crate) fn begin(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<C
     }
     let rehearsal_access = access::authorize(ctx, access.caller(), &rehearsal.id, Right::ImportRoll)?;
     let caller_account = &access.caller().account;
-    let sealed = account::by_id(ctx.conn, caller_account)?.and_then(|account| account.phone);
-    let phone = sealed.map(|sealed| ctx.vault.open_text(StorageLocation(PHONE_COLUMN, caller_account), &sealed)).transpose()?;
+    let sealed_phone = account::by_id(ctx.conn, caller_account)?.and_then(|account| account.phone);
+    let phone = sealed_phone
+        .map(|sealed_phone| ctx.vault.open_text(StorageLocation(PHONE_COLUMN, caller_account), &sealed_phone))
+        .transpose()?;
     rolls::copy_for_rehearsal(ctx, (access, &version), &rehearsal_access, phone.as_ref().map(|phone| phone.as_str()))?;
     audit::record_in_community(ctx, access, Action::RehearsalBegun, &rehearsal.id, &[])?;
     audit::record_in_community(ctx, &rehearsal_access, Action::CommunityFounded, &rehearsal.id, &[])?;

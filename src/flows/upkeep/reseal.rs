@@ -8,12 +8,12 @@ use crate::store::upkeep::sealed::Column;
 /// and the number of values changed.
 pub(crate) fn reseal_column(ctx: &mut Context<'_>, column: Column, after_id: &str) -> Result<(Option<String>, u64)> {
     let rows = column.page(ctx.conn, after_id)?;
-    let mut changed: u64 = 0;
-    for (id, sealed) in rows.iter().filter(|(_, sealed)| ctx.vault.uses_old_key(sealed)) {
-        let plain = ctx.vault.open(StorageLocation(column.name, id), sealed)?;
-        let resealed = ctx.vault.seal(ctx.rng, StorageLocation(column.name, id), &plain)?;
-        column.replace(ctx.conn, id, sealed, &resealed)?;
-        changed = changed.saturating_add(1);
+    let mut reencrypted_count: u64 = 0;
+    for (id, ciphertext) in rows.iter().filter(|(_, ciphertext)| ctx.vault.uses_old_key(ciphertext)) {
+        let plaintext = ctx.vault.open(StorageLocation(column.name, id), ciphertext)?;
+        let new_ciphertext = ctx.vault.seal(ctx.rng, StorageLocation(column.name, id), &plaintext)?;
+        column.replace(ctx.conn, id, ciphertext, &new_ciphertext)?;
+        reencrypted_count = reencrypted_count.saturating_add(1);
     }
-    Ok((rows.last().map(|(id, _)| id.clone()), changed))
+    Ok((rows.last().map(|(id, _)| id.clone()), reencrypted_count))
 }

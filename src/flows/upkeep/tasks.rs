@@ -189,7 +189,7 @@ pub(crate) fn list(ctx: &mut Context<'_>, caller: &Caller, estates: Vec<Communit
 
 fn list_community_tasks(ctx: &mut Context<'_>, access: &CommunityAccess, needs_poll: bool) -> Result<Vec<Task>> {
     let (community, mut tasks) = (access.community(), TaskCollector::default());
-    let one_task_if = |missing: bool| (i64::from(missing), None);
+    let one_task_if = |is_missing: bool| (i64::from(is_missing), None);
     if access.caller().is_operator || access.is_office_staff() {
         let chair_count = membership::count(ctx.conn, community, Role::Chair)?;
         tasks.add(TaskKind::ChairMissing, one_task_if(chair_count == 0));
@@ -203,14 +203,14 @@ fn list_community_tasks(ctx: &mut Context<'_>, access: &CommunityAccess, needs_p
         tasks.add(TaskKind::Claims, task::claim_backlog(ctx.conn, community)?);
     }
     if access.has_right(Right::HandleIssues) {
-        let [new, open, overdue] = crate::flows::governance::issues::load_backlogs(ctx, community)?;
-        tasks.add(TaskKind::IssuesOverdue, overdue);
-        tasks.add(TaskKind::IssuesNew, new);
-        tasks.add(TaskKind::IssuesOpen, open);
+        let [new_issues, open_issues, overdue_issues] = crate::flows::governance::issues::load_backlogs(ctx, community)?;
+        tasks.add(TaskKind::IssuesOverdue, overdue_issues);
+        tasks.add(TaskKind::IssuesNew, new_issues);
+        tasks.add(TaskKind::IssuesOpen, open_issues);
     }
     let current_term = if access.has_right(Right::KeepTerm) { committee::find_current(ctx, community)? } else { None };
-    if let Some(stored) = &current_term {
-        let doubt_count = stored.term.members.iter().filter(|member| member.is_in_doubt()).count();
+    if let Some(stored_term) = &current_term {
+        let doubt_count = stored_term.term.members.iter().filter(|member| member.is_in_doubt()).count();
         tasks.add(TaskKind::MembersInDoubt, (i64::try_from(doubt_count)?, None));
     }
     if access.has_right(Right::Prepare) {
@@ -228,13 +228,13 @@ fn list_community_tasks(ctx: &mut Context<'_>, access: &CommunityAccess, needs_p
         tasks.add(TaskKind::FailedMessages, task::failed_message_backlog(ctx.conn, community, cutoff)?);
     }
     if access.has_right(Right::SeeErasures) {
-        let upcoming = retention::erasure::list_upcoming_erasures(ctx, access)?;
-        let count = upcoming.iter().map(|entry| entry.count).fold(0, i64::saturating_add);
-        tasks.0.extend(upcoming.first().map(|first| Task {
+        let upcoming_erasures = retention::erasure::list_upcoming_erasures(ctx, access)?;
+        let count = upcoming_erasures.iter().map(|entry| entry.count).fold(0, i64::saturating_add);
+        tasks.0.extend(upcoming_erasures.first().map(|next_erasure| Task {
             kind: TaskKind::Erasures,
             count,
             oldest_at: None,
-            due: Some(first.due_at),
+            due: Some(next_erasure.due_at),
         }));
         let held_since = erasure::find_hold(ctx.conn, community)?.map(|hold| hold.placed_at);
         tasks.add(TaskKind::ErasureHeld, (i64::from(held_since.is_some()), held_since));
@@ -244,9 +244,9 @@ fn list_community_tasks(ctx: &mut Context<'_>, access: &CommunityAccess, needs_p
 
 /// Returns the task that is shown after a restore from a backup. Changes made after its `oldest_at` may have been lost.
 fn find_restore_task(ctx: &mut Context<'_>, community: &Community) -> Result<Option<Task>> {
-    let latest = restoration::latest(ctx.conn)?;
+    let latest_restoration = restoration::latest(ctx.conn)?;
     let recent_restoration =
-        latest.filter(|row| row.cleared_at.is_none_or(|at| ctx.now.saturating_sub(at) < RESTORE_TASK_TTL_MS));
+        latest_restoration.filter(|row| row.cleared_at.is_none_or(|at| ctx.now.saturating_sub(at) < RESTORE_TASK_TTL_MS));
     let since = recent_restoration.and_then(|row| row.kept_until).filter(|since| community.created_at <= *since);
     Ok(since.map(|since| Task { kind: TaskKind::Restored, count: 1, oldest_at: Some(since), due: None }))
 }
@@ -278,24 +278,25 @@ fn load_poll_tasks(ctx: &mut Context<'_>, access: &CommunityAccess, law: &Law, i
     let required_notices =
         if access.has_right(Right::PostNotices) { notices::list_required_notices(ctx, &poll)? } else { Vec::new() };
     let count = |predicate: fn(&PostingStatus) -> bool| {
-        i64::try_from(required_notices.iter().filter(|required| predicate(&required.status)).count()).unwrap_or(i64::MAX)
+        i64::try_from(required_notices.iter().filter(|required_notice| predicate(&required_notice.status)).count())
+            .unwrap_or(i64::MAX)
     };
     if access.has_right(Right::Prepare) {
         tasks.add(TaskKind::NoticesToWrite, (count(|status| *status == PostingStatus::Unwritten), None));
         tasks.add(TaskKind::NoticeDrafts, task::draft_notice_backlog(ctx.conn, id)?);
     }
     if access.has_right(Right::PostNotices) {
-        let (unposted, oldest) = task::unposted_notice_backlog(ctx.conn, id)?;
+        let (unposted_count, oldest) = task::unposted_notice_backlog(ctx.conn, id)?;
         let partly_posted_count = count(|status| matches!(status, PostingStatus::Unposted { has_photos: true, .. }));
-        tasks.add(TaskKind::NoticesToPost, (unposted.saturating_add(partly_posted_count), oldest));
+        tasks.add(TaskKind::NoticesToPost, (unposted_count.saturating_add(partly_posted_count), oldest));
     }
     if roles.contains(&Role::Canvasser) {
         tasks.add(TaskKind::Deliveries, (count_undelivered_slips(ctx, access, &poll)?, None));
     }
     if access.has_right(Right::DeliverSlips) {
-        let pending = requests::list(ctx, access, &poll)?;
-        let oldest = pending.iter().map(|request| request.requested_at).min();
-        tasks.add(TaskKind::VoterRequests, (i64::try_from(pending.len()).unwrap_or(i64::MAX), oldest));
+        let pending_requests = requests::list(ctx, access, &poll)?;
+        let oldest = pending_requests.iter().map(|request| request.requested_at).min();
+        tasks.add(TaskKind::VoterRequests, (i64::try_from(pending_requests.len()).unwrap_or(i64::MAX), oldest));
     }
     if access.has_right(Right::DeliverSlips) && matches!(poll.phase(), Phase::Announced | Phase::Open) {
         let request_times = visits::pending_request_times(ctx, access, id)?;
@@ -344,8 +345,8 @@ fn count_undelivered_slips(ctx: &mut Context<'_>, access: &CommunityAccess, poll
         return Ok(0);
     }
     let stairs = deliveries::count_slips_by_stair(ctx, access, poll)?;
-    let waiting = stairs.values().fold(0_u64, |sum, stair| sum.saturating_add(stair.waiting));
-    Ok(i64::try_from(waiting).unwrap_or(i64::MAX))
+    let waiting_count = stairs.values().fold(0_u64, |sum, stair| sum.saturating_add(stair.waiting));
+    Ok(i64::try_from(waiting_count).unwrap_or(i64::MAX))
 }
 
 /// A teller's next task after the voting: enter the envelopes from the boxes, then count, then seal the sheet.
@@ -354,14 +355,14 @@ fn next_teller_task(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll
     if !access.is_appointed(ctx, id, &[Role::Teller])? {
         return Ok(None);
     }
-    let due = offline::envelope_deadline(ctx, poll)?;
+    let envelope_deadline = offline::envelope_deadline(ctx, poll)?;
     let (kind, is_pending) = match paper::find_count(ctx.conn, id)? {
-        _ if due.is_some() => (TaskKind::Envelopes, true),
+        _ if envelope_deadline.is_some() => (TaskKind::Envelopes, true),
         Some(count) if count.agreed => (TaskKind::PaperSeal, count.sealed_at.is_none()),
         count => {
             let tallies = paper::tallies(ctx.conn, id, count.map_or(1, |count| count.round))?;
             (TaskKind::PaperCount, paper::count(ctx.conn, id)? > 0 && tallies.iter().all(|tally| tally.account_id != account))
         }
     };
-    Ok(is_pending.then_some(Task { kind, count: 1, oldest_at: None, due }))
+    Ok(is_pending.then_some(Task { kind, count: 1, oldest_at: None, due: envelope_deadline }))
 }

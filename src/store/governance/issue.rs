@@ -82,8 +82,9 @@ pub(crate) enum IssueScope<'s> {
 
 /// The number for a new issue. The community must be locked.
 pub(crate) fn next_number(conn: &mut Connection, community: &str) -> Result<i64> {
-    let last: Option<i64> = issues::table.filter(issues::community_id.eq(community)).select(max(issues::number)).first(conn)?;
-    Ok(last.unwrap_or(0).saturating_add(1))
+    let last_number: Option<i64> =
+        issues::table.filter(issues::community_id.eq(community)).select(max(issues::number)).first(conn)?;
+    Ok(last_number.unwrap_or(0).saturating_add(1))
 }
 
 pub(crate) fn add(conn: &mut Connection, issue: &Issue) -> Result<()> {
@@ -151,8 +152,9 @@ pub(crate) fn list_newest_waiting(conn: &mut Connection, community: &str, masked
 
 /// The size in bytes of each photo that belongs to an issue which the staff have not accepted yet.
 pub(crate) fn list_waiting_photo_sizes(conn: &mut Connection, community: &str) -> Result<Vec<i64>> {
-    let waiting = issues::table.filter(issues::community_id.eq(community)).filter(issues::state.eq(IssueState::New));
-    let rows = files::table.filter(files::community_id.eq(community)).filter(files::owner_id.eq_any(waiting.select(issues::id)));
+    let waiting_issues = issues::table.filter(issues::community_id.eq(community)).filter(issues::state.eq(IssueState::New));
+    let rows =
+        files::table.filter(files::community_id.eq(community)).filter(files::owner_id.eq_any(waiting_issues.select(issues::id)));
     Ok(rows.select(files::bytes).load(conn)?)
 }
 

@@ -190,7 +190,7 @@ pub(crate) fn set_answer(conn: &mut Connection, comment: &str, answer: &str) -> 
 
 /// Counts the unanswered comments, except on cancelled lists.
 pub(crate) fn load_comment_backlog(conn: &mut Connection, community: &str) -> Result<Backlog> {
-    let cancelled: Vec<String> = named_lists::table
+    let cancelled_ids: Vec<String> = named_lists::table
         .filter(named_lists::community_id.eq(community))
         .filter(named_lists::state.eq(StoredListState::Cancelled))
         .select(named_lists::id)
@@ -198,12 +198,14 @@ pub(crate) fn load_comment_backlog(conn: &mut Connection, community: &str) -> Re
     let rows = list_comments::table
         .filter(list_comments::community_id.eq(community))
         .filter(list_comments::answer.is_null())
-        .filter(list_comments::list_id.ne_all(cancelled));
+        .filter(list_comments::list_id.ne_all(cancelled_ids));
     Ok(rows.select((count_star(), min(list_comments::created_at))).first(conn)?)
 }
 
-pub(crate) fn add_table(conn: &mut Connection, list: &str, sealed: &str) -> Result<()> {
-    diesel::insert_into(list_tables::table).values((list_tables::id.eq(list), list_tables::sealed.eq(sealed))).execute(conn)?;
+pub(crate) fn add_table(conn: &mut Connection, list: &str, sealed_table: &str) -> Result<()> {
+    diesel::insert_into(list_tables::table)
+        .values((list_tables::id.eq(list), list_tables::sealed.eq(sealed_table)))
+        .execute(conn)?;
     Ok(())
 }
 
@@ -213,8 +215,9 @@ pub(crate) fn find_table(conn: &mut Connection, list: &str) -> Result<Option<Str
 
 /// Deletes a list's lines, its table, and the comments that were never published.
 pub(crate) fn erase_names(conn: &mut Connection, list: &str) -> Result<()> {
-    let unanswered = list_comments::table.filter(list_comments::list_id.eq(list)).filter(list_comments::answer.is_null());
-    diesel::delete(unanswered).execute(conn)?;
+    let unanswered_comments =
+        list_comments::table.filter(list_comments::list_id.eq(list)).filter(list_comments::answer.is_null());
+    diesel::delete(unanswered_comments).execute(conn)?;
     diesel::delete(list_lines::table.filter(list_lines::list_id.eq(list))).execute(conn)?;
     diesel::delete(list_tables::table.find(list)).execute(conn)?;
     Ok(())

@@ -54,14 +54,14 @@ pub(crate) fn newest_terms(conn: &mut Connection, communities: &[&str]) -> Resul
 
 /// The same polls as [`super::task::active_poll_ids`], for several communities, unordered.
 pub(crate) fn active_polls(conn: &mut Connection, communities: &[&str]) -> Result<Vec<Poll>> {
-    let erased = erasures::table
+    let erasure_query = erasures::table
         .filter(erasures::community_id.eq_any(communities))
         .filter(erasures::done_at.is_not_null())
         .select(erasures::subject);
     let rows = polls::table
         .filter(polls::community_id.eq_any(communities))
         .filter(polls::state.ne_all([Phase::Filed, Phase::Cancelled]))
-        .filter(polls::id.ne_all(erased));
+        .filter(polls::id.ne_all(erasure_query));
     Ok(rows.select(Poll::as_select()).load(conn)?)
 }
 

@@ -29,8 +29,8 @@ impl Column {
     }
 
     /// Replaces a sealed value with its re-encrypted form, unless the stored value has changed in the meantime.
-    pub(crate) fn replace(self, conn: &mut Connection, id: &str, old: &str, new: &str) -> Result<()> {
-        (self.replace)(conn, id, old, new)
+    pub(crate) fn replace(self, conn: &mut Connection, id: &str, old_ciphertext: &str, new_ciphertext: &str) -> Result<()> {
+        (self.replace)(conn, id, old_ciphertext, new_ciphertext)
     }
 }
 
@@ -120,27 +120,29 @@ mod tests {
         read_sources(Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/src/flows")), &mut texts);
         // Skip test code, which uses made-up storage locations.
         let texts: Vec<&str> = texts.iter().filter_map(|text| text.split("\n#[cfg(test)]").next()).collect();
-        let mut used = BTreeSet::new();
+        let mut used_columns = BTreeSet::new();
         for text in &texts {
             for (at, _) in text.match_indices("StorageLocation(") {
                 let rest: &str = text.get(at..).unwrap_or_default();
-                used.insert(rest.trim_start_matches("StorageLocation(").split([',', ')']).next().unwrap_or_default().trim());
+                used_columns
+                    .insert(rest.trim_start_matches("StorageLocation(").split([',', ')']).next().unwrap_or_default().trim());
             }
         }
         let mut locations = BTreeSet::new();
-        for name in used {
+        for name in used_columns {
             if let Some(literal) = name.strip_prefix('"') {
                 locations.insert(literal.trim_end_matches('"'));
             }
             let name = if name == "ACCOUNT_PHONE" { "PHONE" } else { name };
             for text in &texts {
-                let declared = text.split(&format!("const {name}: &str = \"")).nth(1).and_then(|rest| rest.split('"').next());
-                locations.extend(declared.filter(|_| text.contains("StorageLocation(")));
+                let declared_name =
+                    text.split(&format!("const {name}: &str = \"")).nth(1).and_then(|rest| rest.split('"').next());
+                locations.extend(declared_name.filter(|_| text.contains("StorageLocation(")));
             }
         }
-        let known: BTreeSet<&str> = COLUMNS.iter().map(|column| column.name).collect();
+        let known_columns: BTreeSet<&str> = COLUMNS.iter().map(|column| column.name).collect();
         // Stored replies are deleted after a day.
         locations.remove("answers.answer");
-        assert_eq!(locations, known);
+        assert_eq!(locations, known_columns);
     }
 }

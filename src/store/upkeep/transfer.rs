@@ -90,17 +90,17 @@ pub(crate) fn copy_tables(source: &mut Connection, target: &mut Connection) -> R
         foreign_keys.extend(sql_query(LIST_FOREIGN_KEYS_SQL).bind::<Text, _>(quote_identifier(&table.text)).load(target)?);
     }
     foreign_keys.iter().try_for_each(|key| target.batch_execute(&key.drop_sql))?;
-    let mut copied = Vec::new();
+    let mut copied_tables = Vec::new();
     for TextRow { text: name } in tables {
         let source_checksum = copy_table(source, target, &name)?;
-        copied.push(CopiedTable {
+        copied_tables.push(CopiedTable {
             is_equal: source_checksum == read_checksum(target, &name)?,
             row_count: source_checksum.row_count,
             name,
         });
     }
     foreign_keys.iter().try_for_each(|key| target.batch_execute(&key.add_sql))?;
-    Ok(copied)
+    Ok(copied_tables)
 }
 
 fn quote_identifier(name: &str) -> String {

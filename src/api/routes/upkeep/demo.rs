@@ -23,14 +23,14 @@ pub(in crate::api::routes) fn routes(router: &mut Router, tour: Option<&Arc<Tour
     router.add_undocumented(Method::POST, "/api/demo/sessions", create_session);
     router.add_undocumented(Method::GET, "/api/demo/sms", get_latest_code_sms);
     let Some(tour) = tour else { return };
-    let shared = tour.clone();
-    router.add_undocumented(Method::GET, "/api/demo/tour", move |call: Call| get_tour(call, &shared));
-    let shared = tour.clone();
-    router.add_undocumented(Method::POST, "/api/demo/slips", move |call: Call| take_unused_slip(call, shared.clone()));
+    let shared_tour = tour.clone();
+    router.add_undocumented(Method::GET, "/api/demo/tour", move |call: Call| get_tour(call, &shared_tour));
+    let shared_tour = tour.clone();
+    router.add_undocumented(Method::POST, "/api/demo/slips", move |call: Call| take_unused_slip(call, shared_tour.clone()));
     for (path, job) in [("/api/demo/close", Job::Close), ("/api/demo/count", Job::Count), ("/api/demo/restart", Job::Restart)] {
-        let shared = tour.clone();
+        let shared_tour = tour.clone();
         router.add_undocumented(Method::POST, path, move |_: Call| {
-            shared.request_job(job);
+            shared_tour.request_job(job);
             ready(Ok(HttpResponse::Accepted().finish()))
         });
     }

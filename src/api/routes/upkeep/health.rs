@@ -34,7 +34,7 @@ async fn check_live(_call: Call) -> Answer {
     tag = "health", operation_id = "ready", security(()), responses((status = 200, description = "Requests can be served", body = Health)))]
 async fn check_ready(call: Call) -> Answer {
     let is_ready = call.query_anonymous_value(|ctx| match store::pending_names(ctx.conn) {
-        Ok(pending) if pending.is_empty() => {
+        Ok(pending_migrations) if pending_migrations.is_empty() => {
             clock::check(ctx)?;
             if store::is_read_only(ctx.conn)? { Err(store::StoreError::ReadOnly.into()) } else { Ok(true) }
         }

@@ -62,9 +62,15 @@ struct UpcomingErasure {
 }
 
 impl From<ScheduledErasure> for UpcomingErasure {
-    fn from(upcoming: ScheduledErasure) -> Self {
-        let (poll, title) = upcoming.poll.unzip();
-        Self { kind: upcoming.kind, poll, title, count: upcoming.count, due: to_rfc3339(upcoming.due_at) }
+    fn from(scheduled_erasure: ScheduledErasure) -> Self {
+        let (poll, title) = scheduled_erasure.poll.unzip();
+        Self {
+            kind: scheduled_erasure.kind,
+            poll,
+            title,
+            count: scheduled_erasure.count,
+            due: to_rfc3339(scheduled_erasure.due_at),
+        }
     }
 }
 
@@ -98,9 +104,12 @@ pub(in crate::api::routes) fn routes(router: &mut Router) {
 fn show_retention(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeErasures)?;
-        let upcoming = erasure::list_upcoming_erasures(ctx, &access)?.into_iter().map(UpcomingErasure::from).collect();
+        let upcoming_erasures = erasure::list_upcoming_erasures(ctx, &access)?.into_iter().map(UpcomingErasure::from).collect();
         let hold = erasure::read_hold(ctx, &access)?.map(|(reason, since)| ErasureHold { reason, since: to_rfc3339(since) });
-        reply::json(200, &DataRetention { kinds: DATA_KINDS.iter().map(PersonalDataKind::from).collect(), upcoming, hold })
+        reply::json(
+            200,
+            &DataRetention { kinds: DATA_KINDS.iter().map(PersonalDataKind::from).collect(), upcoming: upcoming_erasures, hold },
+        )
     })
 }
 

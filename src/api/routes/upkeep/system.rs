@@ -103,8 +103,8 @@ async fn show_checks(call: Call, query: QueryParams<ChecksQuery>) -> Answer {
     responses((status = 200, description = "The code, or why nothing was sent", body = TestMessageResult)))]
 async fn send_test_message(call: Call, body: Body<TestMessageInput>) -> Answer {
     call.query_signed_in_value(|_, caller| Ok(access::require_operator(caller)?)).await?;
-    if let Some(stored) = call.find_stored_reply(body.raw_bytes()).await? {
-        return Ok(reply::send(stored));
+    if let Some(stored_reply) = call.find_stored_reply(body.raw_bytes()).await? {
+        return Ok(reply::send(stored_reply));
     }
     let input = body.read().map_err(|failure| call.problem(failure))?;
     let phone = Zeroizing::new(fields::phone(&input.phone).map_err(|refusal| call.problem(refusal.into()))?);

@@ -104,9 +104,9 @@ struct OpenDuty {
 }
 
 impl From<duties::OpenDuty> for OpenDuty {
-    fn from(open: duties::OpenDuty) -> Self {
-        let (due, law, takes_tick) = (open.due.value.to_string(), Citation::new(&open.due), open.can_be_ticked());
-        Self { duty: open.duty, subject: open.subject, about: open.about, due, law, takes_tick }
+    fn from(open_duty: duties::OpenDuty) -> Self {
+        let (due, law, takes_tick) = (open_duty.due.value.to_string(), Citation::new(&open_duty.due), open_duty.can_be_ticked());
+        Self { duty: open_duty.duty, subject: open_duty.subject, about: open_duty.about, due, law, takes_tick }
     }
 }
 
@@ -208,8 +208,8 @@ fn list_work(call: Call, query: QueryParams<WorkQuery>) -> PendingAnswer {
         let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
         let search = CommunitySearch { words: query.q.as_deref(), community: query.community.as_deref(), office: None };
         let rows = communities::page(ctx, caller, &search, &after, limit)?;
-        let (estates, next) = Page::new(rows, limit, |row| [row.id.clone()], |row| row).into_parts();
+        let (estates, next_cursor) = Page::new(rows, limit, |row| [row.id.clone()], |row| row).into_parts();
         let communities = tasks::list(ctx, caller, estates)?.into_iter().map(CommunityWork::from).collect();
-        reply::json(200, &PendingWork { communities, next })
+        reply::json(200, &PendingWork { communities, next: next_cursor })
     })
 }

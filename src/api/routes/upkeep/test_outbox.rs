@@ -22,7 +22,7 @@ struct OutboxQuery {
 
 async fn list(call: Call, query: web::Query<OutboxQuery>) -> Answer {
     let mut messages: Vec<TestMessage> = call.service().sms().outbox().map(Outbox::messages).unwrap_or_default();
-    let skip_count = query.last.map_or(0, |last| messages.len().saturating_sub(last));
+    let skip_count = query.last.map_or(0, |wanted_count| messages.len().saturating_sub(wanted_count));
     messages.drain(..skip_count);
     Ok(HttpResponse::Ok().json(messages))
 }

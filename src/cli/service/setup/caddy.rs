@@ -61,8 +61,8 @@ fn find_conflict(machine: &Machine, caddyfile: &str, site: &str) -> Result<Optio
         Ok(draft)
     });
     let draft = draft.map_err(|error| machine.describe_write_error(&folder, &error))?;
-    let adapted = machine::run("caddy", &["adapt", "--adapter", "caddyfile", "--config", &draft.path().to_string_lossy()]);
-    Ok((!adapted.is_success).then(|| adapted.last_error_line()))
+    let adapt_outcome = machine::run("caddy", &["adapt", "--adapter", "caddyfile", "--config", &draft.path().to_string_lossy()]);
+    Ok((!adapt_outcome.is_success).then(|| adapt_outcome.last_error_line()))
 }
 
 /// Writes the configuration. Returns whether Caddy must be restarted.
@@ -109,9 +109,9 @@ pub(super) fn configure(dialogue: &Dialogue<'_>, machine: &Machine, plan: &Setup
     if !caddyfile.lines().any(|line| line.trim() == IMPORT) {
         // Appending keeps the file's owner, mode and links.
         let path = machine.path(CADDYFILE);
-        let appended =
+        let append_result =
             fs::File::options().append(true).open(&path).and_then(|mut file| file.write_all(format!("\n{IMPORT}\n").as_bytes()));
-        appended.map_err(|error| machine.describe_write_error(&path, &error))?;
+        append_result.map_err(|error| machine.describe_write_error(&path, &error))?;
     }
     Ok(true)
 }

@@ -25,8 +25,8 @@ pub(super) struct CertificateChain {
     certificates: Vec<CertificateDer<'static>>,
 }
 
-fn read_pem(typed: &str, lang: Language) -> Result<Zeroizing<String>, Unusable> {
-    let path = if Path::new(typed).exists() { typed.to_owned() } else { unquote(typed) };
+fn read_pem(typed_path: &str, lang: Language) -> Result<Zeroizing<String>, Unusable> {
+    let path = if Path::new(typed_path).exists() { typed_path.to_owned() } else { unquote(typed_path) };
     if path.is_empty() {
         let fault = lang.pick("请先把文件传到服务器上，再填它的完整路径", "copy the file to the server, then give its full path");
         return Err(Unusable(fault.into()));
@@ -34,12 +34,13 @@ fn read_pem(typed: &str, lang: Language) -> Result<Zeroizing<String>, Unusable> 
     files::read_text(Path::new(&path), lang)
 }
 
-pub(super) fn read_chain(typed: &str, domain: &Domain, lang: Language) -> Result<CertificateChain, Unusable> {
-    let fault = |zh, en| Unusable(format!("{}: {}", printable(typed, 200), lang.pick(zh, en)));
-    let pem = read_pem(typed, lang)?;
+pub(super) fn read_chain(typed_path: &str, domain: &Domain, lang: Language) -> Result<CertificateChain, Unusable> {
+    let fault = |zh, en| Unusable(format!("{}: {}", printable(typed_path, 200), lang.pick(zh, en)));
+    let pem = read_pem(typed_path, lang)?;
     let certificates: Vec<_> = CertificateDer::pem_slice_iter(pem.as_bytes()).collect::<Result<_, _>>().unwrap_or_default();
-    let parsed = certificates.split_first().and_then(|(leaf, issuers)| Some((ParsedCertificate::try_from(leaf).ok()?, issuers)));
-    let Some((leaf, issuers)) = parsed else {
+    let parsed_chain =
+        certificates.split_first().and_then(|(leaf, issuers)| Some((ParsedCertificate::try_from(leaf).ok()?, issuers)));
+    let Some((leaf, issuers)) = parsed_chain else {
         return Err(fault(
             "这不是证书。请下载 Nginx 格式的证书，解压，用里面 .pem 或 .crt 结尾的文件",
             "this is no certificate. Download the one for Nginx, unpack it, and give the file that ends in .pem or .crt",
@@ -77,11 +78,11 @@ impl CertificateChain {
 }
 
 /// Reads the private key of a chain.
-pub(super) fn read_key(typed: &str, chain: &CertificateChain, lang: Language) -> Result<Zeroizing<String>, Unusable> {
-    let pem = read_pem(typed, lang)?;
+pub(super) fn read_key(typed_path: &str, chain: &CertificateChain, lang: Language) -> Result<Zeroizing<String>, Unusable> {
+    let pem = read_pem(typed_path, lang)?;
     match find_key_fault(&pem, chain) {
         None => Ok(pem),
-        Some(text) => Err(Unusable(format!("{}: {}", printable(typed, 200), lang.select(text)))),
+        Some(text) => Err(Unusable(format!("{}: {}", printable(typed_path, 200), lang.select(text)))),
     }
 }
 

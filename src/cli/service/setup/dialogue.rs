@@ -64,13 +64,13 @@ impl Dialogue<'_> {
         &self,
         flag: &str,
         label: Text<&str>,
-        previous: &str,
+        previous_answer: &str,
         parse: impl Fn(&str) -> Result<T, Unusable>,
     ) -> Result<T, Unusable> {
-        if let Some(given) = self.flag(flag).or((!self.is_interactive).then_some(previous)) {
-            return parse(given).map_err(|Unusable(why)| Unusable(format!("--{flag}: {why}")));
+        if let Some(given_answer) = self.flag(flag).or((!self.is_interactive).then_some(previous_answer)) {
+            return parse(given_answer).map_err(|Unusable(why)| Unusable(format!("--{flag}: {why}")));
         }
-        let offer = if previous.is_empty() { String::new() } else { format!(" [{}]", printable(previous, 200)) };
+        let offer = if previous_answer.is_empty() { String::new() } else { format!(" [{}]", printable(previous_answer, 200)) };
         let prompt = format!("{}{offer}{}", self.pick(label), self.lang.pick("：", ": "));
         loop {
             let line = self.read_line(&prompt)?.ok_or_else(|| self.cancellation_error())?;
@@ -85,7 +85,7 @@ impl Dialogue<'_> {
                         )
                         .into(),
                 )),
-                "" => parse(previous),
+                "" => parse(previous_answer),
                 CLEAR_INPUT => parse(""),
                 _ => parse(&line),
             };
@@ -101,31 +101,35 @@ impl Dialogue<'_> {
         &self,
         flag: &str,
         choices: &[(&'static str, Text<&str>)],
-        previous: &str,
+        previous_answer: &str,
     ) -> Result<&'static str, Unusable> {
-        let numbered = || (1..=u8::MAX).map(|number| number.to_string()).zip(choices);
+        let numbered_choices = || (1..=u8::MAX).map(|number| number.to_string()).zip(choices);
         let is_asked = self.is_interactive && self.flag(flag).is_none();
-        for (number, (_, description)) in numbered().filter(|_| is_asked) {
+        for (number, (_, description)) in numbered_choices().filter(|_| is_asked) {
             print(&hanging(&format!("  {number}  "), self.pick(*description)), self.lang)?;
         }
-        let previous = numbered().find(|(_, (word, _))| *word == previous).map(|(number, _)| number).unwrap_or_default();
-        self.ask(flag, ["请输入序号", "Number"], &previous, |typed| {
-            let typed = half_width(typed);
-            let chosen = numbered().find(|(number, (word, _))| *number == typed.trim_end_matches('.') || *word == typed);
-            chosen.map(|(_, (word, _))| *word).ok_or_else(|| {
-                let allowed: Vec<String> =
-                    numbered().map(|(number, (word, _))| if is_asked { number } else { (*word).into() }).collect();
-                Unusable(format!("{}{}", self.lang.pick("请选其中一个：", "choose one of: "), allowed.join(", ")))
+        let previous_answer =
+            numbered_choices().find(|(_, (word, _))| *word == previous_answer).map(|(number, _)| number).unwrap_or_default();
+        self.ask(flag, ["请输入序号", "Number"], &previous_answer, |typed_answer| {
+            let typed_answer = half_width(typed_answer);
+            let chosen_entry = numbered_choices()
+                .find(|(number, (word, _))| *number == typed_answer.trim_end_matches('.') || *word == typed_answer);
+            chosen_entry.map(|(_, (word, _))| *word).ok_or_else(|| {
+                let allowed_answers: Vec<String> =
+                    numbered_choices().map(|(number, (word, _))| if is_asked { number } else { (*word).into() }).collect();
+                Unusable(format!("{}{}", self.lang.pick("请选其中一个：", "choose one of: "), allowed_answers.join(", ")))
             })
         })
     }
 
     /// Asks a yes/no question. In non-interactive mode, returns `default`.
     pub(super) fn confirm(&self, question: Text<&str>, default: bool) -> Result<bool, Unusable> {
-        self.ask("", question, if default { "y" } else { "n" }, |typed| match half_width(typed).to_lowercase().as_str() {
-            "y" | "yes" | "是" | "好" => Ok(true),
-            "n" | "no" | "否" | "不" => Ok(false),
-            _ => Err(Unusable(self.lang.pick("请输入 y（是）或 n（否）", "type y or n").into())),
+        self.ask("", question, if default { "y" } else { "n" }, |typed_answer| {
+            match half_width(typed_answer).to_lowercase().as_str() {
+                "y" | "yes" | "是" | "好" => Ok(true),
+                "n" | "no" | "否" | "不" => Ok(false),
+                _ => Err(Unusable(self.lang.pick("请输入 y（是）或 n（否）", "type y or n").into())),
+            }
         })
     }
 

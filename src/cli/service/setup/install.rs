@@ -71,18 +71,18 @@ impl SetupPlan {
 }
 
 fn install_program(machine: &Machine, lang: Language) -> Result<(), Unusable> {
-    let running = std::env::current_exe().map_err(|error| Unusable(error.to_string()))?;
-    if machine.path(PROGRAM).canonicalize().ok().as_ref() != Some(&running) {
-        machine.write(PROGRAM, &files::read(&running, lang)?, 0o755, None)?;
+    let running_program = std::env::current_exe().map_err(|error| Unusable(error.to_string()))?;
+    if machine.path(PROGRAM).canonicalize().ok().as_ref() != Some(&running_program) {
+        machine.write(PROGRAM, &files::read(&running_program, lang)?, 0o755, None)?;
     }
     PACKAGE_FILES.into_iter().try_for_each(|(path, content, mode)| machine.write(path, content.as_bytes(), mode, None))
 }
 
 fn add_user(lang: Language) -> Result<(), Unusable> {
     let options = ["--system", "--user-group", "--home-dir", HOME, "--no-create-home", "--shell", "/sbin/nologin", USER];
-    let added = machine::run("useradd", &options);
+    let useradd_outcome = machine::run("useradd", &options);
     let fault = lang.pick("不能建立用户 yepiao", "the user yepiao cannot be made");
-    if added.is_success { Ok(()) } else { Err(Unusable(format!("{fault}: {}", added.last_error_line()))) }
+    if useradd_outcome.is_success { Ok(()) } else { Err(Unusable(format!("{fault}: {}", useradd_outcome.last_error_line()))) }
 }
 
 /// Writes all files. The settings file is written after the files and folders that it refers to, so the service can still start

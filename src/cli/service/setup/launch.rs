@@ -37,8 +37,8 @@ pub(super) fn start_all(
     }
     make_first_backup(dialogue, machine, plan)?;
     dialogue.say(["\n检查结果（以后在工作台的“系统”里看）：", "\nChecks (the desk's page System repeats them):"])?;
-    let checked = yepiao(if machine.has_systemd() { &["doctor", "--online"] } else { &["doctor"] });
-    print(&format!("{}{}", checked.output, checked.errors), dialogue.lang)?;
+    let doctor_outcome = yepiao(if machine.has_systemd() { &["doctor", "--online"] } else { &["doctor"] });
+    print(&format!("{}{}", doctor_outcome.output, doctor_outcome.errors), dialogue.lang)?;
     if dialogue.is_interactive && sms::find_provider(&plan.settings).is_some() {
         offer_test_message(dialogue, machine, plan)?;
     }
@@ -53,8 +53,8 @@ pub(super) fn start_all(
              This command shows it:\n  sudo cat {secrets}"
         ),
     ])?;
-    let invited = yepiao(&["admin", "invite", "--role", "operator", "--first"]);
-    let link = require_success(dialogue, invited, ["不能生成邀请链接", "no invitation can be made"])?;
+    let invite_outcome = yepiao(&["admin", "invite", "--role", "operator", "--first"]);
+    let link = require_success(dialogue, invite_outcome, ["不能生成邀请链接", "no invitation can be made"])?;
     if link.trim().is_empty() {
         let desk = format!("https://{}/desk", plan.domain);
         return dialogue.say([&format!("\n请用原来的账号登录：\n  {desk}"), &format!("\nSign in with your account:\n  {desk}")]);
@@ -149,15 +149,15 @@ fn make_first_backup(dialogue: &Dialogue<'_>, machine: &Machine, plan: &SetupPla
         return Ok(());
     }
     // Use the systemd unit if possible. This also tests that its sandbox can write to the folder.
-    let made = if machine.has_systemd() {
+    let backup_outcome = if machine.has_systemd() {
         systemctl(&["start", "yepiao-backup.service"])
     } else {
         machine.run_yepiao(&plan.settings, &["backup", "--rotate"], "")
     };
-    if made.is_success {
+    if backup_outcome.is_success {
         return dialogue.say([&format!("第一份备份已经存进 {folder}"), &format!("The first backup is in {folder}")]);
     }
-    let reason = made.last_error_line();
+    let reason = backup_outcome.last_error_line();
     dialogue.warn([
         &format!("备份没有做成。请再运行 sudo yepiao setup，换一个备份文件夹（{reason}）"),
         &format!("the backup failed. Run sudo yepiao setup again and choose another folder ({reason})"),
@@ -169,11 +169,11 @@ fn offer_test_message(dialogue: &Dialogue<'_>, machine: &Machine, plan: &SetupPl
         .lang
         .pick("\n发一条测试短信。您的手机号（不发就按回车）：", "\nYour mobile number for a test message (Enter skips it): ");
     while let Some(phone) = dialogue.read_line(prompt)?.filter(|phone| !phone.is_empty()) {
-        let sent = machine.run_yepiao(&plan.settings, &["admin", "sms-test"], &phone);
-        if sent.is_success {
-            return print(&sent.output, dialogue.lang);
+        let send_outcome = machine.run_yepiao(&plan.settings, &["admin", "sms-test"], &phone);
+        if send_outcome.is_success {
+            return print(&send_outcome.output, dialogue.lang);
         }
-        dialogue.warn([sent.last_error_line().as_str(); 2])?;
+        dialogue.warn([send_outcome.last_error_line().as_str(); 2])?;
         dialogue.say([
             "可以再试一次。要改短信的设置，请先按回车做完这次设置，再运行 sudo yepiao setup。",
             "You can try again. To change the SMS settings, press Enter to finish, then run sudo yepiao setup again.",

@@ -45,17 +45,19 @@ pub(super) struct Machine {
 }
 
 fn run_and_capture(command: &mut Command, input: &str) -> ProgramOutput {
-    let started = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
-    let ended = started.and_then(|mut child| {
+    let spawn_result = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
+    let process_output = spawn_result.and_then(|mut child| {
         // Ignore write errors: a program that exits without reading its input reports its own error.
         let _ = child.stdin.take().map(|mut stdin| stdin.write_all(input.as_bytes()));
         child.wait_with_output()
     });
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
-    match ended {
-        Ok(ended) => {
-            ProgramOutput { is_success: ended.status.success(), output: text(&ended.stdout), errors: text(&ended.stderr) }
-        }
+    match process_output {
+        Ok(process_output) => ProgramOutput {
+            is_success: process_output.status.success(),
+            output: text(&process_output.stdout),
+            errors: text(&process_output.stderr),
+        },
         Err(error) => ProgramOutput { is_success: false, output: String::new(), errors: error.to_string() },
     }
 }
@@ -73,8 +75,8 @@ pub(super) fn run(program: &str, arguments: &[&str]) -> ProgramOutput {
 
 /// Creates the missing parent folders of a path with mode 0755, regardless of root's umask.
 fn create_parent_folders(path: &Path) -> io::Result<()> {
-    let missing: Vec<&Path> = path.ancestors().skip(1).take_while(|folder| !folder.exists()).collect();
-    missing.into_iter().rev().try_for_each(|folder| {
+    let missing_folders: Vec<&Path> = path.ancestors().skip(1).take_while(|folder| !folder.exists()).collect();
+    missing_folders.into_iter().rev().try_for_each(|folder| {
         fs::create_dir(folder)?;
         fs::set_permissions(folder, Permissions::from_mode(0o755))
     })
@@ -92,8 +94,9 @@ fn replace_file(path: &Path, content: &[u8], mode: u32, owner: Option<FileOwner>
     let temp_path = path.with_file_name(".setup-draft");
     let _ = fs::remove_file(&temp_path);
     let mut file = File::options().write(true).create_new(true).mode(0o600).open(&temp_path)?;
-    let written = file.write_all(content).and_then(|()| set_owner_and_mode(&file, mode, owner)).and_then(|()| file.sync_all());
-    written.and_then(|()| fs::rename(&temp_path, path)).inspect_err(|_| drop(fs::remove_file(&temp_path)))?;
+    let write_result =
+        file.write_all(content).and_then(|()| set_owner_and_mode(&file, mode, owner)).and_then(|()| file.sync_all());
+    write_result.and_then(|()| fs::rename(&temp_path, path)).inspect_err(|_| drop(fs::remove_file(&temp_path)))?;
     path.parent().map_or(Ok(()), |folder| File::open(folder)?.sync_all())
 }
 
@@ -150,8 +153,9 @@ impl Machine {
         if path.is_symlink() || fs::read_dir(&path).is_ok_and(|mut entries| entries.next().is_some()) {
             return Ok(());
         }
-        let made = create_parent_folders(&path).and_then(|()| fs::create_dir_all(&path));
-        made.and_then(|()| set_owner_and_mode(&File::open(&path)?, 0o700, owner))
+        let create_result = create_parent_folders(&path).and_then(|()| fs::create_dir_all(&path));
+        create_result
+            .and_then(|()| set_owner_and_mode(&File::open(&path)?, 0o700, owner))
             .map_err(|error| self.describe_write_error(&path, &error))
     }
 

@@ -47,9 +47,9 @@ pub(super) fn ask_all(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut Set
         "\n6/6 备份\n每天凌晨 3:30 自动备份。最好放在另一块硬盘上，并定期复制到这台服务器以外。",
         "\n6/6 Backups\nOne is made each night at 3:30 Beijing time. Another disk is best; copy them off this server regularly.",
     ])?;
-    let previous = plan.settings.get_or("YEPIAO_BACKUP_DIR", DEFAULT_BACKUP_FOLDER);
+    let previous_answer = plan.settings.get_or("YEPIAO_BACKUP_DIR", DEFAULT_BACKUP_FOLDER);
     let parse = |answer: &str| parse_backup_folder(answer, machine, dialogue.lang);
-    let folder = dialogue.ask("backup-dir", ["备份文件夹", "Folder for backups"], previous, parse)?;
+    let folder = dialogue.ask("backup-dir", ["备份文件夹", "Folder for backups"], previous_answer, parse)?;
     plan.settings.set("YEPIAO_BACKUP_DIR", &folder);
     print_summary(dialogue, plan, provider)?;
     if dialogue.confirm(["保存并启动？y 是，n 否", "Save and start? y or n"], true)? {
@@ -64,9 +64,9 @@ fn ask_domain(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut SetupPlan) 
         "\n1/6 域名\n业主用它打开网站，例如 vote.example.cn。它会印在通知单上，以后不要换。",
         "\n1/6 Domain\nOwners open the site by it, such as vote.example.cn. It is printed on the slips, so keep it.",
     ])?;
-    let previous = plan.settings.get("YEPIAO_PUBLIC_URL").strip_prefix("https://").unwrap_or_default();
-    let domain = dialogue.ask("domain", ["域名", "Domain"], previous, |answer| Domain::parse(answer, dialogue.lang))?;
-    if !previous.is_empty() && previous != domain.to_string() {
+    let previous_answer = plan.settings.get("YEPIAO_PUBLIC_URL").strip_prefix("https://").unwrap_or_default();
+    let domain = dialogue.ask("domain", ["域名", "Domain"], previous_answer, |answer| Domain::parse(answer, dialogue.lang))?;
+    if !previous_answer.is_empty() && previous_answer != domain.to_string() {
         dialogue.warn([
             "换了域名，已经发出的通知单和链接就打不开了；带网址的短信模板也要重新申请",
             "with another domain, slips and links that were given out stop working, and the template with the link needs a new review",
@@ -74,8 +74,8 @@ fn ask_domain(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut SetupPlan) 
     }
     if machine.is_real() && !domain.is_local() {
         // A cloud server does not know its public IP address, so print the DNS result for the operator to check.
-        let found = (domain.name.as_str(), 0).to_socket_addrs().into_iter().flatten();
-        let addresses = found.map(|address| address.ip().to_string()).collect::<Vec<_>>().join(", ");
+        let socket_addresses = (domain.name.as_str(), 0).to_socket_addrs().into_iter().flatten();
+        let addresses = socket_addresses.map(|address| address.ip().to_string()).collect::<Vec<_>>().join(", ");
         if addresses.is_empty() {
             dialogue.warn([
                 "查不到这个域名。请核对拼写，并在域名的管理页面添加 A 记录，指向这台服务器的公网 IP。可以先往下填",
@@ -101,9 +101,9 @@ fn ask_https(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut SetupPlan, w
          trust the automatic certificate: those owners need another phone or a paper ballot. To serve them, buy a certificate whose \
          seller names old Android, and choose 2.",
     ])?;
-    let previous = plan.settings.get_or(HTTPS_VARIABLE, if was_behind_proxy { "proxy" } else { "auto" });
-    let previous = if dialogue.flag("certificate").is_some() { "files" } else { previous };
-    let choice = dialogue.choose("https", &HTTPS_CHOICES, previous)?;
+    let previous_answer = plan.settings.get_or(HTTPS_VARIABLE, if was_behind_proxy { "proxy" } else { "auto" });
+    let previous_answer = if dialogue.flag("certificate").is_some() { "files" } else { previous_answer };
+    let choice = dialogue.choose("https", &HTTPS_CHOICES, previous_answer)?;
     plan.https = match choice {
         "files" => HttpsMode::Files(ask_certificate(dialogue, machine, &plan.domain)?),
         "proxy" => HttpsMode::OwnProxy,
@@ -122,9 +122,9 @@ fn ask_certificate(dialogue: &Dialogue<'_>, machine: &Machine, domain: &Domain) 
         "Download the certificate for Nginx and copy both files to the server. Before it expires, run sudo yepiao setup with new ones.",
     ])?;
     let (lang, copy) = (dialogue.lang, machine.path(caddy::CERTIFICATE));
-    let previous = if copy.exists() { copy.to_string_lossy().into_owned() } else { String::new() };
+    let previous_answer = if copy.exists() { copy.to_string_lossy().into_owned() } else { String::new() };
     let label = ["证书文件（.pem 或 .crt）", "Certificate file (.pem or .crt)"];
-    let chain = dialogue.ask("certificate", label, &previous, |path| certificate::read_chain(path, domain, lang))?;
+    let chain = dialogue.ask("certificate", label, &previous_answer, |path| certificate::read_chain(path, domain, lang))?;
     let key = if chain.has_key() {
         Zeroizing::default()
     } else {
@@ -152,8 +152,9 @@ fn ask_operator(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), Unu
     ] {
         let answer = dialogue.ask(flag, label, plan.settings.get(variable), |answer| {
             let text = typed::parse_text(answer, dialogue.lang)?;
-            let missing = || Unusable(dialogue.lang.pick("这一项要填，业主会看到", "this is needed; owners will see it").into());
-            Some(text).filter(|text| !text.is_empty()).ok_or_else(missing)
+            let missing_answer_error =
+                || Unusable(dialogue.lang.pick("这一项要填，业主会看到", "this is needed; owners will see it").into());
+            Some(text).filter(|text| !text.is_empty()).ok_or_else(missing_answer_error)
         })?;
         plan.settings.set(variable, &answer);
     }
@@ -202,8 +203,8 @@ fn parse_backup_folder(answer: &str, machine: &Machine, lang: Language) -> Resul
     }
     let on_disk = machine.path(&text);
     let nearest = on_disk.ancestors().find(|folder| folder.exists()).unwrap_or(&on_disk);
-    let resolved = nearest.canonicalize().ok().filter(|_| machine.is_real()).unwrap_or_default();
-    if FORBIDDEN_BACKUP_FOLDERS.into_iter().any(|folder| path.starts_with(folder) || resolved.starts_with(folder)) {
+    let resolved_path = nearest.canonicalize().ok().filter(|_| machine.is_real()).unwrap_or_default();
+    if FORBIDDEN_BACKUP_FOLDERS.into_iter().any(|folder| path.starts_with(folder) || resolved_path.starts_with(folder)) {
         let fault = lang.pick(
             "备份不能放在个人目录、临时目录或密钥旁边。请换一个，例如 /var/backups/yepiao",
             "backups cannot be in a home folder, a temporary one or beside the keys. Choose another, such as /var/backups/yepiao",

@@ -7,8 +7,8 @@ pub(super) struct SettingsFile(Vec<String>);
 fn parse_line(line: &str) -> Option<(&str, &str)> {
     let (name, rest) = line.trim().split_once('=')?;
     let is_name = !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_');
-    let quoted = ['\'', '"'].into_iter().find_map(|quote| Some(rest.strip_prefix(quote)?.split_once(quote)?.0));
-    is_name.then(|| (name, quoted.unwrap_or(rest)))
+    let quoted_value = ['\'', '"'].into_iter().find_map(|quote| Some(rest.strip_prefix(quote)?.split_once(quote)?.0));
+    is_name.then(|| (name, quoted_value.unwrap_or(rest)))
 }
 
 impl SettingsFile {
@@ -22,7 +22,7 @@ impl SettingsFile {
 
     /// Returns a variable's value, or an empty string if it is unset. If it is set more than once, the last value wins.
     pub(super) fn get(&self, name: &str) -> &str {
-        self.variables().filter(|(found, _)| *found == name).last().map_or("", |(_, value)| value)
+        self.variables().filter(|(variable_name, _)| *variable_name == name).last().map_or("", |(_, value)| value)
     }
 
     /// Like [`Self::get`], but returns `default` if the value is empty.
@@ -36,7 +36,7 @@ impl SettingsFile {
         if self.get(name) == value {
             return;
         }
-        let sets_variable = |line: &str| parse_line(line).is_some_and(|(found, _)| found == name);
+        let sets_variable = |line: &str| parse_line(line).is_some_and(|(variable_name, _)| variable_name == name);
         let example = self.0.iter().position(|line| line.strip_prefix('#').is_some_and(sets_variable));
         let place = self.0.iter().position(|line| sets_variable(line)).or(example.map(|index| index.saturating_add(1)));
         self.0.retain(|line| !sets_variable(line));

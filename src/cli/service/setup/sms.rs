@@ -43,8 +43,8 @@ pub(super) fn ask(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut SetupPl
         "\n5/6 SMS\nOwners get a code by SMS when they vote. Choose 5 if you have no account yet.",
     ])?;
     loop {
-        let previous = find_provider(&plan.settings);
-        let word = dialogue.choose("sms-provider", &PROVIDER_CHOICES, previous.map_or("later", Provider::as_str))?;
+        let previous_provider = find_provider(&plan.settings);
+        let word = dialogue.choose("sms-provider", &PROVIDER_CHOICES, previous_provider.map_or("later", Provider::as_str))?;
         let Some(provider) = Provider::parse(word) else {
             for variable in ["YEPIAO_SMS_PROVIDER", "YEPIAO_SMS_URL", "YEPIAO_SMS_TEMPLATE_IDS"] {
                 plan.settings.set(variable, "");
@@ -55,7 +55,7 @@ pub(super) fn ask(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut SetupPl
             ])?;
             return Ok(LATER_LABEL);
         };
-        ask_provider_settings(dialogue, machine, plan, provider, previous)?;
+        ask_provider_settings(dialogue, machine, plan, provider, previous_provider)?;
         let is_good = match open_sender(dialogue, plan) {
             Ok(sender) => !machine.is_real() || check_account(dialogue, &sender)?,
             Err(Unusable(why)) if dialogue.is_interactive && dialogue.flag("sms-provider").is_none() => {
@@ -76,14 +76,14 @@ fn ask_provider_settings(
     machine: &Machine,
     plan: &mut SetupPlan,
     provider: Provider,
-    previous: Option<Provider>,
+    previous_provider: Option<Provider>,
 ) -> Result<(), Unusable> {
     let lang = dialogue.lang;
-    if previous != Some(provider) {
+    if previous_provider != Some(provider) {
         // A new provider needs newly registered templates, so use the newest set.
         plan.settings.set("YEPIAO_SMS_TEMPLATES", "3");
     }
-    if previous.is_some_and(|previous| previous != provider) {
+    if previous_provider.is_some_and(|previous_provider| previous_provider != provider) {
         for variable in ["YEPIAO_SMS_TEMPLATE_IDS", "YEPIAO_SMS_ENDPOINT", "YEPIAO_SMS_URL", "YEPIAO_SMS_CA_FILE"] {
             plan.settings.set(variable, "");
         }
@@ -101,7 +101,7 @@ fn ask_provider_settings(
         // another company.
         let is_same_company =
             |other| other != Provider::Webhook && (other == Provider::Tencent) == (provider == Provider::Tencent);
-        ask_keys(dialogue, plan, provider, previous.is_some_and(is_same_company))?;
+        ask_keys(dialogue, plan, provider, previous_provider.is_some_and(is_same_company))?;
     }
     let address = match provider {
         Provider::Webhook => Some(("sms-url", "YEPIAO_SMS_URL", ["短信网关的地址", "Address of the gateway"])),
@@ -126,8 +126,8 @@ fn ask_provider_settings(
 }
 
 fn parse_required(dialogue: &Dialogue<'_>, answer: &str) -> Result<String, Unusable> {
-    let missing = || Unusable(dialogue.lang.pick("这一项要填", "this is needed").into());
-    Some(typed::parse_token(answer, dialogue.lang)?).filter(|token| !token.is_empty()).ok_or_else(missing)
+    let missing_answer_error = || Unusable(dialogue.lang.pick("这一项要填", "this is needed").into());
+    Some(typed::parse_token(answer, dialogue.lang)?).filter(|token| !token.is_empty()).ok_or_else(missing_answer_error)
 }
 
 fn ask_keys(
@@ -198,18 +198,18 @@ fn read_key(dialogue: &Dialogue<'_>, label: &str) -> Result<Zeroizing<String>, U
 
 /// Returns the secrets file's text with its `[sms]` section replaced. All other lines are kept.
 fn replace_keys(secrets: &str, id: &str, secret: &str) -> Zeroizing<String> {
-    let mut kept = Vec::new();
+    let mut kept_lines = Vec::new();
     let mut is_in_section = false;
     for line in secrets.lines() {
         if line.trim_start().starts_with('[') {
             is_in_section = line.trim_start().starts_with("[sms]");
         }
         if !is_in_section {
-            kept.push(line);
+            kept_lines.push(line);
         }
     }
-    let kept = Zeroizing::new(kept.join("\n"));
-    Zeroizing::new([kept.trim_end(), "\n\n[sms]\nkey_id = \"", id, "\"\nkey_secret = \"", secret, "\"\n"].concat())
+    let kept_lines = Zeroizing::new(kept_lines.join("\n"));
+    Zeroizing::new([kept_lines.trim_end(), "\n\n[sms]\nkey_id = \"", id, "\"\nkey_secret = \"", secret, "\"\n"].concat())
 }
 
 fn ask_signature(dialogue: &Dialogue<'_>, plan: &mut SetupPlan, provider: Provider) -> Result<(), Unusable> {
@@ -221,8 +221,8 @@ fn ask_signature(dialogue: &Dialogue<'_>, plan: &mut SetupPlan, provider: Provid
             "The signature is what stands in 【】, as the provider registered it.",
         ]
     })?;
-    let previous = plan.settings.get("YEPIAO_SMS_SIGNATURE");
-    let name = dialogue.ask("sms-signature", ["短信签名", "Signature"], previous, |answer| {
+    let previous_answer = plan.settings.get("YEPIAO_SMS_SIGNATURE");
+    let name = dialogue.ask("sms-signature", ["短信签名", "Signature"], previous_answer, |answer| {
         let name = typed::parse_text(typed::remove_spaces(answer).trim_matches(['【', '】', '[', ']']), dialogue.lang)?;
         if (2..=12).contains(&name.chars().count()) {
             return Ok(name);
@@ -249,10 +249,11 @@ fn find_template_set(dialogue: &Dialogue<'_>, settings: &SettingsFile) -> Result
 
 /// Prints each template in the format of the provider's console, and asks for its id. Returns the ids as `name=id,name=id`.
 fn ask_template_ids(dialogue: &Dialogue<'_>, plan: &SetupPlan, provider: Provider) -> Result<String, Unusable> {
-    let (lang, previous) = (dialogue.lang, typed::remove_spaces(plan.settings.get("YEPIAO_SMS_TEMPLATE_IDS")));
+    let (lang, previous_answer) = (dialogue.lang, typed::remove_spaces(plan.settings.get("YEPIAO_SMS_TEMPLATE_IDS")));
     let ask_id = |name: &str| {
-        let previous = previous.split(',').find_map(|entry| entry.strip_prefix(name)?.strip_prefix('=')).unwrap_or_default();
-        let id = dialogue.ask("sms-template-ids", ["模板编号", "Template id"], previous, |answer| {
+        let previous_answer =
+            previous_answer.split(',').find_map(|entry| entry.strip_prefix(name)?.strip_prefix('=')).unwrap_or_default();
+        let id = dialogue.ask("sms-template-ids", ["模板编号", "Template id"], previous_answer, |answer| {
             let id = typed::remove_spaces(answer).to_uppercase();
             let (prefix, example) = if provider == Provider::Aliyun { ("SMS_", "SMS_123456789") } else { ("", "100001") };
             let digits = id.strip_prefix(prefix).unwrap_or(&id);
@@ -277,8 +278,8 @@ fn ask_template_ids(dialogue: &Dialogue<'_>, plan: &SetupPlan, provider: Provide
         "Each template follows. Register its text with the provider, who gives it an id. Press Enter where you have none yet, and run \
          sudo yepiao setup again later. The first matters most: without it no owner gets the code for voting.",
     ])?;
-    let set = find_template_set(dialogue, &plan.settings)?;
-    let templates = set.registrations(plan.settings.get("YEPIAO_SMS_SIGNATURE"), &plan.domain.to_string());
+    let template_set = find_template_set(dialogue, &plan.settings)?;
+    let templates = template_set.registrations(plan.settings.get("YEPIAO_SMS_SIGNATURE"), &plan.domain.to_string());
     let mut ids = Vec::new();
     for (number, template) in (1..=templates.len()).zip(&templates) {
         let rule = template.rule.map_or("", |rule| dialogue.pick(rule));

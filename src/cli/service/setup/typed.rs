@@ -29,8 +29,8 @@ impl fmt::Display for Domain {
 
 impl Domain {
     /// Parses a domain name, or extracts it from a full URL.
-    pub(super) fn parse(typed: &str, lang: Language) -> Result<Self, Unusable> {
-        let text = remove_spaces(typed).to_lowercase();
+    pub(super) fn parse(typed_text: &str, lang: Language) -> Result<Self, Unusable> {
+        let text = remove_spaces(typed_text).to_lowercase();
         let host =
             text.split_once("//").map_or(text.as_str(), |(_, rest)| rest).split(['/', '?', '#']).next().unwrap_or_default();
         let (name, port) = host.split_once(':').unwrap_or((host, "443"));
@@ -63,19 +63,19 @@ impl Domain {
 }
 
 /// Converts full-width characters to half-width, and trims surrounding quotes and spaces.
-pub(super) fn unquote(typed: &str) -> String {
-    half_width(typed).trim_matches(QUOTES).trim().to_owned()
+pub(super) fn unquote(typed_text: &str) -> String {
+    half_width(typed_text).trim_matches(QUOTES).trim().to_owned()
 }
 
 /// Like [`unquote`], but also removes all spaces.
-pub(super) fn remove_spaces(typed: &str) -> String {
-    unquote(typed).replace(' ', "")
+pub(super) fn remove_spaces(typed_text: &str) -> String {
+    unquote(typed_text).replace(' ', "")
 }
 
 /// Parses one line of display text. Replaces `'` and `\` with similar-looking characters, because the shell and systemd parse
 /// them differently.
-pub(super) fn parse_text(typed: &str, lang: Language) -> Result<String, Unusable> {
-    let text = clean_line(typed).replace('\'', "’").replace('\\', "＼");
+pub(super) fn parse_text(typed_text: &str, lang: Language) -> Result<String, Unusable> {
+    let text = clean_line(typed_text).replace('\'', "’").replace('\\', "＼");
     if text.chars().count() > MAX_TEXT_LEN || text.chars().any(is_obeyed) {
         return Err(Unusable(
             lang.pick("请写成一行普通的文字，最多 200 个字", "write one plain line of 200 characters at most").into(),
@@ -85,13 +85,13 @@ pub(super) fn parse_text(typed: &str, lang: Language) -> Result<String, Unusable
 }
 
 /// Parses a filing number, and removes any label before a colon, as copied from a website.
-pub(super) fn parse_filing_number(typed: &str, lang: Language) -> Result<String, Unusable> {
-    parse_text(&remove_spaces(typed).rsplit(':').next().unwrap_or_default().to_uppercase(), lang)
+pub(super) fn parse_filing_number(typed_text: &str, lang: Language) -> Result<String, Unusable> {
+    parse_text(&remove_spaces(typed_text).rsplit(':').next().unwrap_or_default().to_uppercase(), lang)
 }
 
 /// Parses an id or a URL. Allows only visible ASCII characters, except quotes and backslashes.
-pub(super) fn parse_token(typed: &str, lang: Language) -> Result<String, Unusable> {
-    let token = unquote(typed);
+pub(super) fn parse_token(typed_text: &str, lang: Language) -> Result<String, Unusable> {
+    let token = unquote(typed_text);
     if !token.bytes().all(|byte| byte.is_ascii_graphic() && !b"'\"\\".contains(&byte)) {
         let fault =
             lang.pick("里面不能有汉字、空格或引号。请重新复制", "it has no spaces, quotes or Chinese characters. Copy it again");

@@ -72,7 +72,7 @@ pub(crate) fn list_feed_page(
                     item.title = name.into();
                     continue;
                 }
-                loaded => loaded?,
+                load_result => load_result?,
             };
             item.is_corrected = !notice.corrected_by.is_empty();
             item.title = notice.text.parts.into_iter().filter(|part| part.part == Part::Title).map(|part| part.text).collect();

@@ -92,9 +92,9 @@ pub(crate) fn find_mismatched_closing_balance(ctx: &mut Context<'_>, content: &C
     let Some((period, accounts)) = content.period.zip(content.accounts) else { return Ok(None) };
     let posted_accounts: Vec<_> =
         list_financial_accounts(ctx, &content.community)?.into_iter().map(|(_, accounts)| accounts).collect();
-    let previous =
+    let previous_accounts =
         find_previous(&posted_accounts, period).filter(|(before, _)| before.until.tomorrow().ok() == Some(period.from));
-    Ok(previous.map(|(_, before)| before.closing).filter(|closing| *closing != accounts.opening))
+    Ok(previous_accounts.map(|(_, before)| before.closing).filter(|closing_balance| *closing_balance != accounts.opening))
 }
 
 /// Returns the poll that approved a project, and each unit's share of the project's final cost.
@@ -116,8 +116,8 @@ pub(crate) fn find_annex(ctx: &mut Context<'_>, community: &str, id: &str, diges
 /// committee.
 pub(crate) fn suggest_signer(ctx: &mut Context<'_>, community: &str) -> Result<Convener> {
     let newest = poll::page(ctx.conn, community, false, (Millis::MIN, ""), i64::MAX)?.pop();
-    let unfinished = newest.filter(|poll| !matches!(poll.state, Phase::Final | Phase::Filed));
-    let convener = unfinished.map(|poll| poll_origin::get(ctx.conn, &poll.id)).transpose()?.map(|origin| origin.convener);
+    let unfinished_poll = newest.filter(|poll| !matches!(poll.state, Phase::Final | Phase::Filed));
+    let convener = unfinished_poll.map(|poll| poll_origin::get(ctx.conn, &poll.id)).transpose()?.map(|origin| origin.convener);
     Ok(convener.filter(|convener| *convener == Convener::PreparatoryGroup).unwrap_or(Convener::OwnersCommittee))
 }
 

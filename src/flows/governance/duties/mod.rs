@@ -102,11 +102,11 @@ pub(crate) fn list_open_duties(
     let Some(party) = find_duty_holder(access) else { return Ok(Vec::new()) };
     let (law, today) = (law::of_community(estate)?, communities::local_date(estate, ctx.now)?);
     let ticks = duty_tick::list(ctx.conn, &estate.id, party)?;
-    let mut open = poll_duties;
-    open.extend(sources::list_estate_duties(ctx, estate, (law, today), &ticks)?);
-    open.retain(|duty| duty.applies_to(party) && !duty.is_ticked(&ticks));
-    open.sort_by_key(|duty| (duty.due.value, duty.duty));
-    Ok(open)
+    let mut open_duties = poll_duties;
+    open_duties.extend(sources::list_estate_duties(ctx, estate, (law, today), &ticks)?);
+    open_duties.retain(|duty| duty.applies_to(party) && !duty.is_ticked(&ticks));
+    open_duties.sort_by_key(|duty| (duty.due.value, duty.duty));
+    Ok(open_duties)
 }
 
 /// The data about one estate that the overview of a supervising office has already loaded.
@@ -123,26 +123,29 @@ pub(crate) struct EstateOverviewData {
 /// it. For all other duties, the committee's ticks count.
 pub(crate) fn list_for_overview(estate: &Community, data: &EstateOverviewData, today: Date) -> Result<Vec<OpenDuty>> {
     let law = law::of_community(estate)?;
-    let mut open = sources::list_petition_duties(estate, &data.petitions)?;
+    let mut open_duties = sources::list_petition_duties(estate, &data.petitions)?;
     for poll in &data.polls {
-        open.extend(list_poll_duties(law, poll)?);
+        open_duties.extend(list_poll_duties(law, poll)?);
     }
     if let Some(stored_term) = &data.term {
         let running_polls = data.polls.iter().filter(|poll| poll.row.public_since.is_some() && !poll.has_ended());
         let elections: Vec<PollPurpose> = running_polls.filter_map(|poll| PollPurpose::of_election(&poll.items)).collect();
         let mut duties = stored_term.term.list_duties(law, today);
-        duties.retain(|open| !elections.iter().any(|purpose| purpose.fulfils(open.duty)));
-        open.extend(sources::add_term_deadlines(stored_term, duties, law, today));
+        duties.retain(|open_duty| !elections.iter().any(|purpose| purpose.fulfils(open_duty.duty)));
+        open_duties.extend(sources::add_term_deadlines(stored_term, duties, law, today));
     }
-    open.retain(|open| {
-        let party = if matches!(open.duty, Duty::FormGroup | Duty::AnswerPetition) {
+    open_duties.retain(|open_duty| {
+        let party = if matches!(open_duty.duty, Duty::FormGroup | Duty::AnswerPetition) {
             DutyHolder::Supervisor
         } else {
             DutyHolder::Committee
         };
-        !data.ticks.iter().any(|tick| tick.party == party && tick.duty == open.duty.as_str() && tick.subject == open.subject)
+        !data
+            .ticks
+            .iter()
+            .any(|tick| tick.party == party && tick.duty == open_duty.duty.as_str() && tick.subject == open_duty.subject)
     });
-    Ok(open)
+    Ok(open_duties)
 }
 
 /// Marks a duty as done for the caller's party (committee or supervisor).
@@ -159,16 +162,19 @@ pub(crate) fn tick_duty(ctx: &mut Context<'_>, access: &CommunityAccess, duty: &
     } else {
         Vec::new()
     };
-    let open = list_open_duties(ctx, access, &estate, poll_duties)?;
-    let found = open.iter().find(|open| open.duty.as_str() == duty && open.subject == subject).ok_or(Error::NotFound)?;
-    if !found.can_be_ticked() {
+    let open_duties = list_open_duties(ctx, access, &estate, poll_duties)?;
+    let matching_duty = open_duties
+        .iter()
+        .find(|open_duty| open_duty.duty.as_str() == duty && open_duty.subject == subject)
+        .ok_or(Error::NotFound)?;
+    if !matching_duty.can_be_ticked() {
         return Err(Refusal::DutyTakesNoTick.into());
     }
     let (ticked_by, ticked_at) = (access.caller().account.clone(), ctx.now);
     let tick =
         DutyTick { community_id: estate.id, party, duty: duty.to_owned(), subject: subject.to_owned(), ticked_by, ticked_at };
     duty_tick::add(ctx.conn, &tick)?;
-    log_tick(ctx, access, Action::DutyTicked, found.duty, subject)
+    log_tick(ctx, access, Action::DutyTicked, matching_duty.duty, subject)
 }
 
 /// Reopens a duty that was marked as done by mistake.

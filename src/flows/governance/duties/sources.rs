@@ -26,27 +26,28 @@ const CONTRACT_LEAD_TIME: Offset = Offset::Days(90);
 
 /// The duties that follow from a poll's result. The deadlines come from the poll's own rules, to match the poll's other screens.
 pub(crate) fn list_poll_duties(law: &Law, poll: &Poll) -> Result<Vec<OpenDuty>> {
-    let mut open = Vec::new();
+    let mut open_duties = Vec::new();
     if !matches!(poll.phase(), Phase::Counted | Phase::Published | Phase::Final) {
-        return Ok(open);
+        return Ok(open_duties);
     }
     let (rules, id, title) = (poll.rules.rules(), poll.row.id.as_str(), Some(poll.title_with_extent()));
     let build_duty = |duty: Duty, due: Ruled<Date>| OpenDuty { duty, subject: id.to_owned(), about: title.clone(), due };
     for dates in poll.timetable() {
         let last_day = dates.ends.ok().map(|(day, _)| day);
         if dates.period == LegalPeriod::ResultPublish && poll.phase() == Phase::Counted {
-            open.extend(last_day.map(|day| build_duty(Duty::PostResult, cite_poll_rule(&rules.result_publish_days, day, true))));
+            open_duties
+                .extend(last_day.map(|day| build_duty(Duty::PostResult, cite_poll_rule(&rules.result_publish_days, day, true))));
         } else if dates.period == LegalPeriod::Filing && poll.phase() != Phase::Counted {
             // The statutory filing period applies only to the election of a committee.
             let is_election = poll.election().is_some();
             let decided_on = polls::local_day(poll, dates.began)?;
             let report = OpenDuty::new(law, Duty::ReportDecision, decided_on, id, title.clone()).filter(|_| !is_election);
-            open.extend(report.or_else(|| {
+            open_duties.extend(report.or_else(|| {
                 last_day.map(|day| build_duty(Duty::FileResult, cite_poll_rule(&rules.filing_days, day, is_election)))
             }));
         }
     }
-    Ok(open)
+    Ok(open_duties)
 }
 
 /// The estate's unfulfilled duties, except those from polls.
@@ -56,24 +57,24 @@ pub(super) fn list_estate_duties(
     (law, today): (&Law, Date),
     ticks: &[(String, String)],
 ) -> Result<Vec<OpenDuty>> {
-    let mut open = list_petition_duties(estate, &petition::list_handed_in(ctx.conn, &estate.id)?)?;
-    open.extend(find_contract_duty(ctx, &estate.id, law, today)?);
-    let Some(stored_term) = committee::find_current(ctx, &estate.id)? else { return Ok(open) };
-    open.extend(list_term_duties(ctx, &stored_term, law, today)?);
-    open.extend(list_meeting_duties(ctx, &stored_term, law, today)?);
-    open.extend(find_accounts_duty(ctx, &stored_term, (law, today), ticks)?);
-    Ok(open)
+    let mut open_duties = list_petition_duties(estate, &petition::list_handed_in(ctx.conn, &estate.id)?)?;
+    open_duties.extend(find_contract_duty(ctx, &estate.id, law, today)?);
+    let Some(stored_term) = committee::find_current(ctx, &estate.id)? else { return Ok(open_duties) };
+    open_duties.extend(list_term_duties(ctx, &stored_term, law, today)?);
+    open_duties.extend(list_meeting_duties(ctx, &stored_term, law, today)?);
+    open_duties.extend(find_accounts_duty(ctx, &stored_term, (law, today), ticks)?);
+    Ok(open_duties)
 }
 
 /// The duties to answer petitions. Each petition uses the local law that applied when it began.
 pub(super) fn list_petition_duties(estate: &Community, handed_in: &[PetitionRow]) -> Result<Vec<OpenDuty>> {
-    let mut open = Vec::new();
+    let mut open_duties = Vec::new();
     for row in handed_in {
         let Some((law, at)) = find_law(&row.place).zip(row.handed_in_at) else { continue };
         let day = communities::local_date(estate, at)?;
-        open.extend(OpenDuty::new(law, row.kind.duty(), day, &row.id, Some(row.kind.title().to_owned())));
+        open_duties.extend(OpenDuty::new(law, row.kind.duty(), day, &row.id, Some(row.kind.title().to_owned())));
     }
-    Ok(open)
+    Ok(open_duties)
 }
 
 /// Adds deadlines to a term's duties. The duty to elect the next committee is left out until its deadline is near.
@@ -81,16 +82,19 @@ pub(super) fn add_term_deadlines(stored_term: &StoredTerm, duties: Vec<TermDuty>
     let to_open = |TermDuty { duty, since, event, member }: TermDuty| {
         OpenDuty::new(law, duty, since, event.as_deref().unwrap_or(&stored_term.id), member)
     };
-    let open = duties.into_iter().filter_map(to_open);
-    open.filter(|open| open.duty != Duty::BeginRenewal || is_due_soon(open, today, RENEWAL_LEAD_TIME)).collect()
+    let open_duties = duties.into_iter().filter_map(to_open);
+    open_duties
+        .filter(|open_duty| open_duty.duty != Duty::BeginRenewal || is_due_soon(open_duty, today, RENEWAL_LEAD_TIME))
+        .collect()
 }
 
 fn list_term_duties(ctx: &mut Context<'_>, stored_term: &StoredTerm, law: &Law, today: Date) -> Result<Vec<OpenDuty>> {
     let add_deadlines = |duties: Vec<TermDuty>| add_term_deadlines(stored_term, duties, law, today);
-    let open = add_deadlines(stored_term.term.list_duties(law, today));
+    let open_duties = add_deadlines(stored_term.term.list_duties(law, today));
     // Load the polls only if a running election could fulfil one of these duties.
-    let needs_election = open.iter().any(|open| matches!(open.duty, Duty::BeginRenewal | Duty::ElectAnew | Duty::FillSeat));
-    Ok(if needs_election { add_deadlines(terms::list_duties(ctx, stored_term)?) } else { open })
+    let needs_election =
+        open_duties.iter().any(|open_duty| matches!(open_duty.duty, Duty::BeginRenewal | Duty::ElectAnew | Duty::FillSeat));
+    Ok(if needs_election { add_deadlines(terms::list_duties(ctx, stored_term)?) } else { open_duties })
 }
 
 fn is_due_soon(duty: &OpenDuty, today: Date, lead: Offset) -> bool {
@@ -98,7 +102,7 @@ fn is_due_soon(duty: &OpenDuty, today: Date, lead: Offset) -> bool {
 }
 
 fn list_meeting_duties(ctx: &mut Context<'_>, stored_term: &StoredTerm, law: &Law, today: Date) -> Result<Vec<OpenDuty>> {
-    let (mut open, mut latest) = (Vec::new(), stored_term.term.starts_on);
+    let (mut open_duties, mut latest_day) = (Vec::new(), stored_term.term.starts_on);
     for (id, state, day, plan) in meeting::list_plans(ctx.conn, &stored_term.community, &stored_term.id)? {
         let day = meetings::parse_stored_day(&day)?;
         let is_open = |duty: &Duty| match (duty, state) {
@@ -108,20 +112,20 @@ fn list_meeting_duties(ctx: &mut Context<'_>, stored_term: &StoredTerm, law: &La
             _ => false,
         };
         let duties = law.duties_of(Event::Meeting).map(|(duty, _)| duty).filter(is_open);
-        open.extend(duties.filter_map(|duty| OpenDuty::new(law, duty, day, &id, Some(words::title(day)))));
+        open_duties.extend(duties.filter_map(|duty| OpenDuty::new(law, duty, day, &id, Some(words::title(day)))));
         if matches!(state, MeetingState::Draft | MeetingState::Called)
             && let Some(since) = meetings::parse_stored_plan(&plan)?.demanded_on
         {
-            open.extend(OpenDuty::new(law, Duty::DemandedMeeting, since, &id, Some(words::title(day))));
+            open_duties.extend(OpenDuty::new(law, Duty::DemandedMeeting, since, &id, Some(words::title(day))));
         }
         if state != MeetingState::Cancelled {
-            latest = latest.max(day);
+            latest_day = latest_day.max(day);
         }
     }
-    let regular = OpenDuty::new(law, Duty::RegularMeeting, latest, &stored_term.id, None);
+    let regular = OpenDuty::new(law, Duty::RegularMeeting, latest_day, &stored_term.id, None);
     let is_in_term = |duty: &OpenDuty| !stored_term.term.has_ended(today.max(duty.due.value));
-    open.extend(regular.filter(|duty| is_in_term(duty) && is_due_soon(duty, today, MEETING_LEAD_TIME)));
-    Ok(open)
+    open_duties.extend(regular.filter(|duty| is_in_term(duty) && is_due_soon(duty, today, MEETING_LEAD_TIME)));
+    Ok(open_duties)
 }
 
 fn find_contract_duty(ctx: &mut Context<'_>, community: &str, law: &Law, today: Date) -> Result<Option<OpenDuty>> {

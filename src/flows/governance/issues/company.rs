@@ -87,9 +87,12 @@ mod tests {
     fn the_company_reads_only_what_was_shared() {
         let text = "我是王小明，8-1-601 从 2027-10-18 起漏水。找我打１３９０４３１０００１，楼下是139 0431 0002。";
         let original = Statement::new("王小明", "8-1-601", "13904310001", Zeroizing::new(text.to_owned()));
-        let redacted = redact_statement(&original, &[ReporterDetail::Room]);
-        assert_eq!([&redacted.person.name, &redacted.person.room, &redacted.person.contact], ["", "8-1-601", ""]);
-        assert_eq!(*redacted.text, "我是***，8-1-601 从 2027-10-18 起漏水。找我打***，楼下是***。");
+        let redacted_statement = redact_statement(&original, &[ReporterDetail::Room]);
+        assert_eq!(
+            [&redacted_statement.person.name, &redacted_statement.person.room, &redacted_statement.person.contact],
+            ["", "8-1-601", ""]
+        );
+        assert_eq!(*redacted_statement.text, "我是***，8-1-601 从 2027-10-18 起漏水。找我打***，楼下是***。");
         assert!(!redact_statement(&original, &[]).text.contains("601"));
     }
 }

@@ -171,13 +171,13 @@ pub(crate) fn add_reply(ctx: &mut Context<'_>, access: &IssueAccess, mut row: Is
     if access.is_company() && party != Party::PropertyCompany {
         return Err(Refusal::Forbidden.into());
     }
-    let mut handling = HandlingRecord::parse(&row)?;
-    if handling.replies.len() >= MAX_REPLIES && (!input.closes || row.state == IssueState::Closed) {
+    let mut handling_record = HandlingRecord::parse(&row)?;
+    if handling_record.replies.len() >= MAX_REPLIES && (!input.closes || row.state == IssueState::Closed) {
         return Err(Refusal::TooManyReplies.into());
     }
     let is_relayed = party == Party::PropertyCompany && !access.is_company();
-    handling.replies.push(PublishedReply { at: ctx.now, party, is_relayed, text: Some(text), closes: input.closes });
-    row.handling = handling.to_json()?;
+    handling_record.replies.push(PublishedReply { at: ctx.now, party, is_relayed, text: Some(text), closes: input.closes });
+    row.handling = handling_record.to_json()?;
     row.state = if input.closes { IssueState::Closed } else { IssueState::Open };
     save_and_log(ctx, access, row, Action::IssueAnswered, &[("party", party.as_str().into()), ("closes", input.closes.into())])
 }
@@ -185,8 +185,8 @@ pub(crate) fn add_reply(ctx: &mut Context<'_>, access: &IssueAccess, mut row: Is
 /// Removes the text of a reply to a locked issue, for example because it names a person. `position` counts from 1. The reply
 /// stays in the public list without its text.
 pub(crate) fn take_down_reply(ctx: &mut Context<'_>, access: &CommunityAccess, mut row: Issue, position: usize) -> Result<Issue> {
-    let mut handling = HandlingRecord::parse(&row)?;
-    position.checked_sub(1).and_then(|index| handling.replies.get_mut(index)).ok_or(Error::NotFound)?.text = None;
-    row.handling = handling.to_json()?;
+    let mut handling_record = HandlingRecord::parse(&row)?;
+    position.checked_sub(1).and_then(|index| handling_record.replies.get_mut(index)).ok_or(Error::NotFound)?.text = None;
+    row.handling = handling_record.to_json()?;
     save_and_log(ctx, &access.into(), row, Action::IssueReplyTakenDown, &[("reply", position.into())])
 }

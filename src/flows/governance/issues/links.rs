@@ -1,4 +1,5 @@
-//! Links from an issue to the meetings, lists and polls that resulted from it, and checks on the list that an issue objects to.
+//! This module links an issue to the meetings, lists and polls that resulted from it. It also checks the list that an issue
+//! objects to.
 
 use serde::{Deserialize, Serialize};
 
@@ -113,15 +114,15 @@ pub(crate) fn add_link(ctx: &mut Context<'_>, access: &CommunityAccess, mut row:
     if find_target(ctx, access.community(), &link)?.is_none() {
         return Err(Refusal::Field { field: "id", reason: FieldFault::Unknown }.into());
     }
-    let mut handling = HandlingRecord::parse(&row)?;
-    if handling.links.contains(&link) {
+    let mut handling_record = HandlingRecord::parse(&row)?;
+    if handling_record.links.contains(&link) {
         return Ok(row);
     }
-    if handling.links.len() >= MAX_LINKS {
+    if handling_record.links.len() >= MAX_LINKS {
         return Err(Refusal::TooManyReplies.into());
     }
     let details = [("kind", link.kind.as_str().into()), ("id", link.id.as_str().into())];
-    handling.links.push(link);
-    row.handling = handling.to_json()?;
+    handling_record.links.push(link);
+    row.handling = handling_record.to_json()?;
     handle::save_and_log(ctx, &access.into(), row, Action::IssueLinked, &details)
 }

@@ -112,8 +112,8 @@ pub(crate) fn count_issues(ctx: &mut Context<'_>, community: &str, list: Option<
 
 fn count_in_scope(ctx: &mut Context<'_>, community: &str, scope: IssueScope<'_>) -> Result<IssueCount> {
     let mut count_state = |state| issue::load_backlog(ctx.conn, community, scope, state).map(|(count, _)| count);
-    let (waiting, in_progress) = (count_state(IssueState::New)?, count_state(IssueState::Open)?);
-    Ok(IssueCount { open: waiting.saturating_add(in_progress), waiting, closed: count_state(IssueState::Closed)? })
+    let (new_count, in_progress) = (count_state(IssueState::New)?, count_state(IssueState::Open)?);
+    Ok(IssueCount { open: new_count.saturating_add(in_progress), waiting: new_count, closed: count_state(IssueState::Closed)? })
 }
 
 /// One page of the objections to `list`, or of the estate's general issues, with numbers below `before`, newest first. Issues

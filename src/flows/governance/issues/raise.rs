@@ -42,16 +42,19 @@ pub(crate) fn submit_issue(
     let shared_details: Vec<ReporterDetail> =
         input.shares.iter().map(|word| fields::parse_enum("shares", word)).collect::<Result<_, _>>()?;
     let shares = ReporterDetail::ALL.iter().copied().filter(|detail| shared_details.contains(detail)).collect();
-    let handling = HandlingRecord { shares, ..HandlingRecord::default() }.to_json()?;
+    let handling_record = HandlingRecord { shares, ..HandlingRecord::default() }.to_json()?;
     if let Some(list) = &input.list {
         links::check_list_is_public(ctx, community_id, list)?;
     }
     let (masked_name, secret) = (statement.masked_name(), token::generate(ctx.rng));
     let secret_digest = token::sha256_hex(&secret);
-    for earlier in issue::list_newest_waiting(ctx.conn, community_id, &masked_name, DUPLICATE_CHECK_LIMIT)? {
-        if earlier.list_id == input.list && earlier.handling == handling && decrypt_statement(ctx, &earlier)? == statement {
-            issue::set_secret_digest(ctx.conn, &earlier.id, &secret_digest)?;
-            return Ok((earlier.number, secret));
+    for earlier_issue in issue::list_newest_waiting(ctx.conn, community_id, &masked_name, DUPLICATE_CHECK_LIMIT)? {
+        if earlier_issue.list_id == input.list
+            && earlier_issue.handling == handling_record
+            && decrypt_statement(ctx, &earlier_issue)? == statement
+        {
+            issue::set_secret_digest(ctx.conn, &earlier_issue.id, &secret_digest)?;
+            return Ok((earlier_issue.number, secret));
         }
     }
     // Each list has its own limit, so that a flood of other issues cannot block an objection.
@@ -60,7 +63,8 @@ pub(crate) fn submit_issue(
         return Err(Refusal::TooManyIssues.into());
     }
     let today = communities::local_date(&community, ctx.now)?;
-    let due = law::of_community(&community)?.due(Duty::AnswerIssue, today).ok_or(Fault::Impossible("no period for issues"))?;
+    let due_day =
+        law::of_community(&community)?.due(Duty::AnswerIssue, today).ok_or(Fault::Impossible("no period for issues"))?;
     let id = ctx.new_id();
     let [person, text] = statement.seal(ctx, storage_locations(&id))?;
     let row = Issue {
@@ -76,9 +80,9 @@ pub(crate) fn submit_issue(
         secret_digest,
         state: IssueState::New,
         party: None,
-        due: due.to_string(),
+        due: due_day.to_string(),
         summary: None,
-        handling,
+        handling: handling_record,
         erase_at: Some(expiry::issue_erasure_time(ctx.now)),
     };
     issue::add(ctx.conn, &row)?;

@@ -42,7 +42,7 @@ pub(crate) fn create_draft(
     Ok(list)
 }
 
-/// Replaces the content of a locked draft.
+/// Replaces the content of a draft. The caller must hold the lock on the list.
 pub(crate) fn update_draft(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,

@@ -77,7 +77,7 @@ pub(crate) fn enter_line(
     access: &CommunityAccess,
     list: &NamedList,
     key: &str,
-    mut new: NewLine,
+    mut new_line: NewLine,
     is_correction: bool,
 ) -> Result<LineEntryOutcome> {
     let electorate = Electorate::for_list(ctx, list)?;
@@ -85,25 +85,26 @@ pub(crate) fn enter_line(
     if !may_visit_voter(access, voter) {
         return Err(Refusal::Forbidden.into());
     }
-    new.evidence = validate_evidence(ctx, list, new.way, new.evidence)?;
-    let is_early = list.row.opens_at.is_some_and(|opens_at| new.at < opens_at && opens_at <= ctx.now);
+    new_line.evidence = validate_evidence(ctx, list, new_line.way, new_line.evidence)?;
+    let is_early = list.row.opens_at.is_some_and(|opens_at| new_line.at < opens_at && opens_at <= ctx.now);
     // A line from the door is not refused: the phone had already loaded the open list, so an early time means that its clock is
     // wrong.
-    if is_early && list.row.purpose == Purpose::SignedVote && new.way != Way::Door {
+    if is_early && list.row.purpose == Purpose::SignedVote && new_line.way != Way::Door {
         let messages = [
             "表决开始以前签的不能算，请业主重新签一份",
             "This was signed before the vote began and cannot count; ask the owner to sign again",
         ];
         return Err(fields::invalid_field("at", "too_early", messages));
     }
-    new.entered_by = Some(access.caller().account.clone());
+    new_line.entered_by = Some(access.caller().account.clone());
     if is_correction {
-        let last = lines::load_ranked_lines(ctx, list, &electorate)?
+        let last_line = lines::load_ranked_lines(ctx, list, &electorate)?
             .into_iter()
             .find(|line| line.voter == Some(position) && line.is_latest());
-        new.corrects = last.filter(|line| matches!(line.content.way, Way::Paper | Way::Mandate)).map(|line| line.row.number);
+        new_line.corrects =
+            last_line.filter(|line| matches!(line.content.way, Way::Paper | Way::Mandate)).map(|line| line.row.number);
     }
-    let append_outcome = lines::append_line(ctx, list, voter, new)?;
+    let append_outcome = lines::append_line(ctx, list, voter, new_line)?;
     let mut is_owner_notified = false;
     if append_outcome.is_new {
         trace::log_action(ctx, access, list, Action::LineEntered, &[("line", append_outcome.id.as_str().into())])?;

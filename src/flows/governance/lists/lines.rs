@@ -111,8 +111,13 @@ pub(crate) struct AppendOutcome {
 }
 
 /// Appends a line to a locked list. Sending an existing line again succeeds and changes nothing, even after the list has ended.
-pub(crate) fn append_line(ctx: &mut Context<'_>, list: &NamedList, voter: &ListVoter, new: NewLine) -> Result<AppendOutcome> {
-    let NewLine { id, way, at, statement, evidence, entered_by, corrects } = new;
+pub(crate) fn append_line(
+    ctx: &mut Context<'_>,
+    list: &NamedList,
+    voter: &ListVoter,
+    new_line: NewLine,
+) -> Result<AppendOutcome> {
+    let NewLine { id, way, at, statement, evidence, entered_by, corrects } = new_line;
     if id.len() != 32 || !id.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f')) {
         return Err(Refusal::Field { field: "id", reason: FieldFault::Characters }.into());
     }
@@ -240,8 +245,8 @@ pub(crate) fn load_current_totals(ctx: &mut Context<'_>, list: &NamedList) -> Re
 /// Returns the evidence of each line, by line id. The caller must have checked the permission.
 pub(crate) fn load_evidence(ctx: &mut Context<'_>, list: &NamedList) -> Result<HashMap<String, Evidence>> {
     let mut evidence_by_line = HashMap::new();
-    for (id, sealed) in named_list::list_evidence(ctx.conn, &list.row.id)? {
-        let evidence = ctx.vault.open_json(StorageLocation(EVIDENCE_COLUMN, &id), &sealed)?;
+    for (id, sealed_evidence) in named_list::list_evidence(ctx.conn, &list.row.id)? {
+        let evidence = ctx.vault.open_json(StorageLocation(EVIDENCE_COLUMN, &id), &sealed_evidence)?;
         evidence_by_line.insert(id, evidence);
     }
     Ok(evidence_by_line)

@@ -187,10 +187,14 @@ pub(crate) fn find_public_annex(ctx: &mut Context<'_>, community: &str, id: &str
     Ok((annex.title.clone(), annexes::find_file(ctx, community, digest)?.ok_or(Error::NotFound)?))
 }
 
-/// The digests of all lists' annexes, except for the lists whose ids are in `erased`.
-pub(crate) fn list_annex_digests(ctx: &mut Context<'_>, community: &str, erased: &HashSet<String>) -> Result<HashSet<String>> {
+/// The digests of all lists' annexes, except for the lists whose ids are in `erased_ids`.
+pub(crate) fn list_annex_digests(
+    ctx: &mut Context<'_>,
+    community: &str,
+    erased_ids: &HashSet<String>,
+) -> Result<HashSet<String>> {
     let mut digests = HashSet::new();
-    for row in named_list::list_by_community(ctx.conn, community)?.into_iter().filter(|row| !erased.contains(&row.id)) {
+    for row in named_list::list_by_community(ctx.conn, community)?.into_iter().filter(|row| !erased_ids.contains(&row.id)) {
         digests.extend(NamedList::from_row(row)?.content.annexes.iter().map(|annex| annex.sha256.to_string()));
     }
     Ok(digests)

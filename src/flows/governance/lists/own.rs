@@ -37,9 +37,9 @@ pub(crate) fn submit_response(
     let electorate = Electorate::for_list(ctx, list)?;
     let (_, voter) = electorate.find_owner(owner).ok_or(Refusal::NotOnList)?;
     let list = &lists::lock_unchecked(ctx, &list.row.community_id, &list.row.id)?;
-    let new =
+    let new_line =
         NewLine { id, way: Way::Phone, at: ctx.now, statement, evidence: Evidence::default(), entered_by: None, corrects: None };
-    lines::append_line(ctx, list, voter, new)?;
+    lines::append_line(ctx, list, voter, new_line)?;
     build_participation(ctx, list, &electorate, owner)
 }
 
@@ -50,6 +50,6 @@ fn build_participation(ctx: &mut Context<'_>, list: &NamedList, electorate: &Ele
     let numbers: HashSet<i64> = own_lines.iter().map(|line| line.row.number).collect();
     let mut comments = comments::load_originals(ctx, list)?;
     comments.retain(|comment| numbers.contains(&comment.row.number));
-    let last = own_lines.into_iter().find(RankedLine::is_latest).filter(|_| list.row.purpose != Purpose::Comments);
-    Ok(Participation { units: voter.units.clone(), area: voter.area, last, comments })
+    let last_line = own_lines.into_iter().find(RankedLine::is_latest).filter(|_| list.row.purpose != Purpose::Comments);
+    Ok(Participation { units: voter.units.clone(), area: voter.area, last: last_line, comments })
 }

@@ -21,12 +21,12 @@ pub(crate) fn upload_scan(
 ) -> Result<File> {
     steps::check_is_open(list, ctx.now)?;
     let digest = upload.digest();
-    if let Some(existing) = list_scans(ctx, list)?.into_iter().find(|file| file.digest == digest) {
-        return Ok(existing);
+    if let Some(existing_scan) = list_scans(ctx, list)?.into_iter().find(|file| file.digest == digest) {
+        return Ok(existing_scan);
     }
     let file = match files::save(ctx, access.community(), file_owner(&list.row.id), upload, None) {
         Err(Error::Refused(Refusal::FilesFull)) => return Err(Refusal::ScansFull.into()),
-        saved => saved?,
+        save_result => save_result?,
     };
     trace::log_action(ctx, access, list, Action::ListScanned, &[("digest", digest.into())])?;
     Ok(file)

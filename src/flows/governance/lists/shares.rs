@@ -73,8 +73,8 @@ pub(crate) fn find_summary(ctx: &mut Context<'_>, list: &NamedList) -> Result<Op
 }
 
 fn load_payers(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<Payer>> {
-    let Some(sealed) = list_share::find(ctx.conn, &list.row.id)?.and_then(|row| row.payers) else { return Ok(Vec::new()) };
-    Ok(ctx.vault.open_json(StorageLocation(PAYERS_COLUMN, &list.row.id), &sealed)?)
+    let Some(sealed_payers) = list_share::find(ctx.conn, &list.row.id)?.and_then(|row| row.payers) else { return Ok(Vec::new()) };
+    Ok(ctx.vault.open_json(StorageLocation(PAYERS_COLUMN, &list.row.id), &sealed_payers)?)
 }
 
 /// Returns the flats ordered by address, and records the access in the audit log. Once the vote is closed, only flats that voted
@@ -148,8 +148,9 @@ pub(crate) fn save_shares(
     payers.sort_by_cached_key(|payer| payer.unit.sort_key());
     let is_agreed = list.state(ctx.now) == State::Closed;
     let summary = ShareSummary { amount, is_agreed, floors: group_by_floor(amount, &payers), saved_at: ctx.now };
-    let sealed = ctx.vault.seal_json(ctx.rng, StorageLocation(PAYERS_COLUMN, &list.row.id), &payers)?;
-    let row = ListShares { id: list.row.id.clone(), summary: column::to_json(SUMMARY_COLUMN, &summary)?, payers: Some(sealed) };
+    let sealed_payers = ctx.vault.seal_json(ctx.rng, StorageLocation(PAYERS_COLUMN, &list.row.id), &payers)?;
+    let row =
+        ListShares { id: list.row.id.clone(), summary: column::to_json(SUMMARY_COLUMN, &summary)?, payers: Some(sealed_payers) };
     list_share::replace(ctx.conn, &row)?;
     trace::log_action(ctx, access, list, Action::ListSharesSaved, &[("amount", amount.into())])?;
     Ok(summary)

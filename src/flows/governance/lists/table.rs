@@ -56,16 +56,16 @@ pub(super) fn store_table(
     let title = format!("{} {}", community.name, add_to_title(&list.content.title, &list.content.extent));
     let csv = write_csv(&title, &list.content.questions, &rows_with_dates, &hex::encode(salt));
     let digest = Digest::of(csv.as_bytes());
-    let sealed = ctx.vault.seal_json(ctx.rng, StorageLocation(TABLE_COLUMN, &list.row.id), &FinalTable { rows, csv })?;
-    named_list::add_table(ctx.conn, &list.row.id, &sealed)?;
+    let sealed_table = ctx.vault.seal_json(ctx.rng, StorageLocation(TABLE_COLUMN, &list.row.id), &FinalTable { rows, csv })?;
+    named_list::add_table(ctx.conn, &list.row.id, &sealed_table)?;
     Ok(digest)
 }
 
 /// Returns the table of a closed list. The caller must have checked the permission.
 pub(crate) fn load_table(ctx: &mut Context<'_>, list: &NamedList) -> Result<FinalTable> {
     list.check_not_erased(ctx)?;
-    let sealed = named_list::find_table(ctx.conn, &list.row.id)?.ok_or(Refusal::ListNotClosed)?;
-    Ok(ctx.vault.open_json(StorageLocation(TABLE_COLUMN, &list.row.id), &sealed)?)
+    let sealed_table = named_list::find_table(ctx.conn, &list.row.id)?.ok_or(Refusal::ListNotClosed)?;
+    Ok(ctx.vault.open_json(StorageLocation(TABLE_COLUMN, &list.row.id), &sealed_table)?)
 }
 
 /// Like [`load_table`], and records the access in the audit log.

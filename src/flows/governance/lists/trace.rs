@@ -44,9 +44,9 @@ pub(crate) fn notify_owner(ctx: &mut Context<'_>, list: &NamedList, voter: &List
     phones.sort_unstable();
     phones.dedup();
     let kind = LINE_ENTERED;
-    let new: Vec<NewMessage<'_>> = phones
+    let new_messages: Vec<NewMessage<'_>> = phones
         .into_iter()
         .map(|phone| NewMessage { kind, phone: Some(phone), values: &[], recipient: None, not_before: 0, expires_at: None })
         .collect();
-    Ok(!new.is_empty() && !messages::queue_all(ctx, &list.row.community_id, &new)?.is_empty())
+    Ok(!new_messages.is_empty() && !messages::queue_all(ctx, &list.row.community_id, &new_messages)?.is_empty())
 }

@@ -35,12 +35,12 @@ fn check_resolution(index: usize, resolution: &Resolution, members: &[Attendee])
     let text = fields::text("text", &resolution.text, MAX_RESOLUTION_LEN)
         .map_err(|refusal| attach_json_pointer(format!("/resolutions/{index}/text"), refusal))?;
     let present = members.iter().filter(|member| member.is_present).map(|member| &member.id);
-    let agreed: Vec<String> = present.filter(|id| resolution.agreed.contains(id)).cloned().collect();
-    if resolution.agreed.iter().any(|id| !agreed.contains(id)) {
+    let agreeing_members: Vec<String> = present.filter(|id| resolution.agreed.contains(id)).cloned().collect();
+    if resolution.agreed.iter().any(|id| !agreeing_members.contains(id)) {
         let messages = ["只有到会的委员可以表决，不能委托别人", "Only members who came can agree; nobody can send a proxy"];
         return Err(Error::field(format!("/resolutions/{index}/agreed"), "not_present", messages));
     }
-    Ok(Resolution { text, agreed })
+    Ok(Resolution { text, agreed: agreeing_members })
 }
 
 /// Enters or corrects the minutes.

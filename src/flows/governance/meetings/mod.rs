@@ -46,8 +46,9 @@ pub(crate) fn parse_stored_plan(text: &str) -> Result<Plan> {
 }
 
 fn decode_meeting(ctx: &Context<'_>, row: MeetingRow) -> Result<Meeting> {
-    let open = |sealed: &str| ctx.vault.open_json::<Minutes>(StorageLocation(MINUTES_COLUMN, &row.id), sealed);
-    let minutes = row.minutes.as_deref().map(open).transpose()?;
+    let decrypt_minutes =
+        |sealed_minutes: &str| ctx.vault.open_json::<Minutes>(StorageLocation(MINUTES_COLUMN, &row.id), sealed_minutes);
+    let minutes = row.minutes.as_deref().map(decrypt_minutes).transpose()?;
     let called_on = row.called_on.as_deref().map(parse_stored_day).transpose()?;
     Ok(Meeting { day: parse_stored_day(&row.day)?, called_on, plan: parse_stored_plan(&row.plan)?, minutes, row })
 }
@@ -113,8 +114,8 @@ fn load_term_in_office(ctx: &mut Context<'_>, row: &MeetingRow, day: Date) -> Re
 
 /// The members in office on `day`, all initially marked as absent.
 pub(crate) fn list_members(term: &Term, day: Date) -> Vec<Attendee> {
-    let sitting = term.sitting_on(day).into_iter();
-    sitting
+    let sitting_members = term.sitting_on(day).into_iter();
+    sitting_members
         .map(|member| Attendee {
             id: member.id.clone(),
             name: member.name.clone(),

@@ -46,8 +46,8 @@ impl PhoneDirectory {
 
     /// Loads and decrypts the directory of a petition that has a roll.
     pub(super) fn open(ctx: &mut Context<'_>, petition: &Petition) -> Result<Self> {
-        let sealed = petition::find_directory(ctx.conn, &petition.row.id)?.ok_or(Refusal::Erased)?;
-        Ok(ctx.vault.open_json(StorageLocation(DIRECTORY_COLUMN, &petition.row.id), &sealed)?)
+        let sealed_directory = petition::find_directory(ctx.conn, &petition.row.id)?.ok_or(Refusal::Erased)?;
+        Ok(ctx.vault.open_json(StorageLocation(DIRECTORY_COLUMN, &petition.row.id), &sealed_directory)?)
     }
 
     pub(super) fn phone(&self, holder: &str) -> Option<&str> {
@@ -72,8 +72,9 @@ impl PhoneDirectory {
         if let [building] = self.buildings.as_slice() {
             addresses.extend(typed::addresses_in_only_building(unit, building));
         }
-        let full = typed::full_address(unit);
-        addresses.push(UnitAddress { building: typed::building_on_roll(&full.building, &self.buildings), ..full });
+        let wanted_address = typed::full_address(unit);
+        addresses
+            .push(UnitAddress { building: typed::building_on_roll(&wanted_address.building, &self.buildings), ..wanted_address });
         addresses
     }
 }

@@ -59,8 +59,8 @@ impl Initiator {
         Ok((pass::write_pass(ctx, &pass_scope(community), self, until)?, until))
     }
 
-    /// Like [`Self::write_pass`], but long-lived, for the browser that opened the petition. Anybody can exhaust a phone's quota
-    /// of SMS codes, so handing in must not depend on a new code.
+    /// Like [`Self::write_pass`], but long-lived, for the browser in which the petition was created. Anybody can exhaust a
+    /// phone's quota of SMS codes, so the initiator must be able to submit the petition without a new code.
     pub(crate) fn write_long_lived_pass(&self, ctx: &Context<'_>, community: &str) -> Result<(Zeroizing<String>, Millis)> {
         let until = ctx.now.saturating_add(DAY_MS.saturating_mul(OPENING_PASS_DAYS.into()));
         Ok((pass::write_pass(ctx, &pass_scope(community), self, until)?, until))
@@ -89,8 +89,8 @@ pub(crate) fn verify_phone(
     code: (&str, &str),
 ) -> Result<Result<Initiator, Refusal>> {
     let initiator = Initiator::from_phone(ctx, community, &proof::parse_phone(phone)?);
-    let checked = proof::check_code(ctx, community, initiator.digest(), code)?;
-    Ok(checked.map(|()| initiator))
+    let code_check = proof::check_code(ctx, community, initiator.digest(), code)?;
+    Ok(code_check.map(|()| initiator))
 }
 
 /// The petitions opened by the holder of this pass, newest first.
@@ -162,8 +162,8 @@ fn notify_owner(ctx: &mut Context<'_>, petition: &Petition, directory: &PhoneDir
     phones.dedup();
     let kind = Topic::Decision(Decision::LineEntered);
     for phone in phones {
-        let new = NewMessage { kind, phone: Some(phone), values: &[], recipient: None, not_before: 0, expires_at: None };
-        messages::queue_unlisted(ctx, &petition.row.community_id, &new)?;
+        let new_message = NewMessage { kind, phone: Some(phone), values: &[], recipient: None, not_before: 0, expires_at: None };
+        messages::queue_unlisted(ctx, &petition.row.community_id, &new_message)?;
     }
     Ok(())
 }
@@ -187,8 +187,8 @@ pub(crate) fn remove_signature(ctx: &mut Context<'_>, petition: &mut Petition, i
 /// for the answer begins.
 pub(crate) fn hand_in_petition(ctx: &mut Context<'_>, petition: &mut Petition) -> Result<()> {
     petition.lock_if_open(ctx)?;
-    let entitled = petition.entitled();
-    if !petition.reaches_threshold(signatures::count_signers(ctx, petition)?, entitled)? {
+    let entitled_weight = petition.entitled();
+    if !petition.reaches_threshold(signatures::count_signers(ctx, petition)?, entitled_weight)? {
         return Err(Refusal::PetitionShort.into());
     }
     let electorate =
@@ -196,7 +196,7 @@ pub(crate) fn hand_in_petition(ctx: &mut Context<'_>, petition: &mut Petition) -
     steps::store_final_result(ctx, &mut petition.list, &electorate)?;
     // Restore the total of all owners. Closing the list replaced it with the sum of its voters, which without a roll are only the
     // signers.
-    petition.list.figures.entitled = Some(entitled);
+    petition.list.figures.entitled = Some(entitled_weight);
     petition.list.save(ctx)?;
     petition.row.handed_in_at = Some(ctx.now);
     Ok(petition::mark_handed_in(ctx.conn, &petition.row.id, ctx.now)?)

@@ -78,10 +78,10 @@ impl Petition {
         Ok(find_law(&self.row.place).ok_or(Fault::Impossible("a petition in a place without its law"))?)
     }
 
-    /// Whether `signed` reaches the legal threshold, given that `entitled` is the total of all owners.
-    pub(crate) fn reaches_threshold(&self, signed: Weight, entitled: Weight) -> Result<bool> {
+    /// Whether `signed_weight` reaches the legal threshold, given that `entitled_weight` is the total of all owners.
+    pub(crate) fn reaches_threshold(&self, signed_weight: Weight, entitled_weight: Weight) -> Result<bool> {
         let threshold = self.row.kind.threshold(self.law()?).value;
-        Ok(threshold.is_reached((signed.people, signed.area), (entitled.people, entitled.area)))
+        Ok(threshold.is_reached((signed_weight.people, signed_weight.area), (entitled_weight.people, entitled_weight.area)))
     }
 
     /// The deadline for answering the petition. `None` until it is handed in.

@@ -91,12 +91,13 @@ pub(crate) fn open_petition(
     community: &str,
     (claimant, submitter): (&Claimant, Submitter),
     code: (&str, &str),
-    new: &NewPetition,
+    new_petition: &NewPetition,
 ) -> Result<Result<(Petition, Initiator), Refusal>> {
     let place = communities::load_public(ctx, community)?.rules;
     let applicant = Applicant::find(ctx, community, claimant)?;
-    let content = build_content(new, applicant.roll_id.is_some())?;
-    let declared_totals = if applicant.roll_id.is_some() { Weight::ZERO } else { validate_declared_totals(new.entitled)? };
+    let content = build_content(new_petition, applicant.roll_id.is_some())?;
+    let declared_totals =
+        if applicant.roll_id.is_some() { Weight::ZERO } else { validate_declared_totals(new_petition.entitled)? };
     if let Err(refusal) = proof::check_code(ctx, community, &applicant.code_subject(), code)? {
         return Ok(Err(refusal));
     }
@@ -117,7 +118,7 @@ pub(crate) fn open_petition(
     let row = PetitionRow {
         id,
         community_id,
-        kind: new.kind,
+        kind: new_petition.kind,
         place,
         initiator: Some(initiator.digest().to_owned()),
         handed_in_at: None,
@@ -138,15 +139,15 @@ pub(crate) fn open_petition(
     Ok(Ok((petition, initiator)))
 }
 
-fn build_content(new: &NewPetition, has_roll: bool) -> Result<Content> {
+fn build_content(new_petition: &NewPetition, has_roll: bool) -> Result<Content> {
     // A petition for a first assembly needs only its title. The other kinds must state a purpose, or whom to recall.
-    let text = if new.kind == PetitionKind::FirstMeeting && fields::is_blank(&new.text) {
+    let text = if new_petition.kind == PetitionKind::FirstMeeting && fields::is_blank(&new_petition.text) {
         String::new()
     } else {
-        fields::text("text", &new.text, MAX_TEXT_LEN)?
+        fields::text("text", &new_petition.text, MAX_TEXT_LEN)?
     };
     Ok(Content {
-        title: format!("{}{}", new.kind.title(), if has_roll { "" } else { "（未核对）" }),
+        title: format!("{}{}", new_petition.kind.title(), if has_roll { "" } else { "（未核对）" }),
         text,
         extent: Vec::new(),
         annexes: Vec::new(),
@@ -158,8 +159,8 @@ fn build_content(new: &NewPetition, has_roll: bool) -> Result<Content> {
     })
 }
 
-fn validate_declared_totals(entitled: Option<Weight>) -> Result<Weight> {
-    let Weight { people, area } = entitled.unwrap_or_default();
+fn validate_declared_totals(declared_totals: Option<Weight>) -> Result<Weight> {
+    let Weight { people, area } = declared_totals.unwrap_or_default();
     if !DECLARED_OWNERS_RANGE.contains(&people) {
         let messages = ["请填全小区的业主人数，10 到 100000 之间", "Enter the number of all owners, from 10 to 100,000"];
         return Err(fields::invalid_field("entitled/people", "unknown", messages));
@@ -184,8 +185,8 @@ fn check_limits(ctx: &mut Context<'_>, community: &str, initiator: &Initiator, s
             row.handed_in_at.is_none() || lists::load_unchecked(ctx, community, &row.id)?.row.roll_id.is_none();
         own_count = own_count.saturating_add(usize::from(counts_towards_limit));
     }
-    let pending = i64::try_from(rows.iter().filter(|row| row.handed_in_at.is_none()).count())?;
-    if own_count < MAX_PETITIONS_PER_INITIATOR && submitter.may_submit(pending, MAX_PENDING_PER_ESTATE) {
+    let unsubmitted_count = i64::try_from(rows.iter().filter(|row| row.handed_in_at.is_none()).count())?;
+    if own_count < MAX_PETITIONS_PER_INITIATOR && submitter.may_submit(unsubmitted_count, MAX_PENDING_PER_ESTATE) {
         Ok(())
     } else {
         Err(Refusal::TooManyPetitions.into())

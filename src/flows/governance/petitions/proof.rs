@@ -72,7 +72,7 @@ pub(super) fn build_declared_voter(
 pub(super) fn send_code(ctx: &mut Context<'_>, community: &str, subject: &str, phone: Option<&str>) -> Result<Zeroizing<String>> {
     match codes::send(ctx, CodeScope { community, purpose: Purpose::Petition, subject }, phone) {
         Err(Error::Refused(Refusal::CodeTooSoon { .. })) => Ok(token::generate(ctx.rng)),
-        sent => Ok(sent?.challenge),
+        send_result => Ok(send_result?.challenge),
     }
 }
 

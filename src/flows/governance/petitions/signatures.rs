@@ -101,7 +101,7 @@ fn append_line(
 ) -> Result<()> {
     let mut id = [0_u8; 16];
     ctx.rng.fill_bytes(&mut id);
-    let new = NewLine { id: hex::encode(id), way, at: ctx.now, statement, evidence, entered_by: None, corrects: None };
-    lines::append_line(ctx, &petition.list, voter, new)?;
+    let new_line = NewLine { id: hex::encode(id), way, at: ctx.now, statement, evidence, entered_by: None, corrects: None };
+    lines::append_line(ctx, &petition.list, voter, new_line)?;
     Ok(())
 }

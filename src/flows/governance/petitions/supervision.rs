@@ -69,8 +69,8 @@ pub(crate) fn check_against_roll(
         is_on_roll.push(voter.is_some());
         voters.extend(voter.map(|(position, voter)| (position, voter.area)));
     }
-    let signed = signatures::sum_people_and_area(voters.into_iter().map(|(_, area)| area))?;
-    Ok(Some(RollComparison { is_on_roll, signed, entitled: electorate.total }))
+    let signed_weight = signatures::sum_people_and_area(voters.into_iter().map(|(_, area)| area))?;
+    Ok(Some(RollComparison { is_on_roll, signed: signed_weight, entitled: electorate.total }))
 }
 
 fn find_owner(ctx: &mut Context<'_>, community: &str, line: &RankedLine) -> Result<Option<Owner>> {

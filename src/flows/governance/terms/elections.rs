@@ -55,8 +55,8 @@ pub(crate) fn apply_final_polls(ctx: &mut Context<'_>, community: &str) -> Resul
     for (_, id) in term::list_unapplied_polls(ctx.conn, Some(community))? {
         let poll = polls::load_as_system(ctx, &id)?;
         // A re-vote can become final before the tied election does. Apply the election first.
-        if let Some(tied) = &poll.revote_of
-            && !term::is_applied(ctx.conn, tied)?
+        if let Some(tied_poll) = &poll.revote_of
+            && !term::is_applied(ctx.conn, tied_poll)?
         {
             continue;
         }
@@ -74,7 +74,7 @@ pub(crate) fn apply_tie_draw(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
     let poll = polls::load_as_system(ctx, poll)?;
     let Some(mut stored_term) = lock_current(ctx, &poll.row.community_id)? else { return Ok(()) };
     let is_of_poll = |member: &Member| member.candidacy.as_ref().is_some_and(|candidacy| candidacy.poll == poll.row.id);
-    let awaits_lot = stored_term.term.tied_seats.as_ref().is_some_and(|tied| tied.poll == poll.row.id);
+    let awaits_lot = stored_term.term.tied_seats.as_ref().is_some_and(|tie_record| tie_record.poll == poll.row.id);
     let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
     if (awaits_lot || stored_term.term.members.iter().any(is_of_poll))
         && !stored_term.term.has_ended(today)
@@ -90,20 +90,21 @@ fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     let (id, community) = (poll.row.id.as_str(), poll.row.community_id.as_str());
     let final_at = poll_step::ended_at(ctx.conn, id)?.ok_or(Fault::Impossible("a final poll without its step"))?;
     let (law, day) = load_law_and_day(ctx, community, final_at)?;
-    let mut current = lock_current(ctx, community)?;
+    let mut current_term = lock_current(ctx, community)?;
     let is_running = |stored_term: &&mut StoredTerm| stored_term.term.starts_on <= day && !stored_term.term.has_ended(day);
-    if let Some(stored_term) = current.as_mut().filter(is_running) {
+    if let Some(stored_term) = current_term.as_mut().filter(is_running) {
         apply_recalls(ctx, stored_term, poll, day)?;
     }
     let (Some(election), Some((ranking, names))) = (poll.election(), load_ranking(ctx, poll)?) else { return Ok(()) };
     let has_winners = !matches!(ranking.verdict, CommitteeVerdict::TooFewTookPart | CommitteeVerdict::TooFewElected);
     if election.scope == Scope::Whole && has_winners {
         let ends_on = add_years(day, law.term_years.value.max).ok_or(Fault::Impossible("a term beyond the calendar"))?;
-        let mut stored_term = insert_term(ctx, community, current, Term::new(day, ends_on, election.seats, Some(id.to_owned())))?;
+        let mut stored_term =
+            insert_term(ctx, community, current_term, Term::new(day, ends_on, election.seats, Some(id.to_owned())))?;
         audit::record(ctx, community, None, Action::TermBegun, &stored_term.id, &[("poll", id.into())])?;
         seat_winners(ctx, &mut stored_term, poll, (&ranking, &names), None)?;
         stored_term.save(ctx)?;
-    } else if let Some(stored_term) = current.as_mut().filter(is_running).filter(|_| election.scope == Scope::Vacancies) {
+    } else if let Some(stored_term) = current_term.as_mut().filter(is_running).filter(|_| election.scope == Scope::Vacancies) {
         // If a re-vote fails, the tied seats become ordinary vacancies.
         stored_term.term.tied_seats = None;
         if has_winners {
@@ -146,7 +147,8 @@ fn load_ranking(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<(Ranking, V
         Err(error) => return Err(error),
     };
     if let Some((_, results)) = drawn {
-        let find = |drawn: &[String]| drawn.iter().filter_map(|name| names.iter().position(|known| known == name)).collect();
+        let find =
+            |drawn: &[String]| drawn.iter().filter_map(|name| names.iter().position(|known_name| known_name == name)).collect();
         for (tie, result) in std::mem::take(&mut ranking.ties).into_iter().zip(results) {
             ranking.resolve_tie(&tie, find(&result.seats), find(&result.alternates));
         }
@@ -155,7 +157,7 @@ fn load_ranking(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<(Ranking, V
 }
 
 impl Ranking {
-    fn resolve_tie(&mut self, tie: &Tie, seated: Vec<usize>, alternates: Vec<usize>) {
+    fn resolve_tie(&mut self, tie: &Tie, seated_candidates: Vec<usize>, alternates: Vec<usize>) {
         // Candidates who tied for a seat rank before all other alternates. Those who tied for the last alternate places rank
         // after them.
         let listed_at = self.alternates.iter().position(|candidate| tie.candidates.contains(candidate));
@@ -163,7 +165,7 @@ impl Ranking {
         self.alternates.retain(|candidate| !tie.candidates.contains(candidate));
         let lower_ranked = self.alternates.split_off(rank.min(self.alternates.len()));
         self.alternates.extend(alternates.into_iter().chain(lower_ranked));
-        self.elected.extend(seated);
+        self.elected.extend(seated_candidates);
     }
 }
 
@@ -236,8 +238,12 @@ fn take_or_build_member(
     let is_same_person = |member: &Member| match (&member.holding, &holding) {
         _ if member.candidacy == candidacy => true,
         _ if member.left_on.is_some() => false,
-        (Some(old), Some(new)) if old.holder.identity.is_some() => old.holder.identity == new.holder.identity,
-        (Some(old), Some(new)) => old.holder.name == new.holder.name && old.unit == new.unit,
+        (Some(old_holding), Some(new_holding)) if old_holding.holder.identity.is_some() => {
+            old_holding.holder.identity == new_holding.holder.identity
+        }
+        (Some(old_holding), Some(new_holding)) => {
+            old_holding.holder.name == new_holding.holder.name && old_holding.unit == new_holding.unit
+        }
         _ => member.name == name,
     };
     if let Some(index) = stored_term.term.members.iter().position(is_same_person) {

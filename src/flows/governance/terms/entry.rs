@@ -51,7 +51,7 @@ fn check_dates(law: &Law, today: Date, starts_on: Date, ends_on: Date) -> Result
         return Err(Error::field("/starts_on", "future", messages));
     }
     let years = law.term_years.value.max;
-    if ends_on > starts_on && add_years(starts_on, years).is_some_and(|latest| ends_on <= latest) {
+    if ends_on > starts_on && add_years(starts_on, years).is_some_and(|latest_end| ends_on <= latest_end) {
         return Ok(());
     }
     let messages = [
@@ -62,8 +62,14 @@ fn check_dates(law: &Law, today: Date, starts_on: Date, ends_on: Date) -> Result
 }
 
 /// Validates a member. `pointer` is the member's JSON pointer in the request, and `others` is the rest of the committee.
-fn build_member(ctx: &mut Context<'_>, community: &str, pointer: &str, new: &NewMember, others: &[Member]) -> Result<Member> {
-    let name = fields::line("name", &new.name, MAX_NAME_LEN).map_err(|refusal| match refusal {
+fn build_member(
+    ctx: &mut Context<'_>,
+    community: &str,
+    pointer: &str,
+    new_member: &NewMember,
+    others: &[Member],
+) -> Result<Member> {
+    let name = fields::line("name", &new_member.name, MAX_NAME_LEN).map_err(|refusal| match refusal {
         Refusal::Field { reason, .. } => Error::field(format!("{pointer}/name"), reason.code(), reason.messages()),
         other => other.into(),
     })?;
@@ -74,7 +80,7 @@ fn build_member(ctx: &mut Context<'_>, community: &str, pointer: &str, new: &New
         ];
         return Err(Error::field(format!("{pointer}/name"), "namesake", messages));
     }
-    let holding = match &new.unit {
+    let holding = match &new_member.unit {
         None => None,
         Some(unit) => {
             let (unit, number) = (claims::validate_unit(unit)?, roll::latest_version_number(ctx.conn, community)?);
@@ -99,50 +105,50 @@ fn announce_members(ctx: &mut Context<'_>, access: &CommunityAccess, term: &mut 
     Ok(())
 }
 
-fn check_member_counts(new: &NewTerm) -> Result<()> {
-    if !(1..=MAX_SEATS).contains(&new.seats) || new.members.len() > usize::from(new.seats) {
+fn check_member_counts(new_term: &NewTerm) -> Result<()> {
+    if !(1..=MAX_SEATS).contains(&new_term.seats) || new_term.members.len() > usize::from(new_term.seats) {
         let messages = [
             format!("委员名额不能少于填写的委员人数，最多 {MAX_SEATS} 名"),
             format!("There have to be at least as many seats as members, and at most {MAX_SEATS}"),
         ];
         return Err(Error::field("/seats", "seats", messages));
     }
-    if new.members.iter().filter(|member| member.office == Office::Director).count() > 1 {
+    if new_term.members.iter().filter(|member| member.office == Office::Director).count() > 1 {
         return Err(Error::field("/members", "directors", ["主任只能有一位", "There can be only one director"]));
     }
     fields::check_all(&[
-        new.members.is_empty().then_some(Refusal::Field { field: "members", reason: FieldFault::Empty }),
-        (new.alternates.len() > usize::from(MAX_SEATS))
+        new_term.members.is_empty().then_some(Refusal::Field { field: "members", reason: FieldFault::Empty }),
+        (new_term.alternates.len() > usize::from(MAX_SEATS))
             .then_some(Refusal::Field { field: "alternates", reason: FieldFault::Long }),
     ])
 }
 
 /// Enters a committee that was elected outside this service. It replaces the current one.
-pub(crate) fn create_term(ctx: &mut Context<'_>, access: &CommunityAccess, new: &NewTerm) -> Result<StoredTerm> {
+pub(crate) fn create_term(ctx: &mut Context<'_>, access: &CommunityAccess, new_term: &NewTerm) -> Result<StoredTerm> {
     let community = access.community();
-    let previous = lock_current(ctx, community)?;
+    let previous_term = lock_current(ctx, community)?;
     let (law, today) = load_law_and_today(ctx, community)?;
-    if let Some(previous) = &previous {
-        guards::check_no_own_recall(ctx, access, previous)?;
+    if let Some(previous_term) = &previous_term {
+        guards::check_no_own_recall(ctx, access, previous_term)?;
         // Otherwise a committee whose term has ended could give itself a new term.
-        if previous.term.has_ended(today) && !roles::is_supervisor(access) && !roles::is_caretaker(access, previous) {
+        if previous_term.term.has_ended(today) && !roles::is_supervisor(access) && !roles::is_caretaker(access, previous_term) {
             return Err(Refusal::TermEnded.into());
         }
     }
-    check_dates(law, today, new.starts_on, new.ends_on)?;
-    check_member_counts(new)?;
-    let mut term = Term::new(new.starts_on, new.ends_on, new.seats, None);
-    for (index, entry) in new.members.iter().enumerate() {
+    check_dates(law, today, new_term.starts_on, new_term.ends_on)?;
+    check_member_counts(new_term)?;
+    let mut term = Term::new(new_term.starts_on, new_term.ends_on, new_term.seats, None);
+    for (index, entry) in new_term.members.iter().enumerate() {
         let member = build_member(ctx, community, &format!("/members/{index}"), entry, &term.members)?;
-        term.members.push(Member { office: entry.office, seated_on: Some(new.starts_on), ..member });
+        term.members.push(Member { office: entry.office, seated_on: Some(new_term.starts_on), ..member });
     }
-    for (index, entry) in new.alternates.iter().enumerate() {
+    for (index, entry) in new_term.alternates.iter().enumerate() {
         let alternate = build_member(ctx, community, &format!("/alternates/{index}"), entry, &term.members)?;
         term.members.push(alternate);
     }
     sales::match_flats_by_name(ctx, community, &mut term.members)?;
     announce_members(ctx, access, &mut term)?;
-    let stored_term = insert_term(ctx, community, previous, term)?;
+    let stored_term = insert_term(ctx, community, previous_term, term)?;
     audit::record_in_community(ctx, access, Action::TermBegun, &stored_term.id, &[])?;
     Ok(stored_term)
 }
@@ -208,16 +214,16 @@ pub(crate) fn update_member(
     access: &CommunityAccess,
     stored_term: &mut StoredTerm,
     (id, account): (&str, Option<&str>),
-    new: &NewMember,
+    new_member: &NewMember,
 ) -> Result<()> {
-    let old = stored_term.term.find_member(id).cloned().ok_or(Error::NotFound)?;
-    if old.standing() == Standing::Left {
+    let old_member = stored_term.term.find_member(id).cloned().ok_or(Error::NotFound)?;
+    if old_member.standing() == Standing::Left {
         return Err(Refusal::NotSitting.into());
     }
     let others: Vec<Member> = stored_term.term.members.iter().filter(|member| member.id != id).cloned().collect();
-    let mut corrected_member = build_member(ctx, access.community(), "", new, &others)?;
+    let mut corrected_member = build_member(ctx, access.community(), "", new_member, &others)?;
     sales::match_flats_by_name(ctx, access.community(), std::slice::from_mut(&mut corrected_member))?;
-    if corrected_member.name != old.name && guards::is_being_recalled(ctx, stored_term, &old)? {
+    if corrected_member.name != old_member.name && guards::is_being_recalled(ctx, stored_term, &old_member)? {
         let messages = [
             "罢免这位委员的表决还没有结束，现在不能改姓名",
             "The name cannot change while the member's recall is being voted on",
@@ -228,7 +234,7 @@ pub(crate) fn update_member(
     if let Some(member) = stored_term.term.find_member_mut(id) {
         (member.name, member.holding) = (corrected_member.name, corrected_member.holding);
     }
-    if let Some(account) = account.filter(|account| old.account.as_deref() != Some(*account)) {
+    if let Some(account) = account.filter(|account| old_member.account.as_deref() != Some(*account)) {
         roles::link_staff_account(ctx, access, stored_term, id, account)?;
     }
     save_change(ctx, access, stored_term, &before)
@@ -239,13 +245,13 @@ pub(crate) fn add_member(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     stored_term: &mut StoredTerm,
-    new: &NewMember,
+    new_member: &NewMember,
     day: Option<Date>,
 ) -> Result<()> {
     if stored_term.term.members.len() >= MAX_MEMBERS {
         return Err(Refusal::NoVacancy.into());
     }
-    let mut member = build_member(ctx, access.community(), "", new, &stored_term.term.members)?;
+    let mut member = build_member(ctx, access.community(), "", new_member, &stored_term.term.members)?;
     sales::match_flats_by_name(ctx, access.community(), std::slice::from_mut(&mut member))?;
     let id = member.id.clone();
     stored_term.term.members.push(member);

@@ -37,8 +37,8 @@ pub(super) fn apply_event(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, a
     let title_and_text = notices::describe_event(&stored_term.term, law, name, event);
     let notice =
         post_announcement(ctx, &stored_term.community, actor, Announcement { title_and_text, days: days.value, corrects: None })?;
-    if let Some(recorded) = stored_term.term.events.last_mut() {
-        recorded.notice = Some(notice);
+    if let Some(recorded_event) = stored_term.term.events.last_mut() {
+        recorded_event.notice = Some(notice);
     }
     if event.kind.is_departure() {
         roles::end_access(ctx, stored_term, actor, &event.member)?;

@@ -29,9 +29,11 @@ pub(crate) fn list_duties(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Re
     let (law, today) = load_law_and_today(ctx, &stored_term.community)?;
     let running_polls = list_running_polls(ctx, stored_term)?;
     let mut duties = stored_term.term.list_duties(law, today);
-    duties.retain(|open| !running_polls.iter().any(|poll| poll.is_public && poll.purpose.fulfils(open.duty)));
+    duties.retain(|open_duty| !running_polls.iter().any(|poll| poll.is_public && poll.purpose.fulfils(open_duty.duty)));
     let ticks = duty_tick::list(ctx.conn, &stored_term.community, DutyHolder::Committee)?;
-    duties.retain(|open| !ticks.iter().any(|(duty, subject)| duty == open.duty.as_str() && open.event.as_ref() == Some(subject)));
+    duties.retain(|open_duty| {
+        !ticks.iter().any(|(duty, subject)| duty == open_duty.duty.as_str() && open_duty.event.as_ref() == Some(subject))
+    });
     Ok(duties)
 }
 

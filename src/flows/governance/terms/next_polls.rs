@@ -35,15 +35,15 @@ pub(crate) fn create_poll_draft(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     stored_term: &StoredTerm,
-    next: CommitteePollRequest,
+    poll_request: CommitteePollRequest,
 ) -> Result<Poll> {
     let community = communities::get(ctx, access)?;
     let (law, today) = load_law_and_today(ctx, &community.id)?;
-    if stored_term.term.has_ended(today) && !matches!(next, CommitteePollRequest::Renewal) {
+    if stored_term.term.has_ended(today) && !matches!(poll_request, CommitteePollRequest::Renewal) {
         return Err(Refusal::TermEnded.into());
     }
-    let (running_polls, last) = (list_running_polls(ctx, stored_term)?, find_last_poll(ctx, &community.id)?);
-    let is_already_running = running_polls.iter().any(|poll| match &next {
+    let (running_polls, last_poll) = (list_running_polls(ctx, stored_term)?, find_last_poll(ctx, &community.id)?);
+    let is_already_running = running_polls.iter().any(|poll| match &poll_request {
         CommitteePollRequest::Recall(recalls) => recalls.iter().any(|recall| poll.recalled.contains(&recall.member)),
         CommitteePollRequest::ByElection => poll.purpose == PollPurpose::ByElection,
         CommitteePollRequest::Renewal => poll.purpose == PollPurpose::Renewal,
@@ -60,7 +60,7 @@ pub(crate) fn create_poll_draft(
             Convener::OwnersCommittee
         }
     };
-    let (subject, convener, items) = match next {
+    let (subject, convener, items) = match poll_request {
         CommitteePollRequest::Recall(recalls) => {
             let is_director = |recall: &Recall| {
                 stored_term.term.find_member(&recall.member).is_some_and(|member| member.office == Office::Director)
@@ -79,17 +79,17 @@ pub(crate) fn create_poll_draft(
             ("补选业主委员会委员", choose_convener(false), vec![item])
         }
         CommitteePollRequest::Renewal => {
-            let last_rules = last.as_ref().map(|last| last.row.rules.as_str());
+            let last_rules = last_poll.as_ref().map(|last_poll| last_poll.row.rules.as_str());
             let rules = estate_rules::load_starting_rules(ctx, &community, last_rules)?.text;
             let rules = RuleSet::parse(rules.as_bytes()).map_err(Faults).or_fault("an estate's rules that cannot be read")?;
-            ("业主委员会换届选举", Convener::RenewalGroup, vec![build_renewal(stored_term, &rules)])
+            ("业主委员会换届选举", Convener::RenewalGroup, vec![build_next_committee_election(stored_term, &rules)])
         }
     };
     let title = format!("{}{}年{subject}", community.name, today.year());
     let content =
         PollContent { convener: Some(convener), title, text: String::new(), items, extent: Vec::new(), annexes: Vec::new() };
-    match last {
-        Some(last) => next_vote::begin(ctx, access, &last, content),
+    match last_poll {
+        Some(last_poll) => next_vote::begin(ctx, access, &last_poll, content),
         None => polls::create(ctx, access, content, None),
     }
 }
@@ -115,7 +115,7 @@ fn build_recalls(stored_term: &StoredTerm, recalls: Vec<Recall>) -> Result<Vec<N
 
 /// Builds the election of the next committee. It keeps the current number of seats, made odd and limited to the rules' range,
 /// because a manually entered committee may not follow the rules.
-fn build_renewal(stored_term: &StoredTerm, rules: &RuleSet) -> NewItem {
+fn build_next_committee_election(stored_term: &StoredTerm, rules: &RuleSet) -> NewItem {
     let (bounds, seats) = (rules.rules().seats.value, stored_term.term.seats | 1);
     let seats = if seats == bounds.small_seats { seats } else { seats.max(bounds.min).min(bounds.max) };
     let most_alternates = rules.rules().alternates.value.most(seats.into());

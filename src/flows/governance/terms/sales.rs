@@ -41,8 +41,9 @@ pub(super) fn match_flats_by_name(ctx: &mut Context<'_>, community: &str, member
 pub(super) fn rematch_member_to_roll(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, id: &str) -> Result<()> {
     let Some(member) = stored_term.term.find_member_mut(id) else { return Ok(()) };
     let number = roll::latest_version_number(ctx.conn, &stored_term.community)?;
-    if let Some(old) = member.holding.take() {
-        member.holding = holders::find_unit(ctx, &stored_term.community, number, &old.unit)?.and_then(|unit| old.renew(&unit));
+    if let Some(old_holding) = member.holding.take() {
+        member.holding =
+            holders::find_unit(ctx, &stored_term.community, number, &old_holding.unit)?.and_then(|unit| old_holding.renew(&unit));
     }
     match_flats_by_name(ctx, &stored_term.community, std::slice::from_mut(member))
 }
@@ -71,7 +72,7 @@ pub(super) fn remove_members_who_sold(ctx: &mut Context<'_>, stored_term: &mut S
     for (id, ownership) in compare_holdings(ctx, stored_term)? {
         let Some(holding) = stored_term.term.find_member_mut(&id).and_then(|member| member.holding.as_mut()) else { continue };
         match ownership {
-            Ownership::Kept(renewed) => *holding = renewed,
+            Ownership::Kept(renewed_holding) => *holding = renewed_holding,
             // Only a person can clear the flag, so a member who is already flagged is not removed automatically.
             Ownership::Sold if !holding.is_in_doubt => {
                 holding.is_in_doubt = true;
@@ -107,17 +108,17 @@ fn may_remove_automatically(ctx: &mut Context<'_>, stored_term: &StoredTerm, act
 fn compare_holdings(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<Vec<(String, Ownership)>> {
     let community = stored_term.community.as_str();
     let number = roll::latest_version_number(ctx.conn, community)?;
-    let (mut tracked_members, mut missing) = (Vec::new(), Vec::new());
+    let (mut tracked_members, mut missing_members) = (Vec::new(), Vec::new());
     for member in stored_term.term.members.iter().filter(|member| member.left_on.is_none()) {
         let Some(holding) = &member.holding else { continue };
         let current_unit = holders::find_unit(ctx, community, number, &holding.unit)?;
         if current_unit.as_ref().is_none_or(|unit| holding.renew(unit).is_none()) {
-            missing.push(&holding.holder);
+            missing_members.push(&holding.holder);
         }
         tracked_members.push((member.id.clone(), holding, current_unit));
     }
-    let is_missing = |holder: &Holder| missing.iter().any(|member| holder.resembles(member));
-    let others = if missing.is_empty() { Vec::new() } else { holders::list_units(ctx, community, number, is_missing)? };
+    let is_missing = |holder: &Holder| missing_members.iter().any(|member| holder.resembles(member));
+    let others = if missing_members.is_empty() { Vec::new() } else { holders::list_units(ctx, community, number, is_missing)? };
     Ok(tracked_members
         .into_iter()
         .map(|(id, holding, current_unit)| (id, holding.compare(current_unit.as_ref(), &others)))

@@ -93,27 +93,27 @@ fn list_expiries(ctx: &mut Context<'_>, community: &str) -> Result<BTreeMap<Stri
 
 fn plan_erasure(ctx: &mut Context<'_>, community: &str) -> Result<ErasurePlan> {
     let (mut plan, earliest_due) = (ErasurePlan::default(), add_days(ctx.now, ERASURE_NOTICE_DAYS));
-    let (completed, announced): (Vec<_>, Vec<_>) =
+    let (completed_erasures, announced_erasures): (Vec<_>, Vec<_>) =
         erasure::list(ctx.conn, community)?.into_iter().partition(|row| row.done_at.is_some());
     if erasure::find_hold(ctx.conn, community)?.is_some() {
-        plan.to_withdraw = announced.into_iter().map(|row| row.subject).collect();
+        plan.to_withdraw = announced_erasures.into_iter().map(|row| row.subject).collect();
         plan.claims_to_postpone = claim::ids_due_for_erasure(ctx.conn, community, earliest_due)?;
         plan.issues_to_postpone = issue::list_expiring(ctx.conn, community, earliest_due)?;
         return Ok(plan);
     }
-    let mut erased_ids: HashSet<String> = completed.into_iter().map(|row| row.subject).collect();
+    let mut erased_ids: HashSet<String> = completed_erasures.into_iter().map(|row| row.subject).collect();
     let mut expiry_by_id = list_expiries(ctx, community)?;
     expiry_by_id.retain(|id, expiry| expiry.at <= earliest_due && !erased_ids.contains(id));
-    let mut due = Vec::new();
-    for row in announced {
+    let mut due_erasures = Vec::new();
+    for row in announced_erasures {
         match expiry_by_id.remove(&row.subject) {
-            Some(expiry) if expiry.at.max(row.due_at) <= ctx.now => due.push((row.subject, expiry)),
+            Some(expiry) if expiry.at.max(row.due_at) <= ctx.now => due_erasures.push((row.subject, expiry)),
             Some(_) => {}
             None => plan.to_withdraw.push(row.subject),
         }
     }
-    due.sort_by_key(|(_, expiry)| expiry.kind);
-    for (id, expiry) in due {
+    due_erasures.sort_by_key(|(_, expiry)| expiry.kind);
+    for (id, expiry) in due_erasures {
         if expiry.depends_on.iter().all(|poll| erased_ids.contains(poll)) {
             erased_ids.insert(id.clone());
             plan.to_erase.push((expiry.kind, id));
@@ -225,30 +225,35 @@ pub(crate) struct ScheduledErasure {
 
 /// The announced erasures of the caller's community, the earliest first.
 pub(crate) fn list_upcoming_erasures(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Vec<ScheduledErasure>> {
-    let mut upcoming: Vec<ScheduledErasure> = Vec::new();
+    let mut upcoming_erasures: Vec<ScheduledErasure> = Vec::new();
     if erasure::find_hold(ctx.conn, access.community())?.is_some() {
-        return Ok(upcoming);
+        return Ok(upcoming_erasures);
     }
     for row in erasure::list(ctx.conn, access.community())?.into_iter().filter(|row| row.done_at.is_none()) {
         let kind = row.kind;
-        if let Some(existing) = upcoming.iter_mut().find(|entry| entry.kind == kind && kind != Kind::Poll) {
-            existing.count = existing.count.saturating_add(1);
+        if let Some(existing_entry) = upcoming_erasures.iter_mut().find(|entry| entry.kind == kind && kind != Kind::Poll) {
+            existing_entry.count = existing_entry.count.saturating_add(1);
         } else {
             let poll = poll::by_id(ctx.conn, &row.subject)?.map(|poll| (poll.id, poll.title));
-            upcoming.push(ScheduledErasure { kind, poll, count: 1, due_at: row.due_at });
+            upcoming_erasures.push(ScheduledErasure { kind, poll, count: 1, due_at: row.due_at });
         }
     }
     if let (count, Some(due_at)) =
         task::expiring_claim_backlog(ctx.conn, access.community(), add_days(ctx.now, ERASURE_NOTICE_DAYS))?
     {
-        upcoming.push(ScheduledErasure { kind: Kind::Claim, poll: None, count, due_at });
+        upcoming_erasures.push(ScheduledErasure { kind: Kind::Claim, poll: None, count, due_at });
     }
-    let expiring = issue::list_expiring(ctx.conn, access.community(), add_days(ctx.now, ERASURE_NOTICE_DAYS))?;
-    if let Some(&(_, due_at)) = expiring.first() {
-        upcoming.push(ScheduledErasure { kind: Kind::Issue, poll: None, count: i64::try_from(expiring.len())?, due_at });
+    let expiring_issues = issue::list_expiring(ctx.conn, access.community(), add_days(ctx.now, ERASURE_NOTICE_DAYS))?;
+    if let Some(&(_, due_at)) = expiring_issues.first() {
+        upcoming_erasures.push(ScheduledErasure {
+            kind: Kind::Issue,
+            poll: None,
+            count: i64::try_from(expiring_issues.len())?,
+            due_at,
+        });
     }
-    upcoming.sort_by_key(|entry| entry.due_at);
-    Ok(upcoming)
+    upcoming_erasures.sort_by_key(|entry| entry.due_at);
+    Ok(upcoming_erasures)
 }
 
 /// The reason and start time of the community's hold on erasure, if there is one.
@@ -264,7 +269,7 @@ pub(crate) fn place_hold(ctx: &mut Context<'_>, access: &CommunityAccess, reason
     if community::by_id(ctx.conn, id)?.is_some_and(|row| row.rehearsal_of.is_some()) {
         return Err(Refusal::RehearsalNotHeld.into());
     }
-    let placed_at = erasure::find_hold(ctx.conn, id)?.map_or(ctx.now, |earlier| earlier.placed_at);
+    let placed_at = erasure::find_hold(ctx.conn, id)?.map_or(ctx.now, |earlier_hold| earlier_hold.placed_at);
     erasure::remove_hold(ctx.conn, id)?;
     let reason = ctx.vault.seal(ctx.rng, StorageLocation(HOLD_REASON_COLUMN, id), reason.as_bytes())?;
     erasure::add_hold(ctx.conn, &LegalHold { id: id.to_owned(), reason, placed_at })?;

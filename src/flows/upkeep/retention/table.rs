@@ -339,7 +339,7 @@ mod tests {
     #[test]
     fn the_security_notes_have_this_table_in_both_languages() {
         let page = include_str!("../../../../.github/SECURITY.md");
-        for (language, head) in
+        for (language, header_row) in
             ["| 内容 | 为什么 | 给谁看 | 到什么时候 |", "| what | why | who sees it | until |"].into_iter().enumerate()
         {
             let cells = |kind: &DataKind| {
@@ -351,10 +351,10 @@ mod tests {
                 ]
                 .join(" | ")
             };
-            let expected: Vec<String> = DATA_KINDS.iter().map(cells).collect();
-            let rows = page.lines().skip_while(|line| *line != head).skip(2).take_while(|line| line.starts_with('|'));
+            let expected_rows: Vec<String> = DATA_KINDS.iter().map(cells).collect();
+            let rows = page.lines().skip_while(|line| *line != header_row).skip(2).take_while(|line| line.starts_with('|'));
             let actual: Vec<&str> = rows.map(|row| row.trim_start_matches("| ").split(" <!-- test: ").next().unwrap()).collect();
-            assert_eq!(actual, expected);
+            assert_eq!(actual, expected_rows);
         }
     }
 }

@@ -189,10 +189,10 @@ fn list_final_shares(call: Call, path: PathParams<EntryPath>, query: QueryParams
         (status = 206, description = "The requested range", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
         headers(("ETag" = String)))))]
 async fn download_entry_annex(call: Call, path: PathParams<EntryAnnexPath>) -> Answer {
-    let pending = call.query_anonymous_value(move |ctx| {
+    let annex_future = call.query_anonymous_value(move |ctx| {
         let community = communities::load_public(ctx, &path.community)?;
         Ok(board::find_annex(ctx, &community.id, &path.entry, &path.sha256)?)
     });
-    let (title, file) = pending.await?;
+    let (title, file) = annex_future.await?;
     send_annex(&call, &title, file).await
 }

@@ -142,8 +142,8 @@ pub(super) struct LastAccounts {
 
 impl LastAccounts {
     pub(super) fn find(ctx: &mut Context<'_>, community: &str) -> Result<Option<Self>, Error> {
-        let last = board::find_last_accounts(ctx, community)?;
-        Ok(last.map(|(entry, (period, accounts))| Self { entry, period: period.into(), accounts: accounts.into() }))
+        let last_accounts = board::find_last_accounts(ctx, community)?;
+        Ok(last_accounts.map(|(entry, (period, accounts))| Self { entry, period: period.into(), accounts: accounts.into() }))
     }
 }
 

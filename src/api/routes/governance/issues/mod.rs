@@ -42,6 +42,7 @@ struct PublicIssue {
     /// The id of the named list, if the issue is an objection to one.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     list: Option<String>,
+    /// When the issue was raised.
     #[schema(format = DateTime)]
     at: String,
     /// `new` until the staff accept the issue. An objection to a list is unresolved until it is `closed`.
@@ -65,6 +66,7 @@ struct PublicIssue {
 /// A public progress report or the final answer.
 #[derive(Serialize, ToSchema)]
 struct IssueReply {
+    /// When the reply was recorded.
     #[schema(format = DateTime)]
     at: String,
     party: Party,
@@ -139,6 +141,7 @@ fn build_issue_page<T>(
     fetch_limit: i64,
     to_view: impl FnMut(IssueProgress) -> T,
 ) -> Result<Page<T>, Error> {
-    let loaded: Vec<IssueProgress> = rows.into_iter().map(|row| issues::load_progress(ctx, row)).collect::<Result<_, _>>()?;
-    Ok(Page::new(loaded, fetch_limit, |issue| [issue.row.number.to_string()], to_view))
+    let issues_with_progress: Vec<IssueProgress> =
+        rows.into_iter().map(|row| issues::load_progress(ctx, row)).collect::<Result<_, _>>()?;
+    Ok(Page::new(issues_with_progress, fetch_limit, |issue| [issue.row.number.to_string()], to_view))
 }

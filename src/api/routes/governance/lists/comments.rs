@@ -22,6 +22,7 @@ pub(super) struct ListComment {
     paragraph: Option<i64>,
     /// The staff and the author get the original text. Everybody else gets the published text.
     text: String,
+    /// When the comment was made.
     #[schema(format = DateTime)]
     at: String,
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
@@ -37,6 +38,7 @@ struct ListCommentAnswer {
     reason: Option<String>,
     /// The published text of the comment.
     text: String,
+    /// When the comment was answered.
     #[schema(format = DateTime)]
     at: String,
 }
@@ -98,13 +100,13 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/comments",
     tag = "lists", params(ListPath), responses((status = 200, description = "The comments", body = ListComments)))]
 async fn list_comments(call: Call, path: PathParams<ListPath>) -> Answer {
-    let pending = call.write_signed_in_value(move |ctx, caller| {
+    let reply_future = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
         let list = lists::load_for_staff(ctx, &access, &path.list)?;
         let comments = comments::load_and_log_access(ctx, &access, &list)?;
         reply::json(200, &ListComments { received: comments.len(), items: convert_all(comments) })
     });
-    Ok(reply::send(pending.await?))
+    Ok(reply::send(reply_future.await?))
 }
 
 /// Answer a comment, and publish the comment with its answer.
@@ -129,7 +131,7 @@ fn answer_comment(call: Call, path: PathParams<CommentPath>, body: Body<NewListC
 fn list_public_comments(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let list = lists::load_public(ctx, &path.community, &path.list)?;
-        let (received, comments) = comments::list_published(ctx, &list)?;
-        reply::json(200, &ListComments { received, items: convert_all(comments) })
+        let (received_count, comments) = comments::list_published(ctx, &list)?;
+        reply::json(200, &ListComments { received: received_count, items: convert_all(comments) })
     })
 }

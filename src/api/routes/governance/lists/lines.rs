@@ -125,8 +125,8 @@ struct ListHousehold {
 
 impl From<Household> for ListHousehold {
     fn from(Household { key, units, masked_name, area, has_phone, answered }: Household) -> Self {
-        let first = units.first().cloned().map(|unit| (unit.building, unit.stair, unit.room));
-        let (building, stair, room) = first.unwrap_or_default();
+        let first_unit = units.first().cloned().map(|unit| (unit.building, unit.stair, unit.room));
+        let (building, stair, room) = first_unit.unwrap_or_default();
         let (way, at) = answered.map(|(way, at)| (way, to_rfc3339(at))).unzip();
         let (units, answered) = (convert_all(units), answered.is_some());
         Self { voter: key, building, stair, room, units, name: masked_name, area, has_phone, answered, way, at }
@@ -142,7 +142,7 @@ struct ListHouseholds {
     items: Vec<ListHousehold>,
 }
 
-/// The result of entering a line.
+/// The result of recording an owner's response to a list.
 #[derive(Serialize, ToSchema)]
 #[schema(as = EnteredListLine)]
 struct LineEntryResult {
@@ -288,10 +288,10 @@ fn enter_line(call: Call, path: PathParams<ListPath>, body: Body<NewListLine>) -
         let list = lists::lock_for_staff(ctx, &access, &path.list)?;
         let line = body.read()?;
         let is_correction = line.corrects;
-        let (voter, new) = line.parse(ctx.now)?;
-        let id = new.id.clone();
+        let (voter, new_line) = line.parse(ctx.now)?;
+        let id = new_line.id.clone();
         let LineEntryOutcome { counts, is_owner_notified, household } =
-            entry::enter_line(ctx, &access, &list, &voter, new, is_correction)?;
+            entry::enter_line(ctx, &access, &list, &voter, new_line, is_correction)?;
         reply::json(200, &LineEntryResult { id, counts, told: is_owner_notified, household: household.into() })
     })
 }
@@ -302,12 +302,12 @@ fn enter_line(call: Call, path: PathParams<ListPath>, body: Body<NewListLine>) -
 #[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/lines",
     tag = "lists", params(ListPath), responses((status = 200, description = "The lines", body = ListLines)))]
 async fn list_lines(call: Call, path: PathParams<ListPath>) -> Answer {
-    let pending = call.write_signed_in_value(move |ctx, caller| {
+    let reply_future = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
         let list = lists::load_for_staff(ctx, &access, &path.list)?;
         reply::json(200, &ListLines { items: convert_all(lines::load_and_log_access(ctx, &access, &list)?) })
     });
-    Ok(reply::send(pending.await?))
+    Ok(reply::send(reply_future.await?))
 }
 
 /// Upload a scan of a signed sheet or of a proxy's mandate.
@@ -351,11 +351,11 @@ fn list_scans(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     tag = "lists", params(ScanPath),
     responses((status = 200, description = "The file", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")))))]
 async fn download_scan(call: Call, path: PathParams<ScanPath>) -> Answer {
-    let pending = call.write_signed_in_value(move |ctx, caller| {
+    let scan_future = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
         let list = lists::load_for_staff(ctx, &access, &path.list)?;
         Ok(scans::load_and_log_access(ctx, &access, &list, &path.scan)?)
     });
-    let (file, bytes) = pending.await?;
+    let (file, bytes) = scan_future.await?;
     Ok(reply::file(file.media.as_str(), &format!("scan.{}", file.media.extension()), &bytes))
 }

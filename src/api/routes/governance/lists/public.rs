@@ -69,6 +69,7 @@ struct MyResponse {
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     comment: Option<ListRemark>,
     way: Way,
+    /// When the owner signed.
     #[schema(format = DateTime)]
     at: String,
     withdrawn: bool,
@@ -121,9 +122,9 @@ fn show_public_list(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
         (status = 206, description = "The requested range", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
         headers(("ETag" = String)))))]
 async fn download_list_annex(call: Call, path: PathParams<ListAnnexPath>) -> Answer {
-    let pending =
+    let annex_future =
         call.query_anonymous_value(move |ctx| Ok(lists::find_public_annex(ctx, &path.community, &path.list, &path.sha256)?));
-    let (title, file) = pending.await?;
+    let (title, file) = annex_future.await?;
     send_annex(&call, &title, file).await
 }
 

@@ -114,13 +114,16 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/shares",
     tag = "lists", params(ListPath), responses((status = 200, description = "The flats", body = CostShareForm)))]
 async fn show_list_shares(call: Call, path: PathParams<ListPath>) -> Answer {
-    let pending = call.write_signed_in_value(move |ctx, caller| {
+    let form_future = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
         let list = lists::load_for_staff(ctx, &access, &path.list)?;
-        let published = shares::find_summary(ctx, &list)?.map(PublicListShares::from);
-        Ok(CostShareForm { published, flats: convert_all(shares::load_flats_and_log_access(ctx, &access, &list)?) })
+        let published_shares = shares::find_summary(ctx, &list)?.map(PublicListShares::from);
+        Ok(CostShareForm {
+            published: published_shares,
+            flats: convert_all(shares::load_flats_and_log_access(ctx, &access, &list)?),
+        })
     });
-    let plan = pending.await?;
+    let plan = form_future.await?;
     call.to_response(reply::json(200, &plan))
 }
 

@@ -64,11 +64,11 @@ fn render_sheet(ctx: &mut Context<'_>, service: &Service, access: &CommunityAcce
 async fn print_list_sheet(call: Call, path: PathParams<ListSheetPath>) -> Answer {
     let right = if matches!(path.sheet, ListSheetName::Table) { Right::SeeLines } else { Right::See };
     let service = call.shared_service();
-    let pending = call.write_signed_in_value(move |ctx, caller| {
+    let html_future = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, right)?;
         render_sheet(ctx, &service, &access, &path)
     });
-    let html = pending.await?;
+    let html = html_future.await?;
     call.to_response(Ok(reply::page(&html)))
 }
 
@@ -81,11 +81,11 @@ async fn print_list_sheet(call: Call, path: PathParams<ListSheetPath>) -> Answer
         content_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet")))]
 async fn export_list_table(call: Call, path: PathParams<ListPath>) -> Answer {
     let service = call.shared_service();
-    let pending = call.write_signed_in_value(move |ctx, caller| {
+    let workbook_future = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
         let list = lists::load_for_staff(ctx, &access, &path.list)?;
         let data = load_table_and_log_access(ctx, &access, &list)?;
         Ok(ListSheets::new(ctx, &service, &list)?.build_workbook(&data).map_err(write_error)?)
     });
-    Ok(reply::file(XLSX_MEDIA_TYPE, "table.xlsx", &pending.await?))
+    Ok(reply::file(XLSX_MEDIA_TYPE, "table.xlsx", &workbook_future.await?))
 }

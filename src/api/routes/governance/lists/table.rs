@@ -51,7 +51,7 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Returns the table and its digest, and records the access in the audit log.
 async fn load_table_and_log_access(call: &Call, path: PathParams<ListPath>) -> Result<(FinalTable, String), Problem> {
-    let pending = call.write_signed_in_value(move |ctx, caller| {
+    let table_future = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
         let list = lists::load_for_staff(ctx, &access, &path.list)?;
         Ok((
@@ -59,7 +59,7 @@ async fn load_table_and_log_access(call: &Call, path: PathParams<ListPath>) -> R
             list.figures.digest.map(|digest| digest.to_string()).unwrap_or_default(),
         ))
     });
-    pending.await
+    table_future.await
 }
 
 /// Read the table of a closed list.

@@ -299,11 +299,11 @@ async fn add_meeting_scan(call: Call, path: PathParams<MeetingPath>, payload: Pa
     tag = "meetings", params(MeetingScanPath),
     responses((status = 200, description = "The file", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")))))]
 async fn download_meeting_scan(call: Call, path: PathParams<MeetingScanPath>) -> Answer {
-    let pending = call.write_signed_in_value(move |ctx, caller| {
+    let scan_future = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
         Ok(minutes::load_scan_and_log_access(ctx, &access, &path.meeting, &path.file)?)
     });
-    let (file, bytes) = pending.await?;
+    let (file, bytes) = scan_future.await?;
     Ok(reply::file(file.media.as_str(), &format!("minutes.{}", file.media.extension()), &bytes))
 }
 

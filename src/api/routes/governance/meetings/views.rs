@@ -169,8 +169,8 @@ impl MeetingAttendance {
             reaches_limit: absence.reaches(limit.value),
         };
         let [notice_days, demand_days] = [Duty::PostAgenda, Duty::DemandedMeeting].map(|duty| {
-            let due = law_and_date.law.due(duty, law_and_date.today);
-            due.and_then(|due| due.until(law_and_date.today).ok()).map_or(0, |span| span.abs().get_days())
+            let due_day = law_and_date.law.due(duty, law_and_date.today);
+            due_day.and_then(|due_day| due_day.until(law_and_date.today).ok()).map_or(0, |span| span.abs().get_days())
         });
         Self {
             term_has_ended,

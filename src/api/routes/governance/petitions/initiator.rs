@@ -122,7 +122,9 @@ async fn create_initiator_pass(call: Call, path: PathParams<CommunityPath>, body
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let InitiatorProof { phone, challenge, code } = body.read()?;
         match initiator::verify_phone(ctx, &path.community, &phone, (&challenge, &code))? {
-            Ok(proven) => Ok(Ok(reply::json(201, &PetitionPass::from(proven.write_pass(ctx, &path.community)?))?)),
+            Ok(proven_initiator) => {
+                Ok(Ok(reply::json(201, &PetitionPass::from(proven_initiator.write_pass(ctx, &path.community)?))?))
+            }
             Err(refusal) => Ok(Err(refusal)),
         }
     })

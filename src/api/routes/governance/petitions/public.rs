@@ -141,21 +141,22 @@ struct LatestSignatureAction {
     area: u64,
     /// How it was collected. `phone` means that the owner sent it; otherwise the initiator entered it.
     way: Way,
+    /// When the owner signed or withdrew.
     #[schema(format = DateTime)]
     at: String,
 }
 
 impl SignatureStatus {
     fn load(ctx: &mut Context<'_>, petition: &Petition, signer: &Signer) -> Result<Self> {
-        let last = signing::find_own_line(ctx, petition, signer)?;
-        let signed = last.as_ref().is_some_and(signatures::is_signature);
-        let line = last.map(|line| LatestSignatureAction {
+        let last_line = signing::find_own_line(ctx, petition, signer)?;
+        let has_signed = last_line.as_ref().is_some_and(signatures::is_signature);
+        let line = last_line.map(|line| LatestSignatureAction {
             units: convert_all(line.content.units),
             area: line.content.area,
             way: line.content.way,
             at: to_rfc3339(line.row.signed_at),
         });
-        Ok(Self { signed, line })
+        Ok(Self { signed: has_signed, line })
     }
 }
 
@@ -182,13 +183,15 @@ pub(super) fn routes(router: &mut Router) {
 fn list_public_petitions(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let law = law::of_community(&communities::load_public(ctx, &path.community)?)?;
-        let entitled = rolls::latest(ctx, &path.community)?.map(|version| version.total()).transpose()?;
-        let to_requirement =
-            |&kind: &PetitionKind| PetitionRequirement { kind, threshold: PetitionThreshold::new(kind.threshold(law), entitled) };
+        let entitled_totals = rolls::latest(ctx, &path.community)?.map(|version| version.total()).transpose()?;
+        let to_requirement = |&kind: &PetitionKind| PetitionRequirement {
+            kind,
+            threshold: PetitionThreshold::new(kind.threshold(law), entitled_totals),
+        };
         let kinds = PetitionKind::ALL.iter().map(to_requirement).collect();
         let public_petitions = petitions::list_public(ctx, &path.community)?;
         let items = PetitionView::list(ctx, &public_petitions, ViewerRole::Anybody)?;
-        reply::json(200, &PublicPetitions { items, kinds, has_roll: entitled.is_some(), open_days: opening::OPEN_DAYS })
+        reply::json(200, &PublicPetitions { items, kinds, has_roll: entitled_totals.is_some(), open_days: opening::OPEN_DAYS })
     })
 }
 
@@ -218,10 +221,10 @@ async fn open_petition(call: Call, path: PathParams<CommunityPath>, body: Body<P
     call.check_attempt_limit()?;
     let submitter = call.count_submission(Submission::Petition);
     call.write_anonymous(body.raw_bytes(), move |ctx| {
-        let PetitionRequest { kind, text, entitled, owner, challenge, code } = body.read()?;
-        let entitled = entitled.map(|DeclaredOwnerTotals { people, area }| Weight { people, area });
-        let new = NewPetition { kind: fields::parse_enum("kind", &kind)?, text, entitled };
-        match opening::open_petition(ctx, &path.community, (&owner.into(), submitter), (&challenge, &code), &new)? {
+        let PetitionRequest { kind, text, entitled: entitled_totals, owner, challenge, code } = body.read()?;
+        let entitled_totals = entitled_totals.map(|DeclaredOwnerTotals { people, area }| Weight { people, area });
+        let new_petition = NewPetition { kind: fields::parse_enum("kind", &kind)?, text, entitled: entitled_totals };
+        match opening::open_petition(ctx, &path.community, (&owner.into(), submitter), (&challenge, &code), &new_petition)? {
             Ok((petition, initiator)) => {
                 let pass = initiator.write_long_lived_pass(ctx, &path.community)?.into();
                 Ok(Ok(reply::json(201, &OpenedPetition { id: petition.row.id, pass })?))
@@ -320,12 +323,12 @@ fn show_own_signature(call: Call, path: PathParams<PetitionPath>) -> PendingAnsw
     responses((status = 200, description = "The status of the owner's signature", body = SignatureStatus)))]
 async fn sign_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
     let pass = call.secret();
-    let signed = call.write_anonymous_value(move |ctx| {
+    let signing_future = call.write_anonymous_value(move |ctx| {
         let (mut petition, signer) = load_for_signer(ctx, &path, &pass)?;
         signing::sign_petition(ctx, &mut petition, &signer)?;
         reply::json(200, &SignatureStatus::load(ctx, &petition, &signer)?)
     });
-    Ok(reply::send(signed.await?))
+    Ok(reply::send(signing_future.await?))
 }
 
 /// Withdraw your signature.

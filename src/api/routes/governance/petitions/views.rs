@@ -61,14 +61,14 @@ pub(super) struct PetitionThreshold {
 }
 
 impl PetitionThreshold {
-    pub(super) fn new(rule: &Ruled<Threshold>, entitled: Option<Weight>) -> Self {
+    pub(super) fn new(rule: &Ruled<Threshold>, entitled_weight: Option<Weight>) -> Self {
         let citation = Citation::new(rule);
         match rule.value {
             Threshold::Owners { owners } => {
                 Self { percent: None, of: Measure::People, people: Some(owners.into()), area: None, citation }
             }
             Threshold::Share { percent, of } => {
-                let (people, area) = entitled.map(|all| rule.value.needed((all.people, all.area))).unzip();
+                let (people, area) = entitled_weight.map(|totals| rule.value.needed((totals.people, totals.area))).unzip();
                 Self { percent: Some(percent), of, people, area: area.flatten(), citation }
             }
         }
@@ -129,12 +129,12 @@ pub(super) struct PetitionView {
 
 impl PetitionView {
     pub(super) fn new(ctx: &mut Context<'_>, petition: &Petition, viewer: ViewerRole) -> Result<Self> {
-        let (Petition { row, list }, law, entitled) = (petition, petition.law()?, petition.entitled());
+        let (Petition { row, list }, law, entitled_weight) = (petition, petition.law()?, petition.entitled());
         let sum = signatures::count_signers(ctx, petition)?;
-        let signed = (viewer != ViewerRole::Anybody || row.handed_in_at.is_some()).then_some(sum);
+        let signed_weight = (viewer != ViewerRole::Anybody || row.handed_in_at.is_some()).then_some(sum);
         let area_is_rounded = viewer == ViewerRole::Anybody;
-        let area = if area_is_rounded { round_area(sum.area, entitled.area) } else { sum.area };
-        let due = petition.find_due_day(ctx)?.zip(law.duty(row.kind.duty()));
+        let area = if area_is_rounded { round_area(sum.area, entitled_weight.area) } else { sum.area };
+        let deadline = petition.find_due_day(ctx)?.zip(law.duty(row.kind.duty()));
         Ok(Self {
             id: row.id.clone(),
             kind: row.kind,
@@ -143,14 +143,14 @@ impl PetitionView {
             opened_at: to_rfc3339(list.row.created_at),
             closes_at: to_rfc3339(list.row.closes_at.unwrap_or(list.row.created_at)),
             has_roll: petition.has_roll(),
-            entitled: entitled.into(),
-            threshold: PetitionThreshold::new(row.kind.threshold(law), Some(entitled)),
-            signers: (petition.has_roll() || signed.is_some()).then_some(sum.people),
-            signed: signed.map(|signed| Weight { area, ..signed }.into()),
+            entitled: entitled_weight.into(),
+            threshold: PetitionThreshold::new(row.kind.threshold(law), Some(entitled_weight)),
+            signers: (petition.has_roll() || signed_weight.is_some()).then_some(sum.people),
+            signed: signed_weight.map(|signed_weight| Weight { area, ..signed_weight }.into()),
             area_is_rounded,
-            reached: signed.map(|signed| petition.reaches_threshold(signed, entitled)).transpose()?,
+            reached: signed_weight.map(|signed_weight| petition.reaches_threshold(signed_weight, entitled_weight)).transpose()?,
             handed_in_at: row.handed_in_at.map(to_rfc3339),
-            due: due.map(|(day, rule)| DueDay::new(day, rule)),
+            due: deadline.map(|(day, rule)| DueDay::new(day, rule)),
             digest: list.figures.digest.map(|digest| digest.to_string()),
             tells_owner: initiator::can_notify_owners(ctx, petition)?,
         })
@@ -171,6 +171,7 @@ struct PetitionSignature {
     /// The area in 0.01 m².
     area: u64,
     way: Way,
+    /// When the owner signed.
     #[schema(format = DateTime)]
     at: String,
     /// Whether the initiator may remove this signature.

@@ -232,10 +232,10 @@ fn list_terms(call: Call, path: PathParams<CommunityPath>, page: QueryParams<Pag
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeTerm)?;
         let (limit, [before]) = (page.fetch_limit()?, page.after_key()?);
-        let current = committee::find_current(ctx, access.community())?.map(|stored_term| stored_term.number);
+        let current_number = committee::find_current(ctx, access.community())?.map(|stored_term| stored_term.number);
         let mut views = Vec::new();
         for stored_term in committee::list_terms(ctx, access.community(), parse_cursor_key(&before, i64::MAX)?, limit)? {
-            views.push(Term::load(ctx, &stored_term, current == Some(stored_term.number))?);
+            views.push(Term::load(ctx, &stored_term, current_number == Some(stored_term.number))?);
         }
         reply::json(200, &Page::new(views, limit, |term| [term.number().to_string()], |term| term))
     })
@@ -253,9 +253,9 @@ fn create_term(call: Call, path: PathParams<CommunityPath>, body: Body<NewTerm>)
         let access = access::authorize(ctx, caller, &path.community, Right::KeepTerm)?;
         let NewTerm { starts_on, ends_on, seats, members, alternates } = body.read()?;
         let (starts_on, ends_on) = (parse_day("starts_on", &starts_on)?, parse_day("ends_on", &ends_on)?);
-        let new =
+        let new_term =
             terms::NewTerm { starts_on, ends_on, seats, members: convert_all(members), alternates: convert_all(alternates) };
-        let stored_term = terms::create_term(ctx, &access, &new)?;
+        let stored_term = terms::create_term(ctx, &access, &new_term)?;
         respond_with_term(ctx, 201, &stored_term)
     })
 }
@@ -304,8 +304,8 @@ fn update_member(call: Call, path: PathParams<MemberPath>, body: Body<TermMember
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let (access, mut stored_term) = lock_term(ctx, caller, &path.community, &path.term)?;
         let TermMemberUpdate { name, unit, account } = body.read()?;
-        let new = NewMember::from(NewTermMember { name, unit, office: None });
-        terms::update_member(ctx, &access, &mut stored_term, (&path.member, account.as_deref()), &new)?;
+        let new_member = NewMember::from(NewTermMember { name, unit, office: None });
+        terms::update_member(ctx, &access, &mut stored_term, (&path.member, account.as_deref()), &new_member)?;
         respond_with_term(ctx, 200, &stored_term)
     })
 }
@@ -342,7 +342,8 @@ fn withdraw_event(call: Call, path: PathParams<EventPath>) -> PendingAnswer {
 /// Create an invitation link for a committee member or a caretaker (a temporary chair).
 ///
 /// The director's link grants the role `chair`; the other members' links grant `member`. These links stay valid after the
-/// hand-over. A caretaker becomes chair, and can be invited only while `outlook.needs_caretaker` is true.
+/// outgoing committee has handed its roles over to the new committee or the caretaker. A caretaker becomes chair, and can be
+/// invited only while `outlook.needs_caretaker` is true.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/terms/{term}/invitations",
     tag = "terms", params(TermPath), request_body = NewTermInvitation,
     responses((status = 201, description = "The link", body = TermInvitation)))]
@@ -381,12 +382,12 @@ fn begin_poll(call: Call, path: PathParams<TermPath>, body: Body<NewTermPoll, LA
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
         let stored_term = committee::lock_term(ctx, &access, &path.term)?;
         let NewTermPoll { purpose, recalls } = body.read()?;
-        let next = match purpose {
+        let poll_request = match purpose {
             PollPurpose::Recall => CommitteePollRequest::Recall(convert_all(recalls)),
             PollPurpose::ByElection => CommitteePollRequest::ByElection,
             PollPurpose::Renewal => CommitteePollRequest::Renewal,
         };
-        let poll = terms::create_poll_draft(ctx, &access, &stored_term, next)?;
+        let poll = terms::create_poll_draft(ctx, &access, &stored_term, poll_request)?;
         let location = format!("/api/v1/communities/{}/polls/{}", path.community, poll.row.id);
         Ok(reply::with_header(poll_reply(201, &poll)?, "Location", location))
     })

@@ -165,16 +165,17 @@ impl TermMember {
 impl TermOutlook {
     fn load(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<Self, Error> {
         let (law, today) = committee::load_law_and_today(ctx, &stored_term.community)?;
-        let duties = terms::list_duties(ctx, stored_term)?.into_iter().filter_map(|open| {
-            let (due, citation) = (law.due(open.duty, open.since)?.to_string(), Citation::new(law.duty(open.duty)?));
-            Some(TermDuty { duty: open.duty, due, event: open.event, member: open.member, citation })
+        let duties = terms::list_duties(ctx, stored_term)?.into_iter().filter_map(|open_duty| {
+            let (due, citation) =
+                (law.due(open_duty.duty, open_duty.since)?.to_string(), Citation::new(law.duty(open_duty.duty)?));
+            Some(TermDuty { duty: open_duty.duty, due, event: open_duty.event, member: open_duty.member, citation })
         });
         let to_poll = |RunningPoll { id, title, purpose, recalled, .. }| TermPoll { id, title, purpose, recalled };
         Ok(Self {
             today: today.to_string(),
             duties: duties.collect(),
             vacancies: stored_term.term.count_vacancies(),
-            tied_poll: stored_term.term.tied_seats.as_ref().map(|tied| tied.poll.clone()),
+            tied_poll: stored_term.term.tied_seats.as_ref().map(|tied_seats| tied_seats.poll.clone()),
             next_alternate: stored_term.term.next_alternate().map(|member| member.id.clone()),
             polls: committee::list_running_polls(ctx, stored_term)?.into_iter().map(to_poll).collect(),
             leaving: committee::list_leaving_staff(ctx, stored_term)?
