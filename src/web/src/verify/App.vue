@@ -14,7 +14,7 @@ import ReportScreen from './parts/ReportScreen.vue';
 import RevealPart from './parts/RevealPart.vue';
 import VersionLine from './parts/VersionLine.vue';
 import { useSession } from './session.ts';
-import { W } from './words.ts';
+import { fileLabel, W } from './words.ts';
 import { isSingleFile } from './work/start.ts';
 
 const { state, opened, held, reveal, revealed, holds, open, keep, begin, showReveal, stop, again } = useSession();
@@ -78,7 +78,7 @@ function aloud(): string {
       <section v-else-if="state.step === 'fetching' || state.step === 'working'" class="card narrow">
         <h2><label for="progress">{{ say(state.step === 'fetching' ? W.fetching : W.working) }} {{ percent }}%</label></h2>
         <progress id="progress" max="100" :value="percent"></progress>
-        <p class="soft">{{ say(W.fileNamed(state.file)) }}</p>
+        <p class="soft">{{ say(fileLabel(state.file)) }}</p>
         <p v-if="state.progress.ballots > 0">{{ state.progress.ballots }} {{ say(W.ballots) }}</p>
         <p v-if="state.step === 'working' && state.timeLeft">{{ say(state.timeLeft) }}</p>
         <p>{{ say(W.local) }}</p>

@@ -47,7 +47,6 @@ export const W = {
   lookupNotRelied: said('但这份档案有检查没有通过，不能采信。', 'But not every check of this record passed: do not rely on it.'),
   facts: said('这是哪次表决', 'About this vote'),
   file: said('档案的文件名', 'File name'),
-  fileNamed: (name: string) => said(`档案的文件名 ${name}`, `File: ${name}`),
   election: said('表决', 'Vote'),
   id: said('编号', 'Id'),
   fingerprint: said('选举校验码', 'Fingerprint'),
@@ -199,6 +198,7 @@ export const W = {
 
 /** How an item is called before its title. */
 export const itemNumber = (number: number): Said => said(`第 ${number} 项  `, `Item ${number}: `);
+export const fileLabel = (name: string): Said => said(`档案的文件名 ${name}`, `File: ${name}`);
 
 /** Answers of a matter have names for machines. */
 const NAMES: Readonly<Record<string, Said>> = { favour: W.favour, against: W.against, abstain: W.abstain };

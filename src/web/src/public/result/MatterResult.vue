@@ -6,7 +6,7 @@ import { say } from '../../base/lang.ts';
 import OutcomeTag from './OutcomeTag.vue';
 import type { Matter } from './shape.ts';
 import { meaningOf, outcomeOf } from './verdict.ts';
-import { answerName, W } from './words.ts';
+import { answerName, legendLabel, W } from './words.ts';
 
 const { item } = defineProps<{ item: Matter; number: number }>();
 const SIDES = ['people', 'area'] as const;
@@ -35,8 +35,8 @@ const width = (part: number, all: number): string => `${all > 0 ? (100 * part) /
       <b><span class="unseen">{{ say(W.favour) }}</span>{{ shortPercent(favour[side], whole[side]) }}</b>
     </p>
     <p>
-      <span v-for="{ name, both } in item.options" :key="name" class="legend"><b :class="name" />{{ say(W.legend(answerName(name), people(both.people))) }}</span>
-      <span v-if="unanswered > 0" class="legend"><b class="unanswered" />{{ say(W.legend(W.unanswered, people(unanswered))) }}</span>
+      <span v-for="{ name, both } in item.options" :key="name" class="legend"><b :class="name" />{{ say(legendLabel(answerName(name), people(both.people))) }}</span>
+      <span v-if="unanswered > 0" class="legend"><b class="unanswered" />{{ say(legendLabel(W.unanswered, people(unanswered))) }}</span>
       <span class="legend">{{ say(isSpecial ? W.threeQuarters : W.half) }}</span>
     </p>
   </section>

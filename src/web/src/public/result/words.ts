@@ -14,7 +14,6 @@ export const W = {
   otherMatters: said('其他事项', 'Proposals'),
   markMeans: said('同意的比例，竖线是通过所需', 'Share in favour; the line marks the majority needed'),
   favour: said('同意', 'in favour'),
-  legend: (answer: Said, votes: Said) => said(`${answer.zh} ${votes.zh}`, `${answer.en}: ${votes.en}`),
   unanswered: said('空白、无效', 'blank or invalid'),
   half: said('须过半', 'needs more than half'),
   threeQuarters: said('须四分之三', 'needs three quarters'),
@@ -77,6 +76,7 @@ const unbroken = (words: Said): Said => ({ ...words, zh: words.zh.replace(/ /g, 
 export const peopleNeeded = (least: number): Said => unbroken(said(`人数（过半要 ${count(least)} 人）`, `People (at least ${count(least)})`));
 export const areaNeeded = (half: number): Said => unbroken(said(`面积（须多于 ${area(half).zh}）`, `Area (over ${area(half).en})`));
 export const otherCandidates = (others: number): Said => said(`看其余 ${others} 位候选人`, `Show ${others} more`);
+export const legendLabel = (answer: Said, votes: Said): Said => said(`${answer.zh} ${votes.zh}`, `${answer.en}: ${votes.en}`);
 export const objectUntil = (end: Said): Said => said(`${end.zh} 前提出`, `until ${end.en}`);
 
 /** Of the lot that decides equal votes. */
