@@ -78,7 +78,7 @@ watch(
     </main>
 
     <footer v-if="estateQuery.value && lang === 'en'" class="remarks"><p>{{ say(W.untranslatedNote) }}</p></footer>
-    <nav v-if="estateQuery.value && isTab" class="tab-bar" :aria-label="say(W.tabs)">
+    <nav v-if="estateQuery.value && isTab" class="tab-bar" :aria-label="say(W.tabsLabel)">
       <a v-for="{ tab, icon } in TABS" :key="tab" :href="linkTo(tab)" :aria-current="tab === place.part ? 'page' : undefined"
         ><AppIcon :icon="icon" />{{ say(TAB_NAMES[tab]) }}</a
       >

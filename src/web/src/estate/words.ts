@@ -10,7 +10,7 @@ export const TAB_NAMES: Readonly<Record<Tab, Said>> = {
 
 export const W = {
   back: said('返回', 'Back'),
-  tabs: said('小区的各个栏目', 'Parts of the estate’s page'),
+  tabsLabel: said('小区的各个栏目', 'Parts of the estate’s page'),
   all: said('全部', 'All'),
   unknownEstate: said('没有找到这个小区', 'There is no such estate'),
   unknownEstateHint: said(

@@ -25,19 +25,19 @@ const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> =>
 <template>
   <h1 class="unseen">{{ say(T.board) }}</h1>
   <PageActions v-if="isInGroup(place.community.value)">
-    <RouterLink class="button main" :to="linkTo('board/new', community)">{{ say(T.write) }}</RouterLink>
+    <RouterLink class="button main" :to="linkTo('board/new', community)">{{ say(T.writeNotice) }}</RouterLink>
   </PageActions>
   <section class="card">
-    <h2>{{ say(T.page) }}</h2>
+    <h2>{{ say(T.estatePage) }}</h2>
     <p>{{ say(isRehearsal ? T.noPage : T.pageHint) }}</p>
     <div v-if="!isRehearsal" class="actions">
-      <PrintButton :path="`/api/v1/communities/${community}/board/poster`" :name="say(T.poster)" />
+      <PrintButton :path="`/api/v1/communities/${community}/board/poster`" :name="say(T.printPoster)" />
       <a class="button" :href="estatePageUrl" target="_blank" rel="noopener">{{ say(T.openPage) }}</a>
       <CopyButton class="button" :text="estatePageUrl">{{ say(T.copyPage) }}</CopyButton>
     </div>
   </section>
   <section class="card">
-    <h2>{{ say(T.posted) }}</h2>
+    <h2>{{ say(T.postedEntries) }}</h2>
     <MoreRows :page="loadPage">
       <template #default="{ rows }">
         <ul class="list">
@@ -52,7 +52,7 @@ const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> =>
           </li>
         </ul>
       </template>
-      <template #none><p class="soft">{{ say(T.none) }}</p></template>
+      <template #none><p class="soft">{{ say(T.noEntries) }}</p></template>
     </MoreRows>
   </section>
 </template>

@@ -44,18 +44,18 @@ const PERIOD_ENDS = ['from', 'until'] as const;
 const estate = usePlace().community;
 const lastAccounts = entryToCorrect ? undefined : defaults.last_accounts;
 const duePeriod = entryToCorrect ? undefined : findDuePeriod(estate.value?.duties ?? []);
-const proposedAccounts = initialAccounts(lastAccounts, duePeriod);
-function proposeAccounts(): void {
-  for (const end of PERIOD_ENDS) if (fields[end] === '') fields[end] = proposedAccounts[end];
-  fields.opening ??= proposedAccounts.opening;
+const defaultAccounts = initialAccounts(lastAccounts, duePeriod);
+function prefillAccountFields(): void {
+  for (const end of PERIOD_ENDS) if (fields[end] === '') fields[end] = defaultAccounts[end];
+  fields.opening ??= defaultAccounts.opening;
 }
 watch(isAccounts, () => {
-  if (isAccounts.value) proposeAccounts();
-  else for (const end of PERIOD_ENDS) if (fields[end] === proposedAccounts[end]) fields[end] = '';
+  if (isAccounts.value) prefillAccountFields();
+  else for (const end of PERIOD_ENDS) if (fields[end] === defaultAccounts[end]) fields[end] = '';
 });
 if (useRoute().query['kind'] === 'accounts') {
   fields.kind = 'accounts';
-  proposeAccounts();
+  prefillAccountFields();
 }
 
 /**
@@ -97,14 +97,14 @@ const post = (): Promise<void> =>
     const entry = await read(request).finally(() => (showsPreview.value = false));
     clear();
     await router.push(linkTo(`board/${entry.id}`, community));
-    tell(T.done);
+    tell(T.entryPosted);
     await loadWork();
   });
 </script>
 
 <template>
   <form class="card entry-form" @submit.prevent="preview">
-    <p v-if="entryToCorrect" class="panel">{{ say(T.correcting(entryToCorrect.number)) }}</p>
+    <p v-if="entryToCorrect" class="panel">{{ say(T.correctionNote(entryToCorrect.number)) }}</p>
     <div v-else class="field">
       <label :for="`${id}-kind`">{{ say(T.kind) }}</label>
       <select :id="`${id}-kind`" v-model="fields.kind" :aria-describedby="`${id}-hint`">
@@ -183,18 +183,18 @@ const post = (): Promise<void> =>
     </div>
     <FormProblem :problem="problem" />
     <div class="actions">
-      <button class="button main">{{ say(T.preview) }}</button>
+      <button class="button main">{{ say(T.previewEntry) }}</button>
       <RouterLink class="button" :to="linkTo('board', community)" @click="clear">{{ say(T.cancel) }}</RouterLink>
     </div>
   </form>
 
-  <DialogFrame v-if="showsPreview" :heading="say(T.preview)" :icon="Stamp" @close="showsPreview = false">
+  <DialogFrame v-if="showsPreview" :heading="say(T.previewEntry)" :icon="Stamp" @close="showsPreview = false">
     <p class="panel warn"><strong>{{ say(T.permanentWarning) }}</strong></p>
     <AnnexLinks :community="community" :annexes="fields.annexes" />
     <NoticeText kind="correction" :parts="parts" />
     <div class="actions">
-      <button type="button" class="button main" :disabled="sending" @click="post">{{ say(T.post) }}</button>
-      <button type="button" class="button" @click="showsPreview = false">{{ say(T.back) }}</button>
+      <button type="button" class="button main" :disabled="sending" @click="post">{{ say(T.postEntry) }}</button>
+      <button type="button" class="button" @click="showsPreview = false">{{ say(T.backToForm) }}</button>
     </div>
   </DialogFrame>
 </template>

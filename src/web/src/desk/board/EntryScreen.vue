@@ -43,11 +43,11 @@ const takeDown = (onlyFiles: boolean): Promise<void> =>
     <p v-if="entry.state === 'files_taken_down'" class="panel">{{ say(T.filesTakenDown) }}</p>
     <section class="card">
       <div class="actions">
-        <PrintButton v-if="entry.content" :path="`/api/v1/communities/${community}/board/${id}/print`" :name="say(T.print)" main />
+        <PrintButton v-if="entry.content" :path="`/api/v1/communities/${community}/board/${id}/print`" :name="say(T.printNotice)" main />
         <a v-if="!place.community.value?.rehearsal_of" class="button" :href="`/e/${community}#/board/${id}`" target="_blank" rel="noopener">{{
           say(T.onPage)
         }}</a>
-        <RouterLink v-if="canEdit && !entry.corrected_by" class="button" :to="linkTo(`board/${id}/correct`, community)">{{ say(T.correct) }}</RouterLink>
+        <RouterLink v-if="canEdit && !entry.corrected_by" class="button" :to="linkTo(`board/${id}/correct`, community)">{{ say(T.postCorrection) }}</RouterLink>
         <button v-if="canEdit && entry.content" type="button" class="button" @click="showsTakeDownDialog = true">{{ say(T.hasPersonalData) }}</button>
       </div>
     </section>

@@ -10,7 +10,7 @@ const button = useTemplateRef<HTMLElement>('button');
 const html = shallowRef<string>();
 const { sending, problem, send } = useForm();
 
-const show = (): Promise<void> =>
+const showSheet = (): Promise<void> =>
   send(async () => {
     html.value = await (await download(path)).text();
   });
@@ -23,7 +23,7 @@ async function close(): Promise<void> {
 </script>
 
 <template>
-  <button ref="button" type="button" class="button" :class="{ main }" :disabled="sending" @click="show">{{ name }}</button>
+  <button ref="button" type="button" class="button" :class="{ main }" :disabled="sending" @click="showSheet">{{ name }}</button>
   <span v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</span>
   <SheetView v-if="html" :html="html" :name="name" @close="close" />
 </template>

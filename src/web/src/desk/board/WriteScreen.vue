@@ -21,7 +21,7 @@ const formQuery = ask(() =>
 </script>
 
 <template>
-  <h1>{{ say(id ? T.correct : T.write) }}</h1>
+  <h1>{{ say(id ? T.postCorrection : T.writeNotice) }}</h1>
   <AskedPart v-slot="{ value: [defaults, entryToCorrect] }" :asked="formQuery">
     <EntryForm :community="community" :defaults="defaults" :entry-to-correct="entryToCorrect" />
   </AskedPart>

@@ -67,14 +67,15 @@ type FieldErrors = Record<string, Said>;
 
 function validateAccounts(fields: Fields, lastAccounts: Defaults['last_accounts'], today: string): FieldErrors {
   const [errors, closing]: [FieldErrors, number | undefined] = [{}, computeClosing(fields)];
-  if (fields.until > today) errors['period/until'] = VALIDATION_ERRORS.notOver;
+  if (fields.until > today) errors['period/until'] = VALIDATION_ERRORS.periodNotOver;
   // Accounts for earlier periods are checked only by the service, because the page has not loaded those periods.
   if (lastAccounts && fields.until > lastAccounts.period.until) {
-    if (fields.from !== addDays(lastAccounts.period.until, 1)) errors['period/from'] = VALIDATION_ERRORS.gap(dayNamed(lastAccounts.period.until));
-    if (fields.opening !== lastAccounts.accounts.closing) errors['accounts/opening'] = VALIDATION_ERRORS.opening(money(lastAccounts.accounts.closing));
+    if (fields.from !== addDays(lastAccounts.period.until, 1))
+      errors['period/from'] = VALIDATION_ERRORS.gapAfterLastPeriod(dayNamed(lastAccounts.period.until));
+    if (fields.opening !== lastAccounts.accounts.closing) errors['accounts/opening'] = VALIDATION_ERRORS.openingMismatch(money(lastAccounts.accounts.closing));
   }
-  if (closing !== undefined && closing < 0) errors['accounts/spent'] = VALIDATION_ERRORS.overspent;
-  else if (closing !== undefined && closing !== fields.closing) errors['accounts/closing'] = VALIDATION_ERRORS.closing(money(closing));
+  if (closing !== undefined && closing < 0) errors['accounts/spent'] = VALIDATION_ERRORS.spendingExceedsFunds;
+  else if (closing !== undefined && closing !== fields.closing) errors['accounts/closing'] = VALIDATION_ERRORS.closingMismatch(money(closing));
   if (fields.annexes.length === 0) errors['annexes'] = VALIDATION_ERRORS.noDetails;
   return errors;
 }
@@ -82,7 +83,7 @@ function validateAccounts(fields: Fields, lastAccounts: Defaults['last_accounts'
 /** Runs those checks of the service that the page can do itself. Errors are keyed by field. `lastAccounts` is the previous period's accounts. */
 export const validateEntry = (fields: Fields, repair: Repair | undefined, lastAccounts: Defaults['last_accounts'], today: string): FieldErrors => ({
   ...(fields.kind === 'accounts' && validateAccounts(fields, lastAccounts, today)),
-  ...(fields.until < fields.from && { 'period/until': VALIDATION_ERRORS.order }),
+  ...(fields.until < fields.from && { 'period/until': VALIDATION_ERRORS.endBeforeStart }),
   ...(repair && (fields.finalSum ?? 0) > repair.voted_sum && { final_sum: T.exceedsApprovedSum }),
 });
 

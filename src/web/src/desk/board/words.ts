@@ -3,18 +3,18 @@ import type { EntryKind } from '../../base/board.ts';
 
 export const T = {
   board: said('公告栏', 'Board'),
-  write: said('发公告', 'Post a notice'),
-  page: said('小区主页和楼道二维码', 'The estate’s page, and its code for the stairs'),
+  writeNotice: said('发公告', 'Post a notice'),
+  estatePage: said('小区主页和楼道二维码', 'The estate’s page, and its code for the stairs'),
   pageHint: said(
     '每个楼道贴一张，长期有效。业主扫码就能看公告和账目、回答意见调查、联名、提问题。',
     'Hang one in each stair; it stays valid. Owners scan it to read notices and accounts, answer surveys, sign petitions and raise issues.',
   ),
   noPage: said('彩排的小区没有主页，这里发的公告只有工作人员看得到。', 'A rehearsal has no page; only the staff see what is posted here.'),
-  poster: said('打印楼道二维码', 'Print the code for the stairs'),
+  printPoster: said('打印楼道二维码', 'Print the code for the stairs'),
   openPage: said('打开小区主页', 'Open the estate’s page'),
   copyPage: said('复制网址', 'Copy its address'),
-  posted: said('已发的公告', 'What is posted'),
-  none: said(
+  postedEntries: said('已发的公告', 'What is posted'),
+  noEntries: said(
     '还没有公告。通知、合同、公共收益的账目、维修的结算，都在这里发。',
     'Nothing yet. Notices, contracts, accounts and the final sums of repairs are posted here.',
   ),
@@ -63,24 +63,24 @@ export const T = {
     '发布后任何人都能打开附件。PDF 按原样公开，包括批注和作者信息；请先下载查看，确认没有身份证号、手机号、银行账号等个人信息。',
     'Once it is posted, anybody can open the files. A PDF is published as it is, with its comments and author: download it first, and see that it has no ID numbers, phone numbers, bank accounts or other personal data.',
   ),
-  correcting: (number: number): Said =>
+  correctionNote: (number: number): Said =>
     said(
       `更正第 ${String(number)} 号公告。原来的公告留在公告栏上，并注明已有更正。`,
       `This corrects no. ${String(number)}, which stays on the board and is marked as corrected.`,
     ),
-  preview: said('看一遍再发布', 'Read it before posting'),
+  previewEntry: said('看一遍再发布', 'Read it before posting'),
   permanentWarning: said(
     '发布后所有人都能看到，不能修改，只能再发一份更正。',
     'Once posted, everybody can read it. It cannot be edited, only corrected by another entry.',
   ),
-  post: said('发布', 'Post it'),
-  back: said('回去修改', 'Go back'),
+  postEntry: said('发布', 'Post it'),
+  backToForm: said('回去修改', 'Go back'),
   cancel: said('取消', 'Cancel'),
-  done: said('已发布到小区主页。请打印、盖章，贴到小区的公告栏。', 'It is on the estate’s page. Print it, stamp it and hang it up.'),
+  entryPosted: said('已发布到小区主页。请打印、盖章，贴到小区的公告栏。', 'It is on the estate’s page. Print it, stamp it and hang it up.'),
 
-  print: said('打印公告', 'Print the notice'),
+  printNotice: said('打印公告', 'Print the notice'),
   onPage: said('在小区主页上看', 'See it on the estate’s page'),
-  correct: said('发更正', 'Post a correction'),
+  postCorrection: said('发更正', 'Post a correction'),
   toCorrection: said('这份公告已有更正，看更正后的', 'This entry is corrected: see the correction'),
   openingMismatch: ({ zh, en }: Said): Said =>
     said(
@@ -104,13 +104,14 @@ export const T = {
 export const CONTRACT_WORDS = [said('物业', 'property company'), said('合同', 'contract')];
 
 export const VALIDATION_ERRORS = {
-  order: said('截止日期不能早于开始日期', 'The period ends before it begins'),
-  notOver: said('这一期还没有结束，截止日期不能晚于今天', 'The period is not over; it ends today at the latest'),
-  gap: ({ zh, en }: Said): Said => said(`上一期到${zh}为止，这一期要从第二天开始`, `The last period ended on ${en}; this one begins on the next day`),
-  opening: ({ zh, en }: Said): Said =>
+  endBeforeStart: said('截止日期不能早于开始日期', 'The period ends before it begins'),
+  periodNotOver: said('这一期还没有结束，截止日期不能晚于今天', 'The period is not over; it ends today at the latest'),
+  gapAfterLastPeriod: ({ zh, en }: Said): Said =>
+    said(`上一期到${zh}为止，这一期要从第二天开始`, `The last period ended on ${en}; this one begins on the next day`),
+  openingMismatch: ({ zh, en }: Said): Said =>
     said(`期初余额要等于上一期的期末余额 ${zh}。上一期有错的，请先更正上一期`, `The last period closed with ${en}. If that is wrong, correct it first`),
-  overspent: said('支出比期初余额加收入还多，请核对', 'More was spent than the opening balance and the income; check the figures'),
-  closing: ({ zh, en }: Said): Said =>
+  spendingExceedsFunds: said('支出比期初余额加收入还多，请核对', 'More was spent than the opening balance and the income; check the figures'),
+  closingMismatch: ({ zh, en }: Said): Said =>
     said(`四个数对不上：期初余额加收入减支出是 ${zh}，请核对`, `The figures do not add up: opening balance + income − spent is ${en}`),
   noDetails: said('请附上收支明细（PDF 或照片）', 'Attach the detailed accounts (PDF or photo)'),
 };

@@ -28,19 +28,19 @@ const submit = (): Promise<void> =>
     const body = { ...readStatement(statement), shares: sharedDetails.value, ...(list && { list }) };
     const { number } = await read(api.POST('/api/v1/public/communities/{community}/issues', { params: { path: { community } }, headers: key(body), body }));
     emit('done');
-    tell(said(`${formatIssueNumber(number).zh}：${T.entered.zh}`, `${formatIssueNumber(number).en}: ${T.entered.en}`));
+    tell(said(`${formatIssueNumber(number).zh}：${T.issueEntered.zh}`, `${formatIssueNumber(number).en}: ${T.issueEntered.en}`));
     await loadWork();
   });
 </script>
 
 <template>
-  <DialogFrame :heading="say(list ? OBJECTION.enter : T.enter)" @close="$emit('close')">
+  <DialogFrame :heading="say(list ? OBJECTION.enter : T.enterForOwner)" @close="$emit('close')">
     <form novalidate @submit.prevent="submit">
-      <StatementFields :model-value="statement" :words="list ? ON_PAPER : { ...ON_PAPER, text: T.enterText }" :wrong="wrong" />
+      <StatementFields :model-value="statement" :words="list ? ON_PAPER : { ...ON_PAPER, text: T.statementLabel }" :wrong="wrong" />
       <SharedDetailsField v-if="!list" v-model="sharedDetails" />
       <FormProblem :problem="problem" />
       <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ say(T.enterSave) }}</button>
+        <button type="submit" class="button main" :disabled="sending">{{ say(T.saveEnteredIssue) }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
       </div>
     </form>

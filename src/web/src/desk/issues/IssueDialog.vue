@@ -67,9 +67,11 @@ const { sending, problem, wrong, key, send } = useForm();
 
 function describeSharedDetails({ shares }: Schema<'IssueDetails'>): string {
   if (isCompany) {
-    const hidden = (Object.keys(PERSONAL_DETAILS) as PersonalDetail[]).filter((detail) => !shares.includes(detail));
-    if (hidden.length === 0) return '';
-    return say(describeHidden(listed(hidden.map((detail) => PERSONAL_DETAILS[detail])))) + (hidden.includes('contact') ? say(T.askCommittee) : '');
+    const hiddenDetails = (Object.keys(PERSONAL_DETAILS) as PersonalDetail[]).filter((detail) => !shares.includes(detail));
+    if (hiddenDetails.length === 0) return '';
+    return (
+      say(describeHidden(listed(hiddenDetails.map((detail) => PERSONAL_DETAILS[detail])))) + (hiddenDetails.includes('contact') ? say(T.askCommittee) : '')
+    );
   }
   if (issue.list) return '';
   const names = listed(shares.map((detail) => PERSONAL_DETAILS[detail]));
@@ -90,7 +92,7 @@ function describeDisclosure(due: Schema<'DueDay'>): string {
   );
 }
 
-async function assign(): Promise<void> {
+async function saveAssignment(): Promise<void> {
   const [{ summary, party, due, version }, body] = [currentIssue.value, { summary: fields.summary.trim(), party: fields.party, due: fields.due }];
   if (body.summary === summary && body.party === party && body.due === due) return;
   try {
@@ -119,7 +121,7 @@ const publish = (): Promise<void> =>
     if (!fields.party) fieldErrors.push({ pointer: '/party', detail: say(OBJECTION.choose) });
     if (!fields.due) fieldErrors.push({ pointer: '/due', detail: say(OBJECTION.missing) });
     if (fieldErrors.length > 0) throw new Refused('fields', say(FORM.fix), 422, 0, '', fieldErrors);
-    if (!isCompany) await assign();
+    if (!isCompany) await saveAssignment();
     if (sendsReply) {
       const body = { text: fields.text.trim(), closes: fields.closes, ...(!isCompany && { party: fields.speaker }) };
       await read(api.POST('/api/v1/communities/{community}/issues/{issue}/replies', { params: { path, header: key(body) }, body }));
@@ -128,11 +130,11 @@ const publish = (): Promise<void> =>
     emit('done', issue);
   });
 
-const answer = useTemplateRef<ComponentPublicInstance>('answer');
+const replyField = useTemplateRef<ComponentPublicInstance>('replyField');
 function quoteResolution(resolution: string): void {
   if (!fields.text.includes(resolution)) fields.text = `${fields.text}\n${resolution}`.trim();
   // Focus the field, which scrolls it into view.
-  const field: unknown = answer.value?.$el;
+  const field: unknown = replyField.value?.$el;
   if (field instanceof HTMLElement) field.querySelector('textarea')?.focus();
 }
 
@@ -190,22 +192,33 @@ const takeDown = (reply: number): Promise<void> =>
     <form v-if="canHandle" class="issue-form" novalidate @submit.prevent="publish">
       <template v-if="!isCompany">
         <TextField v-model="fields.summary" :label="say(OBJECTION.summary)" :hint="say(T.summaryHint)" :most="200" :wrong="wrong['summary']" />
-        <ChoiceField v-model="fields.party" class="inline" :label="say(PUBLIC.party)" :choices="parties" :wrong="wrong['party']" />
+        <ChoiceField v-model="fields.party" class="inline" :label="say(PUBLIC.responsibleParty)" :choices="parties" :wrong="wrong['party']" />
         <PartyWarning v-if="!fields.closes" :community="community" :party="fields.party" />
         <div class="field" :class="{ wrong: wrong['due'] }">
-          <label for="issue-due">{{ say(PUBLIC.due) }}</label>
+          <label for="issue-due">{{ say(PUBLIC.answerDue) }}</label>
           <input id="issue-due" v-model="fields.due" type="date" :aria-invalid="wrong['due'] ? true : undefined" />
           <p v-if="details.value?.disclosure_due" class="hint">{{ describeDisclosure(details.value.disclosure_due) }}</p>
           <p v-if="wrong['due']" class="complaint">✗ {{ wrong['due'] }}</p>
         </div>
       </template>
-      <TextField ref="answer" v-model="fields.text" :label="say(T.reply)" :hint="say(T.replyHint)" :lines="3" :most="2000" optional :wrong="wrong['text']" />
+      <TextField
+        ref="replyField"
+        v-model="fields.text"
+        :label="say(T.reply)"
+        :hint="say(T.replyHint)"
+        :lines="3"
+        :most="2000"
+        optional
+        :wrong="wrong['text']"
+      />
       <ChoiceField v-if="!isCompany && fields.text" v-model="fields.speaker" class="inline" :label="say(T.replyAuthor)" :choices="parties" />
-      <label class="tick"><input v-model="fields.closes" type="checkbox" />{{ say(issue.list ? T.resolves : T.closes) }}</label>
+      <label class="tick"><input v-model="fields.closes" type="checkbox" />{{ say(issue.list ? T.markResolved : T.closeIssue) }}</label>
       <FormProblem :problem="problem" />
       <p class="hint">{{ say(T.publishedAtOnce) }}</p>
       <div class="actions">
-        <button type="submit" class="button main" :disabled="sending || !details.value">{{ say(currentIssue.state === 'new' ? T.accept : T.publish) }}</button>
+        <button type="submit" class="button main" :disabled="sending || !details.value">{{
+          say(currentIssue.state === 'new' ? T.takeUpAndPublish : T.saveAndPublish)
+        }}</button>
         <button type="button" class="button" @click="close">{{ say(W.cancel) }}</button>
       </div>
     </form>

@@ -38,12 +38,12 @@ async function close(isChanged: boolean): Promise<void> {
   await loadWork();
 }
 async function showDone({ number }: Issue): Promise<void> {
-  tell(said(`${formatIssueNumber(number).zh}：${T.done.zh}`, `${formatIssueNumber(number).en}: ${T.done.en}`));
+  tell(said(`${formatIssueNumber(number).zh}：${T.issuePublished.zh}`, `${formatIssueNumber(number).en}: ${T.issuePublished.en}`));
   await close(true);
 }
 
 const describeIssue = ({ number, name, party, due, state }: Issue): string =>
-  [say(formatIssueNumber(number)), name, party && !isCompany && say(PARTIES[party]), state !== 'closed' && `${say(PUBLIC.due)} ${say(dayNamed(due))}`]
+  [say(formatIssueNumber(number)), name, party && !isCompany && say(PARTIES[party]), state !== 'closed' && `${say(PUBLIC.answerDue)} ${say(dayNamed(due))}`]
     .filter(Boolean)
     .join(' · ');
 </script>
@@ -51,7 +51,7 @@ const describeIssue = ({ number, name, party, due, state }: Issue): string =>
 <template>
   <p v-if="!list">
     <button type="button" class="small-button" :aria-pressed="!showsClosed" @click="showsClosed = false">{{ say(T.inProgress) }}</button>
-    <button type="button" class="small-button" :aria-pressed="showsClosed" @click="showsClosed = true">{{ say(T.closed) }}</button>
+    <button type="button" class="small-button" :aria-pressed="showsClosed" @click="showsClosed = true">{{ say(T.closedIssues) }}</button>
   </p>
   <MoreRows :key="`${reloadCount} ${showsClosed}`" :page="loadPage">
     <template #default="{ rows }">
@@ -64,12 +64,12 @@ const describeIssue = ({ number, name, party, due, state }: Issue): string =>
             <p>{{ describeIssue(issue) }}</p>
           </div>
           <button type="button" class="small-button" @click="selectedIssue = issue">{{
-            say({ new: T.takeUp, open: T.open, closed: T.read }[issue.state])
+            say({ new: T.readAndTakeUp, open: T.readAndAnswer, closed: T.viewIssue }[issue.state])
           }}</button>
         </li>
       </ul>
     </template>
-    <template #none><p v-if="!list" class="empty">{{ say(showsClosed ? T.noneClosed : T.none) }}</p></template>
+    <template #none><p v-if="!list" class="empty">{{ say(showsClosed ? T.noneClosed : T.noOpenIssues) }}</p></template>
   </MoreRows>
   <IssueDialog
     v-if="selectedIssue"

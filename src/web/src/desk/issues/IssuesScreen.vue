@@ -22,7 +22,9 @@ const reloadCount = ref(0);
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
   <!-- A rehearsal has no public page, and so no issues. -->
-  <PageActions v-if="!estate?.rehearsal_of"><button type="button" class="button" @click="showsEnterDialog = true">{{ say(T.enter) }}</button></PageActions>
+  <PageActions v-if="!estate?.rehearsal_of"
+    ><button type="button" class="button" @click="showsEnterDialog = true">{{ say(T.enterForOwner) }}</button></PageActions
+  >
   <p class="soft">{{ say(T.intro) }}</p>
   <section class="card">
     <header v-if="counts"><h2>{{ say(describeIssueCounts(counts)) }}</h2></header>

@@ -12,7 +12,7 @@ export interface FollowUp {
   readonly link: (id: string) => Promise<void>;
 }
 
-let pending: { readonly kind: FollowUpKind; readonly followUp: FollowUp } | undefined;
+let pendingFollowUp: { readonly kind: FollowUpKind; readonly followUp: FollowUp } | undefined;
 
 /** Call this just before opening the form. */
 export function startIssueFollowUp(kind: FollowUpKind, community: string, issue: number, title: string): void {
@@ -23,17 +23,17 @@ export function startIssueFollowUp(kind: FollowUpKind, community: string, issue:
       .catch(() => post(id))
       .catch(console.error);
   }
-  pending = { kind, followUp: { title, link } };
+  pendingFollowUp = { kind, followUp: { title, link } };
 }
 
 /** Call this just before opening the form. The service does not store a link between a petition and its poll. */
 export function startPetitionFollowUp(title: string, text: string): void {
-  pending = { kind: 'poll', followUp: { title, text, link: () => Promise.resolve() } };
+  pendingFollowUp = { kind: 'poll', followUp: { title, text, link: () => Promise.resolve() } };
 }
 
 /** Returns the issue or petition that opened this form, if any. It is returned only once, so that later forms are not linked to it. */
 export function takeFollowUp(kind: FollowUpKind): FollowUp | undefined {
-  const taken = pending;
-  pending = undefined;
+  const taken = pendingFollowUp;
+  pendingFollowUp = undefined;
   return taken?.kind === kind ? taken.followUp : undefined;
 }

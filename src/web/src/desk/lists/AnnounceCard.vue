@@ -17,14 +17,14 @@ const message = computed(() => writeMessage(list, community.value?.name ?? '', l
 
 <template>
   <section class="card">
-    <h2>{{ say(T.announce) }}</h2>
-    <p v-if="community?.rehearsal_of" class="panel warn">{{ say(T.rehearsal) }}</p>
+    <h2>{{ say(T.announceHeading) }}</h2>
+    <p v-if="community?.rehearsal_of" class="panel warn">{{ say(T.rehearsalNote) }}</p>
     <div class="once">
       <div class="field">
         <p v-if="list.state !== 'closed'" class="hint">{{ say(T.announceHint) }}</p>
         <textarea :value="message" rows="6" readonly lang="zh-CN" :aria-label="say(T.message)" />
         <p>
-          <CopyButton class="button" :class="{ main: list.state !== 'closed' }" :text="message">{{ say(T.copy) }}</CopyButton>
+          <CopyButton class="button" :class="{ main: list.state !== 'closed' }" :text="message">{{ say(T.copyMessage) }}</CopyButton>
           <PrintButton :path="path" sheet="notice" :label="say(T.printNotice)" :title="list.title" />
           <PrintButton v-if="list.state !== 'closed'" :path="path" sheet="form" :label="say(T.printForm)" :title="list.title" />
           <a class="button" :href="link" target="_blank" rel="noopener">{{ say(T.openPage) }}</a>

@@ -24,13 +24,13 @@ const cancel = (): Promise<void> =>
 </script>
 
 <template>
-  <DialogFrame :heading="say(T.cancel)" @close="$emit('close')">
+  <DialogFrame :heading="say(T.cancelList)" @close="$emit('close')">
     <form @submit.prevent="cancel">
       <p class="panel warn">{{ say(T.cancelNote) }}</p>
       <TextField v-model="reason" :label="say(T.cancelReason)" :wrong="wrong['reason']" />
       <FormProblem :problem="problem" />
       <div class="actions">
-        <button type="submit" class="button danger" :disabled="sending">{{ say(T.cancel) }}</button>
+        <button type="submit" class="button danger" :disabled="sending">{{ say(T.cancelList) }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ say(W.back) }}</button>
       </div>
     </form>

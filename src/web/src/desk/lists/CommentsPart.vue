@@ -33,7 +33,7 @@ function openReplyDialog(comment: Comment): void {
   Object.assign(fields, { decision: decision ?? '', reason: existingAnswer?.reason ?? '', summary: existingAnswer?.text ?? comment.text });
   [selectedComment.value, problem.value] = [comment, undefined];
 }
-const answer = ({ number, text }: Comment): Promise<void> =>
+const sendReply = ({ number, text }: Comment): Promise<void> =>
   send(async () => {
     const [reason, summary] = [fields.reason.trim(), fields.summary.trim()];
     const body = { adopted: fields.decision === 'adopted', ...(reason && { reason }), ...(summary !== text && { summary }) };
@@ -45,14 +45,14 @@ const answer = ({ number, text }: Comment): Promise<void> =>
     await Promise.all([commentsQuery.again(), loadWork()]);
     selectedComment.value = undefined;
   });
-const DECISIONS = Object.entries({ adopted: T.adopted, declined: T.declined });
+const DECISIONS = Object.entries({ adopted: T.commentAdopted, declined: T.commentDeclined });
 </script>
 
 <template>
   <section class="card">
     <header>
       <h2>{{ say(T.comments) }}</h2>
-      <span v-if="unansweredCount > 0" class="tag warn">{{ say(T.unanswered(unansweredCount)) }}</span>
+      <span v-if="unansweredCount > 0" class="tag warn">{{ say(T.unansweredCount(unansweredCount)) }}</span>
     </header>
     <AskedPart :asked="commentsQuery">
       <p v-if="comments.length === 0" class="empty">{{ say(T.noComments) }}</p>
@@ -62,17 +62,17 @@ const DECISIONS = Object.entries({ adopted: T.adopted, declined: T.declined });
             <p>{{ say(T.paragraph(comment.paragraph)) }} · {{ say(moment(comment.at)) }}</p>
             <div class="text" lang="zh-CN">{{ comment.text }}</div>
             <div v-if="comment.answer" class="text"
-              ><span class="tag" :class="{ good: comment.answer.adopted }">{{ say(comment.answer.adopted ? T.adopted : T.declined) }}</span>{{ ' '
+              ><span class="tag" :class="{ good: comment.answer.adopted }">{{ say(comment.answer.adopted ? T.commentAdopted : T.commentDeclined) }}</span>{{ ' '
               }}<span lang="zh-CN">{{ comment.answer.reason }}</span></div
             >
           </div>
-          <button v-if="mayAct" type="button" class="small-button" @click="openReplyDialog(comment)">{{ say(comment.answer ? T.edit : T.reply) }}</button>
+          <button v-if="mayAct" type="button" class="small-button" @click="openReplyDialog(comment)">{{ say(comment.answer ? T.editButton : T.reply) }}</button>
         </li>
       </ul>
     </AskedPart>
   </section>
   <DialogFrame v-if="selectedComment" :heading="say(T.reply)" :hint="say(T.paragraph(selectedComment.paragraph))" @close="selectedComment = undefined">
-    <form @submit.prevent="answer(selectedComment)">
+    <form @submit.prevent="sendReply(selectedComment)">
       <p v-if="paragraphText(selectedComment)" class="panel" lang="zh-CN">{{ paragraphText(selectedComment) }}</p>
       <TextField v-model="fields.summary" :label="say(T.summary)" :hint="say(T.summaryHint)" :lines="3" :most="1000" :wrong="wrong['summary']" />
       <ChoiceField v-model="fields.decision" class="inline" :label="say(T.reply)" :choices="DECISIONS.map(([value, name]) => ({ value, name: say(name) }))" />

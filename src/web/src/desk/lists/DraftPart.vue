@@ -25,7 +25,7 @@ const publish = (): Promise<void> =>
   send(async () => {
     await api.POST('/api/v1/communities/{community}/lists/{list}/publish', { params: { path }, headers: key(path) });
     await onChanged();
-    tell(T.published);
+    tell(T.listPublished);
     window.scrollTo(0, 0);
   });
 async function remove(): Promise<void> {
@@ -36,7 +36,7 @@ async function remove(): Promise<void> {
 
 <template>
   <section class="card">
-    <h2>{{ say(T.preview) }}</h2>
+    <h2>{{ say(T.previewHeading) }}</h2>
     <ListContent :community="path.community" :list="list" />
   </section>
   <template v-if="mayAct">
@@ -44,17 +44,17 @@ async function remove(): Promise<void> {
     <p v-if="isShared(list.subject)">{{ say(T.sharesLater) }}</p>
     <p class="panel warn">{{ say(hasPlaceholders ? T.placeholdersLeft : T.publishWarning) }}</p>
     <div class="actions">
-      <button type="button" class="button main" :disabled="sending || hasPlaceholders" @click="publish">{{ say(T.publish) }}</button>
-      <RouterLink class="button" :to="linkTo(`lists/${list.id}/edit`, path.community)">{{ say(T.edit) }}</RouterLink>
-      <button type="button" class="button" @click="isRemoving = true">{{ say(T.remove) }}</button>
+      <button type="button" class="button main" :disabled="sending || hasPlaceholders" @click="publish">{{ say(T.publishList) }}</button>
+      <RouterLink class="button" :to="linkTo(`lists/${list.id}/edit`, path.community)">{{ say(T.editButton) }}</RouterLink>
+      <button type="button" class="button" @click="isRemoving = true">{{ say(T.removeDraft) }}</button>
     </div>
   </template>
   <ReasonDialog
     v-if="isRemoving"
-    :heading="T.remove"
+    :heading="T.removeDraft"
     :note="T.removeNote"
-    :reasons="[{ value: 'unwanted', name: T.remove }]"
-    :name="T.remove"
+    :reasons="[{ value: 'unwanted', name: T.removeDraft }]"
+    :name="T.removeDraft"
     :act="remove"
     @close="isRemoving = false"
   />

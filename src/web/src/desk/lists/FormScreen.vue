@@ -35,9 +35,9 @@ if (sourceIssue) Object.assign(fields, emptyList(), TEMPLATES.opinion.fill(), { 
 /** Loads the version being edited, and the default convener. */
 const defaultsQuery = ask(async () => {
   if (list) {
-    const stored = await readList({ community, list });
-    if (!fields.purpose) Object.assign(fields, toListFields(stored));
-    return { version: stored.version, convener: stored.convener };
+    const storedList = await readList({ community, list });
+    if (!fields.purpose) Object.assign(fields, toListFields(storedList));
+    return { version: storedList.version, convener: storedList.convener };
   }
   const terms = await read(api.GET('/api/v1/communities/{community}/terms', { params: { path: { community } } }));
   return { version: 0, convener: terms.items.some((term) => !term.has_ended) ? ('owners_committee' as const) : ('preparatory_group' as const) };
@@ -59,16 +59,16 @@ const save = (): Promise<void> =>
   send(async () => {
     const body = toRequestBody({ ...fields, convener: convener.value });
     const header = { 'If-Match': `"${defaultsQuery.value?.version}"` };
-    const saved = await read(
+    const savedList = await read(
       list
         ? api.PUT('/api/v1/communities/{community}/lists/{list}', { params: { path: { community, list }, header }, body })
         : api.POST('/api/v1/communities/{community}/lists', { params: { path: { community } }, headers: key(body), body }),
     );
-    await sourceIssue?.link(saved.id);
-    await router.replace(linkTo(`lists/${saved.id}`, community));
+    await sourceIssue?.link(savedList.id);
+    await router.replace(linkTo(`lists/${savedList.id}`, community));
     clear();
   });
-async function leave(): Promise<void> {
+async function leaveForm(): Promise<void> {
   await router.push(linkTo(list ? `lists/${list}` : 'lists', community));
   clear();
 }
@@ -161,7 +161,7 @@ async function leave(): Promise<void> {
       <section class="card">
         <ExtentPicker v-model="fields.extent" :questions="[]" :wrong="wrong" :words="EXTENT_WORDS" :begins-with-part="isVote && !list" is-named />
         <div class="field moment" :class="{ wrong: wrong['days'] }">
-          <label :for="`${id}-days`">{{ say(T.days) }}</label>
+          <label :for="`${id}-days`">{{ say(T.daysToAnswer) }}</label>
           <p v-if="isVote" class="hint">{{ say(T.daysHint) }}</p>
           <input :id="`${id}-days`" v-model.number="fields.days" type="number" min="1" max="90" required />
           <p v-if="wrong['days']" class="complaint">✗ {{ wrong['days'] }}</p>
@@ -172,7 +172,7 @@ async function leave(): Promise<void> {
       <!-- These buttons are not sticky. They would cover the choice of who is asked, and the list could be sent before the user has seen it. -->
       <div class="actions">
         <button type="submit" class="button main" :disabled="sending">{{ say(T.toPreview) }}</button>
-        <button type="button" class="button" @click="leave">{{ say(W.cancel) }}</button>
+        <button type="button" class="button" @click="leaveForm">{{ say(W.cancel) }}</button>
       </div>
     </form>
   </AskedPart>

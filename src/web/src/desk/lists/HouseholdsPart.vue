@@ -17,7 +17,7 @@ function loadPage({ q = '', state, cursor = '0' }: ListQuery): Promise<{ items: 
   const end = Number(cursor) + PAGE_SIZE;
   return Promise.resolve({ items: matches.slice(Number(cursor), end), count: matches.length, ...(end < matches.length && { next: String(end) }) });
 }
-const STATES = Object.entries({ all: T.everybody, silent: T.didNotAnswer, answered: T.answered });
+const STATES = Object.entries({ all: T.everybody, silent: T.didNotAnswer, answered: T.answeredLabel });
 </script>
 
 <template>
@@ -42,7 +42,8 @@ const STATES = Object.entries({ all: T.everybody, silent: T.didNotAnswer, answer
             <td lang="zh-CN">{{ household.name }}</td>
             <td class="number minor">{{ say(area(household.area)) }}</td>
             <td v-if="household.answered && household.way && household.at"
-              ><span class="tag good">{{ say(T.answered) }}</span> <small>{{ say(CHANNEL_LABELS[household.way]) }} · {{ say(moment(household.at)) }}</small></td
+              ><span class="tag good">{{ say(T.answeredLabel) }}</span>{{ ' '
+              }}<small>{{ say(CHANNEL_LABELS[household.way]) }} · {{ say(moment(household.at)) }}</small></td
             >
             <td v-else>{{ say(T.didNotAnswer) }} <small v-if="!household.has_phone">{{ say(T.noPhone) }}</small></td>
           </tr>

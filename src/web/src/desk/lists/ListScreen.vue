@@ -32,7 +32,7 @@ async function reload(): Promise<void> {
 </script>
 
 <template>
-  <p class="back"><RouterLink :to="linkTo('lists', community)">← {{ say(T.back) }}</RouterLink></p>
+  <p class="back"><RouterLink :to="linkTo('lists', community)">← {{ say(T.backToLists) }}</RouterLink></p>
   <AskedPart v-slot="{ value: list }" :asked="listQuery">
     <h1 lang="zh-CN">{{ list.title }}</h1>
     <p>
@@ -41,7 +41,7 @@ async function reload(): Promise<void> {
     </p>
     <DraftPart v-if="list.state === 'draft'" :path="path" :list="list" :may-act="mayAct" :on-changed="reload" />
     <template v-else>
-      <p v-if="list.state === 'cancelled'" class="panel warn text">{{ say(labelled(T.cancelled, list.cancel_reason ?? '')) }}</p>
+      <p v-if="list.state === 'cancelled'" class="panel warn text">{{ say(labelled(T.cancelledReasonLabel, list.cancel_reason ?? '')) }}</p>
       <template v-else-if="list.totals">
         <ResultCard :path="path" :list="list" :totals="list.totals" :may-act="mayAct" />
         <CommentsPart v-if="list.purpose === 'comments'" :path="path" :list="list" :may-act="mayAct" />

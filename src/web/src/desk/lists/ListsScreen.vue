@@ -29,8 +29,8 @@ function startFromTemplate(fields: ListFields): void {
   <TemplateButtons v-if="isInGroup(place.community.value)" @pick="startFromTemplate" />
   <AskedPart v-slot="{ value: { items } }" :asked="listsQuery">
     <section class="card">
-      <h2>{{ say(T.all) }}</h2>
-      <p v-if="items.length === 0" class="empty">{{ say(T.none) }}</p>
+      <h2>{{ say(T.allLists) }}</h2>
+      <p v-if="items.length === 0" class="empty">{{ say(T.noLists) }}</p>
       <div v-else class="scroll">
         <table class="list">
           <thead>

@@ -56,11 +56,11 @@ const flatError = computed(() => {
 });
 const listChoices = (options: readonly string[]): { value: string; name: string }[] => [
   ...options.map((name, index) => ({ value: String(index), name })),
-  ...(list.purpose === 'opinion' ? [{ value: SKIPPED, name: say(T.skipped) }] : []),
+  ...(list.purpose === 'opinion' ? [{ value: SKIPPED, name: say(T.skippedQuestion) }] : []),
 ];
 
 const form = useTemplateRef<HTMLFormElement>('form');
-const picker = useTemplateRef<HTMLInputElement>('picker');
+const scanInput = useTemplateRef<HTMLInputElement>('scanInput');
 const scanIds = new WeakMap<File, string>();
 async function uploadScan(file: File): Promise<string> {
   const scanId = scanIds.get(file);
@@ -85,7 +85,7 @@ function readAnswers() {
 function clearForm(keptValues: Partial<typeof fields> = {}): void {
   Object.assign(fields, createFields(), keptValues);
   // Clear a photo, because it shows one form and must not become the next household's evidence. Keep a PDF, which may contain all forms.
-  if (picker.value && picker.value.files?.[0]?.type !== 'application/pdf') picker.value.value = '';
+  if (scanInput.value && scanInput.value.files?.[0]?.type !== 'application/pdf') scanInput.value.value = '';
 }
 
 const statusMessages = shallowRef<readonly Said[]>([]);
@@ -93,7 +93,7 @@ const isSuperseded = ref(false);
 const { sending, problem, wrong, send } = useForm();
 const submitForm = (): Promise<void> =>
   send(async () => {
-    const [file, signer, agent] = [picker.value?.files?.[0], household.value, fields.agent.trim()];
+    const [file, signer, agent] = [scanInput.value?.files?.[0], household.value, fields.agent.trim()];
     if (!file || !signer) return;
     statusMessages.value = [];
     const at = findSigningTime(day.value, list, serviceNow());
@@ -103,7 +103,10 @@ const submitForm = (): Promise<void> =>
     const chosenOptions = fields.withdraws ? [] : list.questions.map(({ options }, index) => options[Number(fields.answers[index])] ?? '—');
     const flat = formatUnits(signer.units);
     isSuperseded.value = !isCounted;
-    statusMessages.value = [isCounted ? T.entered(flat, chosenOptions.join(' / ')) : T.superseded(flat), ...(isOwnerNotified ? [T.ownerNotified] : [])];
+    statusMessages.value = [
+      isCounted ? T.paperEntered(flat, chosenOptions.join(' / ')) : T.paperSuperseded(flat),
+      ...(isOwnerNotified ? [T.ownerNotified] : []),
+    ];
     // If a later response overrides this form, keep its values: the user can tick one box and resend it as a correction.
     if (isCounted) clearForm();
     else fields.line = randomKey();
@@ -132,7 +135,7 @@ function close(): void {
 </script>
 
 <template>
-  <DialogFrame :heading="say(T.enter)" :hint="say(T.enterHint)" @close="close">
+  <DialogFrame :heading="say(T.enterPaperForms)" :hint="say(T.enterHint)" @close="close">
     <form ref="form" @submit.prevent="submitForm">
       <div role="status"
         ><p v-if="statusMessages.length > 0" class="panel" :class="isSuperseded ? 'bad' : 'good'">{{ statusMessages.map(say).join(' ') }}</p></div
@@ -146,8 +149,8 @@ function close(): void {
       />
       <div v-if="household?.answered && list.purpose !== 'comments'" class="panel warn">
         <p>{{ say(T.alreadyAnswered) }}</p>
-        <label v-if="mayCorrect" class="tick"><input v-model="fields.corrects" type="checkbox" /><span>{{ say(T.corrects) }}</span></label>
-        <label class="tick"><input v-model="fields.withdraws" type="checkbox" /><span>{{ say(T.withdraws) }}</span></label>
+        <label v-if="mayCorrect" class="tick"><input v-model="fields.corrects" type="checkbox" /><span>{{ say(T.paperCorrects) }}</span></label>
+        <label class="tick"><input v-model="fields.withdraws" type="checkbox" /><span>{{ say(T.paperWithdraws) }}</span></label>
       </div>
       <template v-if="!fields.withdraws">
         <ChoiceField
@@ -181,7 +184,7 @@ function close(): void {
       <div class="field">
         <label :for="`${id}-scan`">{{ say(T.scanField) }}</label>
         <p class="hint">{{ say(T.scanHint) }}</p>
-        <input :id="`${id}-scan`" ref="picker" type="file" :accept="SCANS" required />
+        <input :id="`${id}-scan`" ref="scanInput" type="file" :accept="SCANS" required />
       </div>
       <div class="field moment">
         <label :for="`${id}-day`">{{ say(T.signedOn) }}</label>
@@ -191,7 +194,7 @@ function close(): void {
       <FormProblem :problem="problem" />
       <div class="actions">
         <button type="submit" class="button main" :disabled="sending || flatError !== ''">{{ say(T.enterNext) }}</button>
-        <button type="button" class="button" @click="close">{{ say(asksToDiscard ? T.discard : W.close) }}</button>
+        <button type="button" class="button" @click="close">{{ say(asksToDiscard ? T.discardPaper : W.close) }}</button>
         <span v-if="asksToDiscard" class="complaint" role="alert">{{ say(T.notEntered) }}</span>
       </div>
     </form>

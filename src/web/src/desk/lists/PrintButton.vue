@@ -10,7 +10,7 @@ const { path, sheet } = defineProps<{ path: ListPath; sheet: 'notice' | 'form' |
 const button = useTemplateRef<HTMLElement>('button');
 const html = shallowRef<string>();
 const { sending, problem, send } = useForm();
-const show = (): Promise<void> =>
+const showSheet = (): Promise<void> =>
   send(async () => {
     html.value = await read(api.GET('/api/v1/communities/{community}/lists/{list}/sheets/{sheet}', { params: { path: { ...path, sheet } }, parseAs: 'text' }));
   });
@@ -23,7 +23,7 @@ async function close(): Promise<void> {
 </script>
 
 <template>
-  <button ref="button" type="button" class="button" :disabled="sending" @click="show">{{ label }}</button>
+  <button ref="button" type="button" class="button" :disabled="sending" @click="showSheet">{{ label }}</button>
   <span v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</span>
   <SheetView v-if="html" :html="html" :name="title" @close="close" />
 </template>

@@ -33,7 +33,7 @@ const tasks = computed(() =>
 
 <template>
   <section v-if="tasks.length > 0" class="card task-card">
-    <header><h2>{{ say(T.running) }}</h2></header>
+    <header><h2>{{ say(T.runningLists) }}</h2></header>
     <TaskLines :tasks="tasks" />
   </section>
 </template>

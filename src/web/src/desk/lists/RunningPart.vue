@@ -41,7 +41,7 @@ async function refresh(): Promise<void> {
 async function close(_: string, headers: Readonly<Record<string, string>>): Promise<void> {
   await api.POST('/api/v1/communities/{community}/lists/{list}/close', { params: { path }, headers });
   await onChanged();
-  tell(T.closed);
+  tell(T.listClosed);
   window.scrollTo(0, 0);
 }
 </script>
@@ -56,13 +56,13 @@ async function close(_: string, headers: Readonly<Record<string, string>>): Prom
       </header>
       <div class="actions">
         <template v-if="mayAct && isOpen">
-          <button type="button" class="button" @click="dialog = 'paper'">{{ say(T.enter) }}</button>
+          <button type="button" class="button" @click="dialog = 'paper'">{{ say(T.enterPaperForms) }}</button>
           <button v-if="isOver || list.purpose === 'opinion'" type="button" class="button" :class="{ main: isOver }" @click="dialog = 'close'">{{
-            say(T.close)
+            say(T.closeList)
           }}</button>
         </template>
         <button type="button" class="button" :disabled="progressQuery.waiting" @click="refresh">{{ say(W.refresh) }}</button>
-        <button v-if="mayAct && mayCancel" type="button" class="button" @click="dialog = 'cancel'">{{ say(T.cancel) }}</button>
+        <button v-if="mayAct && mayCancel" type="button" class="button" @click="dialog = 'cancel'">{{ say(T.cancelList) }}</button>
       </div>
       <p v-if="!isOver && list.purpose !== 'opinion'" class="soft small">{{ say(T.closeLater) }}</p>
       <p v-if="list.subject">{{ say(describeMajority(list.subject)) }}</p>
@@ -76,10 +76,10 @@ async function close(_: string, headers: Readonly<Record<string, string>>): Prom
   </AskedPart>
   <ReasonDialog
     v-if="dialog === 'close'"
-    :heading="T.close"
+    :heading="T.closeList"
     :note="T.closeNote"
-    :reasons="[{ value: 'over', name: T.close }]"
-    :name="T.close"
+    :reasons="[{ value: 'over', name: T.closeList }]"
+    :name="T.closeList"
     :act="close"
     @close="dialog = undefined"
   />

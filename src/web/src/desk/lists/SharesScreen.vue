@@ -66,7 +66,7 @@ const save = (): Promise<void> =>
   <AskedPart v-slot="{ value: { list, isAgreed } }" :asked="sharesQuery">
     <p v-if="list.state === 'cancelled' || (list.totals && list.totals.verdict !== 'carried')" class="panel">{{ say(T.notCarried) }}</p>
     <form v-else @submit.prevent="save">
-      <p v-if="!isAgreed" class="panel warn">{{ say(list.totals ? T.confirmPayers : T.estimate) }}</p>
+      <p v-if="!isAgreed" class="panel warn">{{ say(list.totals ? T.confirmPayers : T.estimateNote) }}</p>
       <FormProblem :problem="problem" />
       <section class="card">
         <AmountField v-model="amount" :label="say(T.amount)" :hint="say(T.amountHint)" :wrong="wrong['amount']" />
@@ -92,7 +92,7 @@ const save = (): Promise<void> =>
         <table class="list">
           <thead>
             <tr
-              ><th>{{ say(T.pays) }}</th><th>{{ say(T.weight) }}</th><th class="number">{{ say(T.share) }}</th></tr
+              ><th>{{ say(T.paysColumn) }}</th><th>{{ say(T.weight) }}</th><th class="number">{{ say(T.share) }}</th></tr
             >
           </thead>
           <tbody>

@@ -19,12 +19,12 @@ const tables = computed(() => {
   const questions = list.questions.map(({ text, options }, index) => {
     const questionTotals = totals.questions[index];
     const optionRows = (questionTotals?.options ?? []).map((weight, option) => ({ name: options[option] ?? '', weight, isPale: false }));
-    const skippedRows = questionTotals?.skipped.people ? [{ name: say(T.skipped), weight: questionTotals.skipped, isPale: true }] : [];
+    const skippedRows = questionTotals?.skipped.people ? [{ name: say(T.skippedQuestion), weight: questionTotals.skipped, isPale: true }] : [];
     return isVote
       ? { heading: text, rows: optionRows, whole: totals.answered, describeWhole: T.ofTakingPart }
       : { heading: text, rows: [...optionRows, ...skippedRows, noAnswerRow], ...allOwnersBase };
   });
-  const answeredRow = { name: say(T.answered), weight: totals.answered, isPale: false };
+  const answeredRow = { name: say(T.answeredLabel), weight: totals.answered, isPale: false };
   return [{ heading: '', rows: isVote || questions.length === 0 ? [answeredRow, noAnswerRow] : [answeredRow], ...allOwnersBase }, ...questions];
 });
 const MEASURES = [
@@ -60,5 +60,5 @@ const MEASURES = [
     </table>
   </div>
   <p class="soft small">{{ say(PUBLIC.roundingNote) }}</p>
-  <p v-if="totals.lapsed > 0" class="soft small">{{ say(T.lapsed(totals.lapsed)) }}</p>
+  <p v-if="totals.lapsed > 0" class="soft small">{{ say(T.lapsedCount(totals.lapsed)) }}</p>
 </template>

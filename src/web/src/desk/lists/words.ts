@@ -45,11 +45,11 @@ export const T = {
   ),
   noDecision: said('不是表决，不产生决定。', 'It is no vote and decides nothing.'),
   newPoll: said('新建表决', 'New vote'),
-  none: said('还没有办过。', 'There are none yet.'),
-  all: said('办过的和正在办的', 'Running and past'),
-  running: said('正在问业主的事', 'What owners are being asked'),
+  noLists: said('还没有办过。', 'There are none yet.'),
+  allLists: said('办过的和正在办的', 'Running and past'),
+  runningLists: said('正在问业主的事', 'What owners are being asked'),
   toProgress: said('看进展', 'See progress'),
-  back: said('返回列表', 'Back to all'),
+  backToLists: said('返回列表', 'Back to all'),
   title: said('标题', 'Title'),
   kind: said('类别', 'Kind'),
   extent: said('范围', 'Who is asked'),
@@ -71,7 +71,7 @@ export const T = {
   usualOptions: said('常用的选项：', 'Usual options: '),
   addQuestion: said('再加一题', 'Add a question'),
   removeQuestion: (number: number): Said => said(`删去第 ${number} 题`, `Remove question ${number}`),
-  days: said('给业主几天填写', 'Days for owners to answer'),
+  daysToAnswer: said('给业主几天填写', 'Days for owners to answer'),
   daysHint: said(
     '这些天从公示期满算起：按规定，表决要至少提前 15 天通知业主。下一步会显示具体日期。',
     'They begin after the notice of at least 15 days that the law asks for. The next step shows the dates.',
@@ -87,7 +87,7 @@ export const T = {
     'With so few, a signed vote is simpler: it needs no keys or slips, and takes over text and extent.',
   ),
 
-  preview: said('业主会看到的内容', 'What owners will read'),
+  previewHeading: said('业主会看到的内容', 'What owners will read'),
   firstScreen: said('扫码以后先看到', 'First, after scanning the code'),
   secondScreen: said('验证身份以后填写（在这里试填不会保存）', 'Then, after showing who they are (what you try here is not saved)'),
   content: said('全文和附件', 'Text and annexes'),
@@ -96,17 +96,17 @@ export const T = {
     'Once it is published, text, extent and dates are fixed. Title, text, questions and annexes are public; of the answers only totals are, but where few take part, those by area can give a home’s choice away.',
   ),
   placeholdersLeft: said('说明里还有没填的空，请先点“修改”。', 'The text still has gaps. Edit it first.'),
-  publish: said('发布', 'Publish'),
-  published: said('已发布。请把链接发到业主群，把公告贴到楼门口。', 'Published. Send the link to the owners’ group, and hang the notice at the doors.'),
-  edit: said('修改', 'Edit'),
-  remove: said('删除', 'Delete'),
+  publishList: said('发布', 'Publish'),
+  listPublished: said('已发布。请把链接发到业主群，把公告贴到楼门口。', 'Published. Send the link to the owners’ group, and hang the notice at the doors.'),
+  editButton: said('修改', 'Edit'),
+  removeDraft: said('删除', 'Delete'),
   removeNote: said('这份还没有发布。删除以后不能恢复。', 'It was not published. What is deleted cannot be brought back.'),
 
-  announce: said('通知业主', 'Tell the owners'),
+  announceHeading: said('通知业主', 'Tell the owners'),
   announceHint: said('系统不会自动通知业主。三长打开上门页面，就能看到这一份。', 'The service tells nobody by itself. Canvassers find the list on their page.'),
-  rehearsal: said('彩排没有公开页，这个链接业主打不开。', 'A rehearsal has no public page, so owners cannot open this link.'),
+  rehearsalNote: said('彩排没有公开页，这个链接业主打不开。', 'A rehearsal has no public page, so owners cannot open this link.'),
   message: said('发到业主群的话', 'The message for the owners’ group'),
-  copy: said('复制，发到微信群', 'Copy for WeChat'),
+  copyMessage: said('复制，发到微信群', 'Copy for WeChat'),
   qrCode: said('业主填写页面的二维码', 'Code of the owners’ page'),
   openPage: said('打开业主的页面', 'Open the owners’ page'),
   printNotice: said('打印公告', 'Print the notice'),
@@ -129,12 +129,13 @@ export const T = {
   answer: said('回答', 'Answer'),
   people: said('人数', 'People'),
   area: said('面积', 'Area'),
-  answered: said('已填写', 'Answered'),
+  answeredLabel: said('已填写', 'Answered'),
   didNotAnswer: said('没有填写', 'Silent'),
-  skipped: said('这一题没答', 'Skipped this one'),
+  skippedQuestion: said('这一题没答', 'Skipped this one'),
   ofAll: (whole: Said): Said => said(`占全体 ${whole.zh}`, `of all ${whole.en}`),
   ofTakingPart: (whole: Said): Said => said(`占已填写的 ${whole.zh}`, `of the ${whole.en} that took part`),
-  lapsed: (lines: number): Said => said(`另有 ${lines} 条因房屋过户或名册更正而失效。`, `${lines} more have lapsed, after a sale or a correction of the roll.`),
+  lapsedCount: (lines: number): Said =>
+    said(`另有 ${lines} 条因房屋过户或名册更正而失效。`, `${lines} more have lapsed, after a sale or a correction of the roll.`),
   afterFailure: said(
     '下一步：打印公告，把结果告诉业主；问问没有参与和不同意的住户，答复异议。商量好了可以重新表决，要重新公示，这一次的票不带过去。',
     'Next, post the result, talk to those who stayed away or disagreed, and answer the objections. Then you can vote again, with a new notice; no vote is carried over.',
@@ -145,17 +146,17 @@ export const T = {
     'The verdict and the objections are two things. A passed vote is no permit: objections and the local procedure remain.',
   ),
 
-  close: said('结束并公布合计', 'Close and publish the totals'),
+  closeList: said('结束并公布合计', 'Close and publish the totals'),
   closeNote: said(
     '结束以后不能再填写，也不能补录。请先录完纸质签名表，并请三长联网上传。合计会对外公布。',
     'Afterwards nothing can be answered or entered. Enter all paper forms first, and have the canvassers send what they hold. The totals become public.',
   ),
   closeLater: said('到截止时间，或者每户都填写以后，才能结束。', 'It can be closed when its time is up, or when every home has answered.'),
-  closed: said('已结束，合计已经公布。', 'Closed; the totals are public.'),
-  cancel: said('取消这一份', 'Cancel this list'),
+  listClosed: said('已结束，合计已经公布。', 'Closed; the totals are public.'),
+  cancelList: said('取消这一份', 'Cancel this list'),
   cancelNote: said('取消以后不能恢复，已经填写的都不作数。', 'It cannot be undone, and no answer counts.'),
   cancelReason: said('取消的原因（会公布）', 'Why (it is published)'),
-  cancelled: said('取消的原因', 'Why it was cancelled'),
+  cancelledReasonLabel: said('取消的原因', 'Why it was cancelled'),
 
   households: said('各户情况', 'Homes'),
   responses: said('每户填了什么', 'What each home answered'),
@@ -172,14 +173,14 @@ export const T = {
   paragraph: (number: number | undefined): Said =>
     number === undefined ? said('整份草案', 'The whole draft') : said(`第 ${number} 段`, `Paragraph ${number}`),
 
-  enter: said('录入纸质签名表', 'Enter paper forms'),
+  enterPaperForms: said('录入纸质签名表', 'Enter paper forms'),
   enterHint: said('照着纸上写的录入。一户填过几次的，以签字最晚的为准。', 'Enter what the paper says. Of a home’s several answers the one signed last counts.'),
   enterFlat: said('例：101 或 3-1-101', 'For example: 101 or 3-1-101'),
   chooseHousehold: said('是哪一户', 'Which home'),
   noFlat: said('范围内没有这个房号。名册漏了的，请先到“业主名册”补上。', 'No such flat is asked. If the roll lacks it, add it there first.'),
   manyFlats: said('符合的太多，请连楼栋、单元一起写。', 'Too many fit. Add building and stair.'),
   alreadyAnswered: said('这一户已经填写过。', 'This home has answered before.'),
-  withdraws: said('这张纸写的是撤回', 'This paper withdraws an answer'),
+  paperWithdraws: said('这张纸写的是撤回', 'This paper withdraws an answer'),
   comment: said('业主写的意见', 'What the owner wrote'),
   chooseParagraph: said('针对哪一段', 'On which paragraph'),
   signedOn: said('签字日期', 'Signed on'),
@@ -188,16 +189,16 @@ export const T = {
   scanField: said('照片或扫描件', 'Photo or scan'),
   scanHint: said('要看得清签名。许多张扫成一个 PDF 的，选一次就行。', 'The signature has to be legible. A PDF with many forms is chosen once.'),
   notEntered: said('这一张还没有录入。要算上它，请点“录入”。', 'This form is not entered yet. Enter it to make it count.'),
-  discard: said('不录这一张，关闭', 'Drop it and close'),
+  discardPaper: said('不录这一张，关闭', 'Drop it and close'),
   enterNext: said('录入，接着录下一张', 'Enter, and go on to the next'),
-  entered: (flat: Said, answers: string): Said =>
+  paperEntered: (flat: Said, answers: string): Said =>
     answers ? said(`已录入：${flat.zh}，${answers}。`, `Entered: ${flat.en}, ${answers}.`) : said(`已录入：${flat.zh}。`, `Entered: ${flat.en}.`),
-  superseded: (flat: Said): Said =>
+  paperSuperseded: (flat: Said): Said =>
     said(
       `这一张没有算上：${flat.zh}另有一份日期更晚的，仍以那一份为准。如果那是录错的纸质表，请勾上“上次录错了”，再点“录入”。`,
       `This form does not count: ${flat.en} has an answer with a later date. If that is a mistyped paper, enter this one again as its correction.`,
     ),
-  corrects: said('上次录错了，用这一张更正', 'The last form was mistyped; this corrects it'),
+  paperCorrects: said('上次录错了，用这一张更正', 'The last form was mistyped; this corrects it'),
   commentIsNoObjection: said(
     '这里的话不算异议，也不印在汇总表上。业主写了采光、噪音等影响的，请关闭以后再点“录入书面异议”。',
     'This is no objection, and is not printed in the table. If the owner names harm such as lost light or noise, enter a written objection as well.',
@@ -205,11 +206,11 @@ export const T = {
   ownerNotified: said('会发短信告知业主。', 'The owner will be told by SMS.'),
 
   comments: said('收到的意见', 'Comments received'),
-  unanswered: (comments: number): Said => said(`${comments} 条还没有答复`, `${comments} not answered`),
+  unansweredCount: (comments: number): Said => said(`${comments} 条还没有答复`, `${comments} not answered`),
   noComments: said('还没有收到意见。', 'There are no comments yet.'),
   reply: said('答复', 'Answer'),
-  adopted: said('采纳', 'Adopted'),
-  declined: said('不采纳', 'Not adopted'),
+  commentAdopted: said('采纳', 'Adopted'),
+  commentDeclined: said('不采纳', 'Not adopted'),
   reason: said('理由或说明', 'Reason'),
   reasonHint: said('不采纳的，一定要写理由。', 'A comment that is not adopted needs one.'),
   summary: said('公布的意见内容', 'The comment as it is published'),
@@ -226,7 +227,7 @@ export const T = {
   ),
   toShares: said('算各户分摊', 'Work out the shares'),
   sharesHint: said('算出每户出多少，公布各楼层的金额。', 'Work out what each flat pays, and publish the amounts by floor.'),
-  estimate: said(
+  estimateNote: said(
     '表决还没有结束，现在算的是预计分摊。通过以后，请按同意出资的住户再保存一次。',
     'The vote is not over, so this is an estimate. Once it has passed, save it again with those who agreed to pay.',
   ),
@@ -243,7 +244,7 @@ export const T = {
     'To begin with, the ground floor pays nothing and each floor one part more. Change it to what the owners agreed.',
   ),
   floor: (floor: number): Said => said(`${floor} 楼`, `Floor ${floor}`),
-  pays: said('出资', 'Pays'),
+  paysColumn: said('出资', 'Pays'),
   weight: said('份数', 'Weight'),
   share: said('分摊', 'Share'),
   notInFavour: said('表决时没有同意', 'did not vote in favour'),
@@ -258,7 +259,7 @@ export const EXTENT_WORDS = {
   extent: said('问哪些业主', 'Who is asked'),
   part: said('只问部分楼栋或单元', 'Only some buildings or stairs'),
   hint: said('人数和面积只算范围内的房屋。', 'Only the flats inside count, by people and by area.'),
-  named: (extent: readonly Part[]): Said => said(`范围：${extentSaid(extent).zh}`, `Who is asked: ${extentSaid(extent).en}`),
+  describeExtent: (extent: readonly Part[]): Said => said(`范围：${extentSaid(extent).zh}`, `Who is asked: ${extentSaid(extent).en}`),
 };
 
 export const RESPONSE_STATES = {
@@ -276,7 +277,7 @@ export function writeMessage(list: NamedList, estate: string, link: string): str
   );
   return [
     said(`【${estate}${PURPOSES[list.purpose].zh}】${list.title}`, `${estate}: ${list.title}`).zh,
-    list.state === 'closed' ? T.closed.zh : invitation.zh,
+    list.state === 'closed' ? T.listClosed.zh : invitation.zh,
     link,
   ].join('\n');
 }

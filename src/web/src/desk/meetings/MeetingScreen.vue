@@ -74,12 +74,12 @@ const residentsReminder = computed(() => {
         <p v-if="residentsReminder"><b>{{ say(residentsReminder) }}</b></p>
         <template #buttons><PrintButton :path="`${estateApiPath}/board/${meeting.agenda_entry}/print`" :name="say(T.printAgenda)" main /></template>
       </NextFrame>
-      <NextFrame v-else-if="nextStep === 'record'" :heading="say(T.record)">
+      <NextFrame v-else-if="nextStep === 'record'" :heading="say(T.recordMinutes)">
         <p>{{ say(T.recordHint) }}</p>
         <p v-if="residentsReminder"><b>{{ say(residentsReminder) }}</b></p>
-        <template #buttons><RouterLink class="button main" :to="minutesLink">{{ say(T.record) }}</RouterLink></template>
+        <template #buttons><RouterLink class="button main" :to="minutesLink">{{ say(T.recordMinutes) }}</RouterLink></template>
       </NextFrame>
-      <NextFrame v-else :heading="say(T.sign)">
+      <NextFrame v-else :heading="say(T.signMinutes)">
         <p>{{ say(T.signHint) }}</p>
         <template #buttons>
           <PrintButton :path="`${estateApiPath}/meetings/${id}/minutes`" :name="say(T.printMinutes)" main />
@@ -116,7 +116,7 @@ const residentsReminder = computed(() => {
         />
         <template v-if="canEdit">
           <RouterLink v-if="meeting.state === 'draft'" class="button" :to="linkTo(`meetings/${id}/plan`, community)">{{ say(T.changePlan) }}</RouterLink>
-          <RouterLink v-if="meeting.state === 'draft' && meeting.day === meeting.today" class="button" :to="minutesLink">{{ say(T.record) }}</RouterLink>
+          <RouterLink v-if="meeting.state === 'draft' && meeting.day === meeting.today" class="button" :to="minutesLink">{{ say(T.recordMinutes) }}</RouterLink>
           <button v-if="meeting.state === 'called'" type="button" class="button" @click="stepToConfirm = 'cancel'">{{ say(T.callOff) }}</button>
           <button
             v-if="!meeting.called_on && !meeting.notice_entry && meeting.scans.length === 0"
@@ -124,7 +124,7 @@ const residentsReminder = computed(() => {
             class="button"
             @click="stepToConfirm = 'discard'"
             >{{
-              say(T.discard)
+              say(T.discardMeeting)
             }}</button
           >
         </template>

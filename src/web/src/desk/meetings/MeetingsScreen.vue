@@ -45,7 +45,7 @@ const loadPage = (cursor: string | undefined): Promise<Page<Schema<'MeetingSumma
             </li>
           </ul>
         </template>
-        <template #none><p class="soft">{{ say(T.none) }}</p></template>
+        <template #none><p class="soft">{{ say(T.noMeetings) }}</p></template>
       </MoreRows>
     </section>
     <section v-if="membersWithMeetings.length > 0" class="card">
@@ -53,8 +53,8 @@ const loadPage = (cursor: string | undefined): Promise<Page<Schema<'MeetingSumma
       <table class="list">
         <thead
           ><tr
-            ><th scope="col">{{ say(T.member) }}</th><th scope="col" class="number">{{ say(T.held) }}</th
-            ><th scope="col" class="number">{{ say(T.missed) }}</th></tr
+            ><th scope="col">{{ say(T.member) }}</th><th scope="col" class="number">{{ say(T.meetingsHeld) }}</th
+            ><th scope="col" class="number">{{ say(T.meetingsMissed) }}</th></tr
           ></thead
         >
         <tbody>

@@ -28,9 +28,9 @@ const downloadScan = ({ id, media }: Meeting['scans'][number]): Promise<void> =>
 const removeScan = (file: string): Promise<void> =>
   send(async () => {
     // Download the scan first so that the deletion can be undone: it may be the only copy.
-    const backup = await download(`${meetingApiPath}/scans/${file}`);
+    const scanFile = await download(`${meetingApiPath}/scans/${file}`);
     await api.DELETE('/api/v1/communities/{community}/meetings/{meeting}/scans/{file}', { params: { path: { ...path, file } } });
-    tell(T.removed, () => uploadScans(path, [backup]).then(refresh));
+    tell(T.scanRemoved, () => uploadScans(path, [scanFile]).then(refresh));
     await refresh();
   });
 </script>
@@ -39,8 +39,8 @@ const removeScan = (file: string): Promise<void> =>
   <section class="card">
     <h2>{{ say(T.minutes) }}</h2>
     <p>
-      {{ say(T.attended) }}{{ say(COLON) }}{{ listNames(({ present }) => present) }}<br />
-      {{ say(T.absent) }}{{ say(COLON) }}{{ listNames(({ present }) => !present) }}
+      {{ say(T.attendedLabel) }}{{ say(COLON) }}{{ listNames(({ present }) => present) }}<br />
+      {{ say(T.absentLabel) }}{{ say(COLON) }}{{ listNames(({ present }) => !present) }}
       <template v-if="meeting.guests"><br />{{ say(T.guestList) }}{{ say(COLON) }}{{ meeting.guests }}</template>
     </p>
     <p v-if="meeting.resolutions.length === 0" class="soft">{{ say(T.noVotes) }}</p>
@@ -49,7 +49,7 @@ const removeScan = (file: string): Promise<void> =>
         <div class="grow">
           <b class="text" lang="zh-CN">{{ text }}</b>
           <p
-            >{{ say(describeVoteCount(agreed.length, meeting.needed.agreed)) }}<br />{{ say(T.agreed) }}{{ say(COLON) }}{{
+            >{{ say(describeVoteCount(agreed.length, meeting.needed.agreed)) }}<br />{{ say(T.membersWhoAgreed) }}{{ say(COLON) }}{{
               listNames(({ id }) => agreed.includes(id))
             }}</p
           >
@@ -59,16 +59,16 @@ const removeScan = (file: string): Promise<void> =>
     </ol>
     <p v-if="meeting.scans.length > 0">
       <span v-for="(scan, index) in meeting.scans" :key="scan.id">
-        <button type="button" class="small-button" :disabled="sending" @click="downloadScan(scan)">✓ {{ say(T.signed) }} {{ index + 1 }}</button>
+        <button type="button" class="small-button" :disabled="sending" @click="downloadScan(scan)">✓ {{ say(T.signedMinutes) }} {{ index + 1 }}</button>
         <button
           v-if="canEdit && meeting.state === 'held'"
           type="button"
           class="small-button"
-          :aria-label="`${say(T.remove)} ${index + 1}`"
+          :aria-label="`${say(T.removeScan)} ${index + 1}`"
           :disabled="sending"
           @click="removeScan(scan.id)"
           >{{
-            say(T.remove)
+            say(T.removeScan)
           }}</button
         >
       </span>

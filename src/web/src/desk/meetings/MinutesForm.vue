@@ -54,7 +54,7 @@ const save = (): Promise<void> =>
     <h2 lang="zh-CN">{{ meeting.title }}</h2>
     <QuorumNote :meeting="meeting" />
     <fieldset class="field inline">
-      <legend>{{ say(T.present) }}</legend>
+      <legend>{{ say(T.membersPresent) }}</legend>
       <p class="hint">{{ say(T.noProxy) }}</p>
       <label v-for="{ id, name } in meeting.members" :key="id" class="choice"
         ><input v-model="fields.present" type="checkbox" :value="id" /><span>{{ name }}</span></label
@@ -79,7 +79,7 @@ const save = (): Promise<void> =>
         :wrong="wrong[`resolutions/${index}/text`]"
       />
       <fieldset class="field inline">
-        <legend>{{ say(T.agreed) }}</legend>
+        <legend>{{ say(T.membersWhoAgreed) }}</legend>
         <p v-if="presentMembers.length === 0" class="hint">{{ say(T.tickPresentFirst) }}</p>
         <label v-for="{ id, name } in presentMembers" :key="id" class="choice"
           ><input v-model="resolution.agreed" type="checkbox" :value="id" /><span>{{ name }}</span></label

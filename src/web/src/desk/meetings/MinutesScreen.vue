@@ -12,6 +12,6 @@ const meetingQuery = ask(() => readMeeting(community, id));
 </script>
 
 <template>
-  <h1>{{ say(T.record) }}</h1>
+  <h1>{{ say(T.recordMinutes) }}</h1>
   <AskedPart v-slot="{ value }" :asked="meetingQuery"><MinutesForm :community="community" :meeting="value" /></AskedPart>
 </template>

@@ -60,14 +60,14 @@ const save = (): Promise<void> =>
   send(async () => {
     const { demandedOn, ...plan } = fields;
     const body = { ...plan, agenda: splitAgenda(plan.agenda), ...(demandedOn && { demanded_on: demandedOn }) };
-    const saved = await read(
+    const savedMeeting = await read(
       draft
         ? api.PUT('/api/v1/communities/{community}/meetings/{meeting}', { params: toUpdateParams(community, draft), body })
         : api.POST('/api/v1/communities/{community}/meetings', { params: { path: { community } }, headers: key(body), body }),
     );
-    await sourceIssue?.link(saved.id);
+    await sourceIssue?.link(savedMeeting.id);
     clear();
-    await router.replace(linkTo(`meetings/${saved.id}`, community));
+    await router.replace(linkTo(`meetings/${savedMeeting.id}`, community));
     await loadWork();
   });
 </script>
@@ -93,7 +93,7 @@ const save = (): Promise<void> =>
     <p class="panel">{{ say(T.powersNote) }}</p>
     <FormProblem :problem="problem" />
     <div class="actions">
-      <button class="button main" :disabled="sending">{{ say(T.next) }}</button>
+      <button class="button main" :disabled="sending">{{ say(T.saveAndContinue) }}</button>
       <RouterLink class="button" :to="linkTo(draft ? `meetings/${draft.id}` : 'meetings', community)" @click="clear">{{ say(W.cancel) }}</RouterLink>
     </div>
   </form>

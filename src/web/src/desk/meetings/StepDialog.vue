@@ -27,7 +27,7 @@ const WORDS = {
   agenda: { heading: T.postAgenda, description: T.postAgendaHint, button: T.confirmPost },
   notice: { heading: T.postResolutions, description: T.postResolutionsHint, button: T.confirmPost },
   cancel: { heading: T.callOff, description: T.callOffHint, button: T.confirmCallOff },
-  discard: { heading: T.discard, description: T.discardHint, button: T.remove },
+  discard: { heading: T.discardMeeting, description: T.discardHint, button: T.removeScan },
 };
 const missedDeadline = computed(() => meeting.deadlines.find(({ duty, due }) => step === 'agenda' && duty === 'post_agenda' && due < meeting.today));
 const reason = ref('');
@@ -40,14 +40,14 @@ const confirm = (): Promise<void> =>
     if (step === 'discard') {
       await api.DELETE('/api/v1/communities/{community}/meetings/{meeting}', { params: { path } });
       await router.replace(linkTo('meetings', community));
-      tell(T.discarded);
+      tell(T.meetingDiscarded);
       return loadWork();
     }
     if (step === 'cancel')
       await api.POST('/api/v1/communities/{community}/meetings/{meeting}/cancel', { params: { path }, headers, body: { reason: reason.value } });
     else await api.POST(`/api/v1/communities/{community}/meetings/{meeting}/${step}`, { params, headers });
     await refresh();
-    tell(T.posted);
+    tell(T.noticePosted);
     emit('close');
   });
 </script>

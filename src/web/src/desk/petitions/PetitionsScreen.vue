@@ -21,7 +21,7 @@ const petitionsQuery = ask(() => read(api.GET('/api/v1/communities/{community}/p
 const router = useRouter();
 
 function callAssembly(petition: Petition): void {
-  startPetitionFollowUp(T.extraordinary.zh, citePetition(petition));
+  startPetitionFollowUp(T.extraordinaryAssembly.zh, citePetition(petition));
   void router.push(linkTo('polls/new', community));
 }
 </script>
@@ -30,11 +30,11 @@ function callAssembly(petition: Petition): void {
   <h1 class="unseen">{{ say(T.heading) }}</h1>
   <AskedPart v-slot="{ value: { items, may_read_names } }" :asked="petitionsQuery">
     <p class="soft">{{ say(may_read_names ? T.forSupervisor : T.forCommittee) }}</p>
-    <section v-if="items.length === 0" class="card"><p class="empty">{{ say(may_read_names ? T.none : T.noneHandedIn) }}</p></section>
+    <section v-if="items.length === 0" class="card"><p class="empty">{{ say(may_read_names ? T.noPetitions : T.noneHandedIn) }}</p></section>
     <section v-for="petition in items" :key="petition.id" class="card petition">
       <h2>{{ say(TITLES[petition.kind]) }} <span class="tag" :class="{ warn: petition.handed_in_at }">{{ say(STATES[petition.state]) }}</span></h2>
       <p class="soft">
-        {{ say(day(petition.opened_at)) }} {{ say(T.opened)
+        {{ say(day(petition.opened_at)) }} {{ say(T.openedOn)
         }}<template v-if="petition.handed_in_at"> · {{ say(day(petition.handed_in_at)) }} {{ say(T.handedIn) }}</template>
       </p>
       <p v-if="petition.text" class="panel demand" lang="zh-CN">{{ petition.text }}</p>

@@ -29,7 +29,7 @@ const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/c
   <template v-else>
     <p v-if="details.check" class="panel" :class="details.check.reached ? 'good' : 'warn'">{{ say(describeRollCheck(details.check)) }}</p>
     <div class="actions">
-      <PrintButton :path="`/api/v1/communities/${community}/petitions/${petition}/table`" :name="say(T.print)" />
+      <PrintButton :path="`/api/v1/communities/${community}/petitions/${petition}/table`" :name="say(T.printTable)" />
       <button v-if="details.csv" type="button" class="button" @click="saveCsv(details.csv)">{{ say(T.saveCsv) }}</button>
     </div>
     <p v-if="details.signatures.some(({ way }) => way !== 'phone')">{{ say(T.enteredByInitiator) }}</p>
@@ -37,7 +37,7 @@ const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/c
       <table class="list">
         <thead>
           <tr
-            ><th v-for="heading in [T.unit, T.name, T.area, T.signingMethod, T.signedAt, T.check]" :key="heading.en">{{ say(heading) }}</th></tr
+            ><th v-for="heading in [T.unit, T.name, T.area, T.signingMethod, T.signedAt, T.checkColumn]" :key="heading.en">{{ say(heading) }}</th></tr
           >
         </thead>
         <tbody>

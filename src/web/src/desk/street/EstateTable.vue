@@ -29,7 +29,7 @@ const shortTitle = (title: string, estate: string): string => (title.startsWith(
         <tr>
           <th scope="col">{{ say(T.estate) }}</th>
           <th scope="col" class="number">{{ say(T.owners) }}</th>
-          <th v-for="name in [T.matter, T.stage, T.people, T.area, T.next, T.status]" :key="name.en" scope="col">{{ say(name) }}</th>
+          <th v-for="name in [T.matter, T.stage, T.people, T.area, T.nextDate, T.status]" :key="name.en" scope="col">{{ say(name) }}</th>
         </tr>
       </thead>
       <tbody>
@@ -43,7 +43,7 @@ const shortTitle = (title: string, estate: string): string => (title.startsWith(
             <td class="matter">
               <span lang="zh-CN" :title="poll.title">{{ shortTitle(poll.title, name) }}</span>
               <small v-for="{ id, title } in otherPolls" :key="id" :title="title"
-                >{{ say(T.also) }}<RouterLink :to="linkTo('', community, id)" lang="zh-CN">{{ shortTitle(title, name) }}</RouterLink></small
+                >{{ say(T.alsoPrefix) }}<RouterLink :to="linkTo('', community, id)" lang="zh-CN">{{ shortTitle(title, name) }}</RouterLink></small
               >
             </td>
             <td class="keep"

@@ -8,15 +8,15 @@ import FindForm from './FindForm.vue';
 import { findEstates } from './offices.ts';
 import { T } from './words.ts';
 
-const words = ref('');
-const page = (cursor: string | undefined) => findEstates(words.value, cursor);
+const searchText = ref('');
+const loadPage = (cursor: string | undefined) => findEstates(searchText.value, cursor);
 </script>
 
 <template>
-  <h1>{{ say(T.find) }}</h1>
+  <h1>{{ say(T.findEstate) }}</h1>
   <section class="card">
-    <FindForm v-model="words" />
-    <MoreRows :key="words" :page="page">
+    <FindForm v-model="searchText" />
+    <MoreRows :key="searchText" :page="loadPage">
       <template #default="{ rows }">
         <ul class="list">
           <li v-for="{ id, name, address } in rows" :key="id" lang="zh-CN">

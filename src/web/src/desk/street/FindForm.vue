@@ -4,14 +4,14 @@ import { ref } from 'vue';
 import { say } from '../../base/lang.ts';
 import { T } from './words.ts';
 
-const words = defineModel<string>({ required: true });
-const typed = ref(words.value);
-const find = (): string => (words.value = typed.value.trim());
+const searchText = defineModel<string>({ required: true });
+const typedText = ref(searchText.value);
+const submitSearch = (): string => (searchText.value = typedText.value.trim());
 </script>
 
 <template>
-  <form class="filters" role="search" @submit.prevent="find">
-    <input v-model="typed" type="search" :placeholder="say(T.find)" :aria-label="say(T.find)" maxlength="60" @search="find" />
-    <button type="submit" class="small-button">{{ say(T.search) }}</button>
+  <form class="filters" role="search" @submit.prevent="submitSearch">
+    <input v-model="typedText" type="search" :placeholder="say(T.findEstate)" :aria-label="say(T.findEstate)" maxlength="60" @search="submitSearch" />
+    <button type="submit" class="small-button">{{ say(T.searchButton) }}</button>
   </form>
 </template>

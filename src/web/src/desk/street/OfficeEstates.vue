@@ -12,34 +12,34 @@ import { findEstates, type Office } from './offices.ts';
 import { T } from './words.ts';
 
 const { office, offices } = defineProps<{ office: string; offices: readonly Office[] }>();
-const words = ref('');
-const page = (cursor: string | undefined) => findEstates(words.value, cursor, words.value ? '' : office);
+const searchText = ref('');
+const loadPage = (cursor: string | undefined) => findEstates(searchText.value, cursor, searchText.value ? '' : office);
 /** The new office of each estate moved on this screen. It lets a row update without a reload, which would lose the scroll position. */
-const moved = reactive(new Map<string, string>());
-const officeOf = (estate: Schema<'Community'>): string | undefined => moved.get(estate.id) ?? estate.office;
+const newOfficeByEstate = reactive(new Map<string, string>());
+const findOfficeId = (estate: Schema<'Community'>): string | undefined => newOfficeByEstate.get(estate.id) ?? estate.office;
 
-const nameOf = (id: string | undefined): string | undefined => offices.find((other) => other.id === id)?.name;
-const buttonFor = (estate: Schema<'Community'>): Said => (officeOf(estate) === office ? T.leave : T.assign);
+const findOfficeName = (id: string | undefined): string | undefined => offices.find((other) => other.id === id)?.name;
+const moveButtonLabel = (estate: Schema<'Community'>): Said => (findOfficeId(estate) === office ? T.unassignEstate : T.assignEstate);
 /** The estate whose move has to be confirmed. */
-const chosen = ref<Schema<'Community'>>();
+const estateToMove = ref<Schema<'Community'>>();
 
 function describeMove(estate: Schema<'Community'>): Said {
-  const [from, to] = [nameOf(officeOf(estate)), nameOf(office) ?? ''];
-  if (officeOf(estate) === office)
+  const [from, to] = [findOfficeName(findOfficeId(estate)), findOfficeName(office) ?? ''];
+  if (findOfficeId(estate) === office)
     return said(`划出以后，它不属于任何街道，${to}的人马上就看不到它了。`, `It then belongs to no office, and the staff of ${to} lose it at once.`);
   if (!from) return said(`${to}的人以后能看到它的业主资料和联名。`, `The staff of ${to} can then read its owners’ data and petitions.`);
   return said(`从${from}划到${to}。${from}的人马上就看不到它了。`, `It moves from ${from} to ${to}. The staff of ${from} lose it at once.`);
 }
 
-async function moveChosen(): Promise<void> {
-  const estate = chosen.value;
+async function moveEstate(): Promise<void> {
+  const estate = estateToMove.value;
   if (!estate) return;
-  const [params, isIn] = [{ path: { community: estate.id } }, officeOf(estate) === office];
-  await (isIn
+  const [params, isInThisOffice] = [{ path: { community: estate.id } }, findOfficeId(estate) === office];
+  await (isInThisOffice
     ? api.DELETE('/api/v1/communities/{community}/office', { params })
     : api.PUT('/api/v1/communities/{community}/office', { params, body: { office } }));
-  moved.set(estate.id, isIn ? '' : office);
-  chosen.value = undefined;
+  newOfficeByEstate.set(estate.id, isInThisOffice ? '' : office);
+  estateToMove.value = undefined;
 }
 </script>
 
@@ -48,29 +48,29 @@ async function moveChosen(): Promise<void> {
     <header
       ><h2>{{ say(T.ownEstates) }}</h2><p>{{ say(T.estatesHint) }}</p></header
     >
-    <FindForm v-model="words" />
-    <MoreRows :key="words" :page="page">
+    <FindForm v-model="searchText" />
+    <MoreRows :key="searchText" :page="loadPage">
       <template #default="{ rows }">
         <ul class="list">
           <li v-for="estate in rows.filter((row) => !row.rehearsal_of)" :key="estate.id">
             <div class="grow" lang="zh-CN"><strong>{{ estate.name }}</strong><p>{{ estate.address }}</p></div>
-            <span v-if="officeOf(estate) === office" class="tag good" role="status">{{ say(T.assigned) }}</span>
-            <span v-else-if="officeOf(estate)" class="tag" lang="zh-CN">{{ nameOf(officeOf(estate)) }}</span>
+            <span v-if="findOfficeId(estate) === office" class="tag good" role="status">{{ say(T.estateAssigned) }}</span>
+            <span v-else-if="findOfficeId(estate)" class="tag" lang="zh-CN">{{ findOfficeName(findOfficeId(estate)) }}</span>
             <span v-else class="tag">{{ say(T.noStreet) }}</span>
-            <button type="button" class="small-button" @click="chosen = estate">{{ say(buttonFor(estate)) }}</button>
+            <button type="button" class="small-button" @click="estateToMove = estate">{{ say(moveButtonLabel(estate)) }}</button>
           </li>
         </ul>
       </template>
-      <template #none><p class="empty">{{ say(words ? T.noMatch : T.noEstate) }}</p></template>
+      <template #none><p class="empty">{{ say(searchText ? T.noMatch : T.noEstate) }}</p></template>
     </MoreRows>
     <ReasonDialog
-      v-if="chosen"
-      :heading="said(chosen.name, chosen.name)"
-      :note="describeMove(chosen)"
-      :reasons="[{ value: 'move', name: buttonFor(chosen) }]"
-      :name="buttonFor(chosen)"
-      :act="moveChosen"
-      @close="chosen = undefined"
+      v-if="estateToMove"
+      :heading="said(estateToMove.name, estateToMove.name)"
+      :note="describeMove(estateToMove)"
+      :reasons="[{ value: 'move', name: moveButtonLabel(estateToMove) }]"
+      :name="moveButtonLabel(estateToMove)"
+      :act="moveEstate"
+      @close="estateToMove = undefined"
     />
   </section>
 </template>

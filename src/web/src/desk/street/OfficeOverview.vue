@@ -28,8 +28,8 @@ import { T } from './words.ts';
 const { office } = defineProps<{ office: Office }>();
 const path = { office: office.id };
 const [route, router] = [useRoute(), useRouter()];
-const param = (name: string): string => String(route.query[name] ?? '');
-const withParam = (name: string, value: string) => ({ query: { ...route.query, [name]: value || undefined } });
+const readQueryParam = (name: string): string => String(route.query[name] ?? '');
+const linkWithQueryParam = (name: string, value: string) => ({ query: { ...route.query, [name]: value || undefined } });
 
 const wantsFullSummary = ref(false);
 const summary = ask(() => read(api.GET('/api/v1/offices/{office}/summary', { params: { path, query: { complete: wantsFullSummary.value } } })));
@@ -41,7 +41,7 @@ function loadFullSummary(): Promise<void> {
 
 /** Sorting by urgency makes the service read every estate, so it is requested only if the summary has already read them all. */
 const filters = computed(() => {
-  const [q, state] = [param('q'), param('state')];
+  const [q, state] = [readQueryParam('q'), readQueryParam('state')];
   return { ...(q && { q }), ...(state && { state }), ...(figures.value && { order: 'urgency' }) };
 });
 const nextStep = shallowRef<Status['step']>();
@@ -57,27 +57,27 @@ async function loadPage(cursor: string | undefined) {
 const tiles = computed(() => {
   if (!summary.value || !figures.value) return [];
   const { owners, polls, voting, waiting, overdue } = figures.value;
-  const estates = said('个小区', 'estates');
+  const estatesCaption = said('个小区', 'estates');
   return [
     {
       state: '',
       name: T.ownEstates,
       icon: Building2,
       tone: 'good',
-      value: summary.value.estates,
+      total: summary.value.estates,
       caption: said(`个，${count(owners)} 位业主`, `with ${count(owners)} owners`),
     },
-    { state: 'voting', name: T.polls, icon: Vote, tone: 'good', value: polls, caption: said(`场，${voting} 个小区正在投票`, `${voting} estates voting`) },
-    { state: 'waiting', name: T.waiting, icon: Clock, tone: waiting > 0 ? 'warn' : '', value: waiting, caption: estates },
-    { state: 'overdue', name: T.overdue, icon: CircleAlert, tone: overdue > 0 ? 'bad' : '', value: overdue, caption: estates },
+    { state: 'voting', name: T.polls, icon: Vote, tone: 'good', total: polls, caption: said(`场，${voting} 个小区正在投票`, `${voting} estates voting`) },
+    { state: 'waiting', name: T.waiting, icon: Clock, tone: waiting > 0 ? 'warn' : '', total: waiting, caption: estatesCaption },
+    { state: 'overdue', name: T.overdue, icon: CircleAlert, tone: overdue > 0 ? 'bad' : '', total: overdue, caption: estatesCaption },
   ];
 });
 /** The filters `waiting` and `overdue` get a tab only while they are selected. */
 const tabs = computed(() => [
-  { state: '', name: T.all, value: summary.value?.estates },
+  { state: '', name: T.allEstates, estateCount: summary.value?.estates },
   ...(['attention', 'voting', 'waiting', 'overdue'] as const)
-    .filter((state) => ['attention', 'voting', param('state')].includes(state))
-    .map((state) => ({ state, name: T[state], value: figures.value?.[state] })),
+    .filter((state) => ['attention', 'voting', readQueryParam('state')].includes(state))
+    .map((state) => ({ state, name: T[state], estateCount: figures.value?.[state] })),
 ]);
 
 const { sending, problem, send } = useForm();
@@ -93,38 +93,39 @@ const saveSpreadsheet = (): Promise<void> =>
   <AskedPart :asked="summary">
     <NextFrame v-if="nextStep" class="office-step" :heading="say(nextStep.heading)">
       <p>{{ say(nextStep.hint) }}</p>
-      <template #buttons><RouterLink class="button main" :to="nextStep.to">{{ say(T.go) }}</RouterLink></template>
+      <template #buttons><RouterLink class="button main" :to="nextStep.to">{{ say(T.takeALook) }}</RouterLink></template>
     </NextFrame>
     <div v-if="figures" class="grid office-figures">
       <RouterLink
-        v-for="{ state, name, icon, tone, value, caption } in tiles"
+        v-for="{ state, name, icon, tone, total, caption } in tiles"
         :key="state"
         class="card row"
-        :to="withParam('state', state)"
+        :to="linkWithQueryParam('state', state)"
         replace
         :aria-current="undefined"
       >
         <span class="tile" :class="tone"><AppIcon :icon="icon" /></span>
-        <span class="grow"><small>{{ say(name) }}</small><br /><strong>{{ count(value) }}</strong> <small>{{ say(caption) }}</small></span>
+        <span class="grow"><small>{{ say(name) }}</small><br /><strong>{{ count(total) }}</strong> <small>{{ say(caption) }}</small></span>
       </RouterLink>
     </div>
     <p v-else class="panel"
-      >{{ say(T.many) }} <button type="button" class="small-button" :disabled="summary.waiting" @click="loadFullSummary">{{ say(T.sumUp) }}</button></p
+      >{{ say(T.tooManyToSumUp) }}
+      <button type="button" class="small-button" :disabled="summary.waiting" @click="loadFullSummary">{{ say(T.sumUp) }}</button></p
     >
     <section class="card office-estates">
       <header>
         <h2>{{ say(T.estates) }}</h2>
         <nav class="tabs" :aria-label="say(T.estates)">
           <RouterLink
-            v-for="{ state, name, value } in tabs"
+            v-for="{ state, name, estateCount } in tabs"
             :key="state"
-            :to="withParam('state', state)"
+            :to="linkWithQueryParam('state', state)"
             replace
-            :aria-current="state === param('state') ? 'page' : undefined"
-            >{{ say(name) }} {{ value }}</RouterLink
+            :aria-current="state === readQueryParam('state') ? 'page' : undefined"
+            >{{ say(name) }} {{ estateCount }}</RouterLink
           >
         </nav>
-        <FindForm :model-value="param('q')" @update:model-value="router.replace(withParam('q', $event))" />
+        <FindForm :model-value="readQueryParam('q')" @update:model-value="router.replace(linkWithQueryParam('q', $event))" />
       </header>
       <MoreRows :key="JSON.stringify(filters)" :page="loadPage">
         <template #default="{ rows }"><EstateTable :rows="rows" :with-street="office.kind === 'district'" /></template>

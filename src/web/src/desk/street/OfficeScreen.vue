@@ -19,10 +19,13 @@ import { T } from './words.ts';
 const { office } = defineProps<{ office: string }>();
 const path = { office };
 const fields = reactive({ name: '', district: '' });
-const asked = ask(async () => {
-  const [{ value: own, version }, all] = await Promise.all([readVersion(api.GET('/api/v1/offices/{office}', { params: { path } })), readOffices()]);
-  Object.assign(fields, { name: own.name, district: own.district ?? '' });
-  return { own, version, all };
+const officeQuery = ask(async () => {
+  const [{ value: currentOffice, version }, allOffices] = await Promise.all([
+    readVersion(api.GET('/api/v1/offices/{office}', { params: { path } })),
+    readOffices(),
+  ]);
+  Object.assign(fields, { name: currentOffice.name, district: currentOffice.district ?? '' });
+  return { currentOffice, version, allOffices };
 });
 
 const { sending, problem, wrong, send } = useForm();
@@ -30,29 +33,29 @@ const save = (version: string): Promise<void> =>
   send(async () => {
     const body = { name: fields.name.trim(), ...(fields.district && { district: fields.district }) };
     await read(api.PUT('/api/v1/offices/{office}', { params: { path, header: { 'If-Match': version } }, body }));
-    await asked.again();
-    tell(T.saved);
+    await officeQuery.again();
+    tell(T.officeSaved);
   });
 </script>
 
 <template>
-  <AskedPart v-slot="{ value: { own, version, all } }" :asked="asked">
-    <h1 lang="zh-CN">{{ own.name }}</h1>
+  <AskedPart v-slot="{ value: { currentOffice, version, allOffices } }" :asked="officeQuery">
+    <h1 lang="zh-CN">{{ currentOffice.name }}</h1>
     <div class="grid halves">
-      <OfficeStaff :office="own" />
+      <OfficeStaff :office="currentOffice" />
       <form class="card" novalidate @submit.prevent="save(version)">
         <FormProblem :problem="problem" />
         <TextField v-model="fields.name" :label="say(T.name)" :most="60" :wrong="wrong['name']" />
         <OfficeSelect
-          v-if="own.kind === 'street'"
+          v-if="currentOffice.kind === 'street'"
           v-model="fields.district"
           :label="say(T.inDistrict)"
-          :offices="all.filter(({ kind }) => kind === 'district')"
+          :offices="allOffices.filter(({ kind }) => kind === 'district')"
           optional
         />
         <button type="submit" class="button" :disabled="sending">{{ say(W.save) }}</button>
       </form>
     </div>
-    <OfficeEstates v-if="own.kind === 'street'" :office="office" :offices="all" />
+    <OfficeEstates v-if="currentOffice.kind === 'street'" :office="office" :offices="allOffices" />
   </AskedPart>
 </template>

@@ -6,15 +6,15 @@ import type { Office } from './offices.ts';
 import { T } from './words.ts';
 
 defineProps<{ label: string; offices: readonly Office[]; optional?: boolean }>();
-const chosen = defineModel<string>({ required: true });
+const selectedOfficeId = defineModel<string>({ required: true });
 const id = useId();
 </script>
 
 <template>
   <div class="field">
     <label :for="id">{{ label }}</label>
-    <select :id="id" v-model="chosen">
-      <option v-if="optional" value="">{{ say(T.none) }}</option>
+    <select :id="id" v-model="selectedOfficeId">
+      <option v-if="optional" value="">{{ say(T.noOffice) }}</option>
       <option v-for="office in offices" :key="office.id" :value="office.id" lang="zh-CN">{{ office.name }}</option>
     </select>
   </div>

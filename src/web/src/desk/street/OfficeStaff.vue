@@ -25,47 +25,47 @@ type Colleague = RowOf<'/api/v1/offices/{office}/staff'>;
 
 const { office } = defineProps<{ office: Office }>();
 const path = { office: office.id };
-const paged = (cursor: string | undefined) => ({ params: { path, query: { limit: 200, ...(cursor && { cursor }) } } });
-const asked = ask(async () => {
+const toPageOptions = (cursor: string | undefined) => ({ params: { path, query: { limit: 200, ...(cursor && { cursor }) } } });
+const staffQuery = ask(async () => {
   const [staff, invitations] = await Promise.all([
-    readWhole((cursor) => read(api.GET('/api/v1/offices/{office}/staff', paged(cursor)))),
-    readWhole((cursor) => read(api.GET('/api/v1/offices/{office}/invitations', paged(cursor)))),
+    readWhole((cursor) => read(api.GET('/api/v1/offices/{office}/staff', toPageOptions(cursor)))),
+    readWhole((cursor) => read(api.GET('/api/v1/offices/{office}/invitations', toPageOptions(cursor)))),
   ]);
   return { staff, open: invitations.filter(({ state }) => state === 'open') };
 });
 useRepeat(
-  () => Boolean(asked.value?.open.length),
-  () => asked.again(),
+  () => Boolean(staffQuery.value?.open.length),
+  () => staffQuery.again(),
 );
 
 const invitee = ref('');
-const shown = shallowRef<{ link: Schema<'Link'>; words: Said; resetFor?: string }>();
-const leaving = shallowRef<Colleague>();
+const shownLink = shallowRef<{ link: Schema<'Link'>; words: Said; resetFor?: string }>();
+const colleagueToRemove = shallowRef<Colleague>();
 const { sending, problem, wrong, key, send } = useForm();
-const change = (request: () => Promise<unknown>): Promise<void> =>
+const sendAndReload = (request: () => Promise<unknown>): Promise<void> =>
   send(async () => {
     await request();
     // The message that suggested inviting somebody no longer applies.
     quiet();
-    await asked.again();
+    await staffQuery.again();
   });
 const invite = (): Promise<void> =>
-  change(async () => {
+  sendAndReload(async () => {
     const body = { name: invitee.value.trim() };
     const link = await read(api.POST('/api/v1/offices/{office}/invitations', { params: { path, header: key(body) }, body }));
-    shown.value = { link, words: invitationWords(office.name, 'supervisor', link.link, body.name) };
+    shownLink.value = { link, words: invitationWords(office.name, 'supervisor', link.link, body.name) };
     invitee.value = '';
   });
-const reset = ({ account, login, name }: Colleague): Promise<void> =>
+const resetPassword = ({ account, login, name }: Colleague): Promise<void> =>
   send(async () => {
     const link = await read(api.POST('/api/v1/offices/{office}/staff/{account}/reset', { params: { path: { ...path, account }, header: key(account) } }));
-    shown.value = { link, words: resetWords(login, link.link), resetFor: name };
+    shownLink.value = { link, words: resetWords(login, link.link), resetFor: name };
   });
-const withdraw = (invitation: string): Promise<void> =>
-  change(() => api.DELETE('/api/v1/offices/{office}/invitations/{invitation}', { params: { path: { ...path, invitation } } }));
-function remove({ account }: Colleague): Promise<void> {
-  leaving.value = undefined;
-  return change(() => api.DELETE('/api/v1/offices/{office}/staff/{account}', { params: { path: { ...path, account } } }));
+const withdrawInvitation = (invitation: string): Promise<void> =>
+  sendAndReload(() => api.DELETE('/api/v1/offices/{office}/invitations/{invitation}', { params: { path: { ...path, invitation } } }));
+function removeColleague({ account }: Colleague): Promise<void> {
+  colleagueToRemove.value = undefined;
+  return sendAndReload(() => api.DELETE('/api/v1/offices/{office}/staff/{account}', { params: { path: { ...path, account } } }));
 }
 </script>
 
@@ -75,31 +75,36 @@ function remove({ account }: Colleague): Promise<void> {
       ><h2>{{ say(T.staff) }}</h2><p>{{ say(T.staffHint) }}</p></header
     >
     <FormProblem :problem="problem" />
-    <AskedPart v-slot="{ value: { staff, open } }" :asked="asked">
+    <AskedPart v-slot="{ value: { staff, open } }" :asked="staffQuery">
       <ul class="list">
-        <li v-for="one in staff" :key="one.account">
-          <span class="grow"><strong lang="zh-CN">{{ one.name }}</strong> <small>{{ one.login }}</small></span>
-          <button type="button" class="small-button" :disabled="sending" @click="reset(one)">{{ say(T.reset) }}</button>
-          <button type="button" class="small-button" :disabled="sending" @click="leaving = one">{{ say(T.remove) }}</button>
+        <li v-for="colleague in staff" :key="colleague.account">
+          <span class="grow"><strong lang="zh-CN">{{ colleague.name }}</strong> <small>{{ colleague.login }}</small></span>
+          <button type="button" class="small-button" :disabled="sending" @click="resetPassword(colleague)">{{ say(T.resetPassword) }}</button>
+          <button type="button" class="small-button" :disabled="sending" @click="colleagueToRemove = colleague">{{ say(T.removeFromStaff) }}</button>
         </li>
         <li v-for="{ id, name } in open" :key="id">
-          <span class="grow"><strong lang="zh-CN">{{ name }}</strong> <small>{{ say(T.invited) }}</small></span>
-          <button type="button" class="small-button" :disabled="sending" @click="withdraw(id)">{{ say(T.withdraw) }}</button>
+          <span class="grow"><strong lang="zh-CN">{{ name }}</strong> <small>{{ say(T.invitationPending) }}</small></span>
+          <button type="button" class="small-button" :disabled="sending" @click="withdrawInvitation(id)">{{ say(T.withdrawInvitation) }}</button>
         </li>
       </ul>
     </AskedPart>
     <form novalidate @submit.prevent="invite">
       <TextField v-model="invitee" :label="say(T.invitee)" :most="40" optional :wrong="wrong['name']" />
-      <button type="submit" class="button main" :disabled="sending">{{ say(T.invite) }}</button>
+      <button type="submit" class="button main" :disabled="sending">{{ say(T.createInvitation) }}</button>
     </form>
-    <DialogFrame v-if="shown" :heading="shown.resetFor ?? say(PEOPLE.linkReady)" :icon="shown.resetFor ? undefined : UserPlus" @close="shown = undefined">
-      <LinkCard :link="shown.link.link" :words="shown.words" :until="shown.link.expires_at" @done="shown = undefined" />
+    <DialogFrame
+      v-if="shownLink"
+      :heading="shownLink.resetFor ?? say(PEOPLE.linkReady)"
+      :icon="shownLink.resetFor ? undefined : UserPlus"
+      @close="shownLink = undefined"
+    >
+      <LinkCard :link="shownLink.link.link" :words="shownLink.words" :until="shownLink.link.expires_at" @done="shownLink = undefined" />
     </DialogFrame>
-    <DialogFrame v-if="leaving" :heading="leaving.name" @close="leaving = undefined">
+    <DialogFrame v-if="colleagueToRemove" :heading="colleagueToRemove.name" @close="colleagueToRemove = undefined">
       <p>{{ say(T.removeStaff) }}</p>
       <div class="actions">
-        <button type="button" class="button danger" @click="remove(leaving)">{{ say(T.remove) }}</button>
-        <button type="button" class="button" @click="leaving = undefined">{{ say(W.cancel) }}</button>
+        <button type="button" class="button danger" @click="removeColleague(colleagueToRemove)">{{ say(T.removeFromStaff) }}</button>
+        <button type="button" class="button" @click="colleagueToRemove = undefined">{{ say(W.cancel) }}</button>
       </div>
     </DialogFrame>
   </section>

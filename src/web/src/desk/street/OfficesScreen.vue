@@ -17,26 +17,26 @@ import OfficeSelect from './OfficeSelect.vue';
 import { T } from './words.ts';
 
 const router = useRouter();
-const asked = ask(readOffices);
-const districts = (): Office[] => asked.value?.filter(({ kind }) => kind === 'district') ?? [];
+const officesQuery = ask(readOffices);
+const listDistricts = (): Office[] => officesQuery.value?.filter(({ kind }) => kind === 'district') ?? [];
 const KINDS = ['street', 'district'] as const;
 const fields = reactive<{ kind: Office['kind'] | ''; name: string; district: string }>({ kind: 'street', name: '', district: '' });
 
 const { sending, problem, wrong, key, send } = useForm();
-const create = (): Promise<void> =>
+const createOffice = (): Promise<void> =>
   send(async () => {
     const { kind, name, district } = fields;
     const body = { kind, name: name.trim(), ...(kind === 'street' && district && { district }) };
     const { id } = await read(api.POST('/api/v1/offices', { params: { header: key(body) }, body }));
     await router.push(linkTo(`offices/${id}`));
-    tell(T.created);
+    tell(T.officeCreated);
   });
 </script>
 
 <template>
   <h1 class="unseen">{{ say(T.offices) }}</h1>
   <p class="soft">{{ say(T.officesHint) }}</p>
-  <AskedPart v-slot="{ value: offices }" :asked="asked">
+  <AskedPart v-slot="{ value: offices }" :asked="officesQuery">
     <div class="grid halves">
       <section v-if="offices.length > 0" class="card">
         <ul class="list">
@@ -48,19 +48,19 @@ const create = (): Promise<void> =>
           </li>
         </ul>
       </section>
-      <form class="card" novalidate @submit.prevent="create">
+      <form class="card" novalidate @submit.prevent="createOffice">
         <h2>{{ say(T.newOffice) }}</h2>
         <FormProblem :problem="problem" />
         <ChoiceField v-model="fields.kind" class="inline" :label="say(T.kind)" :choices="KINDS.map((value) => ({ value, name: say(T[value]) }))" />
         <TextField v-model="fields.name" :label="say(T.name)" :most="60" :wrong="wrong['name']" />
         <OfficeSelect
-          v-if="fields.kind === 'street' && districts().length > 0"
+          v-if="fields.kind === 'street' && listDistricts().length > 0"
           v-model="fields.district"
           :label="say(T.inDistrict)"
-          :offices="districts()"
+          :offices="listDistricts()"
           optional
         />
-        <button type="submit" class="button main" :disabled="sending">{{ say(T.create) }}</button>
+        <button type="submit" class="button main" :disabled="sending">{{ say(T.createOffice) }}</button>
       </form>
     </div>
   </AskedPart>

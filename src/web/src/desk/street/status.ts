@@ -36,7 +36,7 @@ export const STEPS: Readonly<Record<Phase, number>> = {
 };
 
 /** Returns the screen for an overdue duty. Duties that are not about an issue, a petition or a poll belong to the committee's term. */
-function findScreen({ kind, poll }: EstateRow['overdue'][number], community: string): string {
+function findScreenLink({ kind, poll }: EstateRow['overdue'][number], community: string): string {
   if (kind === 'answer_issue') return linkTo('issues', community);
   if (['form_group', 'answer_petition'].includes(kind)) return linkTo('petitions', community);
   return poll ? linkTo('', community, poll) : linkTo('term', community);
@@ -61,7 +61,7 @@ export function describeStatus(row: EstateRow, today: number): Status {
       tone: 'bad',
       icon: CircleAlert,
       tag,
-      step: { heading: said(`${name}：${tag.zh}`, `${name}, ${tag.en}`), hint, to: findScreen(firstOverdue, community) },
+      step: { heading: said(`${name}：${tag.zh}`, `${name}, ${tag.en}`), hint, to: findScreenLink(firstOverdue, community) },
     };
   }
   const warningStatus = (tag: Said, heading: Said, hint: Said, to: string): Status => ({ tone: 'warn', icon: Clock, tag, step: { heading, hint, to } });

@@ -15,11 +15,11 @@ const alert = computed(() => {
   const { zh, en } = listed([...subjects.values()]);
   return said(`系统有问题要处理：${zh}。`, `The system needs attention: ${en}.`);
 });
-const OPEN = said('去处理', 'See what to do');
+const LINK_LABEL = said('去处理', 'See what to do');
 </script>
 
 <template>
   <p v-if="alert" class="panel bad" role="alert">
-    <b>{{ say(alert) }}</b> <RouterLink class="small-button" :to="linkTo('system')">{{ say(OPEN) }}</RouterLink>
+    <b>{{ say(alert) }}</b> <RouterLink class="small-button" :to="linkTo('system')">{{ say(LINK_LABEL) }}</RouterLink>
   </p>
 </template>

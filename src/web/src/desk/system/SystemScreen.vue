@@ -35,17 +35,17 @@ const verdict = computed(() => {
 });
 const T = {
   heading: said('系统检查', 'Checks of the system'),
-  again: said('重新检查', 'Check again'),
-  checking: said('正在检查…', 'Checking…'),
+  checkAgain: said('重新检查', 'Check again'),
+  checkInProgress: said('正在检查…', 'Checking…'),
   checkedAt: said('检查时间：', 'Checked: '),
   version: said('业票版本：', 'Yepiao version: '),
   commands: said(
     '命令要登录服务器运行。用安装包或 yepiao setup 装的：除了 sudo yepiao setup，其他命令请把 yepiao 换成 sudo yepiaoctl。',
     'Commands are run on the server. If you used the package or yepiao setup, write sudo yepiaoctl for yepiao, except in sudo yepiao setup.',
   ),
-  good: said('正常的项目', 'What is good'),
-  rest: said('其他正常的项目', 'What else is good'),
-  restHint: said('数据库、密钥、操作日志等', 'database, secrets, audit log and more'),
+  goodFindings: said('正常的项目', 'What is good'),
+  otherGoodFindings: said('其他正常的项目', 'What else is good'),
+  otherGoodFindingsHint: said('数据库、密钥、操作日志等', 'database, secrets, audit log and more'),
 };
 </script>
 
@@ -53,7 +53,7 @@ const T = {
   <h1 class="unseen">{{ say(T.heading) }}</h1>
   <PageActions>
     <button v-if="report.value" type="button" class="button" :disabled="report.waiting" @click="report.again()"
-      ><AppIcon :icon="RefreshCw" />{{ say(report.waiting ? T.checking : T.again) }}</button
+      ><AppIcon :icon="RefreshCw" />{{ say(report.waiting ? T.checkInProgress : T.checkAgain) }}</button
     >
   </PageActions>
   <AskedPart v-slot="{ value }" :asked="report">
@@ -70,11 +70,11 @@ const T = {
     </section>
     <div class="grid halves system-cards">
       <section class="card">
-        <header><h2>{{ say(T.good) }}</h2></header>
+        <header><h2>{{ say(T.goodFindings) }}</h2></header>
         <FindingLines :findings="groups.main" />
       </section>
       <TestMessageForm @sent="report.again()" />
     </div>
-    <FoldPart :title="say(T.rest)" :hint="say(T.restHint)"><FindingLines :findings="groups.rest" /></FoldPart>
+    <FoldPart :title="say(T.otherGoodFindings)" :hint="say(T.otherGoodFindingsHint)"><FindingLines :findings="groups.rest" /></FoldPart>
   </AskedPart>
 </template>

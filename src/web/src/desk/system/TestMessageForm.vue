@@ -33,9 +33,12 @@ const T = {
     'Sends a code at once, like the one that owners get. After five you have to wait a while; the audit log does not keep the number.',
   ),
   phone: said('接收的手机号', 'Phone that gets it'),
-  send: said('发送测试短信', 'Send a test message'),
-  missing: said('几分钟还没收到的话，请到短信公司的控制台查发送记录。', 'If nothing comes within minutes, look at the provider’s own list of sent messages.'),
-  failed: said('没有发出去。', 'It was not sent. '),
+  sendTestMessage: said('发送测试短信', 'Send a test message'),
+  notReceivedHint: said(
+    '几分钟还没收到的话，请到短信公司的控制台查发送记录。',
+    'If nothing comes within minutes, look at the provider’s own list of sent messages.',
+  ),
+  notSentPrefix: said('没有发出去。', 'It was not sent. '),
 };
 </script>
 
@@ -46,9 +49,9 @@ const T = {
     <FormProblem :problem="problem" />
     <TextField v-model="phone" :label="say(T.phone)" :most="20" type="tel" inputmode="tel" autocomplete="tel" :wrong="wrong['phone']" />
     <div role="status">
-      <p v-if="successMessage" class="panel good"><b>{{ say(successMessage) }}</b> {{ say(T.missing) }}</p>
-      <p v-if="result?.failure" class="panel bad"><b>{{ say(T.failed) }}</b>{{ say(result.failure) }}</p>
+      <p v-if="successMessage" class="panel good"><b>{{ say(successMessage) }}</b> {{ say(T.notReceivedHint) }}</p>
+      <p v-if="result?.failure" class="panel bad"><b>{{ say(T.notSentPrefix) }}</b>{{ say(result.failure) }}</p>
     </div>
-    <button type="submit" class="button main" :disabled="sending"><AppIcon :icon="Send" />{{ say(T.send) }}</button>
+    <button type="submit" class="button main" :disabled="sending"><AppIcon :icon="Send" />{{ say(T.sendTestMessage) }}</button>
   </form>
 </template>

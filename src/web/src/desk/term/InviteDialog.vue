@@ -44,7 +44,7 @@ const linkAccount = ({ id, name, unit, in_doubt }: Member): Promise<void> =>
 
 <template>
   <DialogFrame
-    :heading="say(member ? describeInvitation(member.name) : T.caretaker)"
+    :heading="say(member ? describeInvitation(member.name) : T.inviteCaretaker)"
     :hint="say(member ? T.inviteHint : T.caretakerHint)"
     @close="$emit('close')"
   >

@@ -30,7 +30,7 @@ function submit(key: Form['key']): Promise<unknown> {
 <template>
   <FormDialog
     v-slot="{ wrong }"
-    :heading="say(member ? T.edit : T.addMember)"
+    :heading="say(member ? T.editMember : T.addMember)"
     :hint="say(member ? T.editHint : T.enterHint)"
     :button="say(member ? T.save : T.enterAndPost)"
     :submit="submit"

@@ -26,9 +26,9 @@ const rows = computed(() => [
       </div>
       <div v-if="mayChange" class="term-buttons">
         <button v-if="member.standing === 'sitting' && !member.account" type="button" class="small-button" @click="$emit('act', { kind: 'invite', member })">
-          {{ say(member.invited ? T.inviteAgain : T.invite) }}
+          {{ say(member.invited ? T.inviteAgain : T.inviteMember) }}
         </button>
-        <button type="button" class="small-button" @click="$emit('act', { kind: 'edit', member })">{{ say(T.edit) }}</button>
+        <button type="button" class="small-button" @click="$emit('act', { kind: 'edit', member })">{{ say(T.editMember) }}</button>
         <button type="button" class="small-button" @click="$emit('act', { kind: 'leave', member })">{{ say(T.recordDeparture) }}</button>
       </div>
     </li>

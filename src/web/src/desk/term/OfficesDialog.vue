@@ -28,7 +28,7 @@ const submit = (): Promise<unknown> =>
 </script>
 
 <template>
-  <FormDialog v-slot="{ wrong }" :heading="say(T.offices)" :hint="say(T.officesHint)" :button="say(T.saveAndPost)" :submit="submit">
+  <FormDialog v-slot="{ wrong }" :heading="say(T.setOffices)" :hint="say(T.officesHint)" :button="say(T.saveAndPost)" :submit="submit">
     <div class="field">
       <label :for="id">{{ say(T.director) }}</label>
       <select :id="id" v-model="fields.director" required>

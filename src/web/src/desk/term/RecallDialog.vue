@@ -25,7 +25,7 @@ const submit = (key: Form['key']): Promise<void> =>
 </script>
 
 <template>
-  <FormDialog v-slot="{ wrong }" :heading="say(T.recall)" :hint="say(T.recallHint)" :button="say(T.makeDraft)" :submit="submit">
+  <FormDialog v-slot="{ wrong }" :heading="say(T.beginRecall)" :hint="say(T.recallHint)" :button="say(T.makeDraft)" :submit="submit">
     <fieldset class="field">
       <legend>{{ say(T.recallWhom) }}</legend>
       <label v-for="recall in recalls" :key="recall.member" class="tick">

@@ -23,7 +23,7 @@ const steps = computed(() => listSteps(term, outlook, sales).map((step) => ({ ..
 
 <template>
   <section class="card">
-    <h2>{{ say(T.next) }}</h2>
+    <h2>{{ say(T.nextSteps) }}</h2>
     <ul v-if="steps.length > 0" class="list term-steps">
       <li v-for="({ title, hint, duty, citation, buttons, poll, flat, deadlineNote }, index) in steps" :key="index">
         <div class="grow">

@@ -23,7 +23,7 @@ const { community, term, createPoll } = defineProps<{
   createPoll: (body: Schema<'NewTermPoll'>, key: Form['key']) => Promise<void>;
 }>();
 
-const ELECTIONS = { by_election: { heading: T.byElection, description: T.byElectionHint }, renewal: { heading: T.renewal, description: T.renewalHint } };
+const ELECTIONS = { by_election: { heading: T.byElection, description: T.byElectionHint }, renewal: { heading: T.beginRenewal, description: T.renewalHint } };
 const startElection =
   (purpose: keyof typeof ELECTIONS) =>
   (key: Form['key']): Promise<void> =>

@@ -51,14 +51,14 @@ function isAllowed(kind: Action['kind']): boolean {
   return hasRole('chair', 'supervisor');
 }
 
-async function createPoll(body: Schema<'NewTermPoll'>, toHeader: Form['key']): Promise<void> {
-  const params = { path: { community, term: currentTerm.value?.id ?? '' }, header: toHeader(body) };
+async function createPoll(body: Schema<'NewTermPoll'>, idempotencyHeader: Form['key']): Promise<void> {
+  const params = { path: { community, term: currentTerm.value?.id ?? '' }, header: idempotencyHeader(body) };
   const poll = await read(api.POST('/api/v1/communities/{community}/terms/{term}/polls', { params, body }));
   await loadWork();
   await router.push(linkTo('items', community, poll.id));
 }
 
-const openDialog = (chosen: Action): void => void (action.value = chosen);
+const openDialog = (chosenAction: Action): void => void (action.value = chosenAction);
 
 /** Goes to the start screen if the user no longer has a role in this estate, for example after leaving the committee or handing over. */
 async function closeAndReload(): Promise<void> {
@@ -72,14 +72,14 @@ async function showPostedNotice(): Promise<void> {
   const [earlierNotices, kind] = [listNotices(), action.value?.kind];
   await closeAndReload();
   postedNotice.value = listNotices().find((notice) => notice && !earlierNotices.includes(notice));
-  if (kind === 'withdraw') tell(T.withdrawn);
+  if (kind === 'withdraw') tell(T.eventWithdrawn);
   if (postedNotice.value || kind === 'withdraw') window.scrollTo(0, 0);
 }
 
 const OTHER_ACTIONS = [
-  ['offices', T.offices],
-  ['recall', T.recall],
-  ['renewal', T.renewal],
+  ['offices', T.setOffices],
+  ['recall', T.beginRecall],
+  ['renewal', T.beginRenewal],
 ] as const;
 </script>
 
@@ -88,7 +88,7 @@ const OTHER_ACTIONS = [
   <AskedPart v-slot="{ value }" :asked="termsQuery">
     <div v-if="postedNotice" class="panel good" role="status">
       <p>✓ {{ say(T.printNotices) }}</p>
-      <PrintButton :path="printUrl(postedNotice)" :name="say(T.print)" main />
+      <PrintButton :path="printUrl(postedNotice)" :name="say(T.printNotice)" main />
     </div>
     <template v-if="currentTerm?.outlook">
       <StepsCard
@@ -127,9 +127,9 @@ const OTHER_ACTIONS = [
               <p>{{ say(dayNamed(event.day)) }}</p>
             </div>
             <div class="term-buttons">
-              <RouterLink v-if="event.notice" class="small-button" :to="linkTo(`board/${event.notice}`, community)">{{ say(T.notice) }}</RouterLink>
+              <RouterLink v-if="event.notice" class="small-button" :to="linkTo(`board/${event.notice}`, community)">{{ say(T.viewNotice) }}</RouterLink>
               <button v-if="!event.poll && isAllowed('withdraw')" type="button" class="small-button" @click="openDialog({ kind: 'withdraw', event })">{{
-                say(T.withdraw)
+                say(T.withdrawEvent)
               }}</button>
             </div>
           </li>
@@ -149,9 +149,9 @@ const OTHER_ACTIONS = [
       </p>
     </template>
     <section v-else class="card">
-      <h2>{{ say(T.none) }}</h2>
-      <p>{{ say(T.noneHint) }}</p>
-      <button v-if="isAllowed('enter')" type="button" class="button main" @click="openDialog({ kind: 'enter' })">{{ say(T.enter) }}</button>
+      <h2>{{ say(T.noCommittee) }}</h2>
+      <p>{{ say(T.noCommitteeHint) }}</p>
+      <button v-if="isAllowed('enter')" type="button" class="button main" @click="openDialog({ kind: 'enter' })">{{ say(T.enterCommittee) }}</button>
     </section>
   </AskedPart>
   <EnterDialog

@@ -52,34 +52,34 @@ const buildFillSeatStep: StepBuilder = (_, term, { vacancies, next_alternate }) 
 };
 
 const STEP_BUILDERS: Readonly<Partial<Record<Schema<'TermDuty'>['duty'], StepBuilder>>> = {
-  first_meeting: () => ({ ...STEPS.offices, buttons: [[T.offices, { kind: 'offices' }]] }),
+  first_meeting: () => ({ ...STEPS.offices, buttons: [[T.setOffices, { kind: 'offices' }]] }),
   hand_over: buildHandOverStep,
   fill_seat: buildFillSeatStep,
   elect_anew: (_, term, { next_alternate }) => {
     const member = findMember(term, next_alternate);
     const stepIn = member ? [[describeStepIn(member.name), { kind: 'step_in', member }] as const] : [];
-    return { ...STEPS.tooFew, deadlineNote: ELECTION_DUE, buttons: [[T.renewal, { kind: 'renewal' }], ...stepIn] };
+    return { ...STEPS.tooFew, deadlineNote: ELECTION_DUE, buttons: [[T.beginRenewal, { kind: 'renewal' }], ...stepIn] };
   },
   begin_renewal: ({ due }, _, { today }) =>
-    Date.parse(due) - Date.parse(today) <= RENEWAL_LEAD_DAYS * DAY_MS ? { ...STEPS.renewal, buttons: [[T.renewal, { kind: 'renewal' }]] } : undefined,
-  return_papers: ({ member = '' }) => ({ title: describeReturnOfPapers(member), hint: STEPS.papers, buttons: [] }),
-  file_change: ({ member = '' }) => ({ title: describeFiling(member), hint: STEPS.filing, buttons: [] }),
+    Date.parse(due) - Date.parse(today) <= RENEWAL_LEAD_DAYS * DAY_MS ? { ...STEPS.renewal, buttons: [[T.beginRenewal, { kind: 'renewal' }]] } : undefined,
+  return_papers: ({ member = '' }) => ({ title: describeReturnOfPapers(member), hint: STEPS.returnPapersHint, buttons: [] }),
+  file_change: ({ member = '' }) => ({ title: describeFiling(member), hint: STEPS.filingHint, buttons: [] }),
 };
 
 function listUrgentSteps(term: Term, outlook: Outlook): Step[] {
   const steps: Step[] = [];
   if (term.has_ended) {
     const handOver = outlook.leaving?.length ? [[T.handOver, { kind: 'hand_over' }] as const] : [];
-    steps.push({ ...STEPS.ended, citation: outlook.after_term, buttons: [...handOver, [T.caretaker, { kind: 'caretaker' }]] });
+    steps.push({ ...STEPS.termEnded, citation: outlook.after_term, buttons: [...handOver, [T.inviteCaretaker, { kind: 'caretaker' }]] });
     return steps;
   }
-  if (outlook.needs_caretaker) steps.push({ ...STEPS.caretaker, buttons: [[T.caretaker, { kind: 'caretaker' }]] });
+  if (outlook.needs_caretaker) steps.push({ ...STEPS.caretaker, buttons: [[T.inviteCaretaker, { kind: 'caretaker' }]] });
   for (const member of term.members.filter(({ in_doubt }) => in_doubt)) {
     const buttons = [
       [T.stillOwner, { kind: 'edit', member }],
-      [T.sold, { kind: 'leave', member, cause: 'sold_flat' }],
+      [T.hasSold, { kind: 'leave', member, cause: 'sold_flat' }],
     ] as const;
-    steps.push({ title: describeMissingFromRoll(member.name), hint: STEPS.doubt, buttons });
+    steps.push({ title: describeMissingFromRoll(member.name), hint: STEPS.doubtHint, buttons });
   }
   if (outlook.tied_poll) steps.push({ ...STEPS.tie, poll: outlook.tied_poll, buttons: [] });
   return steps;
@@ -87,7 +87,7 @@ function listUrgentSteps(term: Term, outlook: Outlook): Step[] {
 
 /** Steps that bring the desk's roles in line with the committee when no hand-over is due. They have no due date. */
 function listRoleSteps(term: Term, { leaving }: Outlook): Step[] {
-  if (leaving?.length) return [{ title: STEPS.outsiders, hint: listNames(leaving), buttons: [[T.handOver, { kind: 'hand_over' }]] }];
+  if (leaving?.length) return [{ title: STEPS.outsidersHint, hint: listNames(leaving), buttons: [[T.handOver, { kind: 'hand_over' }]] }];
   const director = listSittingMembers(term).find(({ office, account }) => office === 'director' && !account);
   return director && !leaving ? [{ ...STEPS.directorAbsent, buttons: [[T.inviteDirector, { kind: 'invite', member: director }]] }] : [];
 }
@@ -102,6 +102,6 @@ export function listSteps(term: Term, outlook: Outlook, sales: readonly Sale[]):
   }
   const isHandedOver = outlook.duties.every(({ duty }) => duty !== 'hand_over');
   if (isHandedOver && !term.has_ended && !outlook.needs_caretaker) steps.push(...listRoleSteps(term, outlook));
-  for (const { id, title } of outlook.polls) steps.push({ title: { zh: title, en: title }, hint: STEPS.running, poll: id, buttons: [] });
+  for (const { id, title } of outlook.polls) steps.push({ title: { zh: title, en: title }, hint: STEPS.pollRunningHint, poll: id, buttons: [] });
   return steps;
 }

@@ -2,12 +2,12 @@ import { said, type Said } from '../../audit/said.ts';
 import type { TermEvent } from './term.ts';
 
 export const T = {
-  none: said('还没有业委会的记录', 'No committee is recorded'),
-  noneHint: said(
+  noCommittee: said('还没有业委会的记录', 'No committee is recorded'),
+  noCommitteeHint: said(
     '在这里选举的，结果生效时会自动建好，不用登记。已经在别处选出的，请把名单登记进来。',
     'An election held here creates it when the result becomes final. If it was elected elsewhere, enter its members.',
   ),
-  enter: said('登记业委会', 'Enter a committee'),
+  enterCommittee: said('登记业委会', 'Enter a committee'),
   enterNextCommittee: said('登记别处选出的新一届', 'Enter a next committee elected elsewhere'),
   enterHint: said('名单会马上发布到小区主页，请先核对姓名。', 'The names go on the estate’s page at once, so check them first.'),
   replaceWarning: said('登记以后，现在这一届就成为往届，不能再改。', 'The present committee then becomes an earlier one and cannot be changed.'),
@@ -22,7 +22,7 @@ export const T = {
   alternates: said('候补委员（按递补顺序）', 'Alternates, by rank'),
   namesHint: said('一行一个姓名，或用顿号隔开。', 'One name on each line, or with commas.'),
   emptySeats: said('另有几个席位空着', 'How many more seats are vacant'),
-  next: said('下一步', 'What comes next'),
+  nextSteps: said('下一步', 'What comes next'),
   nothingToDo: said('现在没有要办的事。', 'Nothing is to be done now.'),
   members: said('委员和候补', 'Members and alternates'),
   name: said('姓名', 'Name'),
@@ -33,7 +33,7 @@ export const T = {
   notOnRoll: said('名册上没对上，卖房不会自动发现', 'Not found on the roll; a sale will not be noticed'),
   inDoubt: said('待核对', 'To be checked'),
   hasAccount: said('已加入', 'Has joined'),
-  invite: said('邀请', 'Invite'),
+  inviteMember: said('邀请', 'Invite'),
   inviteAgain: said('重新邀请', 'Invite again'),
   inviteDirector: said('邀请主任', 'Invite the director'),
   inviteHint: said(
@@ -46,12 +46,12 @@ export const T = {
     'If this person is a chair or member here already, choose their account instead:',
   ),
   linkAccount: said('就是这个账号', 'This is the account'),
-  caretaker: said('邀请临时负责人', 'Invite a caretaker'),
+  inviteCaretaker: said('邀请临时负责人', 'Invite a caretaker'),
   caretakerHint: said(
     '通常是换届小组或居委会的人，角色是“组长”，可以召集表决、查看名册。',
     'Usually somebody of the renewal group or the residents’ committee. As chair they can convene votes and see the roll.',
   ),
-  edit: said('更正', 'Correct'),
+  editMember: said('更正', 'Correct'),
   editHint: said('姓名要和名册上的一样。改了姓名会重新公告名单。', 'The name has to be the roll’s. A new name is posted with the list of members.'),
   building: said('楼栋', 'Building'),
   stair: said('单元', 'Stair'),
@@ -80,13 +80,13 @@ export const T = {
     'This is you: afterwards you can neither open this estate’s desk nor take it back.',
   ),
   stillOwner: said('还是业主，更正资料', 'Still an owner: correct'),
-  sold: said('已经卖房', 'Has sold'),
+  hasSold: said('已经卖房', 'Has sold'),
   stepInEffect: said(
     '请先由业委会开会决定。登记以后，递补的公告马上发布到小区主页。',
     'The committee decides this at a meeting first. The notice goes on the estate’s page at once.',
   ),
   stepIn: said('递补并公告', 'Seat and post'),
-  offices: said('登记分工和任期', 'Set offices and dates'),
+  setOffices: said('登记分工和任期', 'Set offices and dates'),
   officesHint: said(
     '分工由业委会开会推选。保存以后名单发布到小区主页；已有账号的主任成为这里的组长，原来任组长的委员改为成员。',
     'The committee chooses its offices at a meeting. Saving posts the list. A director with an account becomes chair, in place of any other member.',
@@ -99,7 +99,7 @@ export const T = {
   ),
   handOverNobody: said('没有人需要退出。', 'Nobody has to leave.'),
   handOverCheck: said('请先确认印章、账目和资料已经当面交清。', 'First make sure that seals, accounts and papers have changed hands.'),
-  recall: said('发起罢免', 'Begin a recall'),
+  beginRecall: said('发起罢免', 'Begin a recall'),
   recallHint: said(
     '罢免要由业主大会表决，每位委员单独一项。被提请罢免的委员不能参与办理。',
     'The assembly decides a recall, one matter for each member. That member has no part in running it.',
@@ -114,7 +114,7 @@ export const T = {
   ),
   makeDraft: said('建好草稿', 'Create the draft'),
   byElection: said('发起补选', 'Begin a by-election'),
-  renewal: said('发起换届', 'Begin the renewal'),
+  beginRenewal: said('发起换届', 'Begin the renewal'),
   byElectionHint: said(
     '补选要由全体业主投票，和选举业委会一样，要公示名册、报名、公告、投票，通常要两个多月。当选的人任期到本届结束。',
     'All owners vote in a by-election. Like the committee’s election it has a roll, nominations, a notice and voting, and usually takes over two months. The winner serves for the rest of the term.',
@@ -129,11 +129,11 @@ export const T = {
   ),
   openPoll: said('去办理', 'Open'),
   changes: said('本届的变动', 'Changes in this term'),
-  notice: said('查看、打印公告', 'See and print the notice'),
-  print: said('打印公告', 'Print the notice'),
-  withdrawn: said('已经公告更正。请到“公告栏”里打印出来张贴。', 'A correction is posted. Print it from the board and hang it up.'),
+  viewNotice: said('查看、打印公告', 'See and print the notice'),
+  printNotice: said('打印公告', 'Print the notice'),
+  eventWithdrawn: said('已经公告更正。请到“公告栏”里打印出来张贴。', 'A correction is posted. Print it from the board and hang it up.'),
   listNotice: said('任期和分工的公告', 'Notice of dates and offices'),
-  withdraw: said('撤销', 'Take back'),
+  withdrawEvent: said('撤销', 'Take back'),
   withdrawHeading: said('撤销这项变动', 'Take this change back'),
   withdrawEffect: said(
     '只用于登记错了的。小区主页上会发布更正，席位和角色恢复原样。',
@@ -177,7 +177,7 @@ export const STEPS = {
       'Tell the street office, which forms the renewal group. The draft takes over the last vote’s arrangements',
     ),
   },
-  ended: {
+  termEnded: {
     title: said('本届任期已满，不能再召集会议或作决定', 'The term has ended: the committee can neither convene nor decide'),
     hint: said(
       '由街道或社区邀请临时负责人接手，再完成交接；新一届也由他们登记。街道或社区还没有账号的，请找网站的运营方邀请',
@@ -195,19 +195,19 @@ export const STEPS = {
     title: said('得票相同，还有席位没有定下来', 'A tie leaves seats open'),
     hint: said('再次表决或抽签以后，当选的人会自动加入', 'The winner of the re-vote or the lot joins by itself'),
   },
-  doubt: said('可能是卖了房，也可能只是名册改了写法，请核对', 'That may be a sale, or only another spelling; please check'),
+  doubtHint: said('可能是卖了房，也可能只是名册改了写法，请核对', 'That may be a sale, or only another spelling; please check'),
   alternateFirst: said('有候补的，按顺序递补', 'Alternates step in by rank'),
   noAlternate: said('没有候补了，由业主大会补选，任期到本届结束', 'No alternate is left. The assembly elects for the rest of the term'),
-  papers: said(
+  returnPapersHint: said(
     '印章、档案和其他财物交给业委会。办完以后，业委会在“今天”里点“标为已办”',
     'Seals, files and whatever else belongs to the owners. The committee then marks it as done under “Today”',
   ),
-  filing: said(
+  filingHint: said(
     '带上变动的公告。办完以后，业委会在“今天”里点“标为已办”',
     'Take the notice of the change along. The committee then marks it as done under “Today”',
   ),
-  running: said('这次表决还没有结束，结果生效后委员名单自动更新', 'This vote is under way. Its final result updates the members'),
-  outsiders: said('还有不是委员的人担任组长或成员', 'People who are not on the committee are still chair or member'),
+  pollRunningHint: said('这次表决还没有结束，结果生效后委员名单自动更新', 'This vote is under way. Its final result updates the members'),
+  outsidersHint: said('还有不是委员的人担任组长或成员', 'People who are not on the committee are still chair or member'),
 };
 
 export const EVENTS: Readonly<Record<TermEvent['kind'], Said>> = {

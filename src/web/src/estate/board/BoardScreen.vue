@@ -18,8 +18,8 @@ const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> => fetch
 
 const T = {
   kind: said('只看一类', 'Only one kind'),
-  all: said('全部公告', 'All notices'),
-  none: said('还没有公告。', 'Nothing is posted yet.'),
+  allKinds: said('全部公告', 'All notices'),
+  noEntries: said('还没有公告。', 'Nothing is posted yet.'),
   noneOfKind: said('这一类还没有公告。', 'Nothing of this kind is posted yet.'),
 };
 </script>
@@ -31,7 +31,7 @@ const T = {
     <div class="field">
       <label for="kind">{{ say(T.kind) }}</label>
       <select id="kind" v-model="kind">
-        <option value="">{{ say(T.all) }}</option>
+        <option value="">{{ say(T.allKinds) }}</option>
         <option v-for="(name, value) in KINDS" :key="value" :value="value">{{ say(name) }}</option>
       </select>
     </div>
@@ -39,7 +39,7 @@ const T = {
       <template #default="{ rows }"
         ><div class="card lines"><BoardLines :lines="rows" /></div></template
       >
-      <template #none><p class="card">{{ say(kind ? T.noneOfKind : T.none) }}</p></template>
+      <template #none><p class="card">{{ say(kind ? T.noneOfKind : T.noEntries) }}</p></template>
     </MoreRows>
   </template>
 </template>

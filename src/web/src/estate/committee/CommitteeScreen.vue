@@ -18,16 +18,16 @@ const termQuery = ask(readCommittee);
 
 const T = {
   heading: said('业主委员会', 'The owners’ committee'),
-  none: said('这里还没有本小区业委会的记录。', 'No committee of this estate is recorded here.'),
-  ended: said(
+  noCommittee: said('这里还没有本小区业委会的记录。', 'No committee of this estate is recorded here.'),
+  termEnded: said(
     '本届任期已满，不能再召集业主大会或作决定，要换届选举。',
     'The term has ended. The committee can neither convene nor decide, and the next one has to be elected.',
   ),
-  tooFew: said('在任委员人数不足，需要重新选举。', 'Too few members are left, so a new committee has to be elected.'),
+  tooFewMembers: said('在任委员人数不足，需要重新选举。', 'Too few members are left, so a new committee has to be elected.'),
   members: said('委员', 'Members'),
   alternates: said('候补委员', 'Alternates'),
   changes: said('本届的变动', 'Changes in this term'),
-  left: said('离任', 'left'),
+  leftSeat: said('离任', 'left'),
   tookSeat: said('出任委员', 'took a seat'),
   election: said('查看选举结果', 'See the election’s result'),
   electedElsewhere: said('本届不是在这里选出的，名单由工作人员登记。', 'This committee was elected elsewhere; the staff entered its members.'),
@@ -37,10 +37,10 @@ const T = {
 <template>
   <h1 tabindex="-1">{{ say(T.heading) }}</h1>
   <AskedPart v-slot="{ value: term }" :asked="termQuery">
-    <p v-if="!term">{{ say(T.none) }}</p>
+    <p v-if="!term">{{ say(T.noCommittee) }}</p>
     <template v-else>
       <p>{{ say(describeTerm(term)) }}<br />{{ say(describeSeats(term.seats, term.members.length)) }}</p>
-      <p v-if="term.has_ended || term.has_too_few" class="panel warn">{{ say(term.has_ended ? T.ended : T.tooFew) }}</p>
+      <p v-if="term.has_ended || term.has_too_few" class="panel warn">{{ say(term.has_ended ? T.termEnded : T.tooFewMembers) }}</p>
       <section class="card people">
         <div class="card-head"><h2>{{ say(T.members) }}</h2></div>
         <MemberFaces v-slot="{ member }" :members="term.members">
@@ -57,7 +57,7 @@ const T = {
         <div class="card-head"><h2>{{ say(T.changes) }}</h2></div>
         <a v-for="change in term.changes" :key="change.notice" class="go" :href="linkTo('board', change.notice)">
           <span class="grow">
-            <span lang="zh-CN">{{ change.name }}</span> {{ say(change.left ? T.left : T.tookSeat) }}
+            <span lang="zh-CN">{{ change.name }}</span> {{ say(change.left ? T.leftSeat : T.tookSeat) }}
             <span class="soft below">{{ say(dayNamed(change.day)) }}</span>
           </span>
           <AppIcon :icon="ChevronRight" />

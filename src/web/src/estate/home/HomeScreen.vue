@@ -29,7 +29,7 @@ const sizeSentence = computed(() => {
 });
 
 const T = {
-  latest: said('最新公告', 'Latest notices'),
+  latestEntries: said('最新公告', 'Latest notices'),
   accounts: said('公共收益', 'Common income'),
   details: said('看明细', 'Details'),
 };
@@ -45,7 +45,7 @@ const T = {
   <RunningPolls :estate="estate" />
   <component :is="toComponent(card)" v-for="(card, index) in CARDS.running" :key="index" :estate="estate" />
   <section v-if="latestEntries.value?.items.length !== 0" class="card lines">
-    <div class="card-head"><h2>{{ say(T.latest) }}</h2><a class="quiet" :href="linkTo('board')">{{ say(W.all) }}</a></div>
+    <div class="card-head"><h2>{{ say(T.latestEntries) }}</h2><a class="quiet" :href="linkTo('board')">{{ say(W.all) }}</a></div>
     <AskedPart v-slot="{ value }" :asked="latestEntries">
       <BoardLines :lines="value.items" />
     </AskedPart>

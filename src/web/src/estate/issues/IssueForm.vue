@@ -82,14 +82,14 @@ async function remindOrSubmit(): Promise<void> {
     >
     <p>{{ say(W.takenNumber) }} <b>{{ createdIssue.number }}</b></p>
     <p>{{ say(T.receivedHint) }}</p>
-    <p v-if="!list"><b>{{ say(T.urgent) }}</b></p>
+    <p v-if="!list"><b>{{ say(T.urgentHint) }}</b></p>
     <p v-if="sending">{{ say(T.sendingPhotos) }}</p>
     <template v-else>
       <template v-if="photos.length > 0">
         <p class="panel warn">{{ say(T.photoFailed) }} {{ problem?.message }}</p>
         <button type="button" class="button" @click="submit">{{ say(T.retryPhotos) }}</button>
       </template>
-      <a class="button" :href="`#/issues/${createdIssue.number}`">{{ say(T.follow) }}</a>
+      <a class="button" :href="`#/issues/${createdIssue.number}`">{{ say(T.seeProgress) }}</a>
     </template>
   </div>
   <template v-else>
@@ -111,7 +111,7 @@ async function remindOrSubmit(): Promise<void> {
       <p v-if="isReminderShown" ref="reminder" class="panel warn" role="alert">{{ say(T.sharedDetailsReminder) }}</p>
       <PrivacyNote />
       <FormProblem :problem="problem" />
-      <div class="foot"><button type="submit" class="button main" :disabled="sending">{{ say(sending ? W.sending : T.send) }}</button></div>
+      <div class="foot"><button type="submit" class="button main" :disabled="sending">{{ say(sending ? W.sending : T.sendIssue) }}</button></div>
     </form>
   </template>
 </template>

@@ -38,7 +38,7 @@ const openByNumber = (): void => void (location.hash = `#/issues/${numberInput.v
       <h1 tabindex="-1">{{ say(T.heading) }}</h1>
       <p v-if="counts" class="soft small">{{ say(describeIssueCounts(counts)) }}</p>
     </div>
-    <a class="button" href="#/issues/new"><AppIcon :icon="Plus" />{{ say(T.raise) }}</a>
+    <a class="button" href="#/issues/new"><AppIcon :icon="Plus" />{{ say(T.raiseIssue) }}</a>
   </div>
   <template v-if="myIssues.length > 0">
     <h2>{{ say(T.myIssues) }}</h2>
@@ -51,15 +51,15 @@ const openByNumber = (): void => void (location.hash = `#/issues/${numberInput.v
         <IssueCards :issues="withoutMyIssues(rows)" />
       </template>
     </template>
-    <template #none><p v-if="myIssues.length === 0" class="card">{{ say(T.none) }}</p></template>
+    <template #none><p v-if="myIssues.length === 0" class="card">{{ say(T.noIssues) }}</p></template>
   </MoreRows>
   <p v-if="counts?.waiting" class="soft small">{{
     say(said(`全小区有 ${counts.waiting} 件等待受理，受理以后公开摘要。`, `${counts.waiting} not taken up yet; a summary is published once they are.`))
   }}</p>
-  <FoldPart :title="say(T.find)">
+  <FoldPart :title="say(T.findByNumber)">
     <form @submit.prevent="openByNumber">
       <TextField v-model="numberInput" :label="say(T.number)" :most="9" inputmode="numeric" />
-      <button type="submit" class="button">{{ say(T.show) }}</button>
+      <button type="submit" class="button">{{ say(T.showIssue) }}</button>
     </form>
   </FoldPart>
 </template>

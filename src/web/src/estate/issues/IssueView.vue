@@ -23,7 +23,7 @@ const linkUrl = ({ kind, id, entry = '' }: Schema<'IssueLink'>): string => ({ me
 <template>
   <h1 tabindex="-1">{{ say(issueQuery.value ? formatIssueNumber(issueQuery.value.number) : T.heading) }}</h1>
   <AskedPart v-slot="{ value: issue }" :asked="issueQuery">
-    <p v-if="!issue" class="panel warn">{{ say(T.unknown) }}</p>
+    <p v-if="!issue" class="panel warn">{{ say(T.unknownNumber) }}</p>
     <template v-else>
       <section class="card">
         <h2 v-if="issue.summary" lang="zh-CN">{{ issue.summary }}</h2>
@@ -31,10 +31,10 @@ const linkUrl = ({ kind, id, entry = '' }: Schema<'IssueLink'>): string => ({ me
         <p v-if="issue.state === 'new'">{{ say(T.waitingNote) }}</p>
         <dl class="facts">
           <template v-if="issue.party"
-            ><dt>{{ say(T.party) }}</dt><dd>{{ say(PARTIES[issue.party]) }}</dd></template
+            ><dt>{{ say(T.responsibleParty) }}</dt><dd>{{ say(PARTIES[issue.party]) }}</dd></template
           >
           <dt>{{ say(T.raisedOn) }}</dt><dd>{{ say(day(issue.at)) }}</dd>
-          <dt>{{ say(T.due) }}</dt><dd>{{ say(dayNamed(issue.due)) }}</dd>
+          <dt>{{ say(T.answerDue) }}</dt><dd>{{ say(dayNamed(issue.due)) }}</dd>
         </dl>
       </section>
       <section v-if="issue.replies.length > 0" class="card">

@@ -1,5 +1,11 @@
 <script setup lang="ts">
-/** The issues tab (议事). `subpath` selects the view: empty for the list, `new` or `list/ID` (an objection) for the form, or an issue's number. */
+/**
+ * The issues tab (议事). `subpath` selects the view:
+ * - An empty subpath shows all issues.
+ * - `new` shows the form for a new issue.
+ * - `list/ID` shows the form for an objection to the survey or signed vote with that ID.
+ * - A number shows the issue with that number.
+ */
 import IssueForm from './IssueForm.vue';
 import IssueList from './IssueList.vue';
 import IssueView from './IssueView.vue';

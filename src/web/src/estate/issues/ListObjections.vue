@@ -21,7 +21,7 @@ async function loadPage(cursor: string | undefined): Promise<Schema<'PublicIssue
   <section v-if="count" class="card">
     <h2>{{ say(describeObjectionCounts(count)) }}</h2>
     <p class="small">{{ say(T.objectionNote) }}</p>
-    <a class="button" :href="`#/issues/list/${list}`">{{ say(T.object) }}</a>
+    <a class="button" :href="`#/issues/list/${list}`">{{ say(T.raiseObjection) }}</a>
   </section>
   <MoreRows :page="loadPage">
     <template #default="{ rows }"><IssueCards :issues="rows" /></template>

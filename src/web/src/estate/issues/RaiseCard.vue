@@ -10,6 +10,6 @@ defineOptions({ inheritAttrs: false });
 
 <template>
   <div class="card lines">
-    <a class="go" href="#/issues/new"><AppIcon :icon="Wrench" /><b class="grow">{{ say(T.report) }}</b><AppIcon :icon="ChevronRight" /></a>
+    <a class="go" href="#/issues/new"><AppIcon :icon="Wrench" /><b class="grow">{{ say(T.reportOrRaise) }}</b><AppIcon :icon="ChevronRight" /></a>
   </div>
 </template>

@@ -38,19 +38,19 @@ export const STAGES: Readonly<Record<Link['stage'], Said>> = {
 
 export const T = {
   heading: said('议事', 'Issues'),
-  raise: said('提问题', 'Raise an issue'),
-  report: said('报修、提问题', 'Report a fault or raise an issue'),
-  none: said(
+  raiseIssue: said('提问题', 'Raise an issue'),
+  reportOrRaise: said('报修、提问题', 'Report a fault or raise an issue'),
+  noIssues: said(
     '小区里有事要办，点“提问题”。办到哪一步、怎么答复，都在这里公开。',
     'If something needs doing in the estate, raise an issue. Progress and answer are published here.',
   ),
   myIssues: said('我提的', 'Raised by me'),
   otherIssues: said('小区的问题', 'The estate’s issues'),
-  all: said('全部', 'All'),
-  find: said('按编号查', 'Find by number'),
+  allIssues: said('全部', 'All'),
+  findByNumber: said('按编号查', 'Find by number'),
   number: said('编号', 'Number'),
-  show: said('查看', 'Show'),
-  unknown: said('没有这个编号，请再核对一下。', 'There is no such number. Please check it.'),
+  showIssue: said('查看', 'Show'),
+  unknownNumber: said('没有这个编号，请再核对一下。', 'There is no such number. Please check it.'),
   waiting: said('等待受理', 'not taken up yet'),
   waitingNote: said('已经收到。工作人员受理以后，这里会写明由谁办理。', 'It is received. Once the staff take it up, this page says who is responsible.'),
   open: said('办理中', 'in hand'),
@@ -58,8 +58,8 @@ export const T = {
   closed: said('已办结', 'closed'),
   resolved: said('已解决', 'resolved'),
   unresolved: said('未解决', 'unresolved'),
-  party: said('由谁办理', 'Responsible'),
-  due: said('答复期限', 'Answer due'),
+  responsibleParty: said('由谁办理', 'Responsible'),
+  answerDue: said('答复期限', 'Answer due'),
   raisedOn: said('提出时间', 'Raised on'),
   progress: said('进展和答复', 'Progress and answer'),
   takenDown: said('这一条已由工作人员撤下。', 'The staff have taken this down.'),
@@ -68,7 +68,7 @@ export const T = {
     '受影响的人都可以提，不住在这个范围里也可以。异议和结果分开记，不改变结果。',
     'Anybody affected may object, also from elsewhere. Objections are kept apart from the result and do not change it.',
   ),
-  object: said('我有异议', 'Object'),
+  raiseObjection: said('我有异议', 'Object'),
   toList: said('看异议针对的事项', 'See what it objects to'),
   photos: said('照片（可以不加）', 'Photos (optional)'),
   photosHint: said('最多 3 张，不公开。', 'Three at most; not published.'),
@@ -83,16 +83,16 @@ export const T = {
     '还没有提交。要物业上门的，请勾上“房号”和“联系方式”；不用上门的，直接再点“提交”。',
     'It is not sent yet. If the company has to come, tick flat and phone; otherwise just press “Send” again.',
   ),
-  urgent: said('这里的答复可能要等几天。急事请同时给物业打电话。', 'An answer here may take days. If it is urgent, phone the property company too.'),
+  urgentHint: said('这里的答复可能要等几天。急事请同时给物业打电话。', 'An answer here may take days. If it is urgent, phone the property company too.'),
   sendingPhotos: said('正在传照片，请先不要关掉这一页…', 'The photos are being sent; please keep this page open…'),
   receivedHint: said(
     '请记下这个编号。以后在小区主页的“议事”里，能看到进展和答复。',
     'Please note it. Progress and answer will be under “Issues” on the estate’s page.',
   ),
-  follow: said('看进展', 'See its progress'),
+  seeProgress: said('看进展', 'See its progress'),
   photoFailed: said('问题已经收到，但照片没有传上去。', 'The issue is received, but a photo was not.'),
   retryPhotos: said('再传一次照片', 'Send the photos again'),
-  send: said('提交', 'Send'),
+  sendIssue: said('提交', 'Send'),
 } satisfies Record<string, Said>;
 
 const REPORTER_FIELDS = {
@@ -106,7 +106,7 @@ const REPORTER_FIELDS = {
 /** The labels of the form for an issue. */
 export const ISSUE_FORM = {
   ...REPORTER_FIELDS,
-  heading: T.raise,
+  heading: T.raiseIssue,
   readers: said(
     '您填的都不公开，先交给业委会（筹备组）和街道社区的工作人员看。公开的是他们写的摘要和答复。',
     'Nothing that you enter is published. The committee (or preparatory group) and the supervising office read it, and publish a summary and the answer.',

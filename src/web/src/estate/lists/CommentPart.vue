@@ -11,9 +11,9 @@ defineProps<{ comment: Comment }>();
   <div class="panel small comment">
     <p class="text" lang="zh-CN">{{ comment.text }}</p>
     <p v-if="comment.answer">
-      <span class="tag" :class="{ good: comment.answer.adopted }">{{ say(comment.answer.adopted ? T.adopted : T.declined) }}</span>
+      <span class="tag" :class="{ good: comment.answer.adopted }">{{ say(comment.answer.adopted ? T.commentAdopted : T.commentDeclined) }}</span>
       <span class="text" lang="zh-CN">{{ comment.answer.reason }}</span>
     </p>
-    <p v-else><span class="tag warn">{{ say(T.unanswered) }}</span></p>
+    <p v-else><span class="tag warn">{{ say(T.commentUnanswered) }}</span></p>
   </div>
 </template>

@@ -20,9 +20,9 @@ function describeFloor({ floor, least, most }: Shares['floors'][number]): Said {
   return said(`${name.zh}：每户 ${money(least).zh}至 ${money(most).zh}`, `${name.en}: from ${money(least).en} to ${money(most).en} a flat`);
 }
 const T = {
-  agreed: said('费用分摊', 'Shares of the cost'),
-  estimated: said('预计分摊', 'Estimated shares'),
-  sum: ({ amount, saved_at: at }: Shares): Said => said(`共 ${money(amount).zh}（${day(at).zh}）`, `${money(amount).en} in all (${day(at).en})`),
+  agreedHeading: said('费用分摊', 'Shares of the cost'),
+  estimatedHeading: said('预计分摊', 'Estimated shares'),
+  describeSum: ({ amount, saved_at: at }: Shares): Said => said(`共 ${money(amount).zh}（${day(at).zh}）`, `${money(amount).en} in all (${day(at).en})`),
   agreedNote: said('只由同意出资的住户分摊，以各户的签字为准。', 'Only those who agreed to pay share it, and their signatures count.'),
   estimateNote: said('这是估算，可能改动。出资的住户少了，每户就要多出。', 'This is an estimate and can change. If fewer flats pay, each pays more.'),
 };
@@ -31,8 +31,8 @@ const T = {
 <template>
   <AskedPart v-slot="{ value: shares }" :asked="sharesQuery">
     <section v-if="shares" class="card">
-      <h2>{{ say(shares.agreed ? T.agreed : T.estimated) }}</h2>
-      <p>{{ say(T.sum(shares)) }}</p>
+      <h2>{{ say(shares.agreed ? T.agreedHeading : T.estimatedHeading) }}</h2>
+      <p>{{ say(T.describeSum(shares)) }}</p>
       <ul class="lines">
         <li v-for="share in shares.floors" :key="share.floor ?? 0">{{ say(describeFloor(share)) }}</li>
       </ul>

@@ -16,9 +16,9 @@ const isUndecided = computed(() => !list.totals && list.state !== 'cancelled');
 </script>
 
 <template>
-  <p class="list-fact soft">{{ say(T.convener) }}{{ say(CONVENERS[list.convener]) }}</p>
+  <p class="list-fact soft">{{ say(T.convenerPrefix) }}{{ say(CONVENERS[list.convener]) }}</p>
   <p class="list-fact soft">{{ say(describeAudience(list)) }}</p>
-  <p v-if="list.state === 'cancelled'" class="panel warn">{{ say(T.cancelled) }}<span lang="zh-CN">{{ list.cancel_reason }}</span></p>
+  <p v-if="list.state === 'cancelled'" class="panel warn">{{ say(T.cancelledPrefix) }}<span lang="zh-CN">{{ list.cancel_reason }}</span></p>
   <p v-if="list.state === 'published'" class="small">{{ say(T.noticePeriodNote) }}</p>
   <ReadersNote :list="list" />
   <slot name="result" />
@@ -35,7 +35,7 @@ const isUndecided = computed(() => !list.totals && list.state !== 'cancelled');
       <p class="small">{{ list.takes_lines ? say(T.chooseLater) : '' }} {{ say(T.totalsLater) }}</p>
     </section>
     <!-- The options are collapsed. Otherwise owners would tap them, although they cannot be chosen here. -->
-    <FoldPart :title="say(T.options)">
+    <FoldPart :title="say(T.showOptions)">
       <p v-for="({ options }, question) in list.questions" :key="question" class="small">{{ say(listOptions(question + 1, options)) }}</p>
     </FoldPart>
   </template>

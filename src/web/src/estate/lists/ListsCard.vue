@@ -23,7 +23,7 @@ const lists = computed(() => listsQuery.value?.items.map(toNamedList).filter((li
 <template>
   <ProblemNote v-if="listsQuery.problem" :problem="listsQuery.problem" @again="listsQuery.again()" />
   <section v-else-if="lists.length > 0" class="card lines list-links">
-    <div class="card-head"><h2>{{ say(onlyRunning ? T.running : T.all) }}</h2></div>
+    <div class="card-head"><h2>{{ say(onlyRunning ? T.runningLists : T.allLists) }}</h2></div>
     <a v-for="list in lists" :key="list.id" class="go" :href="linkTo('lists', list.id)">
       <span class="grow">
         <b lang="zh-CN">{{ list.title }}</b>

@@ -25,7 +25,7 @@ const { list, pass } = defineProps<{ list: NamedList; pass: string }>();
 const emit = defineEmits<{ leave: [reason: 'expired' | 'other_owner'] /** The list has ended since it was loaded. */; outdated: [] }>();
 const input = defineModel<ResponseInput>({ required: true });
 
-async function request(body?: object): Promise<MyResponse> {
+async function requestMyResponse(body?: object): Promise<MyResponse> {
   try {
     return await fetchJson(path(`lists/${list.id}/own`), { body, headers: { 'Yepiao-Secret': pass }, fresh: true });
   } catch (reason) {
@@ -35,7 +35,7 @@ async function request(body?: object): Promise<MyResponse> {
   }
 }
 
-const myResponse = ask(() => request());
+const myResponse = ask(() => requestMyResponse());
 const line = computed(() => (myResponse.value?.line?.withdrawn ? undefined : myResponse.value?.line));
 const chosenAction = ref<'change' | 'withdraw'>();
 const hasResponded = computed(() => Boolean(line.value ?? myResponse.value?.comments.length));
@@ -43,11 +43,11 @@ const step = computed(() => (!list.takes_lines ? 'read' : hasResponded.value ? (
 const takesComments = computed(() => list.purpose === 'comments');
 const mayObject = computed(() => list.purpose === 'signed_vote' && list.state !== 'cancelled');
 
-const header = useTemplateRef<HTMLElement>('top');
+const topElement = useTemplateRef<HTMLElement>('top');
 watch([step, line], async () => {
   await nextTick();
   scrollTo(0, 0);
-  header.value?.focus({ preventScroll: true });
+  topElement.value?.focus({ preventScroll: true });
 });
 
 const { sending, problem, key, send } = useForm();
@@ -57,7 +57,7 @@ watch(input, () => (validationError.value = undefined), { deep: true });
 const saveResponse = (content: object): Promise<void> =>
   send(async () => {
     // A retry sends the same id, so the service stores the response only once.
-    myResponse.value = await request({ ...content, id: key(content)['Idempotency-Key'] });
+    myResponse.value = await requestMyResponse({ ...content, id: key(content)['Idempotency-Key'] });
     chosenAction.value = undefined;
     Object.assign(input.value, createResponseInput(list));
   });
@@ -92,7 +92,7 @@ function startEditing(): void {
     <button type="button" class="quiet" @click="emit('leave', 'other_owner')">{{ say(T.otherOwner) }}</button>
   </div>
   <AskedPart v-slot="{ value }" :asked="myResponse">
-    <p v-if="value.line?.withdrawn" class="panel" role="status">{{ say(T.withdrawn) }}</p>
+    <p v-if="value.line?.withdrawn" class="panel" role="status">{{ say(T.responseWithdrawn) }}</p>
     <form v-if="step === 'change'" class="task" novalidate @submit.prevent="submit">
       <AnswerFields v-model="input" :list="list" />
       <FormProblem :problem="problem" />
@@ -112,7 +112,7 @@ function startEditing(): void {
         </template>
         <p class="small">{{ say(T.replyNote) }}</p>
       </section>
-      <p v-else-if="!value.line" class="card">{{ say(T.none) }}</p>
+      <p v-else-if="!value.line" class="card">{{ say(T.noResponse) }}</p>
       <FormProblem :problem="problem" />
       <div v-if="step === 'withdraw'" class="foot two">
         <p class="panel warn" role="alert">{{ say(T.withdrawWarning) }}</p>
@@ -121,12 +121,12 @@ function startEditing(): void {
       </div>
       <template v-else>
         <div v-if="list.takes_lines" :class="{ pair: !takesComments }">
-          <button type="button" class="button" @click="startEditing">{{ say(takesComments ? T.addComment : T.change) }}</button>
-          <button v-if="!takesComments" type="button" class="button" @click="chosenAction = 'withdraw'">{{ say(T.withdraw) }}</button>
+          <button type="button" class="button" @click="startEditing">{{ say(takesComments ? T.addComment : T.changeResponse) }}</button>
+          <button v-if="!takesComments" type="button" class="button" @click="chosenAction = 'withdraw'">{{ say(T.withdrawResponse) }}</button>
         </div>
         <p v-if="mayObject" class="small">{{ say(T.objectionIsSeparate) }}</p>
         <div class="foot" :class="{ two: mayObject }">
-          <a v-if="mayObject" class="button" :href="`#/issues/list/${list.id}`">{{ say(ISSUES.object) }}</a>
+          <a v-if="mayObject" class="button" :href="`#/issues/list/${list.id}`">{{ say(ISSUES.raiseObjection) }}</a>
           <a class="button main" :href="linkTo('lists', list.id)">{{ say(T.done) }}</a>
         </div>
       </template>

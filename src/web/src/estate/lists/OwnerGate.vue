@@ -38,8 +38,8 @@ function leave(reason: 'expired' | 'other_owner'): void {
 
 <template>
   <slot v-if="pass" :pass="pass" :leave="leave" />
-  <OwnerForm v-else draft="owner" :label="say(T.next)" :send-code="sendCode" :resend-code="resendCode" :submit="fetchPass">
-    <p v-if="hasExpired" class="panel warn" role="status">{{ say(T.expired) }}</p>
+  <OwnerForm v-else draft="owner" :label="say(T.nextStep)" :send-code="sendCode" :resend-code="resendCode" :submit="fetchPass">
+    <p v-if="hasExpired" class="panel warn" role="status">{{ say(T.passExpired) }}</p>
     <template #no-code
       ><p>{{ say(T.alternativesToPhone) }}</p><p>{{ say(UPDATE_PHONE) }}</p></template
     >

@@ -10,7 +10,7 @@ defineProps<{ list: NamedList; isBrief?: boolean }>();
 </script>
 
 <template>
-  <p v-if="isBrief" class="small"><b>{{ say(T.notSecret) }}</b> {{ say(T.readers) }}</p>
+  <p v-if="isBrief" class="small"><b>{{ say(T.notSecret) }}</b> {{ say(T.readersNote) }}</p>
   <p v-else class="note warn"
     ><AppIcon :icon="Eye" /><span><b>{{ say(T.notSecret) }}</b> {{ say(describeReaders(list)) }}</span></p
   >

@@ -12,7 +12,7 @@ const { list, line } = defineProps<{ list: NamedList; line: RecordedResponse }>(
 const answers = computed(() =>
   list.questions.map(({ text, options }, question) => {
     const option = options[line.answers[question] ?? -1];
-    return { text, answer: option === undefined ? T.skipped : optionLabel(option) };
+    return { text, answer: option === undefined ? T.questionSkipped : optionLabel(option) };
   }),
 );
 </script>

@@ -25,11 +25,11 @@ const denominator = computed(() => (outcome.value ? totals.answered : totals.ent
       <div class="row"><h2 class="grow">{{ say(T.result) }}</h2><OutcomeTag :outcome="outcome" /></div>
       <p v-if="objections?.open" class="panel warn">{{ say(T.objectionsPrefix) }}{{ say(describeObjectionCounts(objections)) }}</p>
       <p v-if="explanation" class="small">{{ say(explanation) }}</p>
-      <p v-if="totals.verdict !== 'carried'" class="small"><b>{{ say(T.failed) }}</b></p>
+      <p v-if="totals.verdict !== 'carried'" class="small"><b>{{ say(T.notCarriedNote) }}</b></p>
       <p v-if="list.subject" class="small">{{ say(describeMajority(list.subject)) }}</p>
       <p class="small soft">{{ say(T.percentOfAll) }}</p>
       <ShareRow :name="T.tookPart" :part="totals.answered" :whole="totals.entitled" />
-      <ShareRow :name="T.absent" :part="totals.silent" :whole="totals.entitled" pale />
+      <ShareRow :name="T.didNotTakePart" :part="totals.silent" :whole="totals.entitled" pale />
     </template>
     <h2 lang="zh-CN">{{ list.questions[question]?.text }}</h2>
     <p class="small soft">{{ say(outcome ? T.percentOfParticipants : T.percentOfAll) }}</p>
@@ -40,7 +40,7 @@ const denominator = computed(() => (outcome.value ? totals.answered : totals.ent
       :part="part"
       :whole="denominator"
     />
-    <ShareRow v-if="skipped.people > 0" :name="T.skipped" :part="skipped" :whole="denominator" pale />
+    <ShareRow v-if="skipped.people > 0" :name="T.questionSkipped" :part="skipped" :whole="denominator" pale />
     <ShareRow v-if="!outcome" :name="T.didNotAnswer" :part="totals.silent" :whole="denominator" pale />
   </section>
   <p class="small soft">{{ say(T.roundingNote) }}</p>

@@ -5,7 +5,7 @@ import type { RecordedResponse, NamedList, Purpose } from './list.ts';
 
 export const T = {
   notSecret: said('记名，不保密。', 'Not secret.'),
-  readers: said('工作人员、街道社区可见。', 'The staff and the supervisor read it.'),
+  readersNote: said('工作人员、街道社区可见。', 'The staff and the supervisor read it.'),
   noDecision: said('不是表决，不产生决定', 'This is no vote and decides nothing'),
   sourceNote: said(
     '这里的数字依据本系统的记录和业主的签字，不能像无记名投票那样由他人独立核对。',
@@ -13,20 +13,20 @@ export const T = {
   ),
   questions: said('要问的', 'The questions'),
   chooseLater: said('点“我要回答”，验证身份以后再选答案。', 'Press “Answer”; you choose once you have shown who you are.'),
-  options: said('先看看有哪些选项', 'Read the options first'),
-  convener: said('发起：', 'From: '),
+  showOptions: said('先看看有哪些选项', 'Read the options first'),
+  convenerPrefix: said('发起：', 'From: '),
   totalsLater: said('结束以后，总数在这一页公布。', 'The totals are published here after the end.'),
   alternativesToPhone: said(
     '不方便用手机的，可以请工作人员上门，或者填纸质表。',
     'Instead of using a phone, ask the staff to come to your door, or fill in a paper form.',
   ),
-  cancelled: said('已经取消，不公布结果。理由：', 'Cancelled, with no result. The reason: '),
+  cancelledPrefix: said('已经取消，不公布结果。理由：', 'Cancelled, with no result. The reason: '),
   viewMyResponse: said('查我家的记录', 'See my own entry'),
   digest: said('汇总表校验码', 'Digest of the table'),
   digestHint: said('交给有关部门的汇总表，算出的校验码应当和这里一样。', 'The table that is handed in has this digest, if nothing in it was changed.'),
 
-  next: said('下一步', 'Next'),
-  expired: said('时间有点久了，请再收一次验证码。', 'Some time has passed; please get another code.'),
+  nextStep: said('下一步', 'Next'),
+  passExpired: said('时间有点久了，请再收一次验证码。', 'Some time has passed; please get another code.'),
   maySkip: said('不想答的题可以不选。', 'Leave out what you do not want to answer.'),
   chooseOne: said('请先选一个答案。', 'Choose an answer first.'),
   writeComment: said('请写下您的意见。', 'Write your comment first.'),
@@ -40,20 +40,20 @@ export const T = {
     '投反对票不算提异议。受到影响、要求处理的，请点“我有异议”。',
     'A vote against is no objection. If you are affected and want that dealt with, object as well.',
   ),
-  skipped: said('没选', 'No answer'),
+  questionSkipped: said('没选', 'No answer'),
 
-  change: said('修改', 'Change'),
-  withdraw: said('撤回', 'Withdraw'),
+  changeResponse: said('修改', 'Change'),
+  withdrawResponse: said('撤回', 'Withdraw'),
   withdrawWarning: said(
     '撤回以后，您就算没有参加。结束以前还可以重新参加。',
     'You will count as not having taken part. Until it is closed you can take part again.',
   ),
   confirmWithdraw: said('确定撤回', 'Withdraw it'),
-  withdrawn: said('已撤回，现在算您没有参加。', 'Withdrawn: you count as not having taken part.'),
+  responseWithdrawn: said('已撤回，现在算您没有参加。', 'Withdrawn: you count as not having taken part.'),
   cancel: said('取消', 'Cancel'),
   done: said('完成', 'Done'),
   addComment: said('再提一条', 'Add another'),
-  none: said('没有您家的记录。', 'There is no entry for your flat.'),
+  noResponse: said('没有您家的记录。', 'There is no entry for your flat.'),
   mayChange: said('结束以前可以修改或撤回，以最后一次为准。', 'Until it ends you can change or withdraw it; the last entry counts.'),
   surveyEndsEarly: said('调查可能提前结束。', 'A survey can be closed early.'),
   voteEndsEarly: said('每户都表决了，就可能提前结束。', 'It can be closed early once every home has voted.'),
@@ -75,22 +75,22 @@ export const T = {
     '表决要至少提前 15 天通知业主（《物业管理条例》第 14 条），发布当天不算，所以先公示，期满才开始。',
     'Owners get at least 15 days’ notice of a vote (Property Management Regulation, article 14), not counting the day of publication. It opens after that.',
   ),
-  failed: said(
+  notCarriedNote: said(
     '这次没有通过，不能照这个方案办。商量以后，可以请发起方重新表决。',
     'It did not pass, so this plan cannot go ahead. After more talks, its convener can put it to a new vote.',
   ),
   tookPart: said('参与', 'Turnout'),
-  absent: said('没有参与', 'Did not take part'),
+  didNotTakePart: said('没有参与', 'Did not take part'),
   objectionsNote: said(
     '表决结果和异议分开记。表决通过，不等于异议已经解决，也不代替有关部门的手续。',
     'Verdict and objections are kept apart. A vote that passes settles no objection and replaces no permit.',
   ),
-  adopted: said('采纳', 'Adopted'),
-  declined: said('未采纳', 'Not adopted'),
-  unanswered: said('待答复', 'To be answered'),
+  commentAdopted: said('采纳', 'Adopted'),
+  commentDeclined: said('未采纳', 'Not adopted'),
+  commentUnanswered: said('待答复', 'To be answered'),
 
-  running: said('正在征集', 'Asking now'),
-  all: said('意见调查和记名表决', 'Surveys and signed votes'),
+  runningLists: said('正在征集', 'Asking now'),
+  allLists: said('意见调查和记名表决', 'Surveys and signed votes'),
 } satisfies Record<string, Said>;
 
 /** Labels by purpose: `begin` opens the form, `send` submits it, `taken` confirms the response, and `again` reopens the form. */

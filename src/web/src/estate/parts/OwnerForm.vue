@@ -42,8 +42,8 @@ const T = {
   sentWithoutRoll: said('请看短信里的验证码。您填的是：', 'Look for the code on your phone. You entered: '),
   name: said('业主姓名', 'Owner’s name'),
   nameHint: said('和房产证上的一样', 'As on the title deed'),
-  send: said('发验证码', 'Send the code'),
-  sent: said(
+  sendCodeButton: said('发验证码', 'Send the code'),
+  codeSent: said(
     '如果房号、姓名和名册上的一样，名册上的手机会收到验证码。您填的是：',
     'If flat and name are on the roll, the phone on the roll gets a code. You entered: ',
   ),
@@ -52,7 +52,7 @@ const T = {
     '请点“上一步”，核对房号和姓名。为保护隐私，这里不显示谁在名册上。',
     'Go back and check flat and name. For privacy, this page does not tell who is on the roll.',
   ),
-  previous: said('上一步', 'Back'),
+  goToPreviousStep: said('上一步', 'Back'),
 };
 /** If the owner goes back and forward again within this time, no new code is sent. */
 const CODE_REUSE_MS = 5 * 60_000;
@@ -112,7 +112,7 @@ async function submitCode(): Promise<void> {
 <template>
   <form v-if="fields.asksForCode" ref="form" class="task" @submit.prevent="send(submitCode)">
     <CodeField v-model="code" :sent-at="fields.sentAt" :wrong="wrong['code'] ?? ''" @again="send(sendAnotherCode)">
-      {{ say(phone ? T.sentWithoutRoll : T.sent) }}<br /><b>{{ say(room(claim.unit)) }} <span lang="zh-CN">{{ claim.name }}</span> {{ phone }}</b>
+      {{ say(phone ? T.sentWithoutRoll : T.codeSent) }}<br /><b>{{ say(room(claim.unit)) }} <span lang="zh-CN">{{ claim.name }}</span> {{ phone }}</b>
     </CodeField>
     <FormProblem :problem="problem" />
     <FoldPart :title="say(T.noCode)">
@@ -120,7 +120,7 @@ async function submitCode(): Promise<void> {
       <slot name="no-code"><p>{{ say(UPDATE_PHONE) }}</p></slot>
     </FoldPart>
     <div class="foot two">
-      <button type="button" class="button" @click="showStep(false)">{{ say(T.previous) }}</button>
+      <button type="button" class="button" @click="showStep(false)">{{ say(T.goToPreviousStep) }}</button>
       <button type="submit" class="button main" :disabled="sending">{{ label }}</button>
     </div>
   </form>
@@ -133,6 +133,6 @@ async function submitCode(): Promise<void> {
     <slot name="after" />
     <PrivacyNote />
     <FormProblem :problem="problem" />
-    <div class="foot"><button type="submit" class="button main" :disabled="sending">{{ say(T.send) }}</button></div>
+    <div class="foot"><button type="submit" class="button main" :disabled="sending">{{ say(T.sendCodeButton) }}</button></div>
   </form>
 </template>

@@ -68,7 +68,7 @@ async function submitSignature(): Promise<void> {
   status.value?.focus();
 }
 
-function leave(event: Event): void {
+function confirmLeaving(event: Event): void {
   if (!hasUnsavedInput.value || asksToDiscard.value) return clearDraft();
   event.preventDefault();
   asksToDiscard.value = true;
@@ -111,8 +111,8 @@ function leave(event: Event): void {
     <FormProblem v-else :problem="problem" />
     <div class="foot two petition-foot">
       <p v-if="asksToDiscard" class="panel warn" role="alert">{{ say(T.notEntered) }}</p>
-      <a class="button" :href="linkTo('petitions', petition.id)" @click="leave">{{ say(asksToDiscard ? T.discard : T.done) }}</a>
-      <button type="submit" class="button main" :disabled="sending">{{ say(T.record) }}</button>
+      <a class="button" :href="linkTo('petitions', petition.id)" @click="confirmLeaving">{{ say(asksToDiscard ? T.discardSignature : T.done) }}</a>
+      <button type="submit" class="button main" :disabled="sending">{{ say(T.recordSignature) }}</button>
     </div>
   </form>
 </template>

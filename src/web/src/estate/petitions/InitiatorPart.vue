@@ -64,16 +64,16 @@ function signOut(): void {
 
 <template>
   <section v-if="isOpen" class="card petition-actions">
-    <h2>{{ say(T.share) }}</h2>
+    <h2>{{ say(T.shareHeading) }}</h2>
     <p class="small">{{ details.petition.reached ? '' : say(T.tooFewSignatures) }} {{ say(T.shareHint) }}</p>
-    <CopyButton class="button" :class="{ main: !details.petition.reached }" :text="link">{{ say(T.copy) }}</CopyButton>
-    <QrCode :text="link" :label="say(T.qr)" />
-    <a class="button" :href="apiUrl(`petitions/${id}/sheet`)" target="_blank" rel="noopener">{{ say(T.print) }}</a>
-    <a class="button" :href="`${linkTo('petitions', id)}/enter`">{{ say(T.enter) }}</a>
+    <CopyButton class="button" :class="{ main: !details.petition.reached }" :text="link">{{ say(T.copyLink) }}</CopyButton>
+    <QrCode :text="link" :label="say(T.qrCodeLabel)" />
+    <a class="button" :href="apiUrl(`petitions/${id}/sheet`)" target="_blank" rel="noopener">{{ say(T.printSheet) }}</a>
+    <a class="button" :href="`${linkTo('petitions', id)}/enter`">{{ say(T.enterSignatures) }}</a>
     <p class="small">{{ say(T.withoutSignal) }}</p>
   </section>
   <p v-if="isOpen && !details.has_supervisor" class="panel warn small">{{ say(T.noSupervisor) }}</p>
-  <FoldPart :title="say(T.names)" :hint="count(details.signatures.length)">
+  <FoldPart :title="say(T.signersHeading)" :hint="count(details.signatures.length)">
     <ul class="history petition-names">
       <li v-for="signature in details.signatures" :key="signature.id" class="row spread">
         <span>
@@ -93,7 +93,7 @@ function signOut(): void {
   <p class="small">{{ say(T.initiatorNote) }}</p>
   <p class="row spread">
     <a class="quiet" :href="`${linkTo('petitions', id)}/own`">{{ say(T.viewMySignature) }}</a>
-    <button v-if="isOpen" type="button" class="quiet" @click="pendingAction = ABANDON">{{ say(T.abandon) }}</button>
+    <button v-if="isOpen" type="button" class="quiet" @click="pendingAction = ABANDON">{{ say(T.abandonPetition) }}</button>
   </p>
   <p><button type="button" class="quiet" @click="signOut">{{ say(T.signOut) }}</button></p>
   <FormProblem :problem="problem" />

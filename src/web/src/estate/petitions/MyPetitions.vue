@@ -57,8 +57,8 @@ async function submitCode(): Promise<void> {
     <CodeField v-model="code" :sent-at="fields.sentAt" :wrong="wrong['code'] ?? ''" @again="send(sendCode)">{{ say(T.maybeSent) }}<b>{{ phone }}</b></CodeField>
     <FormProblem :problem="problem" />
     <div class="foot two">
-      <button type="button" class="button" @click="fields.asksForCode = false">{{ say(T.previous) }}</button>
-      <button type="submit" class="button main" :disabled="sending">{{ say(T.next) }}</button>
+      <button type="button" class="button" @click="fields.asksForCode = false">{{ say(T.goToPreviousStep) }}</button>
+      <button type="submit" class="button main" :disabled="sending">{{ say(T.goToNextStep) }}</button>
     </div>
   </form>
   <form v-else class="task" @submit.prevent="send(sendCode)">

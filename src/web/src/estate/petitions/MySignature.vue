@@ -50,16 +50,16 @@ async function submitCode(body: object, key: Form['key']): Promise<void> {
     v-if="!pass"
     :has-roll="petition.has_roll"
     :code-path="`${route}/code`"
-    :label="say(signsAtOnce ? T.signNow : T.view)"
+    :label="say(signsAtOnce ? T.signNow : T.viewPetition)"
     :advice="say(T.noCodeToSign)"
     :submit="submitCode"
   >
-    <p v-if="(problem ?? mySignature.problem)?.status === 401" class="panel warn" role="status">{{ say(T.expired) }}</p>
+    <p v-if="(problem ?? mySignature.problem)?.status === 401" class="panel warn" role="status">{{ say(T.passExpired) }}</p>
   </PetitionerForm>
   <AskedPart v-else v-slot="{ value }" :asked="mySignature">
     <section v-if="value" class="card" role="status">
-      <h2 v-if="value.signed" class="is-good"><AppIcon :icon="Check" /> {{ say(T.signed) }}</h2>
-      <h2 v-else-if="petition.has_roll">{{ say(value.line ? T.withdrawn : T.notSigned) }}</h2>
+      <h2 v-if="value.signed" class="is-good"><AppIcon :icon="Check" /> {{ say(T.signatureRecorded) }}</h2>
+      <h2 v-else-if="petition.has_roll">{{ say(value.line ? T.signatureWithdrawn : T.notSigned) }}</h2>
       <h2 v-else>{{ say(value.line ? T.phoneWithdrawn : T.phoneNotSigned) }}</h2>
       <p v-if="!petition.has_roll && !value.signed" class="small">{{ say(T.paperSignatureNote) }}</p>
       <template v-if="value.line">
@@ -69,7 +69,7 @@ async function submitCode(body: object, key: Form['key']): Promise<void> {
       </template>
       <template v-if="value.signed && petition.state === 'open'">
         <p class="small">{{ say(T.mayWithdraw) }}</p>
-        <button type="button" class="button" :disabled="sending" @click="changeSignature('DELETE')">{{ say(T.withdraw) }}</button>
+        <button type="button" class="button" :disabled="sending" @click="changeSignature('DELETE')">{{ say(T.withdrawSignature) }}</button>
       </template>
       <button
         v-else-if="petition.state === 'open'"

@@ -59,13 +59,13 @@ async function openPetition(proof: object, key: Form['key']): Promise<void> {
 </script>
 
 <template>
-  <h1 tabindex="-1">{{ say(T.start) }}</h1>
+  <h1 tabindex="-1">{{ say(T.startPetition) }}</h1>
   <AskedPart v-slot="{ value: { kinds, has_roll } }" :asked="petitionsQuery">
     <PetitionerForm
       v-if="fields.isWritten && kindRules"
       :has-roll="has_roll"
       code-path="petition-code"
-      :label="say(T.open)"
+      :label="say(T.signAndOpen)"
       :advice="say(T.noCodeToOpen)"
       :submit="openPetition"
     >
@@ -100,7 +100,7 @@ async function openPetition(proof: object, key: Form['key']): Promise<void> {
           <TextField v-model="fields.area" :label="say(T.totalArea)" :most="20" :wrong="wrong['/entitled/area']" />
         </template>
       </template>
-      <div class="foot"><button type="submit" class="button main">{{ say(T.next) }}</button></div>
+      <div class="foot"><button type="submit" class="button main">{{ say(T.goToNextStep) }}</button></div>
     </form>
   </AskedPart>
 </template>

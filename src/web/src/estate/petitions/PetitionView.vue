@@ -58,7 +58,7 @@ if (part === 'enter' && cachedDetails) petitionQuery.value = { details: cachedDe
   <AskedPart v-slot="{ value: { petition, details } }" :asked="petitionQuery">
     <template v-if="!petition">
       <h1 tabindex="-1">{{ say(T.petitions) }}</h1>
-      <p class="card">{{ say(T.unknown) }}</p>
+      <p class="card">{{ say(T.unknownPetition) }}</p>
     </template>
     <template v-else>
       <p v-if="part === '' || petition.state !== 'open'" class="petition-state"
@@ -74,7 +74,7 @@ if (part === 'enter' && cachedDetails) petitionQuery.value = { details: cachedDe
       <EnterForm v-else-if="part === 'enter' && details && petition.state === 'open'" :petition="petition" @outdated="petitionQuery.again()" />
       <template v-else>
         <p v-if="details && isStale" class="panel small" role="status"
-          >{{ say(T.stale) }} <button type="button" class="quiet" @click="petitionQuery.again()">{{ say(W.again) }}</button></p
+          >{{ say(T.staleDataNote) }} <button type="button" class="quiet" @click="petitionQuery.again()">{{ say(W.again) }}</button></p
         >
         <NextStep v-if="details" :details="details" />
         <p v-if="petition.text" class="card text" lang="zh-CN">{{ petition.text }}</p>
@@ -87,7 +87,7 @@ if (part === 'enter' && cachedDetails) petitionQuery.value = { details: cachedDe
           <p><a class="quiet" :href="linkTo('petitions', 'mine')">{{ say(T.amInitiator) }}</a></p>
           <div v-if="petition.state === 'open'" class="foot">
             <a v-if="mySignature.value?.signed" class="button" :href="`${link}/own`">{{ say(T.seeSigned) }}</a>
-            <a v-else class="button main" :href="`${link}/sign`">{{ say(T.sign) }}</a>
+            <a v-else class="button main" :href="`${link}/sign`">{{ say(T.signPetition) }}</a>
           </div>
         </template>
       </template>

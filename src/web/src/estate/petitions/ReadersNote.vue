@@ -12,7 +12,7 @@ defineProps<{ isBrief?: boolean }>();
   <p v-if="isBrief" class="small"><b>{{ say(T.notSecret) }}</b> {{ say(T.readersInBrief) }} <b>{{ say(T.hiddenInBrief) }}</b></p>
   <p v-else class="note warn"
     ><AppIcon :icon="Eye" /><span
-      ><b>{{ say(T.hiddenFromCommittee) }}</b><br /><b>{{ say(T.notSecret) }}</b> {{ say(T.readers) }} {{ say(T.operatorNote) }}</span
+      ><b>{{ say(T.hiddenFromCommittee) }}</b><br /><b>{{ say(T.notSecret) }}</b> {{ say(T.readersNote) }} {{ say(T.operatorNote) }}</span
     ></p
   >
 </template>

@@ -22,7 +22,7 @@ function sendAgain(): void {
 <template>
   <form class="card petition-entry" @submit.prevent="sendAgain">
     <p class="panel bad" role="alert"
-      ><b>{{ say(T.refused) }}{{ say(room(signature.body.unit)) }} <span lang="zh-CN">{{ signature.body.name }}</span></b><br />{{ signature.refusal }}</p
+      ><b>{{ say(T.refusedPrefix) }}{{ say(room(signature.body.unit)) }} <span lang="zh-CN">{{ signature.body.name }}</span></b><br />{{ signature.refusal }}</p
     >
     <p class="small">{{ say(T.correctHere) }}</p>
     <UnitFields v-model:building="fields.building" v-model:stair="fields.stair" v-model:room="fields.room" :wrong="unitComplaints({}, '')" />
@@ -32,6 +32,6 @@ function sendAgain(): void {
       <p class="panel warn small" role="alert">{{ say(T.discardWarning) }}</p>
       <button type="button" class="button danger" @click="removeFromQueue(signature)">{{ say(T.confirmDiscard) }}</button>
     </template>
-    <button v-else type="button" class="quiet" @click="asksToDiscard = true">{{ say(T.discard) }}</button>
+    <button v-else type="button" class="quiet" @click="asksToDiscard = true">{{ say(T.discardSignature) }}</button>
   </form>
 </template>

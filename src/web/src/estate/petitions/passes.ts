@@ -52,7 +52,10 @@ watch(
   { flush: 'sync' },
 );
 
-/** Stores the pass until the initiator signs out. They cannot rely on a new SMS code, because anybody can use up their daily quota of codes. */
+/**
+ * Stores the pass until the initiator signs out. A new SMS code may be unavailable, because anybody can use up the daily quota of codes for the
+ * initiator's phone.
+ */
 export function saveOpeningPass(secret: string): void {
   initiatorPass.value = secret;
   writeOpeningPass(secret);

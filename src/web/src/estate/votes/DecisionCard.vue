@@ -20,8 +20,8 @@ const outcomes = ask(async () => {
 });
 
 const T = {
-  notFinal: said('结果还在公示，没有生效', 'Published, not yet final'),
-  final: said('结果已生效', 'Final'),
+  resultNotFinal: said('结果还在公示，没有生效', 'Published, not yet final'),
+  resultFinal: said('结果已生效', 'Final'),
 };
 const EVIDENCE_LINKS = [
   { name: said('全部数字和结果证书', 'All figures, and the certificate'), href: `/p/${poll.id}#/result` },
@@ -34,7 +34,7 @@ const EVIDENCE_LINKS = [
   <section class="card lines outcomes">
     <div class="card-head"><h2 lang="zh-CN">{{ poll.title }}</h2></div>
     <p class="small soft"
-      >{{ say(poll.state === 'published' ? T.notFinal : T.final)
+      >{{ say(poll.state === 'published' ? T.resultNotFinal : T.resultFinal)
       }}<template v-if="poll.closes"> · {{ say(day(new Date(Date.parse(poll.closes) - 1).toISOString())) }}</template></p
     >
     <AskedPart v-slot="{ value }" :asked="outcomes">

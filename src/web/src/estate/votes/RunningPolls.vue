@@ -18,7 +18,7 @@ const runningPolls = computed(() =>
 );
 const T = {
   title: said('正在进行的表决', 'Votes under way'),
-  ends: ({ zh, en }: Said): Said => said(`${zh} 截止`, `ends ${en}`),
+  endsAt: ({ zh, en }: Said): Said => said(`${zh} 截止`, `ends ${en}`),
 };
 </script>
 
@@ -30,7 +30,7 @@ const T = {
         <span lang="zh-CN">{{ title }}</span>
         <span class="soft below">
           <span class="tag" :class="state === 'open' ? 'lamp' : 'good'">{{ say(tag) }}</span>{{ ' ' }}
-          <span v-if="state === 'open' && closes" class="keep">{{ say(T.ends(short(deadline(closes)))) }}</span>
+          <span v-if="state === 'open' && closes" class="keep">{{ say(T.endsAt(short(deadline(closes)))) }}</span>
         </span>
       </span>
       <AppIcon :icon="ChevronRight" />

@@ -18,23 +18,23 @@ const DECISIONS_PER_PAGE = 5;
 
 const { estate } = defineProps<{ estate: Estate; subpath: string }>();
 const shownCount = ref(DECISIONS_PER_PAGE);
-const decided = computed(() => estate.polls.filter(({ state }) => ['published', 'final', 'filed'].includes(state)));
+const decidedPolls = computed(() => estate.polls.filter(({ state }) => ['published', 'final', 'filed'].includes(state)));
 const cancelled = computed(() => estate.polls.filter(({ state }) => state === 'cancelled'));
 
 const T = {
-  none: said('业主大会还没有在这里表决过。', 'The assembly has not voted here yet.'),
-  more: said('看更早的表决', 'Earlier votes'),
+  noVotes: said('业主大会还没有在这里表决过。', 'The assembly has not voted here yet.'),
+  showMore: said('看更早的表决', 'Earlier votes'),
   cancelled: said('已取消的表决', 'Cancelled votes'),
 };
 </script>
 
 <template>
   <h1 tabindex="-1">{{ say(TAB_NAMES.votes) }}</h1>
-  <p v-if="estate.polls.length === 0" class="card">{{ say(T.none) }}</p>
+  <p v-if="estate.polls.length === 0" class="card">{{ say(T.noVotes) }}</p>
   <RunningPolls :estate="estate" />
   <component :is="toComponent(card)" v-for="(card, index) in CARDS.votes" :key="index" :estate="estate" />
-  <DecisionCard v-for="poll in decided.slice(0, shownCount)" :key="poll.id" :poll="poll" />
-  <button v-if="decided.length > shownCount" type="button" class="button" @click="shownCount += DECISIONS_PER_PAGE">{{ say(T.more) }}</button>
+  <DecisionCard v-for="poll in decidedPolls.slice(0, shownCount)" :key="poll.id" :poll="poll" />
+  <button v-if="decidedPolls.length > shownCount" type="button" class="button" @click="shownCount += DECISIONS_PER_PAGE">{{ say(T.showMore) }}</button>
   <FoldPart v-if="cancelled.length > 0" :title="say(T.cancelled)">
     <a v-for="{ id, title } in cancelled" :key="id" class="go" :href="`/p/${id}`"
       ><span class="grow" lang="zh-CN">{{ title }}</span><AppIcon :icon="ChevronRight" /></a
