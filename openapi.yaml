@@ -4,9 +4,11 @@ info:
   description: |-
     Verifiable voting for homeowners' assemblies.
 
-    Times are RFC 3339 in UTC, ids are opaque texts, and problems are RFC 9457. Lists come in pages: send `next` as `cursor` to get the next page. Send the ETag of an object in If-Match to change it.
+    A community is an estate (小区), and a poll is one vote of its owners.
 
-    Malformed HTTP is answered without a body, and the connection closes: 400 (a control character in a header, an invalid request line), 408 (a head that is not complete within 15 seconds) or 431 (a head above 128 KiB or 96 fields).
+    Times are RFC 3339 in UTC, IDs are opaque strings, and errors follow RFC 9457. Lists come in pages: send `next` as `cursor` to get the next page. Send the ETag of an object in If-Match to change it.
+
+    Malformed HTTP is answered without a body, and the connection closes: 400 (a control character in a header, an invalid request line), 408 (headers that are not complete within 15 seconds) or 431 (headers above 128 KiB or 96 fields).
   license:
     name: Apache-2.0
     identifier: Apache-2.0
@@ -521,7 +523,7 @@ paths:
     get:
       tags:
       - notices
-      summary: List what hangs on the board, with the frozen notices of the estate's polls.
+      summary: List the entries of the notice board, including the notices of the estate's polls.
       operationId: notices_list_board
       parameters:
       - name: community
@@ -567,7 +569,7 @@ paths:
                     type: array
                     items:
                       type: object
-                      description: An entry of the board, or a frozen notice of one of the estate's polls.
+                      description: 'An item on the notice board: either a board entry or a notice of one of the estate''s polls.'
                       required:
                       - kind
                       - state
@@ -578,7 +580,7 @@ paths:
                       properties:
                         corrected:
                           type: boolean
-                          description: Whether a later one replaces it.
+                          description: Whether a later correction replaces this item.
                         digest:
                           type: string
                         id:
@@ -598,7 +600,7 @@ paths:
                           - accounts
                         poll:
                           type: string
-                          description: The poll of a notice, once it has a public page.
+                          description: For a poll's notice, the poll's id. Missing until the poll has a public page.
                         posted_at:
                           type: string
                           format: date-time
@@ -630,7 +632,7 @@ paths:
       tags:
       - notices
       summary: Post an entry on the board.
-      description: It is public at once and never changed. To change it, post another that `corrects` it.
+      description: The entry is public at once and cannot be edited. To correct it, post a new entry with `corrects`.
       operationId: notices_post_entry
       parameters:
       - name: community
@@ -680,7 +682,7 @@ paths:
     get:
       tags:
       - notices
-      summary: Get the last accounts, and the works that can be settled.
+      summary: 'Get default values for a new entry: the signer, the latest accounts and the approved projects.'
       operationId: notices_show_board_defaults
       parameters:
       - name: community
@@ -691,7 +693,7 @@ paths:
           type: string
       responses:
         '200':
-          description: What a new entry can begin from
+          description: Default values for a new entry
           content:
             application/json:
               schema:
@@ -711,7 +713,7 @@ paths:
     get:
       tags:
       - notices
-      summary: Get the poster for the stairs, with the QR code of the estate's page.
+      summary: Get a poster for the stairwells, with the QR code of the estate's page.
       operationId: notices_print_stair_poster
       parameters:
       - name: community
@@ -816,10 +818,10 @@ paths:
     post:
       tags:
       - notices
-      summary: Take down an entry, or its files, because of personal data.
+      summary: Take down an entry or its files, to remove personal data.
       description: |-
-        This cannot be undone. The board goes on showing the entry's number, kind and day, and that it was taken down. A file that
-        nothing else names is deleted within 7 days.
+        This cannot be undone. The board still shows the entry's number, kind and date, and says that it was taken down. Files that
+        are not used elsewhere are deleted within 7 days.
       operationId: notices_take_entry_down
       parameters:
       - name: community
@@ -851,7 +853,7 @@ paths:
         required: true
       responses:
         '200':
-          description: What is left of the entry
+          description: The entry after the take-down
           content:
             application/json:
               schema:
@@ -1287,7 +1289,7 @@ paths:
                     type: array
                     items:
                       type: object
-                      description: An account that answers for the property company.
+                      description: An account of an employee of the property company.
                       required:
                       - account
                       - login
@@ -1353,8 +1355,10 @@ paths:
     put:
       tags:
       - meetings
-      summary: Tick a duty as done.
-      description: Only for an open duty with `takes_tick`. The committee and the supervisor each tick their own list.
+      summary: Mark a duty as done.
+      description: |-
+        The duty must be open and have `takes_tick` set. The committee and the supervisor have separate lists, and each marks only its
+        own.
       operationId: meetings_tick_duty
       parameters:
       - name: community
@@ -1365,19 +1369,19 @@ paths:
           type: string
       - name: duty
         in: path
-        description: The duty's `duty`, as `/api/v1/work` lists it.
+        description: 'The kind of duty: the field `duty` in `/api/v1/work`.'
         required: true
         schema:
           type: string
       - name: subject
         in: path
-        description: The duty's `subject`.
+        description: The field `subject` of the same duty in `/api/v1/work`.
         required: true
         schema:
           type: string
       responses:
         '204':
-          description: Ticked
+          description: Marked as done
         default:
           description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
           headers:
@@ -1392,7 +1396,7 @@ paths:
     delete:
       tags:
       - meetings
-      summary: Take the tick of a duty back.
+      summary: Mark a duty as not done.
       operationId: meetings_untick_duty
       parameters:
       - name: community
@@ -1403,19 +1407,19 @@ paths:
           type: string
       - name: duty
         in: path
-        description: The duty's `duty`, as `/api/v1/work` lists it.
+        description: 'The kind of duty: the field `duty` in `/api/v1/work`.'
         required: true
         schema:
           type: string
       - name: subject
         in: path
-        description: The duty's `subject`.
+        description: The field `subject` of the same duty in `/api/v1/work`.
         required: true
         schema:
           type: string
       responses:
         '204':
-          description: Open again
+          description: The duty is open again
         default:
           description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
           headers:
@@ -1613,7 +1617,7 @@ paths:
       tags:
       - issues
       summary: List issues and objections to named lists.
-      description: For the chair, members and supervisors. The property company gets those that are assigned to it.
+      description: The chair, members and supervisors get all issues. The property company gets only those assigned to it.
       operationId: issues_list_issues
       parameters:
       - name: community
@@ -1624,7 +1628,7 @@ paths:
           type: string
       - name: list
         in: query
-        description: A named list's id, for only the objections to it.
+        description: The id of a named list. If given, only the objections to that list are returned.
         required: false
         schema:
           type: string
@@ -1672,7 +1676,7 @@ paths:
     get:
       tags:
       - issues
-      summary: Get an issue, without what is sealed.
+      summary: Get an issue, without the reporter's text and personal details.
       operationId: issues_show_issue
       parameters:
       - name: community
@@ -1715,7 +1719,7 @@ paths:
     put:
       tags:
       - issues
-      summary: Take up an issue, or change its summary, party or day.
+      summary: Accept an issue, or change its summary, responsible party or deadline.
       description: Only the chair, members and supervisors may do this.
       operationId: issues_assign_issue
       parameters:
@@ -1771,7 +1775,7 @@ paths:
     post:
       tags:
       - issues
-      summary: Link an issue to a meeting, named list or poll that it led to.
+      summary: Link an issue to a meeting, named list or poll that resulted from it.
       description: Only the chair, members and supervisors may do this.
       operationId: issues_link_issue
       parameters:
@@ -1830,7 +1834,7 @@ paths:
     post:
       tags:
       - issues
-      summary: Get an issue's text and raiser.
+      summary: Get an issue's text and the reporter's personal details.
       description: The access is recorded in the audit log. The property company may do this until the issue is closed.
       operationId: issues_look_at_issue
       parameters:
@@ -1859,7 +1863,7 @@ paths:
           pattern: ^[!-~]+$
       responses:
         '200':
-          description: What is sealed
+          description: The reporter's details and text
           content:
             application/json:
               schema:
@@ -1930,8 +1934,8 @@ paths:
     post:
       tags:
       - issues
-      summary: Publish an issue's progress or answer.
-      description: A reply by the staff that does not close a closed issue opens it again.
+      summary: Publish a progress report or the answer to an issue.
+      description: If the staff reply to a closed issue without `closes`, the issue is reopened.
       operationId: issues_reply_to_issue
       parameters:
       - name: community
@@ -1990,7 +1994,7 @@ paths:
       tags:
       - issues
       summary: Take down a reply's text.
-      description: That there was a reply stays public. Only the chair, members and supervisors may do this.
+      description: The reply stays in the public list without its text. Only the chair, members and supervisors may do this.
       operationId: issues_take_down_issue_reply
       parameters:
       - name: community
@@ -2009,7 +2013,7 @@ paths:
           minimum: 1
       - name: reply
         in: path
-        description: The reply's place among the issue's replies, from 1.
+        description: The reply's position among the issue's replies, from 1.
         required: true
         schema:
           type: integer
@@ -2064,7 +2068,7 @@ paths:
       tags:
       - lists
       summary: Create the draft of a named list.
-      description: It needs no poll. A community can have 30 lists that are drafts or running.
+      description: A list is independent of any poll. A community can have at most 30 lists that are drafts or running.
       operationId: lists_create_list
       parameters:
       - name: community
@@ -2171,7 +2175,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The version read last, in quotation marks
+        description: The list's version, in quotation marks
         required: true
         schema:
           type: string
@@ -2240,7 +2244,9 @@ paths:
       tags:
       - lists
       summary: Cancel a published list.
-      description: It stays public with the reason, and gets no totals. A signed vote whose time is up can only be closed.
+      description: |-
+        The list stays public with the reason, and no totals are published. A signed vote cannot be cancelled after `closes_at`; it
+        must be closed.
       operationId: lists_cancel_list
       parameters:
       - name: community
@@ -2298,8 +2304,8 @@ paths:
       - lists
       summary: Close a named list and publish its totals.
       description: |-
-        The lines are checked against the newest roll, and totals and table are frozen. Before `closes_at`, only a survey of opinions
-        can be closed, or a list that everybody has answered.
+        The responses are checked against the newest roll, and the totals and the table become final. A list can be closed before
+        `closes_at` only if it is an opinion survey or if every voter has responded.
       operationId: lists_close_list
       parameters:
       - name: community
@@ -2350,7 +2356,7 @@ paths:
       tags:
       - lists
       summary: Read all comments on a draft.
-      description: It is recorded in the audit log.
+      description: The access is recorded in the audit log.
       operationId: lists_list_comments
       parameters:
       - name: community
@@ -2387,8 +2393,8 @@ paths:
     post:
       tags:
       - lists
-      summary: Answer a comment, and publish both.
-      description: This is possible after the list is closed too. A second answer replaces the first.
+      summary: Answer a comment, and publish the comment with its answer.
+      description: This also works after the list is closed. A second answer replaces the first.
       operationId: lists_answer_comment
       parameters:
       - name: community
@@ -2448,7 +2454,7 @@ paths:
       tags:
       - lists
       summary: List the voters of a named list.
-      description: All come at once, so that a phone can keep them for doors without a signal. Canvassers get only their own buildings.
+      description: The result is not paged, so that a phone can store it for visits without a network. Canvassers get only their own buildings.
       operationId: lists_list_households
       parameters:
       - name: community
@@ -2485,8 +2491,8 @@ paths:
     get:
       tags:
       - lists
-      summary: Read the lines of a list, with names and signatures.
-      description: It is recorded in the audit log.
+      summary: List the responses (lines) to a list, with names and signatures.
+      description: The access is recorded in the audit log.
       operationId: lists_list_lines
       parameters:
       - name: community
@@ -2522,10 +2528,11 @@ paths:
     post:
       tags:
       - lists
-      summary: Enter a line for an owner.
+      summary: Enter a response (line) on behalf of an owner.
       description: |-
-        Sending the same `id` again has no effect. What was signed before `closes_at` is taken until the list is closed, and replaces
-        a line that was signed later only with `corrects`. Canvassers may do this only in their own buildings.
+        Sending the same `id` again has no effect. A response signed before `closes_at` is accepted until the list is closed. It
+        replaces a response that was signed later only if `corrects` is set. Canvassers may enter responses only for their own
+        buildings.
       operationId: lists_enter_line
       parameters:
       - name: community
@@ -2577,8 +2584,8 @@ paths:
     get:
       tags:
       - lists
-      summary: Get the totals of a list as they stand.
-      description: They have no verdict. Only those who may read the names see them before the list is closed.
+      summary: Get the current totals of a list.
+      description: The totals include no verdict. Only the chair, members and supervisors may use this endpoint.
       operationId: lists_show_progress
       parameters:
       - name: community
@@ -2616,7 +2623,9 @@ paths:
       tags:
       - lists
       summary: Publish a named list.
-      description: Its content can no longer be changed. It opens at once; a signed vote opens by itself when the rules' notice period is over.
+      description: |-
+        After this, the content cannot be changed. A signed vote opens automatically after the notice period in the estate's rules.
+        Other lists open at once.
       operationId: lists_publish_list
       parameters:
       - name: community
@@ -2702,8 +2711,8 @@ paths:
     post:
       tags:
       - lists
-      summary: Upload the scan of a signed sheet or of a mandate.
-      description: Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. Lines then name it by its id. A list can have 500.
+      summary: Upload a scan of a signed sheet or of a proxy's mandate.
+      description: Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. Lines refer to the scan by its id. A list can have up to 500 scans.
       operationId: lists_upload_scan
       parameters:
       - name: community
@@ -2758,7 +2767,7 @@ paths:
       tags:
       - lists
       summary: Download a scan.
-      description: It is recorded in the audit log.
+      description: The access is recorded in the audit log.
       operationId: lists_download_scan
       parameters:
       - name: community
@@ -2806,8 +2815,8 @@ paths:
     get:
       tags:
       - lists
-      summary: Get the flats of a signed vote with their weights.
-      description: It is recorded in the audit log.
+      summary: Get the flats of a signed vote, with their weights for sharing the cost.
+      description: The access is recorded in the audit log.
       operationId: lists_show_list_shares
       parameters:
       - name: community
@@ -2844,7 +2853,9 @@ paths:
       tags:
       - lists
       summary: Split the cost of a signed vote by weights.
-      description: This replaces earlier shares. Each is rounded down to the fen, and the fen left over go to the largest remainders.
+      description: |-
+        This replaces any earlier shares. Each share is rounded down to a whole fen; the remaining fen go to the shares with the
+        largest remainders.
       operationId: lists_save_list_shares
       parameters:
       - name: community
@@ -2876,7 +2887,7 @@ paths:
         required: true
       responses:
         '200':
-          description: What is published
+          description: The published shares
           content:
             application/json:
               schema:
@@ -2898,8 +2909,8 @@ paths:
       - lists
       summary: Get a sheet of a published list as a printable page.
       description: |-
-        The `notice` of a closed list has its totals. The `form` exists until the list is closed, the `table` from then on. The table
-        has names, so the audit log records each access.
+        After the list is closed, the `notice` includes the totals. The `form` is available until the list is closed, and the `table`
+        afterwards. The table contains names, so each access to it is recorded in the audit log.
       operationId: lists_print_list_sheet
       parameters:
       - name: community
@@ -2920,7 +2931,7 @@ paths:
         required: true
         schema:
           type: string
-          description: The notice with its QR code, the form for one home, or the table to hand in.
+          description: 'A printable sheet: the notice with its QR code, the response form for one household, or the final table.'
           enum:
           - notice
           - form
@@ -2948,7 +2959,7 @@ paths:
       tags:
       - lists
       summary: Read the table of a closed list.
-      description: It is recorded in the audit log.
+      description: The access is recorded in the audit log.
       operationId: lists_show_table
       parameters:
       - name: community
@@ -3024,7 +3035,7 @@ paths:
       tags:
       - lists
       summary: Download the table of a closed list as `.xlsx`.
-      description: It is recorded in the audit log.
+      description: The access is recorded in the audit log.
       operationId: lists_export_list_table
       parameters:
       - name: community
@@ -3089,7 +3100,7 @@ paths:
           minimum: 1
       responses:
         '200':
-          description: A page, the latest day first
+          description: A page, latest date first
           content:
             application/json:
               schema:
@@ -3102,7 +3113,7 @@ paths:
                     type: array
                     items:
                       type: object
-                      description: A meeting of the owners' committee, as lists have it.
+                      description: The summary of a meeting of the owners' committee.
                       required:
                       - id
                       - title
@@ -3134,7 +3145,7 @@ paths:
                           - cancelled
                         time:
                           type: string
-                          description: In the estate's time zone.
+                          description: The start time, in the estate's time zone.
                           example: 19:00
                         title:
                           type: string
@@ -3157,7 +3168,7 @@ paths:
       tags:
       - meetings
       summary: Draft a meeting of the committee.
-      description: The estate needs a committee whose term has not ended. A day in the past is for a meeting that was held already.
+      description: The estate must have a committee whose term has not ended. Use a past date to record a meeting that has already taken place.
       operationId: meetings_create_meeting
       parameters:
       - name: community
@@ -3207,7 +3218,7 @@ paths:
     get:
       tags:
       - meetings
-      summary: Count how often each member has stayed away in the last twelve months.
+      summary: Count the meetings that each member missed in the last twelve months.
       operationId: meetings_show_meeting_attendance
       parameters:
       - name: community
@@ -3218,7 +3229,7 @@ paths:
           type: string
       responses:
         '200':
-          description: By member
+          description: The attendance of each member
           content:
             application/json:
               schema:
@@ -3295,7 +3306,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The meeting's latest ETag
         required: true
         schema:
           type: string
@@ -3330,7 +3341,7 @@ paths:
     delete:
       tags:
       - meetings
-      summary: Delete a meeting of which nothing was posted or signed.
+      summary: Delete a meeting that has no posted notice and no signed minutes.
       operationId: meetings_discard_meeting
       parameters:
       - name: community
@@ -3364,7 +3375,7 @@ paths:
       tags:
       - meetings
       summary: Post the agenda of a meeting on the estate's board.
-      description: Its day, place and agenda cannot be changed afterwards.
+      description: The meeting's date, time, place and agenda cannot be changed afterwards.
       operationId: meetings_post_meeting_agenda
       parameters:
       - name: community
@@ -3381,7 +3392,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The meeting's latest ETag
         required: true
         schema:
           type: string
@@ -3420,7 +3431,7 @@ paths:
     post:
       tags:
       - meetings
-      summary: Call a meeting off whose agenda is posted.
+      summary: Cancel a meeting whose agenda is already posted.
       operationId: meetings_cancel_meeting
       parameters:
       - name: community
@@ -3476,7 +3487,7 @@ paths:
     get:
       tags:
       - meetings
-      summary: Print the minutes of a meeting, for those present to sign.
+      summary: Get the minutes of a meeting as printable pages, for the attendees to sign.
       operationId: meetings_print_meeting_minutes
       parameters:
       - name: community
@@ -3513,7 +3524,9 @@ paths:
       tags:
       - meetings
       summary: Enter or correct the minutes of a meeting.
-      description: Possible from the day of the meeting until a scan is added. Resolutions are counted against all members of that day.
+      description: |-
+        This is possible from the day of the meeting until a scan of the signed minutes is added. The majority for a resolution is
+        based on all members in office on that day, including absent ones.
       operationId: meetings_record_meeting
       parameters:
       - name: community
@@ -3530,7 +3543,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The meeting's latest ETag
         required: true
         schema:
           type: string
@@ -3567,7 +3580,7 @@ paths:
       tags:
       - meetings
       summary: Post the resolutions of a meeting on the estate's board.
-      description: If one has passed, this needs a scan of the signed minutes. Nothing can be changed afterwards.
+      description: If any resolution has passed, a scan of the signed minutes is required. The minutes cannot be changed afterwards.
       operationId: meetings_post_meeting_resolutions
       parameters:
       - name: community
@@ -3584,7 +3597,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The meeting's latest ETag
         required: true
         schema:
           type: string
@@ -3624,7 +3637,7 @@ paths:
       tags:
       - meetings
       summary: Add a scan of the signed minutes.
-      description: Accepts JPEG, PNG, WebP or PDF of at most 10 MiB, and 40 files for a meeting. Scans are not published.
+      description: Accepts JPEG, PNG, WebP or PDF of at most 10 MiB. A meeting can have up to 40 scans. Scans are not published.
       operationId: meetings_add_meeting_scan
       parameters:
       - name: community
@@ -3658,7 +3671,7 @@ paths:
         required: true
       responses:
         '201':
-          description: Kept
+          description: Stored
           headers:
             ETag:
               schema:
@@ -4058,7 +4071,7 @@ paths:
       tags:
       - petitions
       summary: List petitions.
-      description: Supervisors get all. The chair and the members get only those that were handed in.
+      description: Supervisors get all petitions. The chair and the members get only those that were handed in.
       operationId: petitions_list_petitions
       parameters:
       - name: community
@@ -4089,8 +4102,8 @@ paths:
     get:
       tags:
       - petitions
-      summary: Get a petition with its names, as a supervisor.
-      description: The initiator is shown who read them. The audit log has no entry, because the chair reads it.
+      summary: Get a petition with the signers' names, as a supervisor.
+      description: The initiator can see who has read the names. No audit entry is written, because the chair can read the audit log.
       operationId: petitions_read_petition
       parameters:
       - name: community
@@ -11928,7 +11941,7 @@ paths:
           type: string
       responses:
         '200':
-          description: The retention
+          description: The retention periods, upcoming erasures and any hold
           content:
             application/json:
               schema:
@@ -11949,7 +11962,9 @@ paths:
       tags:
       - communities
       summary: Put erasure on hold because of a dispute.
-      description: The community's polls, roll versions and decided claims are kept during the hold. Only the chair and supervisors may do this.
+      description: |-
+        The community's polls, named lists, roll versions, decided claims and issues are kept during the hold. Only the chair and
+        supervisors may do this.
       operationId: communities_place_hold
       parameters:
       - name: community
@@ -11975,7 +11990,7 @@ paths:
         required: true
       responses:
         '204':
-          description: On hold
+          description: Erasure is on hold
         default:
           description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
           headers:
@@ -12002,7 +12017,7 @@ paths:
           type: string
       responses:
         '204':
-          description: Lifted
+          description: The hold was removed
         default:
           description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
           headers:
@@ -12181,7 +12196,7 @@ paths:
       summary: Upload a file with a roll and start an import.
       description: |-
         Accepts `.xlsx`, `.xls`, `.et`, and `.csv` in UTF-8, GB18030 or UTF-16, regardless of the file name. The roll does not change
-        yet. Only the chair and members may do this.
+        yet: resolve the flagged rows with `…/decisions`, then finish with `…/take`. Only the chair and members may do this.
       operationId: imports_begin
       parameters:
       - name: community
@@ -12316,7 +12331,7 @@ paths:
     post:
       tags:
       - imports
-      summary: Upload the completed workbook of questions.
+      summary: Upload the completed workbook of rows to review.
       description: The answers replace the file's cells and are checked like any other cell. Only the chair and members may do this.
       operationId: imports_answer
       parameters:
@@ -14600,12 +14615,12 @@ paths:
                         ends_on:
                           type: string
                           format: date
-                          description: The last day.
+                          description: The last day of the term.
                         events:
                           type: array
                           items:
                             $ref: '#/components/schemas/TermEvent'
-                          description: Oldest first.
+                          description: The membership changes, oldest first.
                         has_ended:
                           type: boolean
                         id:
@@ -14614,20 +14629,20 @@ paths:
                           type: array
                           items:
                             $ref: '#/components/schemas/TermMember'
-                          description: Members, alternates by rank, and those who have left.
+                          description: All members, former members and alternates. Alternates are in the order in which they fill vacancies.
                         notice:
                           type: string
                           description: The id of the newest notice on the estate's board that lists the members.
                         number:
                           type: integer
                           format: int64
-                          description: Counts the terms that the service knows of. The highest is the current one.
+                          description: The term's number among the terms recorded in this service. The current term has the highest number.
                         outlook:
                           $ref: '#/components/schemas/TermOutlook'
-                          description: Only for the current term.
+                          description: Present only for the current term.
                         poll:
                           type: string
-                          description: The id of the election. Missing if the committee was elected elsewhere.
+                          description: The id of the poll that elected the committee. Missing if it was elected outside this service.
                         seats:
                           type: integer
                           format: int32
@@ -14657,10 +14672,10 @@ paths:
     post:
       tags:
       - terms
-      summary: Enter a committee that was elected elsewhere.
+      summary: Enter a committee that was elected outside this service.
       description: |-
-        It becomes the current one, and its members are posted on the estate's board. An election on this service creates its term by
-        itself when it becomes final. Only the chair and the supervisor may change terms.
+        It becomes the current committee, and its members are posted on the estate's board. An election on this service creates its
+        term automatically when the result becomes final. Only the chair and the supervisor may change terms.
       operationId: terms_create_term
       parameters:
       - name: community
@@ -14710,7 +14725,7 @@ paths:
     put:
       tags:
       - terms
-      summary: Set the dates and the offices.
+      summary: Set a term's dates, director and deputy directors.
       description: A change is posted on the estate's board. A director who has an account becomes the chair.
       operationId: terms_update_term
       parameters:
@@ -14728,7 +14743,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The term's latest ETag
         required: true
         schema:
           type: string
@@ -14764,7 +14779,7 @@ paths:
     post:
       tags:
       - terms
-      summary: Record that a member has left, or that an alternate has stepped in.
+      summary: Record that a member has left, or that an alternate has filled a vacancy.
       description: The change is posted on the estate's board. A member who leaves loses the role of chair or member at once.
       operationId: terms_record_event
       parameters:
@@ -14821,8 +14836,8 @@ paths:
     delete:
       tags:
       - terms
-      summary: Take back an event that was recorded by mistake.
-      description: A correction is posted. What a poll decided cannot be taken back.
+      summary: Undo an event that was recorded by mistake.
+      description: A correction is posted on the estate's board. An event that resulted from a poll cannot be undone.
       operationId: terms_withdraw_event
       parameters:
       - name: community
@@ -14845,7 +14860,7 @@ paths:
           type: string
       responses:
         '204':
-          description: Taken back
+          description: Undone
         default:
           description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
           headers:
@@ -14861,10 +14876,10 @@ paths:
     post:
       tags:
       - terms
-      summary: Hand over (交接).
+      summary: Hand over (交接) to the new committee or the caretaker.
       description: |-
-        Ends the roles `chair` and `member` of everybody who is not on the committee; after the term, of everybody but the caretaker.
-        It is refused until one of those who stay is a chair.
+        Removes the roles `chair` and `member` from everybody who is not on the committee. If the term has ended, only the caretaker
+        keeps a role. The request is refused unless a chair would remain.
       operationId: terms_hand_over
       parameters:
       - name: community
@@ -14906,10 +14921,11 @@ paths:
     post:
       tags:
       - terms
-      summary: Invite a member to the desk, or a caretaker.
+      summary: Create an invitation link for a committee member or a caretaker (a temporary chair).
       description: |-
-        The director's link grants the role `chair`, the others' `member`. These links stay valid after the hand-over. A caretaker
-        becomes chair, and can be invited only while `outlook.needs_caretaker` is true.
+        The director's link grants the role `chair`; the other members' links grant `member`. These links stay valid after the
+        outgoing committee has handed its roles over to the new committee or the caretaker. A caretaker becomes chair, and can be
+        invited only while `outlook.needs_caretaker` is true.
       operationId: terms_invite_member
       parameters:
       - name: community
@@ -14961,7 +14977,7 @@ paths:
     post:
       tags:
       - terms
-      summary: Seat the winner of a by-election that was held elsewhere.
+      summary: Add the winner of a by-election that was held outside this service.
       operationId: terms_add_member
       parameters:
       - name: community
@@ -15017,8 +15033,8 @@ paths:
     put:
       tags:
       - terms
-      summary: Correct a member's name or flat, or name their account.
-      description: This also ends a doubt about whether the member is still an owner.
+      summary: Correct a member's name or flat, or link the member to an account.
+      description: This also clears the member's `in_doubt` flag.
       operationId: terms_update_member
       parameters:
       - name: community
@@ -15072,7 +15088,7 @@ paths:
       tags:
       - terms
       summary: Create the draft of a recall (罢免), a by-election (补选) or the election of the next committee (换届).
-      description: It takes over the arrangements of the estate's last poll. Only the chair and members may do this.
+      description: The draft copies the settings of the estate's latest poll. Only the chair and members may do this.
       operationId: terms_begin_poll
       parameters:
       - name: community
@@ -15923,10 +15939,11 @@ paths:
     get:
       tags:
       - offices
-      summary: List where each estate of an office stands.
+      summary: List the status of each estate of an office.
       description: |-
-        Only the office's staff, and those of its district, may do this. `q` is searched for in the estate's name and address. A plain
-        page costs the same however many estates there are; a state, another order and a count read them all.
+        Only staff of the office or of its district may do this. `q` searches the estate's name and address. The time for a default
+        page does not depend on the number of estates. Filtering by state, sorting in another order or requesting a count loads all
+        estates, and is slower.
       operationId: offices_list_overview
       parameters:
       - name: office
@@ -15978,7 +15995,7 @@ paths:
           minimum: 1
       responses:
         '200':
-          description: A page; or all rows that fit as `.xlsx`, if `Accept` asks for it
+          description: A page of estates; or all rows that fit as `.xlsx`, if `Accept` asks for it
           content:
             application/json:
               schema:
@@ -15995,7 +16012,7 @@ paths:
                     type: array
                     items:
                       type: object
-                      description: Where an estate stands.
+                      description: The status of one estate in an office's overview.
                       required:
                       - community
                       - name
@@ -16010,7 +16027,7 @@ paths:
                       properties:
                         chair_invited:
                           type: boolean
-                          description: Whether there is no chair, but an invitation for one that can still be used.
+                          description: Whether a chair has a valid invitation but has not joined yet. False if the estate has a chair.
                         community:
                           type: string
                           description: The community's id.
@@ -16018,48 +16035,48 @@ paths:
                           type: boolean
                         has_petition:
                           type: boolean
-                          description: Whether a petition was handed in that the supervisors have not ticked as dealt with.
+                          description: Whether there is a submitted petition that the supervisors have not marked as handled.
                         name:
                           type: string
                         next:
                           $ref: '#/components/schemas/OverviewDate'
-                          description: The earliest date that has not passed.
+                          description: The next deadline that is not overdue.
                         objected_poll:
                           type: string
-                          description: The id of the oldest of these polls that has an unanswered objection.
+                          description: The id of the oldest active poll that has an unanswered objection.
                         objections:
                           type: integer
                           format: int64
-                          description: The number of unanswered objections to these polls.
+                          description: The number of unanswered objections in the active polls.
                         other_polls:
                           type: array
                           items:
                             $ref: '#/components/schemas/OverviewPoll'
-                          description: The rest of those that are neither filed nor cancelled.
+                          description: 'The other active polls: open polls first, then newest first.'
                         overdue:
                           type: array
                           items:
                             $ref: '#/components/schemas/OverviewDate'
-                          description: What is overdue, the earliest first.
+                          description: The overdue deadlines, earliest first.
                         owners:
                           type: integer
                           format: int64
-                          description: The number of owners on the newest roll. Missing without a roll.
+                          description: The number of owners on the newest roll. Missing if there is no roll.
                           minimum: 0
                         poll:
                           $ref: '#/components/schemas/OverviewPoll'
-                          description: The poll that is open for voting, or else the newest that is neither filed nor cancelled.
+                          description: The poll that is open for voting, or else the newest active poll. A poll is active until it is filed or cancelled.
                         polls:
                           type: integer
-                          description: The number of polls that are neither filed nor cancelled.
+                          description: The number of active polls.
                           minimum: 0
                         street:
                           type: string
-                          description: The name of its street office.
+                          description: The name of the estate's street office.
                         term_ends_on:
                           type: string
                           format: date
-                          description: The last day of the committee's term. Missing if the service knows of no committee.
+                          description: The last day of the committee's term. Missing if no committee is recorded.
                     description: The items, in the requested order.
                   next:
                     type: string
@@ -16236,8 +16253,8 @@ paths:
     get:
       tags:
       - offices
-      summary: Get an office's estates in numbers.
-      description: Only the office's staff, and those of its district, may do this.
+      summary: Get statistics of an office's estates.
+      description: Only staff of the office or of its district may do this.
       operationId: offices_show_summary
       parameters:
       - name: office
@@ -16248,13 +16265,13 @@ paths:
           type: string
       - name: complete
         in: query
-        description: Whether to work out `figures` even for more than 200 estates.
+        description: Whether to compute `figures` even if the office has more than 200 estates.
         required: false
         schema:
           type: boolean
       responses:
         '200':
-          description: The numbers
+          description: The statistics
           content:
             application/json:
               schema:
@@ -16440,7 +16457,7 @@ paths:
       tags:
       - public
       summary: List the estates of this service.
-      description: An owner finds the estate's page here even if its committee has published nothing. `q` is searched for in name and address.
+      description: Owners can find their estate here even if its committee has published nothing. `q` searches names and addresses.
       operationId: public_list_estates
       parameters:
       - name: q
@@ -16481,7 +16498,7 @@ paths:
                     type: array
                     items:
                       type: object
-                      description: An estate in the list of all.
+                      description: An estate in the public list of estates.
                       required:
                       - id
                       - name
@@ -16514,7 +16531,7 @@ paths:
     get:
       tags:
       - public
-      summary: Get an estate with its public polls and its last accounts.
+      summary: Get an estate with its public polls and its latest accounts.
       operationId: public_show_estate
       parameters:
       - name: community
@@ -16547,7 +16564,7 @@ paths:
     get:
       tags:
       - public
-      summary: List what hangs on an estate's board, with the frozen notices of its polls.
+      summary: List the entries of an estate's notice board, including the notices of its polls.
       operationId: public_list_public_board
       parameters:
       - name: community
@@ -16593,7 +16610,7 @@ paths:
                     type: array
                     items:
                       type: object
-                      description: An entry of the board, or a frozen notice of one of the estate's polls.
+                      description: 'An item on the notice board: either a board entry or a notice of one of the estate''s polls.'
                       required:
                       - kind
                       - state
@@ -16604,7 +16621,7 @@ paths:
                       properties:
                         corrected:
                           type: boolean
-                          description: Whether a later one replaces it.
+                          description: Whether a later correction replaces this item.
                         digest:
                           type: string
                         id:
@@ -16624,7 +16641,7 @@ paths:
                           - accounts
                         poll:
                           type: string
-                          description: The poll of a notice, once it has a public page.
+                          description: For a poll's notice, the poll's id. Missing until the poll has a public page.
                         posted_at:
                           type: string
                           format: date-time
@@ -16697,7 +16714,7 @@ paths:
     get:
       tags:
       - public
-      summary: Open an annex of an entry.
+      summary: Download an annex of an entry.
       operationId: public_download_entry_annex
       parameters:
       - name: community
@@ -16775,7 +16792,7 @@ paths:
       tags:
       - public
       summary: Download the exact bytes of an entry.
-      description: Its digest is computed from these bytes.
+      description: The entry's `digest` is the SHA-256 of these bytes.
       operationId: public_download_frozen_entry
       parameters:
       - name: community
@@ -16814,7 +16831,7 @@ paths:
     get:
       tags:
       - public
-      summary: Get an entry as A4 pages to print, with the shares of a final sum.
+      summary: Get an entry as printable A4 pages, including each unit's share if it reports a final cost.
       operationId: public_print_public_entry
       parameters:
       - name: community
@@ -16853,8 +16870,8 @@ paths:
     get:
       tags:
       - public
-      summary: List each unit's share of the final sum that an entry posts.
-      description: The list has no names. Once the poll is erased, the answer is `410`.
+      summary: List each unit's share of the final cost that an entry reports.
+      description: The list contains no names. After the poll's data are erased, the status is `410`.
       operationId: public_list_final_shares
       parameters:
       - name: community
@@ -16976,8 +16993,8 @@ paths:
     post:
       tags:
       - petitions
-      summary: Request an SMS code, to come back to one's petitions.
-      description: A code is sent only to a phone that has opened a petition here. The reply does not reveal whether this one has.
+      summary: Request an SMS code to sign in again as an initiator.
+      description: A code is sent only if this phone number has opened a petition in the estate. The reply does not reveal whether it has.
       operationId: petitions_request_initiator_code
       parameters:
       - name: community
@@ -17074,7 +17091,7 @@ paths:
     get:
       tags:
       - petitions
-      summary: List the petitions that one has opened.
+      summary: List the petitions that you have opened.
       operationId: petitions_list_own_petitions
       parameters:
       - name: community
@@ -17113,7 +17130,7 @@ paths:
     get:
       tags:
       - petitions
-      summary: Get one's own petition with its names.
+      summary: Get your own petition with the signers' names.
       operationId: petitions_show_own_petition
       parameters:
       - name: community
@@ -17158,7 +17175,7 @@ paths:
     post:
       tags:
       - petitions
-      summary: Give a petition up, as the initiator.
+      summary: Abandon a petition, as the initiator.
       operationId: petitions_abandon_petition
       parameters:
       - name: community
@@ -17181,7 +17198,7 @@ paths:
           type: string
       responses:
         '204':
-          description: Given up
+          description: Abandoned
         default:
           description: A problem
           headers:
@@ -17199,10 +17216,10 @@ paths:
     post:
       tags:
       - petitions
-      summary: Hand a petition in, as the initiator.
+      summary: Hand in a petition, as the initiator.
       description: |-
-        It must have reached its threshold. Then nobody can sign or withdraw, the committee and the public see its text and totals, and
-        the period for the answer begins.
+        The petition must have reached its threshold. Afterwards nobody can sign or withdraw, the committee and the public can see the
+        text and the totals, and the period for the official answer begins.
       operationId: petitions_hand_in_petition
       parameters:
       - name: community
@@ -17243,8 +17260,8 @@ paths:
     post:
       tags:
       - petitions
-      summary: Enter a signature from paper or from the door, as the initiator.
-      description: The initiator keeps the signed sheets, and hands them to the 街道.
+      summary: Enter a signature collected on paper or at the door, as the initiator.
+      description: The initiator keeps the signed sheets and gives them to the street office (街道).
       operationId: petitions_enter_signature
       parameters:
       - name: community
@@ -17282,7 +17299,7 @@ paths:
         required: true
       responses:
         '200':
-          description: Whether it is new
+          description: Whether the signature is new
           content:
             application/json:
               schema:
@@ -17304,8 +17321,8 @@ paths:
     delete:
       tags:
       - petitions
-      summary: Take a signature out, as the initiator.
-      description: If the petition has a roll, only the owner can take back what they signed by phone.
+      summary: Remove a signature, as the initiator.
+      description: If the petition has a roll, a signature made by phone can be withdrawn only by the owner who made it.
       operationId: petitions_strike_signature
       parameters:
       - name: community
@@ -17334,7 +17351,7 @@ paths:
           type: string
       responses:
         '204':
-          description: It no longer counts
+          description: The signature no longer counts
         default:
           description: A problem
           headers:
@@ -17352,7 +17369,7 @@ paths:
     get:
       tags:
       - petitions
-      summary: Get the signatures of one's own petition as a printable page.
+      summary: Get the signatures of your own petition as a printable page.
       operationId: petitions_print_own_petition
       parameters:
       - name: community
@@ -17398,7 +17415,7 @@ paths:
       tags:
       - issues
       summary: List an estate's issues, or the objections to a named list.
-      description: Those that the staff have not taken up yet are only counted.
+      description: Issues that the staff have not accepted yet are counted but not listed.
       operationId: issues_list_public_issues
       parameters:
       - name: community
@@ -17409,7 +17426,7 @@ paths:
           type: string
       - name: list
         in: query
-        description: A named list's id, for the objections to it. Without it, the estate's own issues are listed.
+        description: The id of a named list, to get the objections to it. If omitted, the estate's general issues are returned.
         required: false
         schema:
           type: string
@@ -17453,7 +17470,9 @@ paths:
       tags:
       - issues
       summary: Raise an issue, or object to a named list.
-      description: Anybody may, also from outside the list's extent. Repeating an issue that is not taken up yet returns its existing number.
+      description: |-
+        Anybody may do this, including people outside the buildings that the list covers. An exact duplicate of an issue that is not
+        accepted yet gets the existing number.
       operationId: issues_raise_issue
       parameters:
       - name: community
@@ -17501,7 +17520,7 @@ paths:
     get:
       tags:
       - issues
-      summary: Get an issue's progress and answer.
+      summary: Get an issue with its public replies.
       operationId: issues_show_public_issue
       parameters:
       - name: community
@@ -17544,8 +17563,8 @@ paths:
       - issues
       summary: Add a photo to an issue.
       description: |-
-        The body is the file: JPEG, PNG or WebP, at most 10 MiB. An issue takes three until it is closed. Location and camera data are
-        removed. Photos are not published.
+        The body is the file: JPEG, PNG or WebP, at most 10 MiB. Up to three photos can be added while the issue is not closed.
+        Location and camera data are removed. Photos are not published.
       operationId: issues_add_issue_photo
       parameters:
       - name: community
@@ -17668,7 +17687,7 @@ paths:
     get:
       tags:
       - lists
-      summary: Open an annex of a published list.
+      summary: Download an annex of a published list.
       operationId: lists_download_list_annex
       parameters:
       - name: community
@@ -17784,7 +17803,7 @@ paths:
     get:
       tags:
       - lists
-      summary: Get one's own line, as an owner.
+      summary: Get your own response to a list, as an owner.
       operationId: lists_show_own_line
       parameters:
       - name: community
@@ -17807,7 +17826,7 @@ paths:
           type: string
       responses:
         '200':
-          description: What the list has about the owner
+          description: The owner's flats, latest response and comments
           content:
             application/json:
               schema:
@@ -17828,10 +17847,10 @@ paths:
     post:
       tags:
       - lists
-      summary: Answer a list, as an owner.
+      summary: Respond to a list, as an owner.
       description: |-
-        The answer is not secret: the chair, the members and the supervisors can read it with the name. It replaces the voter's earlier
-        answer. On a draft, each request adds a comment. A voter can send 30.
+        The response is not secret: the chair, the members and the supervisors can read it with the owner's name. It replaces the
+        voter's earlier response, except that comments on a draft accumulate. A voter can send at most 30 responses to one list.
       operationId: lists_add_own_line
       parameters:
       - name: community
@@ -17869,7 +17888,7 @@ paths:
         required: true
       responses:
         '200':
-          description: What the list has about the owner
+          description: The owner's flats, latest response and comments
           content:
             application/json:
               schema:
@@ -17891,8 +17910,8 @@ paths:
     get:
       tags:
       - lists
-      summary: Get what a flat on each floor pays.
-      description: Not found if no shares are saved, or the vote has failed.
+      summary: Get the amount that a flat on each floor pays.
+      description: The status is `404` if no shares are saved, or if the vote failed or was cancelled.
       operationId: lists_show_public_list_shares
       parameters:
       - name: community
@@ -18078,7 +18097,7 @@ paths:
     post:
       tags:
       - petitions
-      summary: Request the SMS code with which a petition is opened.
+      summary: Request an SMS code to open a petition.
       description: The reply does not reveal whether a code was sent, and the staff do not see the message.
       operationId: petitions_request_opening_code
       parameters:
@@ -18127,7 +18146,7 @@ paths:
     get:
       tags:
       - petitions
-      summary: List the petitions that were handed in, and what a new one needs.
+      summary: List the petitions that were handed in, and the thresholds for new petitions.
       operationId: petitions_list_public_petitions
       parameters:
       - name: community
@@ -18160,7 +18179,9 @@ paths:
       tags:
       - petitions
       summary: Open a petition, as an owner.
-      description: It needs nobody's consent, and the initiator is its first signer. It keeps the roll, the phones and the threshold of this moment.
+      description: |-
+        No approval is needed, and the initiator becomes the first signer. The petition keeps the current roll, phone numbers and
+        threshold, even if they change later.
       operationId: petitions_open_petition
       parameters:
       - name: community
@@ -18209,7 +18230,7 @@ paths:
       tags:
       - petitions
       summary: Get a petition.
-      description: Until it is handed in, it is listed nowhere, so only those who were given its link find it.
+      description: A petition is not publicly listed until it is handed in. Before that, visitors need its link.
       operationId: petitions_show_petition
       parameters:
       - name: community
@@ -18248,7 +18269,7 @@ paths:
     post:
       tags:
       - petitions
-      summary: Request an SMS code, to sign a petition or to look at one's signature.
+      summary: Request an SMS code to sign a petition or to check your signature.
       description: |-
         The code goes to the phone that the roll had when the petition began. The reply does not reveal whether a code was sent, and the
         staff do not see the message.
@@ -18306,7 +18327,7 @@ paths:
       tags:
       - petitions
       summary: Exchange the SMS code for a signer's pass.
-      description: The pass is valid for an hour, for this petition alone.
+      description: The pass is valid for one hour, and only for this petition.
       operationId: petitions_create_signer_pass
       parameters:
       - name: community
@@ -18399,7 +18420,7 @@ paths:
     get:
       tags:
       - petitions
-      summary: Get one's own signature.
+      summary: Get the status of your own signature.
       operationId: petitions_show_own_signature
       parameters:
       - name: community
@@ -18422,7 +18443,7 @@ paths:
           type: string
       responses:
         '200':
-          description: What the petition has about the owner
+          description: The status of the owner's signature
           content:
             application/json:
               schema:
@@ -18444,7 +18465,7 @@ paths:
       tags:
       - petitions
       summary: Sign a petition.
-      description: The initiator and the supervisors can read the signature with flat and name. Signing again changes nothing.
+      description: The initiator and the supervisors can see the signer's flat and name. Signing again changes nothing.
       operationId: petitions_sign_petition
       parameters:
       - name: community
@@ -18467,7 +18488,7 @@ paths:
           type: string
       responses:
         '200':
-          description: What the petition has about the owner
+          description: The status of the owner's signature
           content:
             application/json:
               schema:
@@ -18488,8 +18509,8 @@ paths:
     delete:
       tags:
       - petitions
-      summary: Withdraw one's signature.
-      description: This is possible until the petition is handed in, also for a signature that the initiator entered.
+      summary: Withdraw your signature.
+      description: This is possible until the petition is handed in, even if the initiator entered the signature.
       operationId: petitions_withdraw_signature
       parameters:
       - name: community
@@ -18512,7 +18533,7 @@ paths:
           type: string
       responses:
         '200':
-          description: What the petition has about the owner
+          description: The status of the owner's signature
           content:
             application/json:
               schema:
@@ -19779,7 +19800,7 @@ paths:
       tags:
       - counting
       summary: Download the signed certificate of the result.
-      description: The certificate is a compact JWS (EdDSA). The verification key is in the opening.
+      description: The certificate is a compact JWS (EdDSA). The verification key is in the poll's opening statement.
       operationId: counting_certificate
       parameters:
       - name: poll
@@ -20936,7 +20957,7 @@ paths:
     get:
       tags:
       - counting
-      summary: Get the result of a counted poll.
+      summary: Get the result (tally) of a counted poll.
       operationId: counting_outcome
       parameters:
       - name: poll
@@ -21616,7 +21637,7 @@ paths:
       operationId: public_shown
       responses:
         '200':
-          description: The service
+          description: Information about the service
           content:
             application/json:
               schema:
@@ -21923,18 +21944,20 @@ paths:
       tags:
       - system
       summary: Check certificate, disks, clock, backups, messages and database.
-      description: This can take some seconds, because the service connects to its public address and to the SMS provider. For operators.
+      description: |-
+        This can take a few seconds, because the service connects to its public address and to the SMS provider. Only operators may do
+        this.
       operationId: system_show_checks
       parameters:
       - name: fresh
         in: query
-        description: Whether to check again now. Otherwise the answer can be five minutes old.
+        description: Whether to run the checks again now. Otherwise the result can be up to five minutes old.
         required: false
         schema:
           type: boolean
       responses:
         '200':
-          description: What was found
+          description: The results of the checks
           content:
             application/json:
               schema:
@@ -21955,7 +21978,9 @@ paths:
       tags:
       - system
       summary: Send a test message to a phone.
-      description: It is sent at once, with the template of a voting code. After five, one more is allowed every twelve minutes. For operators.
+      description: |-
+        The message is sent immediately, with the template for voting codes. After five messages, one more is allowed every twelve
+        minutes. Only operators may do this.
       operationId: system_send_test_message
       parameters:
       - name: Idempotency-Key
@@ -22000,7 +22025,7 @@ paths:
       parameters:
       - name: q
         in: query
-        description: Words of the community's name or address.
+        description: Search text for the community's name or address.
         required: false
         schema:
           type: string
@@ -22030,7 +22055,7 @@ paths:
           minimum: 1
       responses:
         '200':
-          description: By community and poll
+          description: The tasks, grouped by community and poll
           content:
             application/json:
               schema:
@@ -22107,7 +22132,7 @@ paths:
       operationId: health_metrics
       responses:
         '200':
-          description: Text format
+          description: The metrics in Prometheus text format
           content:
             text/plain:
               schema:
@@ -22563,7 +22588,7 @@ components:
           $ref: '#/components/schemas/Words'
     BoardAccounts:
       type: object
-      description: 'The accounts of 公共收益 for one period, in fen: `opening` + `income` − `spent` = `closing`.'
+      description: 'The accounts of the common income (公共收益) for one period, in fen (0.01 yuan): `opening` + `income` − `spent` = `closing`.'
       required:
       - opening
       - income
@@ -22589,7 +22614,7 @@ components:
       additionalProperties: false
     BoardContent:
       type: object
-      description: What an entry says.
+      description: The content of a board entry.
       required:
       - title
       - text
@@ -22607,21 +22632,23 @@ components:
           description: Empty once the files are taken down.
         date:
           type: string
-          description: The day of posting as it is printed.
+          description: The posting date, formatted for printing.
         link:
           type: string
-          description: Where the estate's page shows more, without `#/`.
+          description: A route on the estate's page that shows more details, without the leading `#/`.
         names:
           type: array
           items:
             type: string
-          description: Digests of what the entry reports on.
+          description: The digests of the documents that the entry refers to.
         period:
           $ref: '#/components/schemas/BoardPeriod'
         previous_closing:
           type: integer
           format: int64
-          description: The closing balance of the period before, if that was corrected or posted later and differs from `opening`.
+          description: |-
+            The closing balance of the previous period. Present only if it differs from `opening`, because that period was corrected
+            or posted later.
           minimum: 0
         settlement:
           $ref: '#/components/schemas/BoardSettlement'
@@ -22629,12 +22656,12 @@ components:
           type: string
         text:
           type: string
-          description: A paragraph on each line.
+          description: The text, with one paragraph per line.
         title:
           type: string
     BoardDefaults:
       type: object
-      description: What a new entry can begin from.
+      description: Default values for a new entry.
       required:
       - signer
       - works
@@ -22643,7 +22670,7 @@ components:
           $ref: '#/components/schemas/LastAccounts'
         signer:
           type: string
-          description: Who is likely to sign it.
+          description: The suggested signer.
           enum:
           - preparatory_group
           - owners_committee
@@ -22655,7 +22682,7 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/CarriedWork'
-          description: The works whose final sum can be split over the units.
+          description: The approved projects whose final cost can be split between the units.
     BoardEntry:
       type: object
       description: An entry of the estate's board (公告栏).
@@ -22678,7 +22705,7 @@ components:
           description: The id of the entry that this one replaces.
         digest:
           type: string
-          description: SHA-256 of the frozen entry.
+          description: SHA-256 of the entry's content as it was posted.
         id:
           type: string
         kind:
@@ -22696,7 +22723,7 @@ components:
         number:
           type: integer
           format: int64
-          description: From 1 in each estate, without gaps.
+          description: The entry's number. Each estate counts from 1, without gaps.
         posted_at:
           type: string
           format: date-time
@@ -22711,7 +22738,7 @@ components:
           format: date-time
     BoardPeriod:
       type: object
-      description: Local days, both counted in.
+      description: A range of dates in the estate's time zone. Both ends are included.
       required:
       - from
       - until
@@ -22727,7 +22754,7 @@ components:
       additionalProperties: false
     BoardSettlement:
       type: object
-      description: What a work that the owners voted for finally cost. Amounts are in fen.
+      description: The final cost of a project that the owners approved. Amounts are in fen (0.01 yuan).
       required:
       - poll
       - item
@@ -22742,11 +22769,11 @@ components:
         item:
           type: integer
           format: int32
-          description: The position of the question, from 0.
+          description: The index of the item on the poll's agenda, from 0.
           minimum: 0
         name:
           type: string
-          description: The matter's title or the offer's name.
+          description: The title of the agenda item, or the name of the winning offer.
         poll:
           type: string
         voted_sum:
@@ -22755,13 +22782,13 @@ components:
           minimum: 0
     BoardTakeDown:
       type: object
-      description: What to take down.
+      description: A request to take down an entry or only its files.
       required:
       - only_files
       properties:
         only_files:
           type: boolean
-          description: Whether the text stays.
+          description: If true, only the files are taken down and the text stays public.
       additionalProperties: false
     BoxOpening:
       type: object
@@ -23095,7 +23122,7 @@ components:
           minimum: 0
     CarriedWork:
       type: object
-      description: A cost that a poll with a final result has carried.
+      description: A project whose cost was approved in a poll with a final result.
       required:
       - poll
       - poll_title
@@ -23105,11 +23132,11 @@ components:
       properties:
         item:
           type: integer
-          description: The position of the question, from 0.
+          description: The index of the item on the poll's agenda, from 0.
           minimum: 0
         name:
           type: string
-          description: The matter's title or the offer's name.
+          description: The title of the agenda item, or the name of the winning offer.
         poll:
           type: string
         poll_title:
@@ -23117,7 +23144,7 @@ components:
         voted_sum:
           type: integer
           format: int64
-          description: In fen.
+          description: The approved amount in fen (0.01 yuan).
           minimum: 0
     CastCodeSent:
       type: object
@@ -23577,7 +23604,7 @@ components:
           - integer
           - 'null'
           format: int64
-          description: 'Where there is no roll: the area that the person owns, in 0.01 m².'
+          description: 'Only if the estate has no roll: the area that the person owns, in 0.01 m².'
         name:
           type: string
           description: The name as written on the roll.
@@ -23588,7 +23615,9 @@ components:
           type:
           - string
           - 'null'
-          description: 'As drawn on the screen: an SVG path of `M` and `L` in a 600 × 300 box. Absent for a signature on paper.'
+          description: |-
+            The signature drawn on the screen, as an SVG path of `M` and `L` commands in a 600 × 300 box. Omit it for a signature on
+            paper.
           maxLength: 16000
         unit:
           $ref: '#/components/schemas/Unit'
@@ -23679,27 +23708,27 @@ components:
             type: array
             items:
               $ref: '#/components/schemas/MeetingDeadline'
-            description: What has to be done before and after it, whether it is done or not.
+            description: The legal deadlines before and after the meeting, including those already met.
           demanded_on:
             type: string
             format: date
-            description: When members demanded it.
+            description: The date on which members requested the meeting.
           guests:
             type: string
-            description: Who else came 列席.
+            description: Other people who attended without a vote (列席).
           has_too_few:
             type: boolean
-            description: Whether so few are left that a new committee has to be elected.
+            description: Whether so few members remain that a new committee must be elected.
           members:
             type: array
             items:
               $ref: '#/components/schemas/MeetingMember'
-            description: Who has a seat on the day of the meeting.
+            description: The members in office on the day of the meeting.
           needed:
             $ref: '#/components/schemas/MeetingNumbers'
           next_notice:
             type: string
-            description: 'The text that the next step puts on the board: the agenda of a draft, the resolutions of a meeting that was held.'
+            description: 'A preview of the next board entry: the agenda if the meeting is a `draft`, or the resolutions if it is `held`.'
           notice_entry:
             type: string
             description: The id of the board's entry with the resolutions or the cancellation.
@@ -23711,7 +23740,7 @@ components:
             type: array
             items:
               $ref: '#/components/schemas/MeetingScan'
-            description: Of the signed minutes.
+            description: Scans of the signed minutes.
           seats:
             type: integer
             minimum: 0
@@ -23722,7 +23751,7 @@ components:
           version:
             type: integer
             format: int64
-            description: The same as the `ETag`.
+            description: The current version. It is the same as the `ETag`.
       description: A meeting of the owners' committee.
     CommitteeRead:
       type: object
@@ -23856,7 +23885,7 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/OpenDuty'
-          description: What the law asks by a day, the earliest first.
+          description: The open legal duties, earliest deadline first.
         group_until:
           type: string
           format: date
@@ -24494,7 +24523,7 @@ components:
       additionalProperties: false
     ElectedMember:
       type: object
-      description: The winner of a by-election that was held elsewhere.
+      description: The winner of a by-election that was held outside this service.
       required:
       - name
       properties:
@@ -24503,7 +24532,7 @@ components:
           - string
           - 'null'
           format: date
-          description: By default today.
+          description: The date on which the change took effect. The default is today.
         name:
           type: string
           maxLength: 40
@@ -24511,7 +24540,7 @@ components:
         unit:
           oneOf:
           - $ref: '#/components/schemas/Unit'
-            description: A flat of this person on the roll. Without it, the flat is looked up by name.
+            description: A flat that this person owns according to the roll. If omitted, the flat is looked up by name.
           - type: 'null'
       additionalProperties: false
     ElectionScope:
@@ -24531,7 +24560,7 @@ components:
           format: date-time
     EnteredListLine:
       type: object
-      description: What became of a line that was entered.
+      description: The result of recording an owner's response to a list.
       required:
       - id
       - counts
@@ -24540,7 +24569,7 @@ components:
       properties:
         counts:
           type: boolean
-          description: False if the owner has a later line, which stands.
+          description: Whether this line counts. False if the owner has a line that was signed later.
         household:
           $ref: '#/components/schemas/ListHousehold'
         id:
@@ -24551,7 +24580,7 @@ components:
           description: Whether this request queued an SMS to the owner.
     EnteredSignature:
       type: object
-      description: What became of a collected signature.
+      description: The result of entering a collected signature.
       required:
       - is_new
       properties:
@@ -24640,7 +24669,7 @@ components:
         closes:
           type: string
           format: date-time
-          description: The end of the voting, once it is announced.
+          description: When the voting ends. Missing until the date is announced.
         id:
           type: string
         state:
@@ -24660,7 +24689,7 @@ components:
           - cancelled
         title:
           type: string
-          description: The title, followed by the extent if the poll has one.
+          description: The poll's title. If only some buildings or stairs vote, their names follow.
     EstateRules:
       type: object
       description: How the rules from which a new poll starts differ from those of the estate's place.
@@ -24889,12 +24918,12 @@ components:
         properties:
           name:
             type: string
-            description: The raiser's masked name, for example `王**`. Missing for the property company.
+            description: The reporter's masked name, for example `王**`. The property company does not get it.
           version:
             type: integer
             format: int64
             description: The current version. Put it in quotation marks when you send it in `If-Match`.
-      description: An issue as those see it who handle it.
+      description: An issue as the staff and the property company see it.
     HandledIssues:
       allOf:
       - type: object
@@ -24913,12 +24942,12 @@ components:
                 properties:
                   name:
                     type: string
-                    description: The raiser's masked name, for example `王**`. Missing for the property company.
+                    description: The reporter's masked name, for example `王**`. The property company does not get it.
                   version:
                     type: integer
                     format: int64
                     description: The current version. Put it in quotation marks when you send it in `If-Match`.
-              description: An issue as those see it who handle it.
+              description: An issue as the staff and the property company see it.
             description: The items, in a fixed order.
           next:
             type: string
@@ -24929,7 +24958,7 @@ components:
         properties:
           count:
             $ref: '#/components/schemas/IssueFigures'
-      description: A page of issues, with their total numbers.
+      description: A page of issues, with the counts for all pages.
     Handover:
       type: object
       description: What a vote that begins from a poll takes over.
@@ -25325,7 +25354,7 @@ components:
       description: A row with its problems.
     InitiatorPhone:
       type: object
-      description: The phone with which a petition was opened.
+      description: The phone number that was used to open a petition.
       required:
       - phone
       properties:
@@ -25335,7 +25364,7 @@ components:
       additionalProperties: false
     InitiatorProof:
       type: object
-      description: That phone, with the code that it received.
+      description: The initiator's phone number, with the SMS code that it received.
       required:
       - phone
       - challenge
@@ -25354,7 +25383,7 @@ components:
       additionalProperties: false
     IssueAssignment:
       type: object
-      description: Summary, party and day of an issue. All are published.
+      description: The summary, responsible party and deadline of an issue. All three are published.
       required:
       - summary
       - party
@@ -25364,12 +25393,12 @@ components:
           - string
           - 'null'
           format: date
-          description: The last day for the answer. Omit it to keep the day, which at first follows from the place's period for issues.
+          description: The deadline for the answer. Omit it to keep the current deadline, which is initially calculated from the local rules.
         party:
           type: string
           description: |-
-            `party_branch` 党支部, `residents_committee` 居委会, `owners_committee` 业委会, or `property_company` 物业, which gets no objection
-            to a list.
+            The responsible party: `party_branch` (党支部), `residents_committee` (居委会), `owners_committee` (业委会) or
+            `property_company` (物业). An objection to a list cannot be assigned to the property company.
           example: property_company
         summary:
           type: string
@@ -25380,7 +25409,7 @@ components:
       additionalProperties: false
     IssueBody:
       type: object
-      description: An issue to be raised. The raiser is not looked up on the roll, and nothing of this is published.
+      description: A new issue. The reporter is not checked against the owner roll. The text and the personal details are not published.
       required:
       - name
       - room
@@ -25389,17 +25418,17 @@ components:
       properties:
         contact:
           type: string
-          description: Phone number or another way to reach the raiser.
+          description: A phone number or another way to reach the reporter.
           maxLength: 100
           minLength: 1
         list:
           type:
           - string
           - 'null'
-          description: The id of a published named list, to object to it.
+          description: To object to a published named list, give its id.
         name:
           type: string
-          description: The raiser's name. Stored encrypted, like room, contact and text.
+          description: The reporter's name. Stored encrypted, like `room`, `contact` and `text`.
           maxLength: 40
           minLength: 1
         room:
@@ -25413,13 +25442,13 @@ components:
           description: Which of `name`, `room` and `contact` the property company may see. By default none.
         text:
           type: string
-          description: What it is about. The property company reads it if the issue is assigned to it.
+          description: A description of the problem. The property company can read it if the issue is assigned to the company.
           maxLength: 2000
           minLength: 1
       additionalProperties: false
     IssueDetails:
       type: object
-      description: The raiser and what they wrote. For the property company, details that the raiser did not share are empty.
+      description: The reporter's details and text. The property company gets empty strings for details that the reporter did not share.
       required:
       - name
       - room
@@ -25432,7 +25461,9 @@ components:
           type: string
         disclosure_due:
           $ref: '#/components/schemas/DueDay'
-          description: The last day for the answer if this is an objection to what the property company has disclosed. Only some places set one.
+          description: |-
+            The deadline that applies if the issue disputes information which the property company has disclosed. Missing unless local
+            law sets such a deadline.
         name:
           type: string
         photos:
@@ -25450,12 +25481,12 @@ components:
             - name
             - room
             - contact
-          description: What the raiser agreed to show to the property company.
+          description: The details that the reporter agreed to share with the property company.
         text:
           type: string
     IssueFigures:
       type: object
-      description: How many issues there are, on all pages.
+      description: The number of issues across all pages.
       required:
       - open
       - waiting
@@ -25467,14 +25498,14 @@ components:
         open:
           type: integer
           format: int64
-          description: Those that are not closed.
+          description: The number of issues that are not closed.
         waiting:
           type: integer
           format: int64
-          description: Those of the open ones that are not taken up yet.
+          description: The number of issues that the staff have not accepted yet. `open` includes them.
     IssueLink:
       type: object
-      description: A meeting, named list or poll that an issue led to.
+      description: A meeting, named list or poll that resulted from an issue.
       required:
       - kind
       - id
@@ -25482,7 +25513,7 @@ components:
       properties:
         entry:
           type: string
-          description: 'For a meeting, its newest entry on the board: the agenda, the resolutions or the cancellation.'
+          description: 'For a meeting, the id of its newest board entry: the agenda, the resolutions or the cancellation.'
         id:
           type: string
         kind:
@@ -25493,7 +25524,7 @@ components:
           - poll
         stage:
           type: string
-          description: While it is `preparing`, only the staff can open it.
+          description: The stage of the linked item. In the stage `preparing`, only the staff can see the item.
           enum:
           - preparing
           - running
@@ -25501,7 +25532,7 @@ components:
           - cancelled
     IssueReply:
       type: object
-      description: A public report of progress, or the answer.
+      description: A public progress report or the final answer.
       required:
       - at
       - party
@@ -25511,9 +25542,10 @@ components:
         at:
           type: string
           format: date-time
+          description: When the reply was recorded.
         closes:
           type: boolean
-          description: Whether it closed the issue.
+          description: Whether this reply closed the issue.
         party:
           type: string
           enum:
@@ -25523,10 +25555,10 @@ components:
           - property_company
         relayed:
           type: boolean
-          description: Whether the staff entered it for the property company.
+          description: Whether the staff entered the reply on behalf of the property company.
         text:
           type: string
-          description: Missing if the staff took it down.
+          description: Missing if the staff took the text down.
     ItemDecided:
       oneOf:
       - allOf:
@@ -25654,7 +25686,7 @@ components:
             $ref: '#/components/schemas/Jwk'
     LastAccounts:
       type: object
-      description: The accounts of the latest period.
+      description: The financial accounts of the latest period.
       required:
       - entry
       - period
@@ -25664,7 +25696,7 @@ components:
           $ref: '#/components/schemas/BoardAccounts'
         entry:
           type: string
-          description: The id of their entry.
+          description: The id of the board entry that published these accounts.
         period:
           $ref: '#/components/schemas/BoardPeriod'
     LateShown:
@@ -25761,13 +25793,13 @@ components:
           - expired
     ListCancellation:
       type: object
-      description: Why a list is cancelled.
+      description: A request to cancel a list.
       required:
       - reason
       properties:
         reason:
           type: string
-          description: It is published.
+          description: The reason for the cancellation. It is published.
           maxLength: 500
           minLength: 1
       additionalProperties: false
@@ -25784,17 +25816,18 @@ components:
         at:
           type: string
           format: date-time
+          description: When the comment was made.
         number:
           type: integer
           format: int64
-          description: From 1, in the order of arrival.
+          description: The comment's number, from 1, in order of arrival.
         paragraph:
           type: integer
           format: int64
-          description: The paragraph, from 1. Missing if the comment is on the whole draft.
+          description: The number of the paragraph, from 1. Missing if the comment is about the whole draft.
         text:
           type: string
-          description: 'For the staff and the author: the owner''s words. For the public: the published text.'
+          description: The staff and the author get the original text. Everybody else gets the published text.
     ListCommentAnswer:
       type: object
       description: The public answer to a comment.
@@ -25805,15 +25838,16 @@ components:
       properties:
         adopted:
           type: boolean
-          description: 采纳.
+          description: Whether the comment was adopted (采纳).
         at:
           type: string
           format: date-time
+          description: When the comment was answered.
         reason:
           type: string
         text:
           type: string
-          description: The comment as it is published.
+          description: The published text of the comment.
     ListComments:
       type: object
       description: Comments in the order of arrival.
@@ -25827,11 +25861,11 @@ components:
             $ref: '#/components/schemas/ListComment'
         received:
           type: integer
-          description: How many were received, answered or not.
+          description: The number of comments received, including unanswered ones.
           minimum: 0
     ListFlat:
       type: object
-      description: A flat with what was saved for it. Until then its weight is 100 for each floor above the ground floor.
+      description: A flat with its saved weight. If none is saved, the suggested weight is 100 for each floor above the ground floor.
       required:
       - unit
       - weight
@@ -25840,11 +25874,11 @@ components:
         floor:
           type: integer
           format: int32
-          description: 'Read from the room number: 5 for `501`.'
+          description: 'The floor, derived from the room number: 5 for `501`.'
           minimum: 0
         in_favour:
           type: boolean
-          description: Whether the owner chose 同意. Present once the vote is closed.
+          description: Whether the owner voted in favour (同意). Present once the vote is closed.
         pays:
           type: boolean
         unit:
@@ -25852,11 +25886,11 @@ components:
         weight:
           type: integer
           format: int64
-          description: In hundredths of a part.
+          description: The flat's relative weight in the split. 100 means one share.
           minimum: 0
     ListFloorShare:
       type: object
-      description: What a paying flat on one floor pays, in fen.
+      description: The lowest and the highest amount that a paying flat on one floor pays, in fen (0.01 yuan).
       required:
       - least
       - most
@@ -25864,7 +25898,7 @@ components:
         floor:
           type: integer
           format: int32
-          description: Left out for the flats whose numbers name no floor.
+          description: Missing for flats whose room number does not show a floor.
           minimum: 0
         least:
           type: integer
@@ -25876,7 +25910,7 @@ components:
           minimum: 0
     ListHousehold:
       type: object
-      description: A voter of a list. It says whether they answered, but not what.
+      description: A voter of a list. Shows whether the voter has responded, but not the answers.
       required:
       - voter
       - building
@@ -25893,21 +25927,21 @@ components:
         area:
           type: integer
           format: int64
-          description: In 0.01 m².
+          description: The area in 0.01 m².
           minimum: 0
         at:
           type: string
           format: date-time
-          description: When it was signed.
+          description: When the voter's valid response was signed.
         building:
           type: string
-          description: The building of the first of `units`.
+          description: The building of the first flat in `units`.
         has_phone:
           type: boolean
           description: Whether the roll has a mobile number of the voter.
         name:
           type: string
-          description: Masked name.
+          description: The owner's masked name, such as `王**`.
         room:
           type: string
         stair:
@@ -25916,13 +25950,13 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/Address'
-          description: The voter's flats inside the extent. A canvasser gets only those in their buildings.
+          description: The voter's flats in the buildings that the list covers. Canvassers get only the flats in their own buildings.
         voter:
           type: string
           description: The voter's key. It stays the same when other flats of the roll change.
         way:
           type: string
-          description: How the line that counts came.
+          description: How the voter's valid response was collected.
           enum:
           - phone
           - door
@@ -25942,10 +25976,10 @@ components:
         now:
           type: string
           format: date-time
-          description: The service's time, by which a phone can correct its clock.
+          description: The server's current time, so that a phone can correct for a wrong clock.
     ListLine:
       type: object
-      description: A line with the owner's name.
+      description: One response (line) of a voter, with the owner's name.
       required:
       - id
       - voter
@@ -25967,11 +26001,11 @@ components:
             - integer
             - 'null'
             minimum: 0
-          description: For each question the position of the chosen option, or `null`. Empty in a withdrawal.
+          description: For each question, the index of the chosen option, or `null` for no answer. Empty for a withdrawal.
         area:
           type: integer
           format: int64
-          description: In 0.01 m².
+          description: The area in 0.01 m².
           minimum: 0
         at:
           type: string
@@ -25981,7 +26015,7 @@ components:
           $ref: '#/components/schemas/ListRemark'
         entered_by:
           type: string
-          description: The name of the member of the staff who entered it.
+          description: The name of the staff member who entered the line.
         id:
           type: string
         name:
@@ -25989,7 +26023,7 @@ components:
         recorded_at:
           type: string
           format: date-time
-          description: When the line arrived.
+          description: When the service received the line.
         scan:
           type: string
           description: The id of the scan.
@@ -25997,7 +26031,7 @@ components:
           type: string
         status:
           type: string
-          description: '`replaced`: the voter has a later line. `lapsed`: the signer is no longer on the roll.'
+          description: 'Whether the line counts. `replaced`: the voter has a later line. `lapsed`: the signer is no longer on the roll.'
           enum:
           - counts
           - replaced
@@ -26007,7 +26041,7 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/Address'
-          description: The voter's flats when the line arrived.
+          description: The voter's flats at the time when the service received the line.
         voter:
           type: string
           description: The voter's key.
@@ -26030,18 +26064,18 @@ components:
             $ref: '#/components/schemas/ListLine'
     ListPayer:
       type: object
-      description: A flat that pays.
+      description: A flat that pays a share of the cost.
       required:
       - unit
       - weight
       properties:
         unit:
           $ref: '#/components/schemas/Unit'
-          description: Spelled as on the roll.
+          description: The flat's address, spelled exactly as on the roll.
         weight:
           type: integer
           format: int64
-          description: In hundredths of a part.
+          description: The flat's relative weight in the split. 100 means one share.
           maximum: 1000000
           minimum: 1
       additionalProperties: false
@@ -26075,20 +26109,20 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/Counted'
-          description: In the order of the question's options.
+          description: The totals for each option, in the order of the question's options.
         skipped:
           $ref: '#/components/schemas/Counted'
-          description: Those who answered the list, but not this question.
+          description: The voters who responded to the list but skipped this question.
     ListRemark:
       type: object
-      description: An owner's own words.
+      description: A free-text comment by an owner.
       required:
       - text
       properties:
         paragraph:
           type: integer
           format: int32
-          description: The paragraph of a draft, from 1. Missing for the whole text.
+          description: The number of the draft's paragraph, from 1. Missing if the comment is about the whole text.
           minimum: 1
         text:
           type: string
@@ -26096,7 +26130,7 @@ components:
       additionalProperties: false
     ListScan:
       type: object
-      description: A scan of a signed sheet or of a mandate.
+      description: A scan of a signed sheet or of a proxy's mandate.
       required:
       - id
       - media
@@ -26128,7 +26162,7 @@ components:
             $ref: '#/components/schemas/ListScan'
     ListSharePlan:
       type: object
-      description: What the staff need to enter the shares.
+      description: The data for the form in which the staff enter cost shares.
       required:
       - flats
       properties:
@@ -26136,12 +26170,12 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/ListFlat'
-          description: All flats of the extent, by address. Empty unless the list is a signed vote that runs or has passed.
+          description: All flats that the list covers, ordered by address. Empty unless the list is a signed vote that is running or has passed.
         published:
           $ref: '#/components/schemas/PublicListShares'
     ListTable:
       type: object
-      description: The voters whose lines count, in the order of the roll.
+      description: The voters with a valid response, in the order of the roll.
       required:
       - digest
       - rows
@@ -26155,7 +26189,7 @@ components:
             $ref: '#/components/schemas/ListTableRow'
     ListTableRow:
       type: object
-      description: A voter whose line counts.
+      description: A voter with a valid response.
       required:
       - units
       - name
@@ -26171,11 +26205,11 @@ components:
             - integer
             - 'null'
             minimum: 0
-          description: For each question the position of the chosen option, or `null`.
+          description: For each question, the index of the chosen option, or `null` for no answer.
         area:
           type: integer
           format: int64
-          description: In 0.01 m².
+          description: The area in 0.01 m².
           minimum: 0
         at:
           type: string
@@ -26211,7 +26245,7 @@ components:
         lapsed:
           type: integer
           format: int64
-          description: How many who answered are no longer on the roll. Their answers do not count.
+          description: The number of respondents who are no longer on the roll. Their responses do not count.
           minimum: 0
         majority:
           type: string
@@ -26225,10 +26259,10 @@ components:
             $ref: '#/components/schemas/ListQuestionTotals'
         silent:
           $ref: '#/components/schemas/Counted'
-          description: Those who did not answer, or withdrew.
+          description: The voters who did not respond, or who withdrew their response.
         verdict:
           type: string
-          description: Only a signed vote that is closed has one.
+          description: The result. Present only for a signed vote that is closed.
           enum:
           - too_few_took_part
           - carried
@@ -26589,7 +26623,7 @@ components:
           description: SHA-256 of `package.json`.
     MeetingAttendance:
       type: object
-      description: How the members of the newest committee have attended its meetings in the last twelve months.
+      description: The attendance of the newest committee's members in the last twelve months.
       required:
       - members
       - law
@@ -26599,10 +26633,10 @@ components:
         demand_days:
           type: integer
           format: int32
-          description: Within how many days a meeting is held that members have demanded.
+          description: A meeting that members have requested must be held within this many days.
         law:
           $ref: '#/components/schemas/Citation'
-          description: Where the limit of absences comes from.
+          description: The legal source of the limit on absences.
         members:
           type: array
           items:
@@ -26610,10 +26644,10 @@ components:
         notice_days:
           type: integer
           format: int32
-          description: How many days before a meeting its agenda is posted.
+          description: The agenda must be posted this many days before a meeting.
         term_has_ended:
           type: boolean
-          description: Missing if the estate has no committee.
+          description: Whether the committee's term has ended. Missing if the estate has no committee.
     MeetingCancellation:
       type: object
       required:
@@ -26621,7 +26655,7 @@ components:
       properties:
         reason:
           type: string
-          description: It is published.
+          description: The reason for the cancellation. It is published.
           maxLength: 200
           minLength: 1
       additionalProperties: false
@@ -26635,7 +26669,7 @@ components:
         due:
           type: string
           format: date
-          description: The last day.
+          description: The last day of the deadline.
         duty:
           type: string
           enum:
@@ -26675,26 +26709,26 @@ components:
           type: string
         office:
           type: string
-          description: In Chinese.
+          description: The title of the member's office, in Chinese.
         present:
           type: boolean
-          description: '`false` until the minutes are entered.'
+          description: Whether the member attended. `false` until the minutes are entered.
     MeetingMinutes:
       type: object
-      description: Who came to a meeting, and who agreed to what.
+      description: The attendance and the votes of a meeting.
       required:
       - present
       - resolutions
       properties:
         guests:
           type: string
-          description: Who else came 列席.
+          description: Other people who attended without a vote (列席).
           maxLength: 200
         present:
           type: array
           items:
             type: string
-          description: Ids of the members who came in person.
+          description: The ids of the members who attended in person.
         resolutions:
           type: array
           items:
@@ -26703,7 +26737,7 @@ components:
       additionalProperties: false
     MeetingNumbers:
       type: object
-      description: How many members have to come, and how many have to agree.
+      description: The number of members who must attend (the quorum), and the number who must vote yes.
       required:
       - present
       - agreed
@@ -26716,7 +26750,7 @@ components:
           minimum: 0
         agreed_of_seats:
           type: integer
-          description: How many would have to agree if empty seats counted.
+          description: The number of yes votes that would be needed if vacant seats were counted as members.
           minimum: 0
         majority_law:
           $ref: '#/components/schemas/Citation'
@@ -26727,7 +26761,7 @@ components:
           $ref: '#/components/schemas/Citation'
     MeetingPlan:
       type: object
-      description: When and where the committee meets, and about what.
+      description: The date, time, place and agenda of a committee meeting.
       required:
       - day
       - time
@@ -26744,20 +26778,20 @@ components:
         day:
           type: string
           format: date
-          description: Within the committee's term.
+          description: The date of the meeting. It must be within the committee's term.
         demanded_on:
           type:
           - string
           - 'null'
           format: date
-          description: The day on which members demanded this meeting. It brings the duty `demanded_meeting`.
+          description: The date on which members requested this meeting. Setting it creates the duty `demanded_meeting`.
         place:
           type: string
           maxLength: 100
           minLength: 1
         time:
           type: string
-          description: In the estate's time zone.
+          description: The start time, in the estate's time zone.
           example: 19:00
       additionalProperties: false
     MeetingResolution:
@@ -26771,12 +26805,14 @@ components:
           type: array
           items:
             type: string
-          description: Ids of members.
+          description: The ids of the members who voted yes.
         text:
           type: string
         verdict:
           type: string
-          description: '`passed_with_seats_empty`: passed by the members who are left, but not if empty seats count.'
+          description: |-
+            The result. `passed_with_seats_empty` means that the resolution has a majority of the current members, but not of all
+            seats.
           enum:
           - passed
           - passed_with_seats_empty
@@ -26797,7 +26833,7 @@ components:
           - application/pdf
     MeetingSummary:
       type: object
-      description: A meeting of the owners' committee, as lists have it.
+      description: The summary of a meeting of the owners' committee.
       required:
       - id
       - title
@@ -26829,7 +26865,7 @@ components:
           - cancelled
         time:
           type: string
-          description: In the estate's time zone.
+          description: The start time, in the estate's time zone.
           example: 19:00
         title:
           type: string
@@ -26846,7 +26882,7 @@ components:
           type: string
         meetings:
           type: integer
-          description: Those held while the member had a seat.
+          description: The number of meetings held while the member was in office.
           minimum: 0
         missed:
           type: integer
@@ -26855,7 +26891,7 @@ components:
           type: string
         reaches_limit:
           type: boolean
-          description: Whether that is as many as the law names as a ground for a recall.
+          description: Whether the member has missed so many meetings that the law allows a recall.
     Message:
       type: object
       description: An SMS message and its delivery state.
@@ -26969,7 +27005,7 @@ components:
           description: The text in Chinese.
     NamedList:
       type: object
-      description: A named list (签名册). It has no names, and is the same for the staff and the public.
+      description: A named list (签名册). This view contains no owners' names, and is the same for the staff and the public.
       required:
       - id
       - version
@@ -26997,7 +27033,7 @@ components:
         closes_at:
           type: string
           format: date-time
-          description: 'The first instant at which an owner is too late. In a draft: if it were published now.'
+          description: The deadline for responses (exclusive). For a draft, this assumes that it is published now.
         convener:
           type: string
           enum:
@@ -27010,7 +27046,7 @@ components:
         days:
           type: integer
           format: int32
-          description: For how many whole days owners can answer.
+          description: The number of full days during which owners can respond.
           minimum: 0
         digest:
           type: string
@@ -27018,26 +27054,28 @@ components:
         ended_at:
           type: string
           format: date-time
-          description: When it was closed or cancelled.
+          description: When the list was closed or cancelled.
         entitled:
           $ref: '#/components/schemas/Counted'
-          description: The voters of the extent when the list was published or, later, closed.
+          description: The eligible voters at the time of publication. Updated when the list is closed.
         extent:
           type: array
           items:
             $ref: '#/components/schemas/ExtentPart'
-          description: Empty for the whole estate.
+          description: The buildings and stairs whose owners are asked. Empty for the whole estate.
         id:
           type: string
         opens_at:
           type: string
           format: date-time
-          description: 'In a draft: when it would open if it were published now.'
+          description: When the list opens. For a draft, this assumes that it is published now.
         paragraphs:
           type: array
           items:
             type: string
-          description: The paragraphs of a draft that takes comments, which number them from 1. Empty for other lists.
+          description: |-
+            The paragraphs of the text, if the list collects comments on a draft. Comments refer to them by number, from 1. Empty for
+            other lists.
         published_at:
           type: string
           format: date-time
@@ -27054,7 +27092,7 @@ components:
             $ref: '#/components/schemas/ListQuestion'
         state:
           type: string
-          description: A list is `open` until somebody closes it, also after `closes_at`.
+          description: A list stays `open` until the staff close it, even after `closes_at`.
           enum:
           - draft
           - published
@@ -27063,7 +27101,7 @@ components:
           - cancelled
         subject:
           type: string
-          description: What a signed vote decides.
+          description: The legal category of a signed vote's proposal.
           enum:
           - rules_of_procedure
           - management_rules
@@ -27079,7 +27117,9 @@ components:
           description: Whether an owner can answer now.
         tells_owner:
           type: boolean
-          description: Whether a line that the staff enter is told to the owner by SMS. That depends on the operator's provider and templates.
+          description: |-
+            Whether owners get an SMS when the staff enter a response for them. This depends on the operator's SMS provider and
+            templates.
         text:
           type: string
         title:
@@ -27161,7 +27201,7 @@ components:
       additionalProperties: false
     NewBoardEntry:
       type: object
-      description: An entry, as written.
+      description: A new entry for the notice board.
       required:
       - kind
       - title
@@ -27169,13 +27209,13 @@ components:
         accounts:
           oneOf:
           - $ref: '#/components/schemas/BoardAccounts'
-            description: For the kind `accounts`. They have to continue those of the period before.
+            description: Only for the kind `accounts`. The opening balance must match the closing balance of the previous period.
           - type: 'null'
         annexes:
           type: array
           items:
             $ref: '#/components/schemas/Annex'
-          description: Files that were uploaded as annexes. Accounts need one.
+          description: Files that were uploaded as annexes. The kind `accounts` needs at least one.
         corrects:
           type:
           - string
@@ -27184,7 +27224,7 @@ components:
         final_sum:
           oneOf:
           - $ref: '#/components/schemas/NewFinalSum'
-            description: 'For the kind `fund`: what a work cost that the owners voted for. The entry then has each unit''s share.'
+            description: 'Only for the kind `fund`: the final cost of a project that the owners approved. The entry then shows each unit''s share.'
           - type: 'null'
         kind:
           type: string
@@ -27201,12 +27241,12 @@ components:
         period:
           oneOf:
           - $ref: '#/components/schemas/BoardPeriod'
-            description: The days that it is about. Accounts need them.
+            description: The period that the entry covers. Required for the kind `accounts`.
           - type: 'null'
         signer:
           oneOf:
           - type: string
-            description: Who signs it. By default the owners' committee.
+            description: The body that signs the entry. The default is the owners' committee.
             enum:
             - preparatory_group
             - owners_committee
@@ -27217,7 +27257,9 @@ components:
           - type: 'null'
         text:
           type: string
-          description: A paragraph on each line. Greeting, signature and date are added. May be empty if there are annexes or figures.
+          description: |-
+            The text, with one paragraph per line. The service adds greeting, signature and date. May be empty if the entry has
+            `annexes`, `accounts` or `final_sum`.
           maxLength: 20000
         title:
           type: string
@@ -27483,7 +27525,7 @@ components:
       additionalProperties: false
     NewFinalSum:
       type: object
-      description: What a work finally cost.
+      description: The final cost of a project that the owners approved.
       required:
       - poll
       - item
@@ -27492,16 +27534,16 @@ components:
         amount:
           type: integer
           format: int64
-          description: In fen, at most the amount that was carried.
+          description: The final cost in fen (0.01 yuan). It cannot exceed the approved amount.
           minimum: 0
         item:
           type: integer
           format: int32
-          description: The position of the question, from 0.
+          description: The index of the item on the poll's agenda, from 0.
           minimum: 0
         poll:
           type: string
-          description: The poll that carried it. Its result must be final.
+          description: The id of the poll that approved the project. Its result must be final.
       additionalProperties: false
     NewInvitation:
       type: object
@@ -27562,7 +27604,7 @@ components:
       additionalProperties: false
     NewIssueLink:
       type: object
-      description: Something in the same community that an issue led to.
+      description: A meeting, named list or poll of the same community that resulted from an issue.
       required:
       - kind
       - id
@@ -27576,18 +27618,18 @@ components:
       additionalProperties: false
     NewIssueReply:
       type: object
-      description: A report of progress, or the answer. It is published at once.
+      description: A progress report or the final answer. It is published at once.
       required:
       - text
       properties:
         closes:
           type: boolean
-          description: Whether the issue is closed by this reply; for an objection to a list, whether it is resolved.
+          description: Whether this reply closes the issue. For an objection to a list, closed means resolved.
         party:
           type:
           - string
           - 'null'
-          description: Whose words these are. By default the responsible party's. The property company speaks only for itself.
+          description: The party that gives the reply. The default is the responsible party. The property company can reply only in its own name.
         text:
           type: string
           maxLength: 2000
@@ -27708,25 +27750,25 @@ components:
       description: A question.
     NewListCommentAnswer:
       type: object
-      description: The answer to a comment, as entered.
+      description: The staff's answer to a comment.
       required:
       - adopted
       properties:
         adopted:
           type: boolean
-          description: 采纳.
+          description: Whether the comment was adopted (采纳).
         reason:
           type: string
-          description: Needed unless the comment is adopted.
+          description: The reason for the decision. Required unless the comment is adopted.
           maxLength: 1000
         summary:
           type: string
-          description: Published in the place of the owner's words. Use it if they say who wrote them, or name somebody.
+          description: A summary that is published instead of the original text. Use it if the text reveals its author or names a person.
           maxLength: 1000
       additionalProperties: false
     NewListLine:
       type: object
-      description: A line that the staff enter for an owner.
+      description: A response (line) that the staff enter on behalf of an owner.
       required:
       - id
       - voter
@@ -27736,7 +27778,7 @@ components:
           type:
           - string
           - 'null'
-          description: 'Needed for `mandate`: the name of who signed for the owner.'
+          description: 'Required for `mandate`: the name of the proxy who signed for the owner.'
           maxLength: 40
         answers:
           type: array
@@ -27745,13 +27787,15 @@ components:
             - integer
             - 'null'
             minimum: 0
-          description: For each question the position of the chosen option, from 0, or `null`.
+          description: For each question, the index of the chosen option (from 0), or `null` for no answer.
         at:
           type:
           - string
           - 'null'
           format: date-time
-          description: When the owner signed. It decides which of a voter's lines is the last. The default, and the latest time, is now.
+          description: |-
+            When the owner signed. Of a voter's lines, the one signed last counts. The default is now; a future time is treated as
+            now.
           maxLength: 40
         comment:
           oneOf:
@@ -27760,8 +27804,8 @@ components:
         corrects:
           type: boolean
           description: |-
-            The voter's last line was mistyped, and no longer counts whatever its time. It has no effect on a line by `phone` or at the
-            `door`, nor on comments on a draft.
+            Set to true if the voter's latest line was entered wrongly. That line then stops counting, even if it was signed later
+            than this one. Only `paper` and `mandate` lines can be corrected, and comments on a draft cannot.
         id:
           type: string
           description: A random id that the client generates.
@@ -27770,13 +27814,13 @@ components:
           type:
           - string
           - 'null'
-          description: 'Needed for `paper` and `mandate`: the id of the scan.'
+          description: 'Required for `paper` and `mandate`: the id of the scan.'
           maxLength: 64
         signature:
           type:
           - string
           - 'null'
-          description: 'Needed at the `door`: the signature from the touch screen, as an SVG path in a 600 × 300 box.'
+          description: 'Required for `door`: the signature from the touch screen, as an SVG path in a 600 × 300 box.'
           example: M20 150L580 160
           maxLength: 16000
           pattern: ^M[ML0-9 ]*$
@@ -27786,7 +27830,7 @@ components:
           maxLength: 100
         way:
           type: string
-          description: Anything but `phone`.
+          description: How the response was collected. `phone` is not allowed here.
           enum:
           - phone
           - door
@@ -27794,11 +27838,11 @@ components:
           - mandate
         withdraw:
           type: boolean
-          description: The owner takes back what they said.
+          description: Set to true if the owner withdraws their earlier response.
       additionalProperties: false
     NewListShares:
       type: object
-      description: An amount, and the flats that pay it.
+      description: A total cost, and the flats that share it.
       required:
       - amount
       - payers
@@ -27806,7 +27850,7 @@ components:
         amount:
           type: integer
           format: int64
-          description: In fen.
+          description: The total cost in fen (0.01 yuan).
           minimum: 1
         payers:
           type: array
@@ -27934,7 +27978,7 @@ components:
       description: The person who acts for a voter. `number` is the voter's number on the roll. ID card numbers are stored only as keyed digests.
     NewNamedList:
       type: object
-      description: A list, as entered.
+      description: The content of a new or changed named list.
       required:
       - purpose
       - title
@@ -27946,7 +27990,7 @@ components:
         convener:
           oneOf:
           - type: string
-            description: Who asks. The default is `preparatory_group`.
+            description: The body that asks the owners. The default is `preparatory_group`.
             enum:
             - preparatory_group
             - owners_committee
@@ -27960,7 +28004,7 @@ components:
           - integer
           - 'null'
           format: int32
-          description: For how many whole days owners can answer. The default is 7.
+          description: The number of full days during which owners can respond. The default is 7.
           maximum: 90
           minimum: 1
         extent:
@@ -27970,7 +28014,7 @@ components:
           description: The buildings and stairs whose owners are asked. Empty for the whole estate.
         purpose:
           type: string
-          description: The staff cannot open a `petition`.
+          description: The kind of list. `petition` is not allowed, because only owners can open one.
           enum:
           - opinion
           - comments
@@ -27980,12 +28024,14 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/ListQuestion'
-          description: The questions of a survey of opinions. A signed vote gets one by itself, with the options 同意, 反对 and 弃权.
+          description: |-
+            The questions of an opinion survey. A signed vote automatically gets one question, with the options 同意 (for), 反对
+            (against) and 弃权 (abstain).
           maxItems: 10
         subject:
           oneOf:
           - type: string
-            description: What a signed vote decides. The default is `rebuilding`, as for a lift.
+            description: The legal category of a signed vote's proposal. The default is `rebuilding`, which covers adding a lift.
             enum:
             - rules_of_procedure
             - management_rules
@@ -27999,7 +28045,7 @@ components:
           - type: 'null'
         text:
           type: string
-          description: The draft to comment on, or the matter of a signed vote. Only a survey of opinions may have none.
+          description: The draft to comment on, or the proposal of a signed vote. May be empty only for an opinion survey.
           maxLength: 30000
         title:
           type: string
@@ -28169,7 +28215,7 @@ components:
       additionalProperties: false
     NewOwnLine:
       type: object
-      description: An owner's answer.
+      description: An owner's response to a list.
       required:
       - id
       properties:
@@ -28180,18 +28226,18 @@ components:
             - integer
             - 'null'
             minimum: 0
-          description: For each question the position of the chosen option, from 0, or `null`.
+          description: For each question, the index of the chosen option (from 0), or `null` for no answer.
         comment:
           oneOf:
           - $ref: '#/components/schemas/ListRemark'
           - type: 'null'
         id:
           type: string
-          description: A random id that the client generates. Sending it again has no effect.
+          description: A random id that the client generates. Sending the same id again has no effect.
           pattern: ^[0-9a-f]{32}$
         withdraw:
           type: boolean
-          description: Takes back the earlier answer. Comments on a draft cannot be withdrawn.
+          description: Set to true to withdraw the earlier response. Comments on a draft cannot be withdrawn.
       additionalProperties: false
     NewPaperRestart:
       type: object
@@ -28237,7 +28283,7 @@ components:
       additionalProperties: false
     NewPetition:
       type: object
-      description: A new petition, and who opens it.
+      description: A new petition and its initiator.
       required:
       - kind
       - owner
@@ -28257,13 +28303,15 @@ components:
           - type: 'null'
         kind:
           type: string
-          description: '`meeting` 临时会议, `recall` 罢免 or `first_meeting` 首次业主大会.'
+          description: |-
+            `meeting` asks for an extraordinary assembly (临时会议), `recall` for a recall (罢免), and `first_meeting` for the first
+            assembly (首次业主大会).
           example: meeting
         owner:
           $ref: '#/components/schemas/Petitioner'
         text:
           type: string
-          description: What the assembly is to decide, and why. Only a first assembly needs none.
+          description: The proposal for the assembly, with its reasons. May be empty only for `first_meeting`.
           maxLength: 1000
       additionalProperties: false
     NewPhotoRule:
@@ -28287,11 +28335,11 @@ components:
           description: The member's defence, and other documents.
         grounds:
           type: string
-          description: The text of the matter. It can be written in the draft.
+          description: The grounds for the recall. They can also be added later, in the poll's draft.
           maxLength: 200000
         member:
           type: string
-          description: The id of a sitting member.
+          description: The id of a current member.
       additionalProperties: false
     NewResolution:
       type: object
@@ -28303,7 +28351,7 @@ components:
           type: array
           items:
             type: string
-          description: Ids of members who came.
+          description: The ids of the members who voted yes. They must have attended.
         text:
           type: string
           maxLength: 500
@@ -28411,7 +28459,7 @@ components:
       additionalProperties: false
     NewTerm:
       type: object
-      description: A committee that was elected elsewhere.
+      description: A committee that was elected outside this service.
       required:
       - starts_on
       - ends_on
@@ -28422,12 +28470,12 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/NewTermMember'
-          description: By rank.
+          description: The alternate members, in the order in which they fill vacancies.
           maxItems: 25
         ends_on:
           type: string
           format: date
-          description: The last day.
+          description: The last day of the term.
           example: 2030-05-31
         members:
           type: array
@@ -28456,10 +28504,10 @@ components:
           - string
           - 'null'
           format: date
-          description: By default today.
+          description: The date on which the change took effect. The default is today.
         kind:
           type: string
-          description: '`recalled` and `elected` are for decisions that the assembly took elsewhere.'
+          description: The kind of change. Use `recalled` and `elected` only for decisions that the assembly took outside this service.
           enum:
           - resigned
           - sold_flat
@@ -28478,7 +28526,7 @@ components:
           type:
           - string
           - 'null'
-          description: The id of a sitting member. Without it, the supervisor invites a caretaker.
+          description: The id of a current member. A supervisor omits it to invite a caretaker (a temporary chair).
       additionalProperties: false
     NewTermMember:
       type: object
@@ -28492,7 +28540,7 @@ components:
         office:
           oneOf:
           - type: string
-            description: An alternate has none.
+            description: The member's office. Omit it for an alternate.
             enum:
             - director
             - deputy
@@ -28501,7 +28549,7 @@ components:
         unit:
           oneOf:
           - $ref: '#/components/schemas/Unit'
-            description: A flat of this person on the roll. Without it, the flat is looked up by name.
+            description: A flat that this person owns according to the roll. If omitted, the flat is looked up by name.
           - type: 'null'
       additionalProperties: false
     NewTermPoll:
@@ -28519,7 +28567,7 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/NewRecall'
-          description: 'For a recall: one entry for each member.'
+          description: 'For a recall: one item for each member to be recalled.'
           maxItems: 25
       additionalProperties: false
     NewTrustees:
@@ -29288,7 +29336,7 @@ components:
       additionalProperties: false
     OpenDuty:
       type: object
-      description: Something that has to be done by a day.
+      description: A legal duty with a deadline.
       required:
       - duty
       - subject
@@ -29298,14 +29346,14 @@ components:
       properties:
         about:
           type: string
-          description: 'What people know it by: a title, a name or a period, in Chinese.'
+          description: 'A display name for the subject, in Chinese: a title, a name or a period.'
         due:
           type: string
           format: date
-          description: The last day.
+          description: The deadline (inclusive).
         duty:
           type: string
-          description: More kinds may be added later.
+          description: The kind of duty. More kinds may be added later.
           enum:
           - post_result
           - file_result
@@ -29331,10 +29379,12 @@ components:
           $ref: '#/components/schemas/Citation'
         subject:
           type: string
-          description: The id of its poll, term, event, meeting or petition, or the last day of its period.
+          description: The id of the related poll, term, event, meeting or petition. For a periodic duty, the last day of the period.
         takes_tick:
           type: boolean
-          description: Whether somebody can tick it as done. The others go when they are done in this program.
+          description: |-
+            Whether staff can mark the duty as done by hand. Other duties disappear automatically when the action is done in this
+            service.
     OpenedPetition:
       type: object
       description: A petition that was just opened.
@@ -29518,7 +29568,7 @@ components:
           description: The chair's reason.
     OverviewDate:
       type: object
-      description: A day on which something happens, or by which it has to be done.
+      description: A deadline, or the date of a scheduled event.
       required:
       - kind
       - words
@@ -29530,16 +29580,16 @@ components:
         kind:
           type: string
           description: |-
-            A `duty` of `GET /api/v1/work`, or `voting_begins`, `voting_ends` or `publication_ends`. A publication ends later if its
-            notice was posted later.
+            One of the `duty` values of `GET /api/v1/work`, or `voting_begins`, `voting_ends` or `publication_ends`.
+            `publication_ends` is the earliest possible date: the period ends later if its notice was posted late.
         poll:
           type: string
-          description: The id of the poll that it belongs to, which need not be the row's `poll`.
+          description: The id of the related poll. It can differ from the row's `poll`.
         words:
           $ref: '#/components/schemas/Words'
     OverviewFigures:
       type: object
-      description: Sums over an office's estates.
+      description: Totals for all estates of an office.
       required:
       - owners
       - polls
@@ -29550,7 +29600,9 @@ components:
       properties:
         attention:
           type: integer
-          description: This and the following are the numbers of estates that the overview has for the `state` of that name.
+          description: |-
+            The number of estates that the overview lists for `state=attention`. The fields `overdue`, `waiting` and `voting` count
+            the other states in the same way.
           minimum: 0
         overdue:
           type: integer
@@ -29561,7 +29613,7 @@ components:
           minimum: 0
         polls:
           type: integer
-          description: Polls that are neither filed nor cancelled.
+          description: The number of polls that are neither filed nor cancelled.
           minimum: 0
         voting:
           type: integer
@@ -29579,7 +29631,7 @@ components:
       properties:
         entitled:
           $ref: '#/components/schemas/Counted'
-          description: Who may vote. Missing before the voting.
+          description: The number and floor area of the owners who may vote. Missing until voting starts.
         id:
           type: string
         state:
@@ -29601,10 +29653,10 @@ components:
           type: string
         took_part:
           $ref: '#/components/schemas/Counted'
-          description: Who has voted. Missing before the voting.
+          description: The number and floor area of the owners who have voted. Missing until voting starts.
     OverviewSummary:
       type: object
-      description: An office's estates in numbers.
+      description: Statistics of an office's estates.
       required:
       - estates
       properties:
@@ -29616,7 +29668,7 @@ components:
           description: Missing for more than 200 estates, unless `complete=true` was sent.
     OwnLine:
       type: object
-      description: The last line of a voter.
+      description: A voter's latest response.
       required:
       - answers
       - way
@@ -29633,6 +29685,7 @@ components:
         at:
           type: string
           format: date-time
+          description: When the owner signed.
         comment:
           $ref: '#/components/schemas/ListRemark'
         way:
@@ -29646,7 +29699,7 @@ components:
           type: boolean
     OwnList:
       type: object
-      description: What a list has about the owner.
+      description: The owner's flats, latest response and comments in a list.
       required:
       - units
       - area
@@ -29655,7 +29708,7 @@ components:
         area:
           type: integer
           format: int64
-          description: In 0.01 m².
+          description: The area in 0.01 m².
           minimum: 0
         comments:
           type: array
@@ -29664,7 +29717,7 @@ components:
           description: The owner's comments on a draft.
         line:
           $ref: '#/components/schemas/OwnLine'
-          description: The last line, also if a co-owner or the staff entered it.
+          description: The latest response, even if a co-owner or the staff entered it.
         units:
           type: array
           items:
@@ -29759,18 +29812,18 @@ components:
             $ref: '#/components/schemas/OwnUnitShare'
     OwnSignature:
       type: object
-      description: What a petition has about one owner.
+      description: The status of one owner's signature on a petition.
       required:
       - signed
       properties:
         line:
           $ref: '#/components/schemas/OwnSignatureLine'
-          description: The last signature or withdrawal.
+          description: The owner's latest signature or withdrawal.
         signed:
           type: boolean
     OwnSignatureLine:
       type: object
-      description: An owner's last line in a petition.
+      description: An owner's latest signature or withdrawal.
       required:
       - units
       - area
@@ -29780,18 +29833,19 @@ components:
         area:
           type: integer
           format: int64
-          description: In 0.01 m².
+          description: The area in 0.01 m².
           minimum: 0
         at:
           type: string
           format: date-time
+          description: When the owner signed or withdrew.
         units:
           type: array
           items:
             $ref: '#/components/schemas/Address'
         way:
           type: string
-          description: Anything but `phone` was entered by the initiator.
+          description: How it was collected. `phone` means that the owner sent it; otherwise the initiator entered it.
           enum:
           - phone
           - door
@@ -30552,7 +30606,7 @@ components:
           $ref: '#/components/schemas/Words'
     Petition:
       type: object
-      description: A petition (联名), without names.
+      description: A petition (联名), without the signers' names.
       required:
       - id
       - kind
@@ -30568,11 +30622,13 @@ components:
       properties:
         area_is_rounded:
           type: boolean
-          description: Whether the area in `signed` is rounded down to a whole per cent. Only the initiator and supervisors get it exact.
+          description: |-
+            Whether the area in `signed` is rounded down to a whole percent of the total. Only the initiator and supervisors get the
+            exact area.
         closes_at:
           type: string
           format: date-time
-          description: When it lapses, unless it is handed in before.
+          description: When the petition expires, unless it is handed in earlier.
         digest:
           type: string
           description: SHA-256 of the table that was handed in.
@@ -30580,13 +30636,13 @@ components:
           $ref: '#/components/schemas/DueDay'
         entitled:
           $ref: '#/components/schemas/Counted'
-          description: All owners when the petition began.
+          description: The number and area of all owners when the petition began.
         handed_in_at:
           type: string
           format: date-time
         has_roll:
           type: boolean
-          description: False if the estate had no roll when the petition began. Then all figures are as people stated them (未核对).
+          description: False if the estate had no roll when the petition began. All figures are then self-declared and unverified (未核对).
         id:
           type: string
         kind:
@@ -30600,14 +30656,18 @@ components:
           format: date-time
         reached:
           type: boolean
-          description: Whether enough have signed. Present with `signed`.
+          description: Whether the threshold is reached. Present only together with `signed`.
         signed:
           $ref: '#/components/schemas/Counted'
-          description: 'Until the petition is handed in, only for the initiator and supervisors: a running total of area would show who signed.'
+          description: |-
+            The number and area of the signers. Until the petition is handed in, only the initiator and supervisors get it, because
+            changes in the total area would reveal who signed.
         signers:
           type: integer
           format: int64
-          description: How many have signed. Without a roll it is as private as `signed`, because signing for a flat would show whether it had signed.
+          description: |-
+            The number of signers. For a petition without a roll, it is present only together with `signed`. Otherwise anybody could
+            sign for a flat and see from the count whether that flat had already signed.
           minimum: 0
         state:
           type: string
@@ -30618,10 +30678,10 @@ components:
           - lapsed
         tells_owner:
           type: boolean
-          description: Whether an owner with a phone hears by SMS of a signature that the initiator enters.
+          description: Whether owners get an SMS when the initiator enters a signature for them.
         text:
           type: string
-          description: The initiator's words.
+          description: The text that the initiator wrote.
         threshold:
           $ref: '#/components/schemas/PetitionThreshold'
     PetitionChallenge:
@@ -30632,10 +30692,10 @@ components:
       properties:
         challenge:
           type: string
-          description: Send it back together with the code.
+          description: Send this value back together with the SMS code.
     PetitionCheck:
       type: object
-      description: A petition that began without a roll, counted by the newest one.
+      description: A recount against the newest roll, for a petition that began without a roll.
       required:
       - signed
       - entitled
@@ -30649,7 +30709,7 @@ components:
           $ref: '#/components/schemas/Counted'
     PetitionDetails:
       type: object
-      description: A petition with its names.
+      description: A petition with the signers' names.
       required:
       - petition
       - signatures
@@ -30658,13 +30718,15 @@ components:
       properties:
         check:
           $ref: '#/components/schemas/PetitionCheck'
-          description: 'The initiator gets it only after handing in: before, they could use it to find out who is on the roll.'
+          description: |-
+            The recount against the newest roll. The initiator gets it only after handing in the petition, because it could otherwise
+            be used to find out who is on the roll.
         csv:
           type: string
-          description: The table that was handed in. Its SHA-256 in UTF-8 is the petition's `digest`.
+          description: The table that was handed in, as CSV. The petition's `digest` is the SHA-256 of its UTF-8 bytes.
         has_supervisor:
           type: boolean
-          description: Whether the estate has a supervisor, who would see the petition at the desk.
+          description: Whether the estate has a supervisor, who can see the petition in the staff pages.
         petition:
           $ref: '#/components/schemas/Petition'
         readers:
@@ -30675,7 +30737,7 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/PetitionSignature'
-          description: In the order of arrival.
+          description: The valid signatures, in order of arrival.
     PetitionPass:
       type: object
       description: The pass of a signer or of an initiator.
@@ -30691,7 +30753,7 @@ components:
           description: Send this value in the header `Yepiao-Secret`.
     PetitionReader:
       type: object
-      description: A supervisor who has read the names.
+      description: A supervisor who has read the signers' names.
       required:
       - name
       - at
@@ -30699,12 +30761,12 @@ components:
         at:
           type: string
           format: date-time
-          description: The last time.
+          description: When the supervisor last read the names.
         name:
           type: string
     PetitionSignature:
       type: object
-      description: A signature that counts.
+      description: A valid signature.
       required:
       - id
       - units
@@ -30717,22 +30779,23 @@ components:
         area:
           type: integer
           format: int64
-          description: In 0.01 m².
+          description: The area in 0.01 m².
           minimum: 0
         at:
           type: string
           format: date-time
+          description: When the owner signed.
         id:
           type: string
         may_strike:
           type: boolean
-          description: Whether the initiator may take it out.
+          description: Whether the initiator may remove this signature.
         name:
           type: string
           description: The names of all right holders.
         on_roll:
           type: boolean
-          description: Whether the newest roll has this name in this flat. Only for supervisors, and only with `check`.
+          description: Whether the newest roll lists this name for this flat. Only supervisors get it, and only when `check` is present.
         units:
           type: array
           items:
@@ -30746,7 +30809,7 @@ components:
           - mandate
     PetitionTerms:
       type: object
-      description: What a kind of petition needs in this estate now.
+      description: The current threshold for one kind of petition in this estate.
       required:
       - kind
       - threshold
@@ -30761,7 +30824,7 @@ components:
           $ref: '#/components/schemas/PetitionThreshold'
     PetitionThreshold:
       type: object
-      description: How many have to sign.
+      description: The support that a petition needs.
       required:
       - of
       - citation
@@ -30769,13 +30832,13 @@ components:
         area:
           type: integer
           format: int64
-          description: The least area in 0.01 m², if area counts.
+          description: The minimum area in 0.01 m². Missing if area does not count.
           minimum: 0
         citation:
           $ref: '#/components/schemas/Citation'
         of:
           type: string
-          description: Whether people alone count, people and area, or either of them.
+          description: 'The measure that must reach the threshold: people only, both people and area, or either one.'
           enum:
           - people
           - both
@@ -30783,16 +30846,16 @@ components:
         people:
           type: integer
           format: int64
-          description: The least number of people. Absent as long as the number of all owners is unknown.
+          description: The minimum number of signers. Missing while the total number of owners is unknown.
           minimum: 0
         percent:
           type: integer
           format: int32
-          description: Absent if the law names a number of owners.
+          description: The required percentage. Missing if the law requires a fixed number of owners instead.
           minimum: 0
     Petitioner:
       type: object
-      description: Who somebody says they are.
+      description: The identity that a person claims. It is not verified yet.
       required:
       - unit
       - name
@@ -30802,7 +30865,7 @@ components:
           - integer
           - 'null'
           format: int64
-          description: 'Where there is no roll: the area that the person owns, in 0.01 m².'
+          description: 'Only if the estate has no roll: the area that the person owns, in 0.01 m².'
         name:
           type: string
           description: The name as written on the roll.
@@ -30813,13 +30876,13 @@ components:
           type:
           - string
           - 'null'
-          description: 'Where there is no roll: the mobile number to which the code goes. Otherwise it is ignored.'
+          description: 'Only if the estate has no roll: the mobile number that receives the code. Otherwise it is ignored.'
         unit:
           $ref: '#/components/schemas/Unit'
       additionalProperties: false
     PetitionerProof:
       type: object
-      description: An owner with the code that they received.
+      description: An owner's claimed identity, with the SMS code that they received.
       required:
       - owner
       - challenge
@@ -31611,21 +31674,21 @@ components:
           format: date
         left:
           type: boolean
-          description: False if the member took a seat.
+          description: True if the member left the committee, false if the member joined it.
         name:
           type: string
         notice:
           type: string
-          description: The id of the notice.
+          description: The id of the board entry that announced the change.
     PublicCommittee:
       type: object
       properties:
         term:
           $ref: '#/components/schemas/PublicTerm'
-          description: Missing if the estate has no committee that the service knows of.
+          description: Missing if no committee is recorded for the estate.
     PublicEstate:
       type: object
-      description: What the first screen of an estate's page says.
+      description: The overview at the top of an estate's public page.
       required:
       - id
       - name
@@ -31653,10 +31716,10 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/EstatePoll'
-          description: Its public polls, newest first.
+          description: The estate's public polls, newest first.
     PublicIssue:
       type: object
-      description: An issue as everybody sees it.
+      description: The public view of an issue.
       required:
       - number
       - at
@@ -31669,18 +31732,19 @@ components:
         at:
           type: string
           format: date-time
+          description: When the issue was raised.
         due:
           type: string
           format: date
-          description: The last day for the answer.
+          description: The deadline for the answer.
         links:
           type: array
           items:
             $ref: '#/components/schemas/IssueLink'
-          description: What the issue led to.
+          description: The meetings, named lists and polls that resulted from the issue.
         list:
           type: string
-          description: The id of the named list that this objects to.
+          description: The id of the named list, if the issue is an objection to one.
         number:
           type: integer
           format: int64
@@ -31688,7 +31752,7 @@ components:
           type: boolean
         party:
           type: string
-          description: Who is responsible. Missing while the issue is `new`.
+          description: The responsible party. Missing while the issue is `new`.
           enum:
           - party_branch
           - residents_committee
@@ -31698,17 +31762,17 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/IssueReply'
-          description: Progress and answer, oldest first.
+          description: Progress reports and answers, oldest first.
         state:
           type: string
-          description: '`new` until the staff take it up. An objection to a list is unresolved until it is `closed`.'
+          description: '`new` until the staff accept the issue. An objection to a list is unresolved until it is `closed`.'
           enum:
           - new
           - open
           - closed
         summary:
           type: string
-          description: Written by the staff. Missing while the issue is `new`.
+          description: A summary written by the staff. Missing while the issue is `new`.
     PublicIssues:
       allOf:
       - type: object
@@ -31720,7 +31784,7 @@ components:
             type: array
             items:
               type: object
-              description: An issue as everybody sees it.
+              description: The public view of an issue.
               required:
               - number
               - at
@@ -31733,18 +31797,19 @@ components:
                 at:
                   type: string
                   format: date-time
+                  description: When the issue was raised.
                 due:
                   type: string
                   format: date
-                  description: The last day for the answer.
+                  description: The deadline for the answer.
                 links:
                   type: array
                   items:
                     $ref: '#/components/schemas/IssueLink'
-                  description: What the issue led to.
+                  description: The meetings, named lists and polls that resulted from the issue.
                 list:
                   type: string
-                  description: The id of the named list that this objects to.
+                  description: The id of the named list, if the issue is an objection to one.
                 number:
                   type: integer
                   format: int64
@@ -31752,7 +31817,7 @@ components:
                   type: boolean
                 party:
                   type: string
-                  description: Who is responsible. Missing while the issue is `new`.
+                  description: The responsible party. Missing while the issue is `new`.
                   enum:
                   - party_branch
                   - residents_committee
@@ -31762,17 +31827,17 @@ components:
                   type: array
                   items:
                     $ref: '#/components/schemas/IssueReply'
-                  description: Progress and answer, oldest first.
+                  description: Progress reports and answers, oldest first.
                 state:
                   type: string
-                  description: '`new` until the staff take it up. An objection to a list is unresolved until it is `closed`.'
+                  description: '`new` until the staff accept the issue. An objection to a list is unresolved until it is `closed`.'
                   enum:
                   - new
                   - open
                   - closed
                 summary:
                   type: string
-                  description: Written by the staff. Missing while the issue is `new`.
+                  description: A summary written by the staff. Missing while the issue is `new`.
             description: The items, in a fixed order.
           next:
             type: string
@@ -31783,10 +31848,10 @@ components:
         properties:
           count:
             $ref: '#/components/schemas/IssueFigures'
-      description: A page of issues, with their total numbers.
+      description: A page of issues, with the counts for all pages.
     PublicListShares:
       type: object
-      description: The shares as they are published. They name no flat, because a list of those who pay would show who agreed.
+      description: The published cost shares. They are given per floor, because a list of paying flats would reveal who voted in favour.
       required:
       - amount
       - agreed
@@ -31799,13 +31864,13 @@ components:
         amount:
           type: integer
           format: int64
-          description: In fen.
+          description: The total cost in fen (0.01 yuan).
           minimum: 0
         floors:
           type: array
           items:
             $ref: '#/components/schemas/ListFloorShare'
-          description: The floors on which somebody pays, from the lowest.
+          description: The floors with at least one paying flat, lowest first.
         saved_at:
           type: string
           format: date-time
@@ -31827,7 +31892,7 @@ components:
           - member
         photo:
           type: string
-          description: The address of the photo that was published for the election.
+          description: The URL of the photo that was published for the election.
     PublicNotice:
       type: object
       description: The public view of a frozen notice.
@@ -31894,7 +31959,7 @@ components:
           $ref: '#/components/schemas/Days'
     PublicPetitions:
       type: object
-      description: The petitions of an estate, as everybody sees them.
+      description: The public view of an estate's petitions.
       required:
       - items
       - kinds
@@ -31903,12 +31968,14 @@ components:
       properties:
         has_roll:
           type: boolean
-          description: Whether the estate has a roll. If not, an initiator states the totals, and signers their phones and areas.
+          description: |-
+            Whether the estate has a roll. If not, the initiator declares the estate's totals, and each signer declares a phone number
+            and an area.
         items:
           type: array
           items:
             $ref: '#/components/schemas/Petition'
-          description: Those that were handed in and rest on a roll, newest first.
+          description: The petitions that were handed in, newest first. Petitions without a roll are not listed.
         kinds:
           type: array
           items:
@@ -31916,7 +31983,7 @@ components:
         open_days:
           type: integer
           format: int32
-          description: For how many days a petition can be signed and handed in.
+          description: The number of days during which a petition can be signed and handed in.
           minimum: 0
     PublicPoll:
       allOf:
@@ -31986,29 +32053,29 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/PublicMember'
-          description: By rank.
+          description: The alternate members, in the order in which they fill vacancies.
         changes:
           type: array
           items:
             $ref: '#/components/schemas/PublicChange'
-          description: The ids of the notices of changes on the estate's board, with their days, newest first.
+          description: The membership changes that were posted on the estate's board, newest first.
         ends_on:
           type: string
           format: date
-          description: The last day.
+          description: The last day of the term.
         has_ended:
           type: boolean
         has_too_few:
           type: boolean
-          description: Whether so few members are left that a new committee has to be elected.
+          description: Whether so few members remain that a new committee must be elected.
         members:
           type: array
           items:
             $ref: '#/components/schemas/PublicMember'
-          description: The director first, then the deputies.
+          description: The current members. The director comes first, then the deputy directors.
         poll:
           type: string
-          description: The id of the election. Missing if the committee was elected elsewhere.
+          description: The id of the poll that elected the committee. Missing if it was elected outside this service.
         seats:
           type: integer
           format: int32
@@ -32040,7 +32107,7 @@ components:
       additionalProperties: false
     RaisedIssue:
       type: object
-      description: A new issue.
+      description: The number and secret of an issue that was just raised.
       required:
       - number
       - secret
@@ -32048,7 +32115,7 @@ components:
         number:
           type: integer
           format: int64
-          description: Progress and answer are published under this number.
+          description: The issue's number. Replies are published under it.
         secret:
           type: string
           description: Send it in the `Yepiao-Secret` header to add photos. It cannot be shown again.
@@ -33488,7 +33555,7 @@ components:
             $ref: '#/components/schemas/SlipShown'
     SmsInfo:
       type: object
-      description: What people have to know about the service's SMS.
+      description: How the service sends SMS.
       required:
       - signature
       - codes_only
@@ -33499,13 +33566,13 @@ components:
           description: 'Whether the provider sends only one-time codes: no slips, reminders, confirmations of a ballot or decisions.'
         signature:
           type: string
-          description: The sender's name, which stands in 【】 at the start of each message.
+          description: The sender's name, shown in 【】 at the start of each message.
         slip_has_link:
           type: boolean
-          description: Whether the message with a slip's serial has the address at which to enter it.
+          description: Whether the message with a slip's serial number includes a link to the page for entering it.
     StaffPetitions:
       type: object
-      description: The petitions that the caller may know of.
+      description: The petitions that the caller may see.
       required:
       - items
       - may_read_names
@@ -33517,7 +33584,7 @@ components:
           description: Newest first.
         may_read_names:
           type: boolean
-          description: Whether the caller is a supervisor who is not on the committee.
+          description: Whether the caller may read the signers' names. Only supervisors who are not on the committee may.
     StairReminder:
       type: object
       description: A reminder for the voters of one stairwell (单元).
@@ -33557,7 +33624,7 @@ components:
           type: string
     StatedOwners:
       type: object
-      description: All owners of an estate without a roll, as the initiator knows them.
+      description: The number and total area of all owners, as declared by the initiator. Only for an estate without a roll.
       required:
       - people
       - area
@@ -33565,7 +33632,7 @@ components:
         area:
           type: integer
           format: int64
-          description: In 0.01 m².
+          description: The area in 0.01 m².
           minimum: 0
         people:
           type: integer
@@ -33869,7 +33936,7 @@ components:
           $ref: '#/components/schemas/Words'
         level:
           type: string
-          description: A `note` is not wrong yet, or could not be checked.
+          description: The severity. `note` means that there is no problem yet, or that the check could not be run.
           enum:
           - good
           - note
@@ -33880,7 +33947,7 @@ components:
           $ref: '#/components/schemas/Words'
         topic:
           type: string
-          description: What it is about. More topics may be added later.
+          description: The topic of the check. More topics may be added later.
           enum:
           - secrets
           - messages
@@ -33968,7 +34035,7 @@ components:
         due:
           type: string
           format: date-time
-          description: When the first erasure is due. Only for the kind `erasures`.
+          description: For `erasures`, when the first erasure is due. For `envelopes`, the deadline for entering them. Missing for other kinds.
         kind:
           type: string
           description: The kind of task. More kinds may be added later.
@@ -34025,12 +34092,12 @@ components:
         ends_on:
           type: string
           format: date
-          description: The last day.
+          description: The last day of the term.
         events:
           type: array
           items:
             $ref: '#/components/schemas/TermEvent'
-          description: Oldest first.
+          description: The membership changes, oldest first.
         has_ended:
           type: boolean
         id:
@@ -34039,20 +34106,20 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/TermMember'
-          description: Members, alternates by rank, and those who have left.
+          description: All members, former members and alternates. Alternates are in the order in which they fill vacancies.
         notice:
           type: string
           description: The id of the newest notice on the estate's board that lists the members.
         number:
           type: integer
           format: int64
-          description: Counts the terms that the service knows of. The highest is the current one.
+          description: The term's number among the terms recorded in this service. The current term has the highest number.
         outlook:
           $ref: '#/components/schemas/TermOutlook'
-          description: Only for the current term.
+          description: Present only for the current term.
         poll:
           type: string
-          description: The id of the election. Missing if the committee was elected elsewhere.
+          description: The id of the poll that elected the committee. Missing if it was elected outside this service.
         seats:
           type: integer
           format: int32
@@ -34101,13 +34168,13 @@ components:
           - answer_issue
         event:
           type: string
-          description: The id of the event that it follows from. Such a duty stays in the list until the committee ticks it.
+          description: The id of the event that caused the duty. Such a duty stays in the list until the committee marks it as done.
         member:
           type: string
           description: The name of the member concerned.
     TermEvent:
       type: object
-      description: A change of the members.
+      description: A change in the committee's membership.
       required:
       - id
       - kind
@@ -34133,13 +34200,13 @@ components:
           description: The member's id.
         notice:
           type: string
-          description: The id of its notice on the estate's board.
+          description: The id of the board entry that announced the change.
         poll:
           type: string
-          description: The id of the poll that decided it.
+          description: The id of the poll that decided the change.
     TermInvitation:
       type: object
-      description: A one-time link. It cannot be shown again.
+      description: A single-use invitation link. It cannot be shown again.
       required:
       - link
       - expires_at
@@ -34149,7 +34216,7 @@ components:
           format: date-time
         link:
           type: string
-          description: Send it to the person privately, so that nobody else can read it.
+          description: Send the link privately, so that only the invited person can read it.
     TermMember:
       type: object
       required:
@@ -34162,15 +34229,17 @@ components:
       properties:
         account:
           type: string
-          description: The id of the member's account, as long as it has a role in the community.
+          description: The id of the member's account. Missing if that account has no role in the community.
         id:
           type: string
         in_doubt:
           type: boolean
-          description: The roll no longer has the member, but that may be a correction. Record a sale, or correct the member.
+          description: |-
+            True if the newest roll no longer lists the member. The cause may be a sale or a correction of the roll. To clear the
+            flag, record a sale or correct the member's details.
         invited:
           type: boolean
-          description: Whether a link was made that nobody has used.
+          description: Whether the member has an unused invitation link.
         name:
           type: string
         office:
@@ -34181,7 +34250,7 @@ components:
           - member
         photo:
           type: string
-          description: The address of the photo that was published for the election.
+          description: The URL of the photo that was published for the election.
         standing:
           type: string
           enum:
@@ -34190,7 +34259,7 @@ components:
           - left
         unit:
           $ref: '#/components/schemas/Address'
-          description: Missing if the member was not found on the roll. A sale is then not noticed.
+          description: The member's flat. Missing if the member was not found on the roll; the service then cannot detect a sale of the flat.
     TermMemberUpdate:
       type: object
       required:
@@ -34200,7 +34269,9 @@ components:
           type:
           - string
           - 'null'
-          description: The id of the person's account, if they are a chair or a member already. If omitted, it is not changed.
+          description: |-
+            The id of the person's account, which must already have the role `chair` or `member`. If omitted, the linked account stays
+            the same.
         name:
           type: string
           maxLength: 40
@@ -34208,12 +34279,12 @@ components:
         unit:
           oneOf:
           - $ref: '#/components/schemas/Unit'
-            description: A flat of this person on the roll. Without it, the flat is looked up by name.
+            description: A flat that this person owns according to the roll. If omitted, the flat is looked up by name.
           - type: 'null'
       additionalProperties: false
     TermOutlook:
       type: object
-      description: What is open, and what the law asks next.
+      description: The current term's vacancies, running polls and open legal duties.
       required:
       - today
       - duties
@@ -34226,7 +34297,7 @@ components:
       properties:
         after_term:
           $ref: '#/components/schemas/Citation'
-          description: Why the committee decides nothing after its term.
+          description: The legal source for the rule that a committee cannot decide anything after its term.
         duties:
           type: array
           items:
@@ -34235,13 +34306,13 @@ components:
           type: array
           items:
             type: string
-          description: The names of those whose roles a hand-over would end. Missing while no successor can sign in as chair.
+          description: The names of the people who would lose their roles in a hand-over. Missing until a successor has the role `chair`.
         needs_caretaker:
           type: boolean
           description: Whether the supervisor may invite somebody from outside the committee as chair.
         next_alternate:
           type: string
-          description: The id of the alternate who can step in.
+          description: The id of the alternate who is next in line for a vacant seat.
         polls:
           type: array
           items:
@@ -34249,19 +34320,19 @@ components:
           description: The recalls and elections that are under way.
         recall:
           $ref: '#/components/schemas/Citation'
-          description: Why only the assembly recalls a member.
+          description: The legal source for the rule that only the assembly can recall a member.
         seat_ends:
           $ref: '#/components/schemas/Citation'
-          description: Why a seat ends by itself.
+          description: The legal source for ending a membership automatically.
         tied_poll:
           type: string
-          description: The id of the election whose tie leaves seats open.
+          description: The id of the election that has an unresolved tie for seats.
         today:
           type: string
           format: date
         vacancies:
           type: integer
-          description: Empty seats, without those that wait for a tie to be resolved.
+          description: The number of vacant seats, excluding seats that depend on an unresolved tie.
           minimum: 0
     TermPoll:
       type: object
@@ -34283,7 +34354,7 @@ components:
           type: array
           items:
             type: string
-          description: The ids of the members whose recall it asks.
+          description: The ids of the members whom the poll proposes to recall.
         title:
           type: string
     TermUpdate:
@@ -34297,23 +34368,23 @@ components:
           type: array
           items:
             type: string
-          description: The ids of the members who are 副主任.
+          description: The ids of the members who are deputy directors (副主任).
         director:
           type:
           - string
           - 'null'
-          description: The id of the member who is 主任.
+          description: The id of the member who is the director (主任).
         ends_on:
           type: string
           format: date
         starts_on:
           type: string
           format: date
-          description: It cannot be changed for a committee that was elected here.
+          description: The first day of the term. It cannot be changed if the committee was elected through this service.
       additionalProperties: false
     TestMessageInput:
       type: object
-      description: Where a test message goes.
+      description: The recipient of a test message.
       required:
       - phone
       properties:
@@ -34324,11 +34395,11 @@ components:
       additionalProperties: false
     TestMessageResult:
       type: object
-      description: What became of a test message. It has one of the two fields.
+      description: The result of sending a test message. Exactly one of `code` and `failure` is present.
       properties:
         code:
           type: string
-          description: The code that the phone should get. It opens nothing.
+          description: The code that the phone should receive. It is only a test and grants no access.
         failure:
           $ref: '#/components/schemas/Words'
     Text:
@@ -34818,7 +34889,7 @@ components:
           description: When the first item will be erased.
         kind:
           type: string
-          description: What is erased. `roll` means the older versions of the roll.
+          description: The kind of data to erase. `roll` means the older versions of the roll.
           enum:
           - poll
           - list
@@ -35275,7 +35346,7 @@ tags:
   description: Invite the staff of an estate and give them roles.
   x-displayName: Staff
 - name: imports
-  description: Upload a spreadsheet, resolve its doubtful rows, and make it the owner roll 业主名册.
+  description: Upload a spreadsheet, resolve its flagged rows, and make it the owner roll 业主名册.
   x-displayName: Roll imports
 - name: claims
   description: Owners who are missing from the roll or recorded wrongly register 业主登记; staff confirm or reject each claim.

@@ -131,12 +131,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List what hangs on the board, with the frozen notices of the estate's polls. */
+        /** List the entries of the notice board, including the notices of the estate's polls. */
         get: operations["notices_list_board"];
         put?: never;
         /**
          * Post an entry on the board.
-         * @description It is public at once and never changed. To change it, post another that `corrects` it.
+         * @description The entry is public at once and cannot be edited. To correct it, post a new entry with `corrects`.
          */
         post: operations["notices_post_entry"];
         delete?: never;
@@ -152,7 +152,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get the last accounts, and the works that can be settled. */
+        /** Get default values for a new entry: the signer, the latest accounts and the approved projects. */
         get: operations["notices_show_board_defaults"];
         put?: never;
         post?: never;
@@ -169,7 +169,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get the poster for the stairs, with the QR code of the estate's page. */
+        /** Get a poster for the stairwells, with the QR code of the estate's page. */
         get: operations["notices_print_stair_poster"];
         put?: never;
         post?: never;
@@ -223,9 +223,9 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Take down an entry, or its files, because of personal data.
-         * @description This cannot be undone. The board goes on showing the entry's number, kind and day, and that it was taken down. A file that
-         *     nothing else names is deleted within 7 days.
+         * Take down an entry or its files, to remove personal data.
+         * @description This cannot be undone. The board still shows the entry's number, kind and date, and says that it was taken down. Files that
+         *     are not used elsewhere are deleted within 7 days.
          */
         post: operations["notices_take_entry_down"];
         delete?: never;
@@ -383,12 +383,13 @@ export interface paths {
         };
         get?: never;
         /**
-         * Tick a duty as done.
-         * @description Only for an open duty with `takes_tick`. The committee and the supervisor each tick their own list.
+         * Mark a duty as done.
+         * @description The duty must be open and have `takes_tick` set. The committee and the supervisor have separate lists, and each marks only its
+         *     own.
          */
         put: operations["meetings_tick_duty"];
         post?: never;
-        /** Take the tick of a duty back. */
+        /** Mark a duty as not done. */
         delete: operations["meetings_untick_duty"];
         options?: never;
         head?: never;
@@ -442,7 +443,7 @@ export interface paths {
         };
         /**
          * List issues and objections to named lists.
-         * @description For the chair, members and supervisors. The property company gets those that are assigned to it.
+         * @description The chair, members and supervisors get all issues. The property company gets only those assigned to it.
          */
         get: operations["issues_list_issues"];
         put?: never;
@@ -460,7 +461,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get an issue, without what is sealed. */
+        /** Get an issue, without the reporter's text and personal details. */
         get: operations["issues_show_issue"];
         put?: never;
         post?: never;
@@ -479,7 +480,7 @@ export interface paths {
         };
         get?: never;
         /**
-         * Take up an issue, or change its summary, party or day.
+         * Accept an issue, or change its summary, responsible party or deadline.
          * @description Only the chair, members and supervisors may do this.
          */
         put: operations["issues_assign_issue"];
@@ -500,7 +501,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Link an issue to a meeting, named list or poll that it led to.
+         * Link an issue to a meeting, named list or poll that resulted from it.
          * @description Only the chair, members and supervisors may do this.
          */
         post: operations["issues_link_issue"];
@@ -520,7 +521,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Get an issue's text and raiser.
+         * Get an issue's text and the reporter's personal details.
          * @description The access is recorded in the audit log. The property company may do this until the issue is closed.
          */
         post: operations["issues_look_at_issue"];
@@ -560,8 +561,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Publish an issue's progress or answer.
-         * @description A reply by the staff that does not close a closed issue opens it again.
+         * Publish a progress report or the answer to an issue.
+         * @description If the staff reply to a closed issue without `closes`, the issue is reopened.
          */
         post: operations["issues_reply_to_issue"];
         delete?: never;
@@ -582,7 +583,7 @@ export interface paths {
         post?: never;
         /**
          * Take down a reply's text.
-         * @description That there was a reply stays public. Only the chair, members and supervisors may do this.
+         * @description The reply stays in the public list without its text. Only the chair, members and supervisors may do this.
          */
         delete: operations["issues_take_down_issue_reply"];
         options?: never;
@@ -602,7 +603,7 @@ export interface paths {
         put?: never;
         /**
          * Create the draft of a named list.
-         * @description It needs no poll. A community can have 30 lists that are drafts or running.
+         * @description A list is independent of any poll. A community can have at most 30 lists that are drafts or running.
          */
         post: operations["lists_create_list"];
         delete?: never;
@@ -641,7 +642,8 @@ export interface paths {
         put?: never;
         /**
          * Cancel a published list.
-         * @description It stays public with the reason, and gets no totals. A signed vote whose time is up can only be closed.
+         * @description The list stays public with the reason, and no totals are published. A signed vote cannot be cancelled after `closes_at`; it
+         *     must be closed.
          */
         post: operations["lists_cancel_list"];
         delete?: never;
@@ -661,8 +663,8 @@ export interface paths {
         put?: never;
         /**
          * Close a named list and publish its totals.
-         * @description The lines are checked against the newest roll, and totals and table are frozen. Before `closes_at`, only a survey of opinions
-         *     can be closed, or a list that everybody has answered.
+         * @description The responses are checked against the newest roll, and the totals and the table become final. A list can be closed before
+         *     `closes_at` only if it is an opinion survey or if every voter has responded.
          */
         post: operations["lists_close_list"];
         delete?: never;
@@ -680,7 +682,7 @@ export interface paths {
         };
         /**
          * Read all comments on a draft.
-         * @description It is recorded in the audit log.
+         * @description The access is recorded in the audit log.
          */
         get: operations["lists_list_comments"];
         put?: never;
@@ -701,8 +703,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Answer a comment, and publish both.
-         * @description This is possible after the list is closed too. A second answer replaces the first.
+         * Answer a comment, and publish the comment with its answer.
+         * @description This also works after the list is closed. A second answer replaces the first.
          */
         post: operations["lists_answer_comment"];
         delete?: never;
@@ -720,7 +722,7 @@ export interface paths {
         };
         /**
          * List the voters of a named list.
-         * @description All come at once, so that a phone can keep them for doors without a signal. Canvassers get only their own buildings.
+         * @description The result is not paged, so that a phone can store it for visits without a network. Canvassers get only their own buildings.
          */
         get: operations["lists_list_households"];
         put?: never;
@@ -739,15 +741,16 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Read the lines of a list, with names and signatures.
-         * @description It is recorded in the audit log.
+         * List the responses (lines) to a list, with names and signatures.
+         * @description The access is recorded in the audit log.
          */
         get: operations["lists_list_lines"];
         put?: never;
         /**
-         * Enter a line for an owner.
-         * @description Sending the same `id` again has no effect. What was signed before `closes_at` is taken until the list is closed, and replaces
-         *     a line that was signed later only with `corrects`. Canvassers may do this only in their own buildings.
+         * Enter a response (line) on behalf of an owner.
+         * @description Sending the same `id` again has no effect. A response signed before `closes_at` is accepted until the list is closed. It
+         *     replaces a response that was signed later only if `corrects` is set. Canvassers may enter responses only for their own
+         *     buildings.
          */
         post: operations["lists_enter_line"];
         delete?: never;
@@ -764,8 +767,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Get the totals of a list as they stand.
-         * @description They have no verdict. Only those who may read the names see them before the list is closed.
+         * Get the current totals of a list.
+         * @description The totals include no verdict. Only the chair, members and supervisors may use this endpoint.
          */
         get: operations["lists_show_progress"];
         put?: never;
@@ -787,7 +790,8 @@ export interface paths {
         put?: never;
         /**
          * Publish a named list.
-         * @description Its content can no longer be changed. It opens at once; a signed vote opens by itself when the rules' notice period is over.
+         * @description After this, the content cannot be changed. A signed vote opens automatically after the notice period in the estate's rules.
+         *     Other lists open at once.
          */
         post: operations["lists_publish_list"];
         delete?: never;
@@ -807,8 +811,8 @@ export interface paths {
         get: operations["lists_list_scans"];
         put?: never;
         /**
-         * Upload the scan of a signed sheet or of a mandate.
-         * @description Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. Lines then name it by its id. A list can have 500.
+         * Upload a scan of a signed sheet or of a proxy's mandate.
+         * @description Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. Lines refer to the scan by its id. A list can have up to 500 scans.
          */
         post: operations["lists_upload_scan"];
         delete?: never;
@@ -826,7 +830,7 @@ export interface paths {
         };
         /**
          * Download a scan.
-         * @description It is recorded in the audit log.
+         * @description The access is recorded in the audit log.
          */
         get: operations["lists_download_scan"];
         put?: never;
@@ -845,14 +849,15 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Get the flats of a signed vote with their weights.
-         * @description It is recorded in the audit log.
+         * Get the flats of a signed vote, with their weights for sharing the cost.
+         * @description The access is recorded in the audit log.
          */
         get: operations["lists_show_list_shares"];
         put?: never;
         /**
          * Split the cost of a signed vote by weights.
-         * @description This replaces earlier shares. Each is rounded down to the fen, and the fen left over go to the largest remainders.
+         * @description This replaces any earlier shares. Each share is rounded down to a whole fen; the remaining fen go to the shares with the
+         *     largest remainders.
          */
         post: operations["lists_save_list_shares"];
         delete?: never;
@@ -870,8 +875,8 @@ export interface paths {
         };
         /**
          * Get a sheet of a published list as a printable page.
-         * @description The `notice` of a closed list has its totals. The `form` exists until the list is closed, the `table` from then on. The table
-         *     has names, so the audit log records each access.
+         * @description After the list is closed, the `notice` includes the totals. The `form` is available until the list is closed, and the `table`
+         *     afterwards. The table contains names, so each access to it is recorded in the audit log.
          */
         get: operations["lists_print_list_sheet"];
         put?: never;
@@ -891,7 +896,7 @@ export interface paths {
         };
         /**
          * Read the table of a closed list.
-         * @description It is recorded in the audit log.
+         * @description The access is recorded in the audit log.
          */
         get: operations["lists_show_table"];
         put?: never;
@@ -931,7 +936,7 @@ export interface paths {
         };
         /**
          * Download the table of a closed list as `.xlsx`.
-         * @description It is recorded in the audit log.
+         * @description The access is recorded in the audit log.
          */
         get: operations["lists_export_list_table"];
         put?: never;
@@ -954,7 +959,7 @@ export interface paths {
         put?: never;
         /**
          * Draft a meeting of the committee.
-         * @description The estate needs a committee whose term has not ended. A day in the past is for a meeting that was held already.
+         * @description The estate must have a committee whose term has not ended. Use a past date to record a meeting that has already taken place.
          */
         post: operations["meetings_create_meeting"];
         delete?: never;
@@ -970,7 +975,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Count how often each member has stayed away in the last twelve months. */
+        /** Count the meetings that each member missed in the last twelve months. */
         get: operations["meetings_show_meeting_attendance"];
         put?: never;
         post?: never;
@@ -992,7 +997,7 @@ export interface paths {
         /** Change the draft of a meeting. */
         put: operations["meetings_update_meeting"];
         post?: never;
-        /** Delete a meeting of which nothing was posted or signed. */
+        /** Delete a meeting that has no posted notice and no signed minutes. */
         delete: operations["meetings_discard_meeting"];
         options?: never;
         head?: never;
@@ -1010,7 +1015,7 @@ export interface paths {
         put?: never;
         /**
          * Post the agenda of a meeting on the estate's board.
-         * @description Its day, place and agenda cannot be changed afterwards.
+         * @description The meeting's date, time, place and agenda cannot be changed afterwards.
          */
         post: operations["meetings_post_meeting_agenda"];
         delete?: never;
@@ -1028,7 +1033,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Call a meeting off whose agenda is posted. */
+        /** Cancel a meeting whose agenda is already posted. */
         post: operations["meetings_cancel_meeting"];
         delete?: never;
         options?: never;
@@ -1043,11 +1048,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Print the minutes of a meeting, for those present to sign. */
+        /** Get the minutes of a meeting as printable pages, for the attendees to sign. */
         get: operations["meetings_print_meeting_minutes"];
         /**
          * Enter or correct the minutes of a meeting.
-         * @description Possible from the day of the meeting until a scan is added. Resolutions are counted against all members of that day.
+         * @description This is possible from the day of the meeting until a scan of the signed minutes is added. The majority for a resolution is
+         *     based on all members in office on that day, including absent ones.
          */
         put: operations["meetings_record_meeting"];
         post?: never;
@@ -1068,7 +1074,7 @@ export interface paths {
         put?: never;
         /**
          * Post the resolutions of a meeting on the estate's board.
-         * @description If one has passed, this needs a scan of the signed minutes. Nothing can be changed afterwards.
+         * @description If any resolution has passed, a scan of the signed minutes is required. The minutes cannot be changed afterwards.
          */
         post: operations["meetings_post_meeting_resolutions"];
         delete?: never;
@@ -1088,7 +1094,7 @@ export interface paths {
         put?: never;
         /**
          * Add a scan of the signed minutes.
-         * @description Accepts JPEG, PNG, WebP or PDF of at most 10 MiB, and 40 files for a meeting. Scans are not published.
+         * @description Accepts JPEG, PNG, WebP or PDF of at most 10 MiB. A meeting can have up to 40 scans. Scans are not published.
          */
         post: operations["meetings_add_meeting_scan"];
         delete?: never;
@@ -1195,7 +1201,7 @@ export interface paths {
         };
         /**
          * List petitions.
-         * @description Supervisors get all. The chair and the members get only those that were handed in.
+         * @description Supervisors get all petitions. The chair and the members get only those that were handed in.
          */
         get: operations["petitions_list_petitions"];
         put?: never;
@@ -1214,8 +1220,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Get a petition with its names, as a supervisor.
-         * @description The initiator is shown who read them. The audit log has no entry, because the chair reads it.
+         * Get a petition with the signers' names, as a supervisor.
+         * @description The initiator can see who has read the names. No audit entry is written, because the chair can read the audit log.
          */
         get: operations["petitions_read_petition"];
         put?: never;
@@ -3616,7 +3622,8 @@ export interface paths {
         put?: never;
         /**
          * Put erasure on hold because of a dispute.
-         * @description The community's polls, roll versions and decided claims are kept during the hold. Only the chair and supervisors may do this.
+         * @description The community's polls, named lists, roll versions, decided claims and issues are kept during the hold. Only the chair and
+         *     supervisors may do this.
          */
         post: operations["communities_place_hold"];
         /**
@@ -3679,7 +3686,7 @@ export interface paths {
         /**
          * Upload a file with a roll and start an import.
          * @description Accepts `.xlsx`, `.xls`, `.et`, and `.csv` in UTF-8, GB18030 or UTF-16, regardless of the file name. The roll does not change
-         *     yet. Only the chair and members may do this.
+         *     yet: resolve the flagged rows with `…/decisions`, then finish with `…/take`. Only the chair and members may do this.
          */
         post: operations["imports_begin"];
         delete?: never;
@@ -3719,7 +3726,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Upload the completed workbook of questions.
+         * Upload the completed workbook of rows to review.
          * @description The answers replace the file's cells and are checked like any other cell. Only the chair and members may do this.
          */
         post: operations["imports_answer"];
@@ -4332,9 +4339,9 @@ export interface paths {
         get: operations["terms_list_terms"];
         put?: never;
         /**
-         * Enter a committee that was elected elsewhere.
-         * @description It becomes the current one, and its members are posted on the estate's board. An election on this service creates its term by
-         *     itself when it becomes final. Only the chair and the supervisor may change terms.
+         * Enter a committee that was elected outside this service.
+         * @description It becomes the current committee, and its members are posted on the estate's board. An election on this service creates its
+         *     term automatically when the result becomes final. Only the chair and the supervisor may change terms.
          */
         post: operations["terms_create_term"];
         delete?: never;
@@ -4352,7 +4359,7 @@ export interface paths {
         };
         get?: never;
         /**
-         * Set the dates and the offices.
+         * Set a term's dates, director and deputy directors.
          * @description A change is posted on the estate's board. A director who has an account becomes the chair.
          */
         put: operations["terms_update_term"];
@@ -4373,7 +4380,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Record that a member has left, or that an alternate has stepped in.
+         * Record that a member has left, or that an alternate has filled a vacancy.
          * @description The change is posted on the estate's board. A member who leaves loses the role of chair or member at once.
          */
         post: operations["terms_record_event"];
@@ -4394,8 +4401,8 @@ export interface paths {
         put?: never;
         post?: never;
         /**
-         * Take back an event that was recorded by mistake.
-         * @description A correction is posted. What a poll decided cannot be taken back.
+         * Undo an event that was recorded by mistake.
+         * @description A correction is posted on the estate's board. An event that resulted from a poll cannot be undone.
          */
         delete: operations["terms_withdraw_event"];
         options?: never;
@@ -4413,9 +4420,9 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Hand over (交接).
-         * @description Ends the roles `chair` and `member` of everybody who is not on the committee; after the term, of everybody but the caretaker.
-         *     It is refused until one of those who stay is a chair.
+         * Hand over (交接) to the new committee or the caretaker.
+         * @description Removes the roles `chair` and `member` from everybody who is not on the committee. If the term has ended, only the caretaker
+         *     keeps a role. The request is refused unless a chair would remain.
          */
         post: operations["terms_hand_over"];
         delete?: never;
@@ -4434,9 +4441,10 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Invite a member to the desk, or a caretaker.
-         * @description The director's link grants the role `chair`, the others' `member`. These links stay valid after the hand-over. A caretaker
-         *     becomes chair, and can be invited only while `outlook.needs_caretaker` is true.
+         * Create an invitation link for a committee member or a caretaker (a temporary chair).
+         * @description The director's link grants the role `chair`; the other members' links grant `member`. These links stay valid after the
+         *     outgoing committee has handed its roles over to the new committee or the caretaker. A caretaker becomes chair, and can be
+         *     invited only while `outlook.needs_caretaker` is true.
          */
         post: operations["terms_invite_member"];
         delete?: never;
@@ -4454,7 +4462,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Seat the winner of a by-election that was held elsewhere. */
+        /** Add the winner of a by-election that was held outside this service. */
         post: operations["terms_add_member"];
         delete?: never;
         options?: never;
@@ -4471,8 +4479,8 @@ export interface paths {
         };
         get?: never;
         /**
-         * Correct a member's name or flat, or name their account.
-         * @description This also ends a doubt about whether the member is still an owner.
+         * Correct a member's name or flat, or link the member to an account.
+         * @description This also clears the member's `in_doubt` flag.
          */
         put: operations["terms_update_member"];
         post?: never;
@@ -4493,7 +4501,7 @@ export interface paths {
         put?: never;
         /**
          * Create the draft of a recall (罢免), a by-election (补选) or the election of the next committee (换届).
-         * @description It takes over the arrangements of the estate's last poll. Only the chair and members may do this.
+         * @description The draft copies the settings of the estate's latest poll. Only the chair and members may do this.
          */
         post: operations["terms_begin_poll"];
         delete?: never;
@@ -4797,9 +4805,10 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * List where each estate of an office stands.
-         * @description Only the office's staff, and those of its district, may do this. `q` is searched for in the estate's name and address. A plain
-         *     page costs the same however many estates there are; a state, another order and a count read them all.
+         * List the status of each estate of an office.
+         * @description Only staff of the office or of its district may do this. `q` searches the estate's name and address. The time for a default
+         *     page does not depend on the number of estates. Filtering by state, sorting in another order or requesting a count loads all
+         *     estates, and is slower.
          */
         get: operations["offices_list_overview"];
         put?: never;
@@ -4875,8 +4884,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Get an office's estates in numbers.
-         * @description Only the office's staff, and those of its district, may do this.
+         * Get statistics of an office's estates.
+         * @description Only staff of the office or of its district may do this.
          */
         get: operations["offices_show_summary"];
         put?: never;
@@ -4955,7 +4964,7 @@ export interface paths {
         };
         /**
          * List the estates of this service.
-         * @description An owner finds the estate's page here even if its committee has published nothing. `q` is searched for in name and address.
+         * @description Owners can find their estate here even if its committee has published nothing. `q` searches names and addresses.
          */
         get: operations["public_list_estates"];
         put?: never;
@@ -4973,7 +4982,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get an estate with its public polls and its last accounts. */
+        /** Get an estate with its public polls and its latest accounts. */
         get: operations["public_show_estate"];
         put?: never;
         post?: never;
@@ -4990,7 +4999,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List what hangs on an estate's board, with the frozen notices of its polls. */
+        /** List the entries of an estate's notice board, including the notices of its polls. */
         get: operations["public_list_public_board"];
         put?: never;
         post?: never;
@@ -5024,7 +5033,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Open an annex of an entry. */
+        /** Download an annex of an entry. */
         get: operations["public_download_entry_annex"];
         put?: never;
         post?: never;
@@ -5043,7 +5052,7 @@ export interface paths {
         };
         /**
          * Download the exact bytes of an entry.
-         * @description Its digest is computed from these bytes.
+         * @description The entry's `digest` is the SHA-256 of these bytes.
          */
         get: operations["public_download_frozen_entry"];
         put?: never;
@@ -5061,7 +5070,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get an entry as A4 pages to print, with the shares of a final sum. */
+        /** Get an entry as printable A4 pages, including each unit's share if it reports a final cost. */
         get: operations["public_print_public_entry"];
         put?: never;
         post?: never;
@@ -5079,8 +5088,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * List each unit's share of the final sum that an entry posts.
-         * @description The list has no names. Once the poll is erased, the answer is `410`.
+         * List each unit's share of the final cost that an entry reports.
+         * @description The list contains no names. After the poll's data are erased, the status is `410`.
          */
         get: operations["public_list_final_shares"];
         put?: never;
@@ -5121,8 +5130,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Request an SMS code, to come back to one's petitions.
-         * @description A code is sent only to a phone that has opened a petition here. The reply does not reveal whether this one has.
+         * Request an SMS code to sign in again as an initiator.
+         * @description A code is sent only if this phone number has opened a petition in the estate. The reply does not reveal whether it has.
          */
         post: operations["petitions_request_initiator_code"];
         delete?: never;
@@ -5158,7 +5167,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the petitions that one has opened. */
+        /** List the petitions that you have opened. */
         get: operations["petitions_list_own_petitions"];
         put?: never;
         post?: never;
@@ -5175,7 +5184,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get one's own petition with its names. */
+        /** Get your own petition with the signers' names. */
         get: operations["petitions_show_own_petition"];
         put?: never;
         post?: never;
@@ -5194,7 +5203,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Give a petition up, as the initiator. */
+        /** Abandon a petition, as the initiator. */
         post: operations["petitions_abandon_petition"];
         delete?: never;
         options?: never;
@@ -5212,9 +5221,9 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Hand a petition in, as the initiator.
-         * @description It must have reached its threshold. Then nobody can sign or withdraw, the committee and the public see its text and totals, and
-         *     the period for the answer begins.
+         * Hand in a petition, as the initiator.
+         * @description The petition must have reached its threshold. Afterwards nobody can sign or withdraw, the committee and the public can see the
+         *     text and the totals, and the period for the official answer begins.
          */
         post: operations["petitions_hand_in_petition"];
         delete?: never;
@@ -5233,8 +5242,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Enter a signature from paper or from the door, as the initiator.
-         * @description The initiator keeps the signed sheets, and hands them to the 街道.
+         * Enter a signature collected on paper or at the door, as the initiator.
+         * @description The initiator keeps the signed sheets and gives them to the street office (街道).
          */
         post: operations["petitions_enter_signature"];
         delete?: never;
@@ -5254,8 +5263,8 @@ export interface paths {
         put?: never;
         post?: never;
         /**
-         * Take a signature out, as the initiator.
-         * @description If the petition has a roll, only the owner can take back what they signed by phone.
+         * Remove a signature, as the initiator.
+         * @description If the petition has a roll, a signature made by phone can be withdrawn only by the owner who made it.
          */
         delete: operations["petitions_strike_signature"];
         options?: never;
@@ -5270,7 +5279,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get the signatures of one's own petition as a printable page. */
+        /** Get the signatures of your own petition as a printable page. */
         get: operations["petitions_print_own_petition"];
         put?: never;
         post?: never;
@@ -5289,13 +5298,14 @@ export interface paths {
         };
         /**
          * List an estate's issues, or the objections to a named list.
-         * @description Those that the staff have not taken up yet are only counted.
+         * @description Issues that the staff have not accepted yet are counted but not listed.
          */
         get: operations["issues_list_public_issues"];
         put?: never;
         /**
          * Raise an issue, or object to a named list.
-         * @description Anybody may, also from outside the list's extent. Repeating an issue that is not taken up yet returns its existing number.
+         * @description Anybody may do this, including people outside the buildings that the list covers. An exact duplicate of an issue that is not
+         *     accepted yet gets the existing number.
          */
         post: operations["issues_raise_issue"];
         delete?: never;
@@ -5311,7 +5321,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get an issue's progress and answer. */
+        /** Get an issue with its public replies. */
         get: operations["issues_show_public_issue"];
         put?: never;
         post?: never;
@@ -5332,8 +5342,8 @@ export interface paths {
         put?: never;
         /**
          * Add a photo to an issue.
-         * @description The body is the file: JPEG, PNG or WebP, at most 10 MiB. An issue takes three until it is closed. Location and camera data are
-         *     removed. Photos are not published.
+         * @description The body is the file: JPEG, PNG or WebP, at most 10 MiB. Up to three photos can be added while the issue is not closed.
+         *     Location and camera data are removed. Photos are not published.
          */
         post: operations["issues_add_issue_photo"];
         delete?: never;
@@ -5383,7 +5393,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Open an annex of a published list. */
+        /** Download an annex of a published list. */
         get: operations["lists_download_list_annex"];
         put?: never;
         post?: never;
@@ -5417,13 +5427,13 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get one's own line, as an owner. */
+        /** Get your own response to a list, as an owner. */
         get: operations["lists_show_own_line"];
         put?: never;
         /**
-         * Answer a list, as an owner.
-         * @description The answer is not secret: the chair, the members and the supervisors can read it with the name. It replaces the voter's earlier
-         *     answer. On a draft, each request adds a comment. A voter can send 30.
+         * Respond to a list, as an owner.
+         * @description The response is not secret: the chair, the members and the supervisors can read it with the owner's name. It replaces the
+         *     voter's earlier response, except that comments on a draft accumulate. A voter can send at most 30 responses to one list.
          */
         post: operations["lists_add_own_line"];
         delete?: never;
@@ -5440,8 +5450,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Get what a flat on each floor pays.
-         * @description Not found if no shares are saved, or the vote has failed.
+         * Get the amount that a flat on each floor pays.
+         * @description The status is `404` if no shares are saved, or if the vote failed or was cancelled.
          */
         get: operations["lists_show_public_list_shares"];
         put?: never;
@@ -5522,7 +5532,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Request the SMS code with which a petition is opened.
+         * Request an SMS code to open a petition.
          * @description The reply does not reveal whether a code was sent, and the staff do not see the message.
          */
         post: operations["petitions_request_opening_code"];
@@ -5539,12 +5549,13 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the petitions that were handed in, and what a new one needs. */
+        /** List the petitions that were handed in, and the thresholds for new petitions. */
         get: operations["petitions_list_public_petitions"];
         put?: never;
         /**
          * Open a petition, as an owner.
-         * @description It needs nobody's consent, and the initiator is its first signer. It keeps the roll, the phones and the threshold of this moment.
+         * @description No approval is needed, and the initiator becomes the first signer. The petition keeps the current roll, phone numbers and
+         *     threshold, even if they change later.
          */
         post: operations["petitions_open_petition"];
         delete?: never;
@@ -5562,7 +5573,7 @@ export interface paths {
         };
         /**
          * Get a petition.
-         * @description Until it is handed in, it is listed nowhere, so only those who were given its link find it.
+         * @description A petition is not publicly listed until it is handed in. Before that, visitors need its link.
          */
         get: operations["petitions_show_petition"];
         put?: never;
@@ -5583,7 +5594,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Request an SMS code, to sign a petition or to look at one's signature.
+         * Request an SMS code to sign a petition or to check your signature.
          * @description The code goes to the phone that the roll had when the petition began. The reply does not reveal whether a code was sent, and the
          *     staff do not see the message.
          */
@@ -5605,7 +5616,7 @@ export interface paths {
         put?: never;
         /**
          * Exchange the SMS code for a signer's pass.
-         * @description The pass is valid for an hour, for this petition alone.
+         * @description The pass is valid for one hour, and only for this petition.
          */
         post: operations["petitions_create_signer_pass"];
         delete?: never;
@@ -5638,17 +5649,17 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get one's own signature. */
+        /** Get the status of your own signature. */
         get: operations["petitions_show_own_signature"];
         /**
          * Sign a petition.
-         * @description The initiator and the supervisors can read the signature with flat and name. Signing again changes nothing.
+         * @description The initiator and the supervisors can see the signer's flat and name. Signing again changes nothing.
          */
         put: operations["petitions_sign_petition"];
         post?: never;
         /**
-         * Withdraw one's signature.
-         * @description This is possible until the petition is handed in, also for a signature that the initiator entered.
+         * Withdraw your signature.
+         * @description This is possible until the petition is handed in, even if the initiator entered the signature.
          */
         delete: operations["petitions_withdraw_signature"];
         options?: never;
@@ -6171,7 +6182,7 @@ export interface paths {
         };
         /**
          * Download the signed certificate of the result.
-         * @description The certificate is a compact JWS (EdDSA). The verification key is in the opening.
+         * @description The certificate is a compact JWS (EdDSA). The verification key is in the poll's opening statement.
          */
         get: operations["counting_certificate"];
         put?: never;
@@ -6585,7 +6596,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get the result of a counted poll. */
+        /** Get the result (tally) of a counted poll. */
         get: operations["counting_outcome"];
         put?: never;
         post?: never;
@@ -7039,7 +7050,8 @@ export interface paths {
         };
         /**
          * Check certificate, disks, clock, backups, messages and database.
-         * @description This can take some seconds, because the service connects to its public address and to the SMS provider. For operators.
+         * @description This can take a few seconds, because the service connects to its public address and to the SMS provider. Only operators may do
+         *     this.
          */
         get: operations["system_show_checks"];
         put?: never;
@@ -7061,7 +7073,8 @@ export interface paths {
         put?: never;
         /**
          * Send a test message to a phone.
-         * @description It is sent at once, with the template of a voting code. After five, one more is allowed every twelve minutes. For operators.
+         * @description The message is sent immediately, with the template for voting codes. After five messages, one more is allowed every twelve
+         *     minutes. Only operators may do this.
          */
         post: operations["system_send_test_message"];
         delete?: never;
@@ -7381,7 +7394,7 @@ export interface components {
             until?: string;
             words: components["schemas"]["Words"];
         };
-        /** @description The accounts of 公共收益 for one period, in fen: `opening` + `income` − `spent` = `closing`. */
+        /** @description The accounts of the common income (公共收益) for one period, in fen (0.01 yuan): `opening` + `income` − `spent` = `closing`. */
         BoardAccounts: {
             /** Format: int64 */
             closing: number;
@@ -7392,38 +7405,39 @@ export interface components {
             /** Format: int64 */
             spent: number;
         };
-        /** @description What an entry says. */
+        /** @description The content of a board entry. */
         BoardContent: {
             accounts?: components["schemas"]["BoardAccounts"];
             /** @description Empty once the files are taken down. */
             annexes: components["schemas"]["Annex"][];
-            /** @description The day of posting as it is printed. */
+            /** @description The posting date, formatted for printing. */
             date: string;
-            /** @description Where the estate's page shows more, without `#/`. */
+            /** @description A route on the estate's page that shows more details, without the leading `#/`. */
             link?: string;
-            /** @description Digests of what the entry reports on. */
+            /** @description The digests of the documents that the entry refers to. */
             names: string[];
             period?: components["schemas"]["BoardPeriod"];
             /**
              * Format: int64
-             * @description The closing balance of the period before, if that was corrected or posted later and differs from `opening`.
+             * @description The closing balance of the previous period. Present only if it differs from `opening`, because that period was corrected
+             *     or posted later.
              */
             previous_closing?: number;
             settlement?: components["schemas"]["BoardSettlement"];
             signature: string;
-            /** @description A paragraph on each line. */
+            /** @description The text, with one paragraph per line. */
             text: string;
             title: string;
         };
-        /** @description What a new entry can begin from. */
+        /** @description Default values for a new entry. */
         BoardDefaults: {
             last_accounts?: components["schemas"]["LastAccounts"];
             /**
-             * @description Who is likely to sign it.
+             * @description The suggested signer.
              * @enum {string}
              */
             signer: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
-            /** @description The works whose final sum can be split over the units. */
+            /** @description The approved projects whose final cost can be split between the units. */
             works: components["schemas"]["CarriedWork"][];
         };
         /** @description An entry of the estate's board (公告栏). */
@@ -7434,14 +7448,14 @@ export interface components {
             corrected_by?: string;
             /** @description The id of the entry that this one replaces. */
             corrects?: string;
-            /** @description SHA-256 of the frozen entry. */
+            /** @description SHA-256 of the entry's content as it was posted. */
             digest: string;
             id: string;
             /** @enum {string} */
             kind: "notice" | "rules" | "decision" | "service_contract" | "contract" | "fund" | "committee" | "expenses" | "accounts";
             /**
              * Format: int64
-             * @description From 1 in each estate, without gaps.
+             * @description The entry's number. Each estate counts from 1, without gaps.
              */
             number: number;
             /** Format: date-time */
@@ -7451,7 +7465,7 @@ export interface components {
             /** Format: date-time */
             taken_down_at?: string;
         };
-        /** @description Local days, both counted in. */
+        /** @description A range of dates in the estate's time zone. Both ends are included. */
         BoardPeriod: {
             /**
              * Format: date
@@ -7464,24 +7478,24 @@ export interface components {
              */
             until: string;
         };
-        /** @description What a work that the owners voted for finally cost. Amounts are in fen. */
+        /** @description The final cost of a project that the owners approved. Amounts are in fen (0.01 yuan). */
         BoardSettlement: {
             /** Format: int64 */
             final_sum: number;
             /**
              * Format: int32
-             * @description The position of the question, from 0.
+             * @description The index of the item on the poll's agenda, from 0.
              */
             item: number;
-            /** @description The matter's title or the offer's name. */
+            /** @description The title of the agenda item, or the name of the winning offer. */
             name: string;
             poll: string;
             /** Format: int64 */
             voted_sum: number;
         };
-        /** @description What to take down. */
+        /** @description A request to take down an entry or only its files. */
         BoardTakeDown: {
-            /** @description Whether the text stays. */
+            /** @description If true, only the files are taken down and the text stays public. */
             only_files: boolean;
         };
         /** @description A record of the opening of ballot boxes. Its photos are in `…/documents/boxes`. */
@@ -7643,17 +7657,17 @@ export interface components {
              */
             seats: number;
         };
-        /** @description A cost that a poll with a final result has carried. */
+        /** @description A project whose cost was approved in a poll with a final result. */
         CarriedWork: {
-            /** @description The position of the question, from 0. */
+            /** @description The index of the item on the poll's agenda, from 0. */
             item: number;
-            /** @description The matter's title or the offer's name. */
+            /** @description The title of the agenda item, or the name of the winning offer. */
             name: string;
             poll: string;
             poll_title: string;
             /**
              * Format: int64
-             * @description In fen.
+             * @description The approved amount in fen (0.01 yuan).
              */
             voted_sum: number;
         };
@@ -7900,7 +7914,7 @@ export interface components {
         CollectedSignature: {
             /**
              * Format: int64
-             * @description Where there is no roll: the area that the person owns, in 0.01 m².
+             * @description Only if the estate has no roll: the area that the person owns, in 0.01 m².
              */
             area?: number | null;
             /**
@@ -7908,7 +7922,10 @@ export interface components {
              * @example 王小明
              */
             name: string;
-            /** @description As drawn on the screen: an SVG path of `M` and `L` in a 600 × 300 box. Absent for a signature on paper. */
+            /**
+             * @description The signature drawn on the screen, as an SVG path of `M` and `L` commands in a 600 × 300 box. Omit it for a signature on
+             *     paper.
+             */
             signature?: string | null;
             unit: components["schemas"]["Unit"];
         };
@@ -7949,26 +7966,26 @@ export interface components {
              * @description When the agenda was posted.
              */
             called_on?: string;
-            /** @description What has to be done before and after it, whether it is done or not. */
+            /** @description The legal deadlines before and after the meeting, including those already met. */
             deadlines: components["schemas"]["MeetingDeadline"][];
             /**
              * Format: date
-             * @description When members demanded it.
+             * @description The date on which members requested the meeting.
              */
             demanded_on?: string;
-            /** @description Who else came 列席. */
+            /** @description Other people who attended without a vote (列席). */
             guests: string;
-            /** @description Whether so few are left that a new committee has to be elected. */
+            /** @description Whether so few members remain that a new committee must be elected. */
             has_too_few: boolean;
-            /** @description Who has a seat on the day of the meeting. */
+            /** @description The members in office on the day of the meeting. */
             members: components["schemas"]["MeetingMember"][];
             needed: components["schemas"]["MeetingNumbers"];
-            /** @description The text that the next step puts on the board: the agenda of a draft, the resolutions of a meeting that was held. */
+            /** @description A preview of the next board entry: the agenda if the meeting is a `draft`, or the resolutions if it is `held`. */
             next_notice?: string;
             /** @description The id of the board's entry with the resolutions or the cancellation. */
             notice_entry?: string;
             resolutions: components["schemas"]["MeetingResolution"][];
-            /** @description Of the signed minutes. */
+            /** @description Scans of the signed minutes. */
             scans: components["schemas"]["MeetingScan"][];
             seats: number;
             /**
@@ -7978,7 +7995,7 @@ export interface components {
             today: string;
             /**
              * Format: int64
-             * @description The same as the `ETag`.
+             * @description The current version. It is the same as the `ETag`.
              */
             version: number;
         };
@@ -8036,7 +8053,7 @@ export interface components {
         CommunityWork: {
             /** @description The community's id. */
             community: string;
-            /** @description What the law asks by a day, the earliest first. */
+            /** @description The open legal duties, earliest deadline first. */
             duties?: components["schemas"]["OpenDuty"][];
             /**
              * Format: date
@@ -8366,11 +8383,11 @@ export interface components {
             /** @description The reason for publishing before all objections are answered. It is public. */
             reason: string;
         };
-        /** @description The winner of a by-election that was held elsewhere. */
+        /** @description The winner of a by-election that was held outside this service. */
         ElectedMember: {
             /**
              * Format: date
-             * @description By default today.
+             * @description The date on which the change took effect. The default is today.
              */
             day?: string | null;
             name: string;
@@ -8386,9 +8403,9 @@ export interface components {
             /** Format: date-time */
             ends: string;
         };
-        /** @description What became of a line that was entered. */
+        /** @description The result of recording an owner's response to a list. */
         EnteredListLine: {
-            /** @description False if the owner has a later line, which stands. */
+            /** @description Whether this line counts. False if the owner has a line that was signed later. */
             counts: boolean;
             household: components["schemas"]["ListHousehold"];
             /** @description The id that the client sent. */
@@ -8396,7 +8413,7 @@ export interface components {
             /** @description Whether this request queued an SMS to the owner. */
             told: boolean;
         };
-        /** @description What became of a collected signature. */
+        /** @description The result of entering a collected signature. */
         EnteredSignature: {
             /** @description False if the owner had signed already. */
             is_new: boolean;
@@ -8434,13 +8451,13 @@ export interface components {
         EstatePoll: {
             /**
              * Format: date-time
-             * @description The end of the voting, once it is announced.
+             * @description When the voting ends. Missing until the date is announced.
              */
             closes?: string;
             id: string;
             /** @enum {string} */
             state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
-            /** @description The title, followed by the extent if the poll has one. */
+            /** @description The poll's title. If only some buildings or stairs vote, their names follow. */
             title: string;
         };
         /** @description How the rules from which a new poll starts differ from those of the estate's place. */
@@ -8553,9 +8570,9 @@ export interface components {
              */
             step: number;
         };
-        /** @description An issue as those see it who handle it. */
+        /** @description An issue as the staff and the property company see it. */
         HandledIssue: components["schemas"]["PublicIssue"] & {
-            /** @description The raiser's masked name, for example `王**`. Missing for the property company. */
+            /** @description The reporter's masked name, for example `王**`. The property company does not get it. */
             name?: string;
             /**
              * Format: int64
@@ -8563,11 +8580,11 @@ export interface components {
              */
             version: number;
         };
-        /** @description A page of issues, with their total numbers. */
+        /** @description A page of issues, with the counts for all pages. */
         HandledIssues: {
             /** @description The items, in a fixed order. */
             items: (components["schemas"]["PublicIssue"] & {
-                /** @description The raiser's masked name, for example `王**`. Missing for the property company. */
+                /** @description The reporter's masked name, for example `王**`. The property company does not get it. */
                 name?: string;
                 /**
                  * Format: int64
@@ -8756,27 +8773,27 @@ export interface components {
             reasons: components["schemas"]["Reason"][];
             unit?: components["schemas"]["Address"] | null;
         };
-        /** @description The phone with which a petition was opened. */
+        /** @description The phone number that was used to open a petition. */
         InitiatorPhone: {
             phone: string;
         };
-        /** @description That phone, with the code that it received. */
+        /** @description The initiator's phone number, with the SMS code that it received. */
         InitiatorProof: {
             challenge: string;
             /** @description The six-digit code from the SMS. */
             code: string;
             phone: string;
         };
-        /** @description Summary, party and day of an issue. All are published. */
+        /** @description The summary, responsible party and deadline of an issue. All three are published. */
         IssueAssignment: {
             /**
              * Format: date
-             * @description The last day for the answer. Omit it to keep the day, which at first follows from the place's period for issues.
+             * @description The deadline for the answer. Omit it to keep the current deadline, which is initially calculated from the local rules.
              */
             due?: string | null;
             /**
-             * @description `party_branch` 党支部, `residents_committee` 居委会, `owners_committee` 业委会, or `property_company` 物业, which gets no objection
-             *     to a list.
+             * @description The responsible party: `party_branch` (党支部), `residents_committee` (居委会), `owners_committee` (业委会) or
+             *     `property_company` (物业). An objection to a list cannot be assigned to the property company.
              * @example property_company
              */
             party: string;
@@ -8786,72 +8803,78 @@ export interface components {
              */
             summary: string;
         };
-        /** @description An issue to be raised. The raiser is not looked up on the roll, and nothing of this is published. */
+        /** @description A new issue. The reporter is not checked against the owner roll. The text and the personal details are not published. */
         IssueBody: {
-            /** @description Phone number or another way to reach the raiser. */
+            /** @description A phone number or another way to reach the reporter. */
             contact: string;
-            /** @description The id of a published named list, to object to it. */
+            /** @description To object to a published named list, give its id. */
             list?: string | null;
-            /** @description The raiser's name. Stored encrypted, like room, contact and text. */
+            /** @description The reporter's name. Stored encrypted, like `room`, `contact` and `text`. */
             name: string;
             room: string;
             /** @description Which of `name`, `room` and `contact` the property company may see. By default none. */
             shares?: string[];
-            /** @description What it is about. The property company reads it if the issue is assigned to it. */
+            /** @description A description of the problem. The property company can read it if the issue is assigned to the company. */
             text: string;
         };
-        /** @description The raiser and what they wrote. For the property company, details that the raiser did not share are empty. */
+        /** @description The reporter's details and text. The property company gets empty strings for details that the reporter did not share. */
         IssueDetails: {
             contact: string;
-            /** @description The last day for the answer if this is an objection to what the property company has disclosed. Only some places set one. */
+            /**
+             * @description The deadline that applies if the issue disputes information which the property company has disclosed. Missing unless local
+             *     law sets such a deadline.
+             */
             disclosure_due?: components["schemas"]["DueDay"];
             name: string;
             /** @description The ids of the photos. */
             photos: string[];
             room: string;
-            /** @description What the raiser agreed to show to the property company. */
+            /** @description The details that the reporter agreed to share with the property company. */
             shares: ("name" | "room" | "contact")[];
             text: string;
         };
-        /** @description How many issues there are, on all pages. */
+        /** @description The number of issues across all pages. */
         IssueFigures: {
             /** Format: int64 */
             closed: number;
             /**
              * Format: int64
-             * @description Those that are not closed.
+             * @description The number of issues that are not closed.
              */
             open: number;
             /**
              * Format: int64
-             * @description Those of the open ones that are not taken up yet.
+             * @description The number of issues that the staff have not accepted yet. `open` includes them.
              */
             waiting: number;
         };
-        /** @description A meeting, named list or poll that an issue led to. */
+        /** @description A meeting, named list or poll that resulted from an issue. */
         IssueLink: {
-            /** @description For a meeting, its newest entry on the board: the agenda, the resolutions or the cancellation. */
+            /** @description For a meeting, the id of its newest board entry: the agenda, the resolutions or the cancellation. */
             entry?: string;
             id: string;
             /** @enum {string} */
             kind: "meeting" | "list" | "poll";
             /**
-             * @description While it is `preparing`, only the staff can open it.
+             * @description The stage of the linked item. In the stage `preparing`, only the staff can see the item.
              * @enum {string}
              */
             stage: "preparing" | "running" | "ended" | "cancelled";
         };
-        /** @description A public report of progress, or the answer. */
+        /** @description A public progress report or the final answer. */
         IssueReply: {
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the reply was recorded.
+             */
             at: string;
-            /** @description Whether it closed the issue. */
+            /** @description Whether this reply closed the issue. */
             closes: boolean;
             /** @enum {string} */
             party: "party_branch" | "residents_committee" | "owners_committee" | "property_company";
-            /** @description Whether the staff entered it for the property company. */
+            /** @description Whether the staff entered the reply on behalf of the property company. */
             relayed: boolean;
-            /** @description Missing if the staff took it down. */
+            /** @description Missing if the staff took the text down. */
             text?: string;
         };
         /** @description The result of one question on the ballot. */
@@ -8913,10 +8936,10 @@ export interface components {
         Keys: {
             keys: components["schemas"]["Jwk"][];
         };
-        /** @description The accounts of the latest period. */
+        /** @description The financial accounts of the latest period. */
         LastAccounts: {
             accounts: components["schemas"]["BoardAccounts"];
-            /** @description The id of their entry. */
+            /** @description The id of the board entry that published these accounts. */
             entry: string;
             period: components["schemas"]["BoardPeriod"];
         };
@@ -8968,67 +8991,73 @@ export interface components {
              */
             state: "good" | "used" | "withdrawn" | "expired";
         };
-        /** @description Why a list is cancelled. */
+        /** @description A request to cancel a list. */
         ListCancellation: {
-            /** @description It is published. */
+            /** @description The reason for the cancellation. It is published. */
             reason: string;
         };
         /** @description A comment on a draft, without the owner's name. */
         ListComment: {
             answer?: components["schemas"]["ListCommentAnswer"];
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the comment was made.
+             */
             at: string;
             /**
              * Format: int64
-             * @description From 1, in the order of arrival.
+             * @description The comment's number, from 1, in order of arrival.
              */
             number: number;
             /**
              * Format: int64
-             * @description The paragraph, from 1. Missing if the comment is on the whole draft.
+             * @description The number of the paragraph, from 1. Missing if the comment is about the whole draft.
              */
             paragraph?: number;
-            /** @description For the staff and the author: the owner's words. For the public: the published text. */
+            /** @description The staff and the author get the original text. Everybody else gets the published text. */
             text: string;
         };
         /** @description The public answer to a comment. */
         ListCommentAnswer: {
-            /** @description 采纳. */
+            /** @description Whether the comment was adopted (采纳). */
             adopted: boolean;
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the comment was answered.
+             */
             at: string;
             reason?: string;
-            /** @description The comment as it is published. */
+            /** @description The published text of the comment. */
             text: string;
         };
         /** @description Comments in the order of arrival. */
         ListComments: {
             items: components["schemas"]["ListComment"][];
-            /** @description How many were received, answered or not. */
+            /** @description The number of comments received, including unanswered ones. */
             received: number;
         };
-        /** @description A flat with what was saved for it. Until then its weight is 100 for each floor above the ground floor. */
+        /** @description A flat with its saved weight. If none is saved, the suggested weight is 100 for each floor above the ground floor. */
         ListFlat: {
             /**
              * Format: int32
-             * @description Read from the room number: 5 for `501`.
+             * @description The floor, derived from the room number: 5 for `501`.
              */
             floor?: number;
-            /** @description Whether the owner chose 同意. Present once the vote is closed. */
+            /** @description Whether the owner voted in favour (同意). Present once the vote is closed. */
             in_favour?: boolean;
             pays: boolean;
             unit: components["schemas"]["Address"];
             /**
              * Format: int64
-             * @description In hundredths of a part.
+             * @description The flat's relative weight in the split. 100 means one share.
              */
             weight: number;
         };
-        /** @description What a paying flat on one floor pays, in fen. */
+        /** @description The lowest and the highest amount that a paying flat on one floor pays, in fen (0.01 yuan). */
         ListFloorShare: {
             /**
              * Format: int32
-             * @description Left out for the flats whose numbers name no floor.
+             * @description Missing for flats whose room number does not show a floor.
              */
             floor?: number;
             /** Format: int64 */
@@ -9036,33 +9065,33 @@ export interface components {
             /** Format: int64 */
             most: number;
         };
-        /** @description A voter of a list. It says whether they answered, but not what. */
+        /** @description A voter of a list. Shows whether the voter has responded, but not the answers. */
         ListHousehold: {
             answered: boolean;
             /**
              * Format: int64
-             * @description In 0.01 m².
+             * @description The area in 0.01 m².
              */
             area: number;
             /**
              * Format: date-time
-             * @description When it was signed.
+             * @description When the voter's valid response was signed.
              */
             at?: string;
-            /** @description The building of the first of `units`. */
+            /** @description The building of the first flat in `units`. */
             building: string;
             /** @description Whether the roll has a mobile number of the voter. */
             has_phone: boolean;
-            /** @description Masked name. */
+            /** @description The owner's masked name, such as `王**`. */
             name: string;
             room: string;
             stair: string;
-            /** @description The voter's flats inside the extent. A canvasser gets only those in their buildings. */
+            /** @description The voter's flats in the buildings that the list covers. Canvassers get only the flats in their own buildings. */
             units: components["schemas"]["Address"][];
             /** @description The voter's key. It stays the same when other flats of the roll change. */
             voter: string;
             /**
-             * @description How the line that counts came.
+             * @description How the voter's valid response was collected.
              * @enum {string}
              */
             way?: "phone" | "door" | "paper" | "mandate";
@@ -9072,18 +9101,18 @@ export interface components {
             items: components["schemas"]["ListHousehold"][];
             /**
              * Format: date-time
-             * @description The service's time, by which a phone can correct its clock.
+             * @description The server's current time, so that a phone can correct for a wrong clock.
              */
             now: string;
         };
-        /** @description A line with the owner's name. */
+        /** @description One response (line) of a voter, with the owner's name. */
         ListLine: {
             agent?: string;
-            /** @description For each question the position of the chosen option, or `null`. Empty in a withdrawal. */
+            /** @description For each question, the index of the chosen option, or `null` for no answer. Empty for a withdrawal. */
             answers: (number | null)[];
             /**
              * Format: int64
-             * @description In 0.01 m².
+             * @description The area in 0.01 m².
              */
             area: number;
             /**
@@ -9092,24 +9121,24 @@ export interface components {
              */
             at: string;
             comment?: components["schemas"]["ListRemark"];
-            /** @description The name of the member of the staff who entered it. */
+            /** @description The name of the staff member who entered the line. */
             entered_by?: string;
             id: string;
             name: string;
             /**
              * Format: date-time
-             * @description When the line arrived.
+             * @description When the service received the line.
              */
             recorded_at: string;
             /** @description The id of the scan. */
             scan?: string;
             signature?: string;
             /**
-             * @description `replaced`: the voter has a later line. `lapsed`: the signer is no longer on the roll.
+             * @description Whether the line counts. `replaced`: the voter has a later line. `lapsed`: the signer is no longer on the roll.
              * @enum {string}
              */
             status: "counts" | "replaced" | "withdrawal" | "lapsed";
-            /** @description The voter's flats when the line arrived. */
+            /** @description The voter's flats at the time when the service received the line. */
             units: components["schemas"]["Address"][];
             /** @description The voter's key. */
             voter: string;
@@ -9120,13 +9149,13 @@ export interface components {
         ListLines: {
             items: components["schemas"]["ListLine"][];
         };
-        /** @description A flat that pays. */
+        /** @description A flat that pays a share of the cost. */
         ListPayer: {
-            /** @description Spelled as on the roll. */
+            /** @description The flat's address, spelled exactly as on the roll. */
             unit: components["schemas"]["Unit"];
             /**
              * Format: int64
-             * @description In hundredths of a part.
+             * @description The flat's relative weight in the split. 100 means one share.
              */
             weight: number;
         };
@@ -9138,21 +9167,21 @@ export interface components {
         };
         /** @description The totals of one question. */
         ListQuestionTotals: {
-            /** @description In the order of the question's options. */
+            /** @description The totals for each option, in the order of the question's options. */
             options: components["schemas"]["Counted"][];
-            /** @description Those who answered the list, but not this question. */
+            /** @description The voters who responded to the list but skipped this question. */
             skipped: components["schemas"]["Counted"];
         };
-        /** @description An owner's own words. */
+        /** @description A free-text comment by an owner. */
         ListRemark: {
             /**
              * Format: int32
-             * @description The paragraph of a draft, from 1. Missing for the whole text.
+             * @description The number of the draft's paragraph, from 1. Missing if the comment is about the whole text.
              */
             paragraph?: number;
             text: string;
         };
-        /** @description A scan of a signed sheet or of a mandate. */
+        /** @description A scan of a signed sheet or of a proxy's mandate. */
         ListScan: {
             /** Format: int64 */
             bytes: number;
@@ -9166,25 +9195,25 @@ export interface components {
         ListScans: {
             items: components["schemas"]["ListScan"][];
         };
-        /** @description What the staff need to enter the shares. */
+        /** @description The data for the form in which the staff enter cost shares. */
         ListSharePlan: {
-            /** @description All flats of the extent, by address. Empty unless the list is a signed vote that runs or has passed. */
+            /** @description All flats that the list covers, ordered by address. Empty unless the list is a signed vote that is running or has passed. */
             flats: components["schemas"]["ListFlat"][];
             published?: components["schemas"]["PublicListShares"];
         };
-        /** @description The voters whose lines count, in the order of the roll. */
+        /** @description The voters with a valid response, in the order of the roll. */
         ListTable: {
             /** @description SHA-256 of `table.csv`. */
             digest: string;
             rows: components["schemas"]["ListTableRow"][];
         };
-        /** @description A voter whose line counts. */
+        /** @description A voter with a valid response. */
         ListTableRow: {
-            /** @description For each question the position of the chosen option, or `null`. */
+            /** @description For each question, the index of the chosen option, or `null` for no answer. */
             answers: (number | null)[];
             /**
              * Format: int64
-             * @description In 0.01 m².
+             * @description The area in 0.01 m².
              */
             area: number;
             /**
@@ -9203,7 +9232,7 @@ export interface components {
             entitled: components["schemas"]["Counted"];
             /**
              * Format: int64
-             * @description How many who answered are no longer on the roll. Their answers do not count.
+             * @description The number of respondents who are no longer on the roll. Their responses do not count.
              */
             lapsed: number;
             /**
@@ -9212,10 +9241,10 @@ export interface components {
              */
             majority?: "ordinary" | "special";
             questions: components["schemas"]["ListQuestionTotals"][];
-            /** @description Those who did not answer, or withdrew. */
+            /** @description The voters who did not respond, or who withdrew their response. */
             silent: components["schemas"]["Counted"];
             /**
-             * @description Only a signed vote that is closed has one.
+             * @description The result. Present only for a signed vote that is closed.
              * @enum {string}
              */
             verdict?: "too_few_took_part" | "carried" | "rejected" | "no_decision";
@@ -9421,32 +9450,32 @@ export interface components {
             /** @description SHA-256 of `package.json`. */
             package: string;
         };
-        /** @description How the members of the newest committee have attended its meetings in the last twelve months. */
+        /** @description The attendance of the newest committee's members in the last twelve months. */
         MeetingAttendance: {
             /**
              * Format: int32
-             * @description Within how many days a meeting is held that members have demanded.
+             * @description A meeting that members have requested must be held within this many days.
              */
             demand_days: number;
-            /** @description Where the limit of absences comes from. */
+            /** @description The legal source of the limit on absences. */
             law: components["schemas"]["Citation"];
             members: components["schemas"]["MemberAbsence"][];
             /**
              * Format: int32
-             * @description How many days before a meeting its agenda is posted.
+             * @description The agenda must be posted this many days before a meeting.
              */
             notice_days: number;
-            /** @description Missing if the estate has no committee. */
+            /** @description Whether the committee's term has ended. Missing if the estate has no committee. */
             term_has_ended?: boolean;
         };
         MeetingCancellation: {
-            /** @description It is published. */
+            /** @description The reason for the cancellation. It is published. */
             reason: string;
         };
         MeetingDeadline: {
             /**
              * Format: date
-             * @description The last day.
+             * @description The last day of the deadline.
              */
             due: string;
             /** @enum {string} */
@@ -9456,55 +9485,56 @@ export interface components {
         MeetingMember: {
             id: string;
             name: string;
-            /** @description In Chinese. */
+            /** @description The title of the member's office, in Chinese. */
             office: string;
-            /** @description `false` until the minutes are entered. */
+            /** @description Whether the member attended. `false` until the minutes are entered. */
             present: boolean;
         };
-        /** @description Who came to a meeting, and who agreed to what. */
+        /** @description The attendance and the votes of a meeting. */
         MeetingMinutes: {
-            /** @description Who else came 列席. */
+            /** @description Other people who attended without a vote (列席). */
             guests?: string;
-            /** @description Ids of the members who came in person. */
+            /** @description The ids of the members who attended in person. */
             present: string[];
             resolutions: components["schemas"]["NewResolution"][];
         };
-        /** @description How many members have to come, and how many have to agree. */
+        /** @description The number of members who must attend (the quorum), and the number who must vote yes. */
         MeetingNumbers: {
             agreed: number;
-            /** @description How many would have to agree if empty seats counted. */
+            /** @description The number of yes votes that would be needed if vacant seats were counted as members. */
             agreed_of_seats: number;
             majority_law: components["schemas"]["Citation"];
             present: number;
             quorum_law: components["schemas"]["Citation"];
         };
-        /** @description When and where the committee meets, and about what. */
+        /** @description The date, time, place and agenda of a committee meeting. */
         MeetingPlan: {
             /** @description Each item is one line of at most 200 characters. */
             agenda: string[];
             /**
              * Format: date
-             * @description Within the committee's term.
+             * @description The date of the meeting. It must be within the committee's term.
              */
             day: string;
             /**
              * Format: date
-             * @description The day on which members demanded this meeting. It brings the duty `demanded_meeting`.
+             * @description The date on which members requested this meeting. Setting it creates the duty `demanded_meeting`.
              */
             demanded_on?: string | null;
             place: string;
             /**
-             * @description In the estate's time zone.
+             * @description The start time, in the estate's time zone.
              * @example 19:00
              */
             time: string;
         };
         MeetingResolution: {
-            /** @description Ids of members. */
+            /** @description The ids of the members who voted yes. */
             agreed: string[];
             text: string;
             /**
-             * @description `passed_with_seats_empty`: passed by the members who are left, but not if empty seats count.
+             * @description The result. `passed_with_seats_empty` means that the resolution has a majority of the current members, but not of all
+             *     seats.
              * @enum {string}
              */
             verdict: "passed" | "passed_with_seats_empty" | "not_passed" | "too_few_present";
@@ -9514,7 +9544,7 @@ export interface components {
             /** @enum {string} */
             media: "image/jpeg" | "application/pdf";
         };
-        /** @description A meeting of the owners' committee, as lists have it. */
+        /** @description The summary of a meeting of the owners' committee. */
         MeetingSummary: {
             agenda: string[];
             /** Format: date */
@@ -9527,7 +9557,7 @@ export interface components {
              */
             state: "draft" | "called" | "held" | "posted" | "cancelled";
             /**
-             * @description In the estate's time zone.
+             * @description The start time, in the estate's time zone.
              * @example 19:00
              */
             time: string;
@@ -9535,11 +9565,11 @@ export interface components {
         };
         MemberAbsence: {
             id: string;
-            /** @description Those held while the member had a seat. */
+            /** @description The number of meetings held while the member was in office. */
             meetings: number;
             missed: number;
             name: string;
-            /** @description Whether that is as many as the law names as a ground for a recall. */
+            /** @description Whether the member has missed so many meetings that the law allows a recall. */
             reaches_limit: boolean;
         };
         /** @description An SMS message and its delivery state. */
@@ -9598,40 +9628,43 @@ export interface components {
             /** @description The text in Chinese. */
             text: string;
         };
-        /** @description A named list (签名册). It has no names, and is the same for the staff and the public. */
+        /** @description A named list (签名册). This view contains no owners' names, and is the same for the staff and the public. */
         NamedList: {
             annexes: components["schemas"]["Annex"][];
             cancel_reason?: string;
             /**
              * Format: date-time
-             * @description The first instant at which an owner is too late. In a draft: if it were published now.
+             * @description The deadline for responses (exclusive). For a draft, this assumes that it is published now.
              */
             closes_at: string;
             /** @enum {string} */
             convener: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
             /**
              * Format: int32
-             * @description For how many whole days owners can answer.
+             * @description The number of full days during which owners can respond.
              */
             days: number;
             /** @description SHA-256 of `table.csv`. Present once the list is closed. */
             digest?: string;
             /**
              * Format: date-time
-             * @description When it was closed or cancelled.
+             * @description When the list was closed or cancelled.
              */
             ended_at?: string;
-            /** @description The voters of the extent when the list was published or, later, closed. */
+            /** @description The eligible voters at the time of publication. Updated when the list is closed. */
             entitled?: components["schemas"]["Counted"];
-            /** @description Empty for the whole estate. */
+            /** @description The buildings and stairs whose owners are asked. Empty for the whole estate. */
             extent: components["schemas"]["ExtentPart"][];
             id: string;
             /**
              * Format: date-time
-             * @description In a draft: when it would open if it were published now.
+             * @description When the list opens. For a draft, this assumes that it is published now.
              */
             opens_at: string;
-            /** @description The paragraphs of a draft that takes comments, which number them from 1. Empty for other lists. */
+            /**
+             * @description The paragraphs of the text, if the list collects comments on a draft. Comments refer to them by number, from 1. Empty for
+             *     other lists.
+             */
             paragraphs: string[];
             /** Format: date-time */
             published_at?: string;
@@ -9639,18 +9672,21 @@ export interface components {
             purpose: "opinion" | "comments" | "petition" | "signed_vote";
             questions: components["schemas"]["ListQuestion"][];
             /**
-             * @description A list is `open` until somebody closes it, also after `closes_at`.
+             * @description A list stays `open` until the staff close it, even after `closes_at`.
              * @enum {string}
              */
             state: "draft" | "published" | "open" | "closed" | "cancelled";
             /**
-             * @description What a signed vote decides.
+             * @description The legal category of a signed vote's proposal.
              * @enum {string}
              */
             subject?: "rules_of_procedure" | "management_rules" | "committee" | "property_company" | "use_of_fund" | "raising_of_fund" | "rebuilding" | "common_parts" | "other_major";
             /** @description Whether an owner can answer now. */
             takes_lines: boolean;
-            /** @description Whether a line that the staff enter is told to the owner by SMS. That depends on the operator's provider and templates. */
+            /**
+             * @description Whether owners get an SMS when the staff enter a response for them. This depends on the operator's SMS provider and
+             *     templates.
+             */
             tells_owner: boolean;
             text: string;
             title: string;
@@ -9702,10 +9738,10 @@ export interface components {
             /** @description Hints in base64 that speed up the check. They are not signed or stored and never decide whether a ballot is valid. */
             hints?: string | null;
         };
-        /** @description An entry, as written. */
+        /** @description A new entry for the notice board. */
         NewBoardEntry: {
             accounts?: components["schemas"]["BoardAccounts"] | null;
-            /** @description Files that were uploaded as annexes. Accounts need one. */
+            /** @description Files that were uploaded as annexes. The kind `accounts` needs at least one. */
             annexes?: components["schemas"]["Annex"][];
             /** @description The id of an entry of the same kind that this one replaces. */
             corrects?: string | null;
@@ -9714,7 +9750,10 @@ export interface components {
             kind: "notice" | "rules" | "decision" | "service_contract" | "contract" | "fund" | "committee" | "expenses" | "accounts";
             period?: components["schemas"]["BoardPeriod"] | null;
             signer?: ("preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office") | null;
-            /** @description A paragraph on each line. Greeting, signature and date are added. May be empty if there are annexes or figures. */
+            /**
+             * @description The text, with one paragraph per line. The service adds greeting, signature and date. May be empty if the entry has
+             *     `annexes`, `accounts` or `final_sum`.
+             */
             text?: string;
             /** @example 停水通知 */
             title: string;
@@ -9868,19 +9907,19 @@ export interface components {
             /** @description A description of the lawsuit or complaint. Only staff can see it. */
             reason: string;
         };
-        /** @description What a work finally cost. */
+        /** @description The final cost of a project that the owners approved. */
         NewFinalSum: {
             /**
              * Format: int64
-             * @description In fen, at most the amount that was carried.
+             * @description The final cost in fen (0.01 yuan). It cannot exceed the approved amount.
              */
             amount: number;
             /**
              * Format: int32
-             * @description The position of the question, from 0.
+             * @description The index of the item on the poll's agenda, from 0.
              */
             item: number;
-            /** @description The poll that carried it. Its result must be final. */
+            /** @description The id of the poll that approved the project. Its result must be final. */
             poll: string;
         };
         /** @description An invitation to a role. */
@@ -9917,7 +9956,7 @@ export interface components {
             /** @description The voters who get a paper ballot. */
             voters?: components["schemas"]["WantedPaper"][];
         };
-        /** @description Something in the same community that an issue led to. */
+        /** @description A meeting, named list or poll of the same community that resulted from an issue. */
         NewIssueLink: {
             id: string;
             /**
@@ -9926,11 +9965,11 @@ export interface components {
              */
             kind: string;
         };
-        /** @description A report of progress, or the answer. It is published at once. */
+        /** @description A progress report or the final answer. It is published at once. */
         NewIssueReply: {
-            /** @description Whether the issue is closed by this reply; for an objection to a list, whether it is resolved. */
+            /** @description Whether this reply closes the issue. For an objection to a list, closed means resolved. */
             closes?: boolean;
-            /** @description Whose words these are. By default the responsible party's. The property company speaks only for itself. */
+            /** @description The party that gives the reply. The default is the responsible party. The property company can reply only in its own name. */
             party?: string | null;
             text: string;
         };
@@ -9991,56 +10030,57 @@ export interface components {
             /** @enum {string} */
             type: "choice";
         };
-        /** @description The answer to a comment, as entered. */
+        /** @description The staff's answer to a comment. */
         NewListCommentAnswer: {
-            /** @description 采纳. */
+            /** @description Whether the comment was adopted (采纳). */
             adopted: boolean;
-            /** @description Needed unless the comment is adopted. */
+            /** @description The reason for the decision. Required unless the comment is adopted. */
             reason?: string;
-            /** @description Published in the place of the owner's words. Use it if they say who wrote them, or name somebody. */
+            /** @description A summary that is published instead of the original text. Use it if the text reveals its author or names a person. */
             summary?: string;
         };
-        /** @description A line that the staff enter for an owner. */
+        /** @description A response (line) that the staff enter on behalf of an owner. */
         NewListLine: {
-            /** @description Needed for `mandate`: the name of who signed for the owner. */
+            /** @description Required for `mandate`: the name of the proxy who signed for the owner. */
             agent?: string | null;
-            /** @description For each question the position of the chosen option, from 0, or `null`. */
+            /** @description For each question, the index of the chosen option (from 0), or `null` for no answer. */
             answers?: (number | null)[];
             /**
              * Format: date-time
-             * @description When the owner signed. It decides which of a voter's lines is the last. The default, and the latest time, is now.
+             * @description When the owner signed. Of a voter's lines, the one signed last counts. The default is now; a future time is treated as
+             *     now.
              */
             at?: string | null;
             comment?: components["schemas"]["ListRemark"] | null;
             /**
-             * @description The voter's last line was mistyped, and no longer counts whatever its time. It has no effect on a line by `phone` or at the
-             *     `door`, nor on comments on a draft.
+             * @description Set to true if the voter's latest line was entered wrongly. That line then stops counting, even if it was signed later
+             *     than this one. Only `paper` and `mandate` lines can be corrected, and comments on a draft cannot.
              */
             corrects?: boolean;
             /** @description A random id that the client generates. */
             id: string;
-            /** @description Needed for `paper` and `mandate`: the id of the scan. */
+            /** @description Required for `paper` and `mandate`: the id of the scan. */
             scan?: string | null;
             /**
-             * @description Needed at the `door`: the signature from the touch screen, as an SVG path in a 600 × 300 box.
+             * @description Required for `door`: the signature from the touch screen, as an SVG path in a 600 × 300 box.
              * @example M20 150L580 160
              */
             signature?: string | null;
             /** @description The voter's key, from the list of households. */
             voter: string;
             /**
-             * @description Anything but `phone`.
+             * @description How the response was collected. `phone` is not allowed here.
              * @enum {string}
              */
             way: "phone" | "door" | "paper" | "mandate";
-            /** @description The owner takes back what they said. */
+            /** @description Set to true if the owner withdraws their earlier response. */
             withdraw?: boolean;
         };
-        /** @description An amount, and the flats that pay it. */
+        /** @description A total cost, and the flats that share it. */
         NewListShares: {
             /**
              * Format: int64
-             * @description In fen.
+             * @description The total cost in fen (0.01 yuan).
              */
             amount: number;
             payers: components["schemas"]["ListPayer"][];
@@ -10099,26 +10139,29 @@ export interface components {
             /** @description The witnesses' names. They appear in the public record. */
             witnesses: string[];
         };
-        /** @description A list, as entered. */
+        /** @description The content of a new or changed named list. */
         NewNamedList: {
             annexes?: components["schemas"]["Annex"][];
             convener?: ("preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office") | null;
             /**
              * Format: int32
-             * @description For how many whole days owners can answer. The default is 7.
+             * @description The number of full days during which owners can respond. The default is 7.
              */
             days?: number | null;
             /** @description The buildings and stairs whose owners are asked. Empty for the whole estate. */
             extent?: components["schemas"]["ExtentPart"][];
             /**
-             * @description The staff cannot open a `petition`.
+             * @description The kind of list. `petition` is not allowed, because only owners can open one.
              * @enum {string}
              */
             purpose: "opinion" | "comments" | "petition" | "signed_vote";
-            /** @description The questions of a survey of opinions. A signed vote gets one by itself, with the options 同意, 反对 and 弃权. */
+            /**
+             * @description The questions of an opinion survey. A signed vote automatically gets one question, with the options 同意 (for), 反对
+             *     (against) and 弃权 (abstain).
+             */
             questions?: components["schemas"]["ListQuestion"][];
             subject?: ("rules_of_procedure" | "management_rules" | "committee" | "property_company" | "use_of_fund" | "raising_of_fund" | "rebuilding" | "common_parts" | "other_major") | null;
-            /** @description The draft to comment on, or the matter of a signed vote. Only a survey of opinions may have none. */
+            /** @description The draft to comment on, or the proposal of a signed vote. May be empty only for an opinion survey. */
             text?: string;
             /** @example 3栋1单元加装电梯 */
             title: string;
@@ -10205,14 +10248,14 @@ export interface components {
              */
             extend_until?: string;
         };
-        /** @description An owner's answer. */
+        /** @description An owner's response to a list. */
         NewOwnLine: {
-            /** @description For each question the position of the chosen option, from 0, or `null`. */
+            /** @description For each question, the index of the chosen option (from 0), or `null` for no answer. */
             answers?: (number | null)[];
             comment?: components["schemas"]["ListRemark"] | null;
-            /** @description A random id that the client generates. Sending it again has no effect. */
+            /** @description A random id that the client generates. Sending the same id again has no effect. */
             id: string;
-            /** @description Takes back the earlier answer. Comments on a draft cannot be withdrawn. */
+            /** @description Set to true to withdraw the earlier response. Comments on a draft cannot be withdrawn. */
             withdraw?: boolean;
         };
         /** @description The reason for restarting a count. */
@@ -10235,19 +10278,20 @@ export interface components {
             /** Format: password */
             password: string;
         };
-        /** @description A new petition, and who opens it. */
+        /** @description A new petition and its initiator. */
         NewPetition: {
             challenge: string;
             /** @description The six-digit code from the SMS. */
             code: string;
             entitled?: components["schemas"]["StatedOwners"] | null;
             /**
-             * @description `meeting` 临时会议, `recall` 罢免 or `first_meeting` 首次业主大会.
+             * @description `meeting` asks for an extraordinary assembly (临时会议), `recall` for a recall (罢免), and `first_meeting` for the first
+             *     assembly (首次业主大会).
              * @example meeting
              */
             kind: string;
             owner: components["schemas"]["Petitioner"];
-            /** @description What the assembly is to decide, and why. Only a first assembly needs none. */
+            /** @description The proposal for the assembly, with its reasons. May be empty only for `first_meeting`. */
             text?: string;
         };
         /** @description The rule that says which deliveries need a photo. */
@@ -10257,13 +10301,13 @@ export interface components {
         NewRecall: {
             /** @description The member's defence, and other documents. */
             annexes?: components["schemas"]["Annex"][];
-            /** @description The text of the matter. It can be written in the draft. */
+            /** @description The grounds for the recall. They can also be added later, in the poll's draft. */
             grounds?: string;
-            /** @description The id of a sitting member. */
+            /** @description The id of a current member. */
             member: string;
         };
         NewResolution: {
-            /** @description Ids of members who came. */
+            /** @description The ids of the members who voted yes. They must have attended. */
             agreed: string[];
             text: string;
         };
@@ -10319,13 +10363,13 @@ export interface components {
             building: string;
             stair: string;
         };
-        /** @description A committee that was elected elsewhere. */
+        /** @description A committee that was elected outside this service. */
         NewTerm: {
-            /** @description By rank. */
+            /** @description The alternate members, in the order in which they fill vacancies. */
             alternates?: components["schemas"]["NewTermMember"][];
             /**
              * Format: date
-             * @description The last day.
+             * @description The last day of the term.
              * @example 2030-05-31
              */
             ends_on: string;
@@ -10341,11 +10385,11 @@ export interface components {
         NewTermEvent: {
             /**
              * Format: date
-             * @description By default today.
+             * @description The date on which the change took effect. The default is today.
              */
             day?: string | null;
             /**
-             * @description `recalled` and `elected` are for decisions that the assembly took elsewhere.
+             * @description The kind of change. Use `recalled` and `elected` only for decisions that the assembly took outside this service.
              * @enum {string}
              */
             kind: "resigned" | "sold_flat" | "incapacity" | "recalled" | "stepped_in" | "elected";
@@ -10353,7 +10397,7 @@ export interface components {
             member: string;
         };
         NewTermInvitation: {
-            /** @description The id of a sitting member. Without it, the supervisor invites a caretaker. */
+            /** @description The id of a current member. A supervisor omits it to invite a caretaker (a temporary chair). */
             member?: string | null;
         };
         NewTermMember: {
@@ -10364,7 +10408,7 @@ export interface components {
         NewTermPoll: {
             /** @enum {string} */
             purpose: "recall" | "by_election" | "renewal";
-            /** @description For a recall: one entry for each member. */
+            /** @description For a recall: one item for each member to be recalled. */
             recalls?: components["schemas"]["NewRecall"][];
         };
         /** @description The trustees to appoint for a poll. */
@@ -10738,24 +10782,27 @@ export interface components {
             id: string;
             state: components["schemas"]["Reported"];
         };
-        /** @description Something that has to be done by a day. */
+        /** @description A legal duty with a deadline. */
         OpenDuty: {
-            /** @description What people know it by: a title, a name or a period, in Chinese. */
+            /** @description A display name for the subject, in Chinese: a title, a name or a period. */
             about?: string;
             /**
              * Format: date
-             * @description The last day.
+             * @description The deadline (inclusive).
              */
             due: string;
             /**
-             * @description More kinds may be added later.
+             * @description The kind of duty. More kinds may be added later.
              * @enum {string}
              */
             duty: "post_result" | "file_result" | "report_decision" | "first_meeting" | "hand_over" | "return_papers" | "fill_seat" | "file_change" | "elect_anew" | "begin_renewal" | "post_agenda" | "tell_residents" | "post_resolutions" | "regular_meeting" | "demanded_meeting" | "vote_on_contract" | "form_group" | "answer_petition" | "post_accounts" | "answer_issue";
             law: components["schemas"]["Citation"];
-            /** @description The id of its poll, term, event, meeting or petition, or the last day of its period. */
+            /** @description The id of the related poll, term, event, meeting or petition. For a periodic duty, the last day of the period. */
             subject: string;
-            /** @description Whether somebody can tick it as done. The others go when they are done in this program. */
+            /**
+             * @description Whether staff can mark the duty as done by hand. Other duties disappear automatically when the action is done in this
+             *     service.
+             */
             takes_tick: boolean;
         };
         /** @description A petition that was just opened. */
@@ -10845,69 +10892,75 @@ export interface components {
             /** @description The chair's reason. */
             reason: string;
         };
-        /** @description A day on which something happens, or by which it has to be done. */
+        /** @description A deadline, or the date of a scheduled event. */
         OverviewDate: {
             /** Format: date */
             day: string;
             /**
-             * @description A `duty` of `GET /api/v1/work`, or `voting_begins`, `voting_ends` or `publication_ends`. A publication ends later if its
-             *     notice was posted later.
+             * @description One of the `duty` values of `GET /api/v1/work`, or `voting_begins`, `voting_ends` or `publication_ends`.
+             *     `publication_ends` is the earliest possible date: the period ends later if its notice was posted late.
              */
             kind: string;
-            /** @description The id of the poll that it belongs to, which need not be the row's `poll`. */
+            /** @description The id of the related poll. It can differ from the row's `poll`. */
             poll?: string;
             words: components["schemas"]["Words"];
         };
-        /** @description Sums over an office's estates. */
+        /** @description Totals for all estates of an office. */
         OverviewFigures: {
-            /** @description This and the following are the numbers of estates that the overview has for the `state` of that name. */
+            /**
+             * @description The number of estates that the overview lists for `state=attention`. The fields `overdue`, `waiting` and `voting` count
+             *     the other states in the same way.
+             */
             attention: number;
             overdue: number;
             /** Format: int64 */
             owners: number;
-            /** @description Polls that are neither filed nor cancelled. */
+            /** @description The number of polls that are neither filed nor cancelled. */
             polls: number;
             voting: number;
             waiting: number;
         };
         /** @description A poll in the overview. */
         OverviewPoll: {
-            /** @description Who may vote. Missing before the voting. */
+            /** @description The number and floor area of the owners who may vote. Missing until voting starts. */
             entitled?: components["schemas"]["Counted"];
             id: string;
             /** @enum {string} */
             state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
             title: string;
-            /** @description Who has voted. Missing before the voting. */
+            /** @description The number and floor area of the owners who have voted. Missing until voting starts. */
             took_part?: components["schemas"]["Counted"];
         };
-        /** @description An office's estates in numbers. */
+        /** @description Statistics of an office's estates. */
         OverviewSummary: {
             /** Format: int64 */
             estates: number;
             /** @description Missing for more than 200 estates, unless `complete=true` was sent. */
             figures?: components["schemas"]["OverviewFigures"];
         };
-        /** @description The last line of a voter. */
+        /** @description A voter's latest response. */
         OwnLine: {
             answers: (number | null)[];
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the owner signed.
+             */
             at: string;
             comment?: components["schemas"]["ListRemark"];
             /** @enum {string} */
             way: "phone" | "door" | "paper" | "mandate";
             withdrawn: boolean;
         };
-        /** @description What a list has about the owner. */
+        /** @description The owner's flats, latest response and comments in a list. */
         OwnList: {
             /**
              * Format: int64
-             * @description In 0.01 m².
+             * @description The area in 0.01 m².
              */
             area: number;
             /** @description The owner's comments on a draft. */
             comments: components["schemas"]["ListComment"][];
-            /** @description The last line, also if a co-owner or the staff entered it. */
+            /** @description The latest response, even if a co-owner or the staff entered it. */
             line?: components["schemas"]["OwnLine"];
             /** @description The flats for which the owner answers. */
             units: components["schemas"]["Address"][];
@@ -10949,24 +11002,27 @@ export interface components {
             offer?: number;
             units: components["schemas"]["OwnUnitShare"][];
         };
-        /** @description What a petition has about one owner. */
+        /** @description The status of one owner's signature on a petition. */
         OwnSignature: {
-            /** @description The last signature or withdrawal. */
+            /** @description The owner's latest signature or withdrawal. */
             line?: components["schemas"]["OwnSignatureLine"];
             signed: boolean;
         };
-        /** @description An owner's last line in a petition. */
+        /** @description An owner's latest signature or withdrawal. */
         OwnSignatureLine: {
             /**
              * Format: int64
-             * @description In 0.01 m².
+             * @description The area in 0.01 m².
              */
             area: number;
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the owner signed or withdrew.
+             */
             at: string;
             units: components["schemas"]["Address"][];
             /**
-             * @description Anything but `phone` was entered by the initiator.
+             * @description How it was collected. `phone` means that the owner sent it; otherwise the initiator entered it.
              * @enum {string}
              */
             way: "phone" | "door" | "paper" | "mandate";
@@ -11350,68 +11406,78 @@ export interface components {
             who: components["schemas"]["Words"];
             why: components["schemas"]["Words"];
         };
-        /** @description A petition (联名), without names. */
+        /** @description A petition (联名), without the signers' names. */
         Petition: {
-            /** @description Whether the area in `signed` is rounded down to a whole per cent. Only the initiator and supervisors get it exact. */
+            /**
+             * @description Whether the area in `signed` is rounded down to a whole percent of the total. Only the initiator and supervisors get the
+             *     exact area.
+             */
             area_is_rounded: boolean;
             /**
              * Format: date-time
-             * @description When it lapses, unless it is handed in before.
+             * @description When the petition expires, unless it is handed in earlier.
              */
             closes_at: string;
             /** @description SHA-256 of the table that was handed in. */
             digest?: string;
             due?: components["schemas"]["DueDay"];
-            /** @description All owners when the petition began. */
+            /** @description The number and area of all owners when the petition began. */
             entitled: components["schemas"]["Counted"];
             /** Format: date-time */
             handed_in_at?: string;
-            /** @description False if the estate had no roll when the petition began. Then all figures are as people stated them (未核对). */
+            /** @description False if the estate had no roll when the petition began. All figures are then self-declared and unverified (未核对). */
             has_roll: boolean;
             id: string;
             /** @enum {string} */
             kind: "meeting" | "recall" | "first_meeting";
             /** Format: date-time */
             opened_at: string;
-            /** @description Whether enough have signed. Present with `signed`. */
+            /** @description Whether the threshold is reached. Present only together with `signed`. */
             reached?: boolean;
-            /** @description Until the petition is handed in, only for the initiator and supervisors: a running total of area would show who signed. */
+            /**
+             * @description The number and area of the signers. Until the petition is handed in, only the initiator and supervisors get it, because
+             *     changes in the total area would reveal who signed.
+             */
             signed?: components["schemas"]["Counted"];
             /**
              * Format: int64
-             * @description How many have signed. Without a roll it is as private as `signed`, because signing for a flat would show whether it had signed.
+             * @description The number of signers. For a petition without a roll, it is present only together with `signed`. Otherwise anybody could
+             *     sign for a flat and see from the count whether that flat had already signed.
              */
             signers?: number;
             /** @enum {string} */
             state: "open" | "handed_in" | "abandoned" | "lapsed";
-            /** @description Whether an owner with a phone hears by SMS of a signature that the initiator enters. */
+            /** @description Whether owners get an SMS when the initiator enters a signature for them. */
             tells_owner: boolean;
-            /** @description The initiator's words. */
+            /** @description The text that the initiator wrote. */
             text: string;
             threshold: components["schemas"]["PetitionThreshold"];
         };
         /** @description The reply to a request for a code. It does not reveal whether a code was sent. */
         PetitionChallenge: {
-            /** @description Send it back together with the code. */
+            /** @description Send this value back together with the SMS code. */
             challenge: string;
         };
-        /** @description A petition that began without a roll, counted by the newest one. */
+        /** @description A recount against the newest roll, for a petition that began without a roll. */
         PetitionCheck: {
             entitled: components["schemas"]["Counted"];
             reached: boolean;
             signed: components["schemas"]["Counted"];
         };
-        /** @description A petition with its names. */
+        /** @description A petition with the signers' names. */
         PetitionDetails: {
-            /** @description The initiator gets it only after handing in: before, they could use it to find out who is on the roll. */
+            /**
+             * @description The recount against the newest roll. The initiator gets it only after handing in the petition, because it could otherwise
+             *     be used to find out who is on the roll.
+             */
             check?: components["schemas"]["PetitionCheck"];
-            /** @description The table that was handed in. Its SHA-256 in UTF-8 is the petition's `digest`. */
+            /** @description The table that was handed in, as CSV. The petition's `digest` is the SHA-256 of its UTF-8 bytes. */
             csv?: string;
-            /** @description Whether the estate has a supervisor, who would see the petition at the desk. */
+            /** @description Whether the estate has a supervisor, who can see the petition in the staff pages. */
             has_supervisor: boolean;
             petition: components["schemas"]["Petition"];
             readers: components["schemas"]["PetitionReader"][];
-            /** @description In the order of arrival. */
+            /** @description The valid signatures, in order of arrival. */
             signatures: components["schemas"]["PetitionSignature"][];
         };
         /** @description The pass of a signer or of an initiator. */
@@ -11421,70 +11487,73 @@ export interface components {
             /** @description Send this value in the header `Yepiao-Secret`. */
             secret: string;
         };
-        /** @description A supervisor who has read the names. */
+        /** @description A supervisor who has read the signers' names. */
         PetitionReader: {
             /**
              * Format: date-time
-             * @description The last time.
+             * @description When the supervisor last read the names.
              */
             at: string;
             name: string;
         };
-        /** @description A signature that counts. */
+        /** @description A valid signature. */
         PetitionSignature: {
             /**
              * Format: int64
-             * @description In 0.01 m².
+             * @description The area in 0.01 m².
              */
             area: number;
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the owner signed.
+             */
             at: string;
             id: string;
-            /** @description Whether the initiator may take it out. */
+            /** @description Whether the initiator may remove this signature. */
             may_strike: boolean;
             /** @description The names of all right holders. */
             name: string;
-            /** @description Whether the newest roll has this name in this flat. Only for supervisors, and only with `check`. */
+            /** @description Whether the newest roll lists this name for this flat. Only supervisors get it, and only when `check` is present. */
             on_roll?: boolean;
             units: components["schemas"]["Address"][];
             /** @enum {string} */
             way: "phone" | "door" | "paper" | "mandate";
         };
-        /** @description What a kind of petition needs in this estate now. */
+        /** @description The current threshold for one kind of petition in this estate. */
         PetitionTerms: {
             /** @enum {string} */
             kind: "meeting" | "recall" | "first_meeting";
             threshold: components["schemas"]["PetitionThreshold"];
         };
-        /** @description How many have to sign. */
+        /** @description The support that a petition needs. */
         PetitionThreshold: {
             /**
              * Format: int64
-             * @description The least area in 0.01 m², if area counts.
+             * @description The minimum area in 0.01 m². Missing if area does not count.
              */
             area?: number;
             citation: components["schemas"]["Citation"];
             /**
-             * @description Whether people alone count, people and area, or either of them.
+             * @description The measure that must reach the threshold: people only, both people and area, or either one.
              * @enum {string}
              */
             of: "people" | "both" | "either";
             /**
              * Format: int64
-             * @description The least number of people. Absent as long as the number of all owners is unknown.
+             * @description The minimum number of signers. Missing while the total number of owners is unknown.
              */
             people?: number;
             /**
              * Format: int32
-             * @description Absent if the law names a number of owners.
+             * @description The required percentage. Missing if the law requires a fixed number of owners instead.
              */
             percent?: number;
         };
-        /** @description Who somebody says they are. */
+        /** @description The identity that a person claims. It is not verified yet. */
         Petitioner: {
             /**
              * Format: int64
-             * @description Where there is no roll: the area that the person owns, in 0.01 m².
+             * @description Only if the estate has no roll: the area that the person owns, in 0.01 m².
              */
             area?: number | null;
             /**
@@ -11492,11 +11561,11 @@ export interface components {
              * @example 王小明
              */
             name: string;
-            /** @description Where there is no roll: the mobile number to which the code goes. Otherwise it is ignored. */
+            /** @description Only if the estate has no roll: the mobile number that receives the code. Otherwise it is ignored. */
             phone?: string | null;
             unit: components["schemas"]["Unit"];
         };
-        /** @description An owner with the code that they received. */
+        /** @description An owner's claimed identity, with the SMS code that they received. */
         PetitionerProof: {
             challenge: string;
             /** @description The six-digit code from the SMS. */
@@ -11886,17 +11955,17 @@ export interface components {
         PublicChange: {
             /** Format: date */
             day: string;
-            /** @description False if the member took a seat. */
+            /** @description True if the member left the committee, false if the member joined it. */
             left: boolean;
             name: string;
-            /** @description The id of the notice. */
+            /** @description The id of the board entry that announced the change. */
             notice: string;
         };
         PublicCommittee: {
-            /** @description Missing if the estate has no committee that the service knows of. */
+            /** @description Missing if no committee is recorded for the estate. */
             term?: components["schemas"]["PublicTerm"];
         };
-        /** @description What the first screen of an estate's page says. */
+        /** @description The overview at the top of an estate's public page. */
         PublicEstate: {
             address: string;
             /** @description The number of buildings on the newest roll. Missing without a roll. */
@@ -11909,71 +11978,77 @@ export interface components {
              * @description The number of owners on the newest roll. Missing without a roll.
              */
             owners?: number;
-            /** @description Its public polls, newest first. */
+            /** @description The estate's public polls, newest first. */
             polls: components["schemas"]["EstatePoll"][];
         };
-        /** @description An issue as everybody sees it. */
+        /** @description The public view of an issue. */
         PublicIssue: {
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the issue was raised.
+             */
             at: string;
             /**
              * Format: date
-             * @description The last day for the answer.
+             * @description The deadline for the answer.
              */
             due: string;
-            /** @description What the issue led to. */
+            /** @description The meetings, named lists and polls that resulted from the issue. */
             links: components["schemas"]["IssueLink"][];
-            /** @description The id of the named list that this objects to. */
+            /** @description The id of the named list, if the issue is an objection to one. */
             list?: string;
             /** Format: int64 */
             number: number;
             overdue: boolean;
             /**
-             * @description Who is responsible. Missing while the issue is `new`.
+             * @description The responsible party. Missing while the issue is `new`.
              * @enum {string}
              */
             party?: "party_branch" | "residents_committee" | "owners_committee" | "property_company";
-            /** @description Progress and answer, oldest first. */
+            /** @description Progress reports and answers, oldest first. */
             replies: components["schemas"]["IssueReply"][];
             /**
-             * @description `new` until the staff take it up. An objection to a list is unresolved until it is `closed`.
+             * @description `new` until the staff accept the issue. An objection to a list is unresolved until it is `closed`.
              * @enum {string}
              */
             state: "new" | "open" | "closed";
-            /** @description Written by the staff. Missing while the issue is `new`. */
+            /** @description A summary written by the staff. Missing while the issue is `new`. */
             summary?: string;
         };
-        /** @description A page of issues, with their total numbers. */
+        /** @description A page of issues, with the counts for all pages. */
         PublicIssues: {
             /** @description The items, in a fixed order. */
             items: {
-                /** Format: date-time */
+                /**
+                 * Format: date-time
+                 * @description When the issue was raised.
+                 */
                 at: string;
                 /**
                  * Format: date
-                 * @description The last day for the answer.
+                 * @description The deadline for the answer.
                  */
                 due: string;
-                /** @description What the issue led to. */
+                /** @description The meetings, named lists and polls that resulted from the issue. */
                 links: components["schemas"]["IssueLink"][];
-                /** @description The id of the named list that this objects to. */
+                /** @description The id of the named list, if the issue is an objection to one. */
                 list?: string;
                 /** Format: int64 */
                 number: number;
                 overdue: boolean;
                 /**
-                 * @description Who is responsible. Missing while the issue is `new`.
+                 * @description The responsible party. Missing while the issue is `new`.
                  * @enum {string}
                  */
                 party?: "party_branch" | "residents_committee" | "owners_committee" | "property_company";
-                /** @description Progress and answer, oldest first. */
+                /** @description Progress reports and answers, oldest first. */
                 replies: components["schemas"]["IssueReply"][];
                 /**
-                 * @description `new` until the staff take it up. An objection to a list is unresolved until it is `closed`.
+                 * @description `new` until the staff accept the issue. An objection to a list is unresolved until it is `closed`.
                  * @enum {string}
                  */
                 state: "new" | "open" | "closed";
-                /** @description Written by the staff. Missing while the issue is `new`. */
+                /** @description A summary written by the staff. Missing while the issue is `new`. */
                 summary?: string;
             }[];
             /** @description `cursor` for the next page; missing on the last page. */
@@ -11981,16 +12056,16 @@ export interface components {
         } & {
             count: components["schemas"]["IssueFigures"];
         };
-        /** @description The shares as they are published. They name no flat, because a list of those who pay would show who agreed. */
+        /** @description The published cost shares. They are given per floor, because a list of paying flats would reveal who voted in favour. */
         PublicListShares: {
             /** @description Whether the shares were saved after the vote had passed. Otherwise they are an estimate. */
             agreed: boolean;
             /**
              * Format: int64
-             * @description In fen.
+             * @description The total cost in fen (0.01 yuan).
              */
             amount: number;
-            /** @description The floors on which somebody pays, from the lowest. */
+            /** @description The floors with at least one paying flat, lowest first. */
             floors: components["schemas"]["ListFloorShare"][];
             /** Format: date-time */
             saved_at: string;
@@ -12000,7 +12075,7 @@ export interface components {
             name: string;
             /** @enum {string} */
             office: "director" | "deputy" | "member";
-            /** @description The address of the photo that was published for the election. */
+            /** @description The URL of the photo that was published for the election. */
             photo?: string;
         };
         /** @description The public view of a frozen notice. */
@@ -12022,16 +12097,19 @@ export interface components {
             poll: string;
             window?: components["schemas"]["Days"];
         };
-        /** @description The petitions of an estate, as everybody sees them. */
+        /** @description The public view of an estate's petitions. */
         PublicPetitions: {
-            /** @description Whether the estate has a roll. If not, an initiator states the totals, and signers their phones and areas. */
+            /**
+             * @description Whether the estate has a roll. If not, the initiator declares the estate's totals, and each signer declares a phone number
+             *     and an area.
+             */
             has_roll: boolean;
-            /** @description Those that were handed in and rest on a roll, newest first. */
+            /** @description The petitions that were handed in, newest first. Petitions without a roll are not listed. */
             items: components["schemas"]["Petition"][];
             kinds: components["schemas"]["PetitionTerms"][];
             /**
              * Format: int32
-             * @description For how many days a petition can be signed and handed in.
+             * @description The number of days during which a petition can be signed and handed in.
              */
             open_days: number;
         };
@@ -12073,21 +12151,21 @@ export interface components {
             roll_corrected?: boolean;
         };
         PublicTerm: {
-            /** @description By rank. */
+            /** @description The alternate members, in the order in which they fill vacancies. */
             alternates: components["schemas"]["PublicMember"][];
-            /** @description The ids of the notices of changes on the estate's board, with their days, newest first. */
+            /** @description The membership changes that were posted on the estate's board, newest first. */
             changes: components["schemas"]["PublicChange"][];
             /**
              * Format: date
-             * @description The last day.
+             * @description The last day of the term.
              */
             ends_on: string;
             has_ended: boolean;
-            /** @description Whether so few members are left that a new committee has to be elected. */
+            /** @description Whether so few members remain that a new committee must be elected. */
             has_too_few: boolean;
-            /** @description The director first, then the deputies. */
+            /** @description The current members. The director comes first, then the deputy directors. */
             members: components["schemas"]["PublicMember"][];
-            /** @description The id of the election. Missing if the committee was elected elsewhere. */
+            /** @description The id of the poll that elected the committee. Missing if it was elected outside this service. */
             poll?: string;
             /** Format: int32 */
             seats: number;
@@ -12107,11 +12185,11 @@ export interface components {
              */
             purpose: string;
         };
-        /** @description A new issue. */
+        /** @description The number and secret of an issue that was just raised. */
         RaisedIssue: {
             /**
              * Format: int64
-             * @description Progress and answer are published under this number.
+             * @description The issue's number. Replies are published under it.
              */
             number: number;
             /** @description Send it in the `Yepiao-Secret` header to add photos. It cannot be shown again. */
@@ -12864,20 +12942,20 @@ export interface components {
         SlipsShown: {
             slips: components["schemas"]["SlipShown"][];
         };
-        /** @description What people have to know about the service's SMS. */
+        /** @description How the service sends SMS. */
         SmsInfo: {
             /** @description Whether the provider sends only one-time codes: no slips, reminders, confirmations of a ballot or decisions. */
             codes_only: boolean;
-            /** @description The sender's name, which stands in 【】 at the start of each message. */
+            /** @description The sender's name, shown in 【】 at the start of each message. */
             signature: string;
-            /** @description Whether the message with a slip's serial has the address at which to enter it. */
+            /** @description Whether the message with a slip's serial number includes a link to the page for entering it. */
             slip_has_link: boolean;
         };
-        /** @description The petitions that the caller may know of. */
+        /** @description The petitions that the caller may see. */
         StaffPetitions: {
             /** @description Newest first. */
             items: components["schemas"]["Petition"][];
-            /** @description Whether the caller is a supervisor who is not on the committee. */
+            /** @description Whether the caller may read the signers' names. Only supervisors who are not on the committee may. */
             may_read_names: boolean;
         };
         /** @description A reminder for the voters of one stairwell (单元). */
@@ -12899,11 +12977,11 @@ export interface components {
             area: string;
             people: string;
         };
-        /** @description All owners of an estate without a roll, as the initiator knows them. */
+        /** @description The number and total area of all owners, as declared by the initiator. Only for an estate without a roll. */
         StatedOwners: {
             /**
              * Format: int64
-             * @description In 0.01 m².
+             * @description The area in 0.01 m².
              */
             area: number;
             /** Format: int64 */
@@ -13044,14 +13122,14 @@ export interface components {
         SystemFinding: {
             advice?: components["schemas"]["Words"];
             /**
-             * @description A `note` is not wrong yet, or could not be checked.
+             * @description The severity. `note` means that there is no problem yet, or that the check could not be run.
              * @enum {string}
              */
             level: "good" | "note" | "bad";
             state: components["schemas"]["Words"];
             subject: components["schemas"]["Words"];
             /**
-             * @description What it is about. More topics may be added later.
+             * @description The topic of the check. More topics may be added later.
              * @enum {string}
              */
             topic: "secrets" | "messages" | "real_names" | "site" | "proxy" | "certificate" | "disk" | "backup" | "database" | "audit_log" | "clock" | "holidays";
@@ -13099,7 +13177,7 @@ export interface components {
             count: number;
             /**
              * Format: date-time
-             * @description When the first erasure is due. Only for the kind `erasures`.
+             * @description For `erasures`, when the first erasure is due. For `envelopes`, the deadline for entering them. Missing for other kinds.
              */
             due?: string;
             /**
@@ -13117,25 +13195,25 @@ export interface components {
         Term: {
             /**
              * Format: date
-             * @description The last day.
+             * @description The last day of the term.
              */
             ends_on: string;
-            /** @description Oldest first. */
+            /** @description The membership changes, oldest first. */
             events: components["schemas"]["TermEvent"][];
             has_ended: boolean;
             id: string;
-            /** @description Members, alternates by rank, and those who have left. */
+            /** @description All members, former members and alternates. Alternates are in the order in which they fill vacancies. */
             members: components["schemas"]["TermMember"][];
             /** @description The id of the newest notice on the estate's board that lists the members. */
             notice?: string;
             /**
              * Format: int64
-             * @description Counts the terms that the service knows of. The highest is the current one.
+             * @description The term's number among the terms recorded in this service. The current term has the highest number.
              */
             number: number;
-            /** @description Only for the current term. */
+            /** @description Present only for the current term. */
             outlook?: components["schemas"]["TermOutlook"];
-            /** @description The id of the election. Missing if the committee was elected elsewhere. */
+            /** @description The id of the poll that elected the committee. Missing if it was elected outside this service. */
             poll?: string;
             /** Format: int32 */
             seats: number;
@@ -13153,12 +13231,12 @@ export interface components {
             due: string;
             /** @enum {string} */
             duty: "post_result" | "file_result" | "report_decision" | "first_meeting" | "hand_over" | "return_papers" | "fill_seat" | "file_change" | "elect_anew" | "begin_renewal" | "post_agenda" | "tell_residents" | "post_resolutions" | "regular_meeting" | "demanded_meeting" | "vote_on_contract" | "form_group" | "answer_petition" | "post_accounts" | "answer_issue";
-            /** @description The id of the event that it follows from. Such a duty stays in the list until the committee ticks it. */
+            /** @description The id of the event that caused the duty. Such a duty stays in the list until the committee marks it as done. */
             event?: string;
             /** @description The name of the member concerned. */
             member?: string;
         };
-        /** @description A change of the members. */
+        /** @description A change in the committee's membership. */
         TermEvent: {
             /** Format: date */
             day: string;
@@ -13167,96 +13245,102 @@ export interface components {
             kind: "resigned" | "sold_flat" | "incapacity" | "recalled" | "stepped_in" | "elected";
             /** @description The member's id. */
             member: string;
-            /** @description The id of its notice on the estate's board. */
+            /** @description The id of the board entry that announced the change. */
             notice?: string;
-            /** @description The id of the poll that decided it. */
+            /** @description The id of the poll that decided the change. */
             poll?: string;
         };
-        /** @description A one-time link. It cannot be shown again. */
+        /** @description A single-use invitation link. It cannot be shown again. */
         TermInvitation: {
             /** Format: date-time */
             expires_at: string;
-            /** @description Send it to the person privately, so that nobody else can read it. */
+            /** @description Send the link privately, so that only the invited person can read it. */
             link: string;
         };
         TermMember: {
-            /** @description The id of the member's account, as long as it has a role in the community. */
+            /** @description The id of the member's account. Missing if that account has no role in the community. */
             account?: string;
             id: string;
-            /** @description The roll no longer has the member, but that may be a correction. Record a sale, or correct the member. */
+            /**
+             * @description True if the newest roll no longer lists the member. The cause may be a sale or a correction of the roll. To clear the
+             *     flag, record a sale or correct the member's details.
+             */
             in_doubt: boolean;
-            /** @description Whether a link was made that nobody has used. */
+            /** @description Whether the member has an unused invitation link. */
             invited: boolean;
             name: string;
             /** @enum {string} */
             office: "director" | "deputy" | "member";
-            /** @description The address of the photo that was published for the election. */
+            /** @description The URL of the photo that was published for the election. */
             photo?: string;
             /** @enum {string} */
             standing: "sitting" | "alternate" | "left";
-            /** @description Missing if the member was not found on the roll. A sale is then not noticed. */
+            /** @description The member's flat. Missing if the member was not found on the roll; the service then cannot detect a sale of the flat. */
             unit?: components["schemas"]["Address"];
         };
         TermMemberUpdate: {
-            /** @description The id of the person's account, if they are a chair or a member already. If omitted, it is not changed. */
+            /**
+             * @description The id of the person's account, which must already have the role `chair` or `member`. If omitted, the linked account stays
+             *     the same.
+             */
             account?: string | null;
             name: string;
             unit?: components["schemas"]["Unit"] | null;
         };
-        /** @description What is open, and what the law asks next. */
+        /** @description The current term's vacancies, running polls and open legal duties. */
         TermOutlook: {
-            /** @description Why the committee decides nothing after its term. */
+            /** @description The legal source for the rule that a committee cannot decide anything after its term. */
             after_term: components["schemas"]["Citation"];
             duties: components["schemas"]["TermDuty"][];
-            /** @description The names of those whose roles a hand-over would end. Missing while no successor can sign in as chair. */
+            /** @description The names of the people who would lose their roles in a hand-over. Missing until a successor has the role `chair`. */
             leaving?: string[];
             /** @description Whether the supervisor may invite somebody from outside the committee as chair. */
             needs_caretaker: boolean;
-            /** @description The id of the alternate who can step in. */
+            /** @description The id of the alternate who is next in line for a vacant seat. */
             next_alternate?: string;
             /** @description The recalls and elections that are under way. */
             polls: components["schemas"]["TermPoll"][];
-            /** @description Why only the assembly recalls a member. */
+            /** @description The legal source for the rule that only the assembly can recall a member. */
             recall: components["schemas"]["Citation"];
-            /** @description Why a seat ends by itself. */
+            /** @description The legal source for ending a membership automatically. */
             seat_ends: components["schemas"]["Citation"];
-            /** @description The id of the election whose tie leaves seats open. */
+            /** @description The id of the election that has an unresolved tie for seats. */
             tied_poll?: string;
             /** Format: date */
             today: string;
-            /** @description Empty seats, without those that wait for a tie to be resolved. */
+            /** @description The number of vacant seats, excluding seats that depend on an unresolved tie. */
             vacancies: number;
         };
         TermPoll: {
             id: string;
             /** @enum {string} */
             purpose: "recall" | "by_election" | "renewal";
-            /** @description The ids of the members whose recall it asks. */
+            /** @description The ids of the members whom the poll proposes to recall. */
             recalled: string[];
             title: string;
         };
         /** @description The dates and offices of a term. */
         TermUpdate: {
-            /** @description The ids of the members who are 副主任. */
+            /** @description The ids of the members who are deputy directors (副主任). */
             deputies?: string[];
-            /** @description The id of the member who is 主任. */
+            /** @description The id of the member who is the director (主任). */
             director?: string | null;
             /** Format: date */
             ends_on: string;
             /**
              * Format: date
-             * @description It cannot be changed for a committee that was elected here.
+             * @description The first day of the term. It cannot be changed if the committee was elected through this service.
              */
             starts_on: string;
         };
-        /** @description Where a test message goes. */
+        /** @description The recipient of a test message. */
         TestMessageInput: {
             /** @description A mobile number. It is not stored. */
             phone: string;
         };
-        /** @description What became of a test message. It has one of the two fields. */
+        /** @description The result of sending a test message. Exactly one of `code` and `failure` is present. */
         TestMessageResult: {
-            /** @description The code that the phone should get. It opens nothing. */
+            /** @description The code that the phone should receive. It is only a test and grants no access. */
             code?: string;
             failure?: components["schemas"]["Words"];
         };
@@ -13539,7 +13623,7 @@ export interface components {
              */
             due: string;
             /**
-             * @description What is erased. `roll` means the older versions of the roll.
+             * @description The kind of data to erase. `roll` means the older versions of the roll.
              * @enum {string}
              */
             kind: "poll" | "list" | "roll" | "import" | "claim" | "issue";
@@ -14199,14 +14283,14 @@ export interface operations {
                     "application/json": {
                         /** @description The items, in a fixed order. */
                         items: {
-                            /** @description Whether a later one replaces it. */
+                            /** @description Whether a later correction replaces this item. */
                             corrected: boolean;
                             digest: string;
                             /** @description The entry's id. Missing for a poll's notice. */
                             id?: string;
                             /** @enum {string} */
                             kind: "notice" | "rules" | "decision" | "service_contract" | "contract" | "fund" | "committee" | "expenses" | "accounts";
-                            /** @description The poll of a notice, once it has a public page. */
+                            /** @description For a poll's notice, the poll's id. Missing until the poll has a public page. */
                             poll?: string;
                             /** Format: date-time */
                             posted_at: string;
@@ -14287,7 +14371,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description What a new entry can begin from */
+            /** @description Default values for a new entry */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -14436,7 +14520,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description What is left of the entry */
+            /** @description The entry after the take-down */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -14799,16 +14883,16 @@ export interface operations {
             path: {
                 /** @description The community's id. */
                 community: string;
-                /** @description The duty's `duty`, as `/api/v1/work` lists it. */
+                /** @description The kind of duty: the field `duty` in `/api/v1/work`. */
                 duty: string;
-                /** @description The duty's `subject`. */
+                /** @description The field `subject` of the same duty in `/api/v1/work`. */
                 subject: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description Ticked */
+            /** @description Marked as done */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -14835,16 +14919,16 @@ export interface operations {
             path: {
                 /** @description The community's id. */
                 community: string;
-                /** @description The duty's `duty`, as `/api/v1/work` lists it. */
+                /** @description The kind of duty: the field `duty` in `/api/v1/work`. */
                 duty: string;
-                /** @description The duty's `subject`. */
+                /** @description The field `subject` of the same duty in `/api/v1/work`. */
                 subject: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description Open again */
+            /** @description The duty is open again */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -14999,7 +15083,7 @@ export interface operations {
     issues_list_issues: {
         parameters: {
             query?: {
-                /** @description A named list's id, for only the objections to it. */
+                /** @description The id of a named list. If given, only the objections to that list are returned. */
                 list?: string;
                 /** @description `true` lists only closed issues, `false` only the others. */
                 closed?: boolean;
@@ -15181,7 +15265,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description What is sealed */
+            /** @description The reporter's details and text */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -15295,7 +15379,7 @@ export interface operations {
                 community: string;
                 /** @description The issue's number. */
                 issue: number;
-                /** @description The reply's place among the issue's replies, from 1. */
+                /** @description The reply's position among the issue's replies, from 1. */
                 reply: number;
             };
             cookie?: never;
@@ -15439,7 +15523,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The version read last, in quotation marks */
+                /** @description The list's version, in quotation marks */
                 "If-Match": string;
             };
             path: {
@@ -16045,7 +16129,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description What is published */
+            /** @description The published shares */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -16230,7 +16314,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page, the latest day first */
+            /** @description A page, latest date first */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -16250,7 +16334,7 @@ export interface operations {
                              */
                             state: "draft" | "called" | "held" | "posted" | "cancelled";
                             /**
-                             * @description In the estate's time zone.
+                             * @description The start time, in the estate's time zone.
                              * @example 19:00
                              */
                             time: string;
@@ -16328,7 +16412,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description By member */
+            /** @description The attendance of each member */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -16391,7 +16475,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The meeting's latest ETag */
                 "If-Match": string;
             };
             path: {
@@ -16469,7 +16553,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The meeting's latest ETag */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -16591,7 +16675,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The meeting's latest ETag */
                 "If-Match": string;
             };
             path: {
@@ -16635,7 +16719,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The meeting's latest ETag */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -16695,7 +16779,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Kept */
+            /** @description Stored */
             201: {
                 headers: {
                     ETag?: string;
@@ -23000,7 +23084,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The retention */
+            /** @description The retention periods, upcoming erasures and any hold */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -23041,7 +23125,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description On hold */
+            /** @description Erasure is on hold */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -23073,7 +23157,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Lifted */
+            /** @description The hold was removed */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -24965,25 +25049,25 @@ export interface operations {
                         items: {
                             /**
                              * Format: date
-                             * @description The last day.
+                             * @description The last day of the term.
                              */
                             ends_on: string;
-                            /** @description Oldest first. */
+                            /** @description The membership changes, oldest first. */
                             events: components["schemas"]["TermEvent"][];
                             has_ended: boolean;
                             id: string;
-                            /** @description Members, alternates by rank, and those who have left. */
+                            /** @description All members, former members and alternates. Alternates are in the order in which they fill vacancies. */
                             members: components["schemas"]["TermMember"][];
                             /** @description The id of the newest notice on the estate's board that lists the members. */
                             notice?: string;
                             /**
                              * Format: int64
-                             * @description Counts the terms that the service knows of. The highest is the current one.
+                             * @description The term's number among the terms recorded in this service. The current term has the highest number.
                              */
                             number: number;
-                            /** @description Only for the current term. */
+                            /** @description Present only for the current term. */
                             outlook?: components["schemas"]["TermOutlook"];
-                            /** @description The id of the election. Missing if the committee was elected elsewhere. */
+                            /** @description The id of the poll that elected the committee. Missing if it was elected outside this service. */
                             poll?: string;
                             /** Format: int32 */
                             seats: number;
@@ -25059,7 +25143,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The term's latest ETag */
                 "If-Match": string;
             };
             path: {
@@ -25159,7 +25243,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Taken back */
+            /** @description Undone */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -26110,7 +26194,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page; or all rows that fit as `.xlsx`, if `Accept` asks for it */
+            /** @description A page of estates; or all rows that fit as `.xlsx`, if `Accept` asks for it */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -26121,41 +26205,41 @@ export interface operations {
                         count?: number;
                         /** @description The items, in the requested order. */
                         items: {
-                            /** @description Whether there is no chair, but an invitation for one that can still be used. */
+                            /** @description Whether a chair has a valid invitation but has not joined yet. False if the estate has a chair. */
                             chair_invited: boolean;
                             /** @description The community's id. */
                             community: string;
                             has_chair: boolean;
-                            /** @description Whether a petition was handed in that the supervisors have not ticked as dealt with. */
+                            /** @description Whether there is a submitted petition that the supervisors have not marked as handled. */
                             has_petition: boolean;
                             name: string;
-                            /** @description The earliest date that has not passed. */
+                            /** @description The next deadline that is not overdue. */
                             next?: components["schemas"]["OverviewDate"];
-                            /** @description The id of the oldest of these polls that has an unanswered objection. */
+                            /** @description The id of the oldest active poll that has an unanswered objection. */
                             objected_poll?: string;
                             /**
                              * Format: int64
-                             * @description The number of unanswered objections to these polls.
+                             * @description The number of unanswered objections in the active polls.
                              */
                             objections: number;
-                            /** @description The rest of those that are neither filed nor cancelled. */
+                            /** @description The other active polls: open polls first, then newest first. */
                             other_polls: components["schemas"]["OverviewPoll"][];
-                            /** @description What is overdue, the earliest first. */
+                            /** @description The overdue deadlines, earliest first. */
                             overdue: components["schemas"]["OverviewDate"][];
                             /**
                              * Format: int64
-                             * @description The number of owners on the newest roll. Missing without a roll.
+                             * @description The number of owners on the newest roll. Missing if there is no roll.
                              */
                             owners?: number;
-                            /** @description The poll that is open for voting, or else the newest that is neither filed nor cancelled. */
+                            /** @description The poll that is open for voting, or else the newest active poll. A poll is active until it is filed or cancelled. */
                             poll?: components["schemas"]["OverviewPoll"];
-                            /** @description The number of polls that are neither filed nor cancelled. */
+                            /** @description The number of active polls. */
                             polls: number;
-                            /** @description The name of its street office. */
+                            /** @description The name of the estate's street office. */
                             street: string;
                             /**
                              * Format: date
-                             * @description The last day of the committee's term. Missing if the service knows of no committee.
+                             * @description The last day of the committee's term. Missing if no committee is recorded.
                              */
                             term_ends_on?: string;
                         }[];
@@ -26303,7 +26387,7 @@ export interface operations {
     offices_show_summary: {
         parameters: {
             query?: {
-                /** @description Whether to work out `figures` even for more than 200 estates. */
+                /** @description Whether to compute `figures` even if the office has more than 200 estates. */
                 complete?: boolean;
             };
             header?: never;
@@ -26315,7 +26399,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The numbers */
+            /** @description The statistics */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -26597,14 +26681,14 @@ export interface operations {
                     "application/json": {
                         /** @description The items, in a fixed order. */
                         items: {
-                            /** @description Whether a later one replaces it. */
+                            /** @description Whether a later correction replaces this item. */
                             corrected: boolean;
                             digest: string;
                             /** @description The entry's id. Missing for a poll's notice. */
                             id?: string;
                             /** @enum {string} */
                             kind: "notice" | "rules" | "decision" | "service_contract" | "contract" | "fund" | "committee" | "expenses" | "accounts";
-                            /** @description The poll of a notice, once it has a public page. */
+                            /** @description For a poll's notice, the poll's id. Missing until the poll has a public page. */
                             poll?: string;
                             /** Format: date-time */
                             posted_at: string;
@@ -27056,7 +27140,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Given up */
+            /** @description Abandoned */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -27136,7 +27220,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Whether it is new */
+            /** @description Whether the signature is new */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -27177,7 +27261,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description It no longer counts */
+            /** @description The signature no longer counts */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -27239,7 +27323,7 @@ export interface operations {
     issues_list_public_issues: {
         parameters: {
             query?: {
-                /** @description A named list's id, for the objections to it. Without it, the estate's own issues are listed. */
+                /** @description The id of a named list, to get the objections to it. If omitted, the estate's general issues are returned. */
                 list?: string;
                 /** @description The `next` value from the previous page. Omit it for the first page. */
                 cursor?: string;
@@ -27573,7 +27657,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description What the list has about the owner */
+            /** @description The owner's flats, latest response and comments */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -27618,7 +27702,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description What the list has about the owner */
+            /** @description The owner's flats, latest response and comments */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -28090,7 +28174,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description What the petition has about the owner */
+            /** @description The status of the owner's signature */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -28129,7 +28213,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description What the petition has about the owner */
+            /** @description The status of the owner's signature */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -28168,7 +28252,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description What the petition has about the owner */
+            /** @description The status of the owner's signature */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -30731,7 +30815,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The service */
+            /** @description Information about the service */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -31062,7 +31146,7 @@ export interface operations {
     system_show_checks: {
         parameters: {
             query?: {
-                /** @description Whether to check again now. Otherwise the answer can be five minutes old. */
+                /** @description Whether to run the checks again now. Otherwise the result can be up to five minutes old. */
                 fresh?: boolean;
             };
             header?: never;
@@ -31071,7 +31155,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description What was found */
+            /** @description The results of the checks */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -31134,7 +31218,7 @@ export interface operations {
     me_list_work: {
         parameters: {
             query?: {
-                /** @description Words of the community's name or address. */
+                /** @description Search text for the community's name or address. */
                 q?: string;
                 /** @description Only the community with this id, and its rehearsal. */
                 community?: string;
@@ -31149,7 +31233,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description By community and poll */
+            /** @description The tasks, grouped by community and poll */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -31242,7 +31326,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Text format */
+            /** @description The metrics in Prometheus text format */
             200: {
                 headers: {
                     [name: string]: unknown;
