@@ -45,6 +45,7 @@ async function read(fields: Readonly<Record<string, string | number | undefined>
   // TypeScript cannot work out the response for a generic name, so request the union of both lists and narrow it again.
   const route: keyof Lists = name;
   const list = await fetchJson(path(`${route}${query(fields)}`), { fresh: true });
+  // eslint-disable-next-line @typescript-eslint/no-unnecessary-type-assertion -- the linter reads `Name` as its whole constraint
   return list as Lists[Name];
 }
 const totals = ask(() => read({ limit: 1 }));
