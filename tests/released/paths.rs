@@ -168,7 +168,7 @@ fn every_problem_keeps_its_status_and_code() {
     };
     let gone: Vec<&str> =
         RELEASES.iter().flat_map(|release| release.problems.lines()).filter(|problem| !is_there(problem)).collect();
-    assert!(gone.is_empty(), "no line in src/api gives these a status and a code:\n{}", gone.join("\n"));
+    assert!(gone.is_empty(), "no line in src/api or src/flows gives these a status and a code:\n{}", gone.join("\n"));
 }
 
 /// A small document with one change: what is said of it.

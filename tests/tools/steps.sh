@@ -7,6 +7,7 @@
 #   QUIET_SECONDS   without progress, after which a step is ended (watchdog.sh), else 900
 #   WEB_SECONDS     the same for the steps of the pages, else QUIET_SECONDS
 
+[ "$(uname -s)" = Linux ] || { echo "These scripts need Linux. Elsewhere run: cargo test --release" >&2; exit 2; }
 # shellcheck source=watchdog.sh
 . tests/tools/watchdog.sh
 PATH=$PWD/target/tools/bin:$PATH
@@ -143,6 +144,7 @@ install_web_packages() {
 # web SCRIPT [ARGUMENT…]: one of the npm scripts of the pages.
 web() {
   local code=0 said=$scratch/web-$BASHPID
+  command -v npm > /dev/null || { report_missing "the pages' $1" "there is no npm"; return; }
   # Lanes must not install at the same time.
   (flock 9 && install_web_packages) 9> "$scratch/npm-lock" || return 1
   npm run --silent --prefix src/web "$1" -- "${@:2}" 2>&1 | tee "$said" || code=1
@@ -164,18 +166,18 @@ browse() {
 }
 
 # Ends the script. The outermost prints the report, whose last line is "N passed, N failed", with ", N skipped" and the reasons behind it
-# where something did not run. The exit code is 0 only if nothing failed.
+# where something did not run. Its exit code is 0 only if nothing failed. An inner script has counted its failures, so any other
+# exit code than 0 means that it died.
 end_checks() {
   local passed failed reasons
   read -r passed failed < <(awk '{ p += $1; f += $2 } END { print p + 0, f + 0 }' "$scratch/counts")
-  if [ -n "$is_outermost" ]; then
-    printf '\n%-8s %7s %7s\n' "" clock CPU
-    cat "$scratch/report"
-    # Once more, for those who see only the end of the output.
-    grep -ahs -A 2 -m 3 -E '^ FAIL |Unhandled (Error|Rejection) |^---- .* stdout ----' "$scratch"/{tests,web}-* | cut -c -200
-    cat "$scratch"/tests-* | tests/tools/count-tests | tail -n +2 >> "$scratch/skipped"
-    reasons=$(sed 's/^[^ ]*\( [^:]*\)\?: //' "$scratch/skipped" | sort | uniq -c | sed -E 's/^ *([0-9]+) (.*)/\2: \1/' | paste -s -d '|' | sed 's/|/ | /g')
-    echo "$passed passed, $failed failed${reasons:+, $(wc -l < "$scratch/skipped") skipped ($reasons)}"
-  fi
+  [ -n "$is_outermost" ] || exit 0
+  printf '\n%-8s %7s %7s\n' "" clock CPU
+  cat "$scratch/report"
+  # Once more, for those who see only the end of the output.
+  grep -ahs -A 2 -m 3 -E '^ FAIL |Unhandled (Error|Rejection) |^---- .* stdout ----' "$scratch"/{tests,web}-* | cut -c -200
+  cat "$scratch"/tests-* | tests/tools/count-tests | tail -n +2 >> "$scratch/skipped"
+  reasons=$(sed 's/^[^ ]*\( [^:]*\)\?: //' "$scratch/skipped" | sort | uniq -c | sed -E 's/^ *([0-9]+) (.*)/\2: \1/' | paste -s -d '|' | sed 's/|/ | /g')
+  echo "$passed passed, $failed failed${reasons:+, $(wc -l < "$scratch/skipped") skipped ($reasons)}"
   exit $((failed > 0))
 }

@@ -173,7 +173,7 @@ fn a_clock_that_cannot_be_right_stops_the_polls_until_somebody_has_looked() {
 }
 
 #[test]
-#[ignore = "needs the right to mount a disk"]
+#[ignore = "needs root"]
 fn a_full_disk_is_said_by_the_service_and_the_doctor() {
     let machine = Machine::new();
     let folder = machine.0.path().to_str().unwrap().to_owned();

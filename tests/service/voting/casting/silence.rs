@@ -80,7 +80,7 @@ impl Relay {
 }
 
 #[test]
-#[ignore = "needs initdb"]
+#[ignore = "needs initdb; needs TEST_DATABASE_URL unset"]
 fn a_silent_connection_or_instance_stops_nobody_for_long() {
     let database = Database::migrated();
     let (relay, url) = Relay::start(&database).expect("the relay needs the tests' own cluster: unset TEST_DATABASE_URL");
