@@ -55,7 +55,7 @@ impl Demo {
         for line in BufReader::new(child.stdout.take().unwrap()).lines() {
             let line = line.unwrap() + "\n";
             said.push_str(&line);
-            if line.starts_with("Ctrl-C") {
+            if line.contains("Ctrl-C") {
                 break;
             }
         }
