@@ -115,7 +115,7 @@ cargo_test() {
 # killed) counts as one, and so does a run without any test.
 count_tests() {
   local code=0 passed failed said=$scratch/tests-$BASHPID
-  # The browser tests run one at a time, so they decide how long CI takes.
+  # The browser tests decide how long CI takes.
   give_way 5
   "$@" 2>&1 | tee "$said" || code=$?
   read -r passed failed < <(tests/tools/count-tests < "$said")
