@@ -10,7 +10,8 @@ import { launch, open, serve, shoot, singleFile, vectorFile } from './site.ts';
 const dist = new URL('../../dist/', import.meta.url);
 const textOf = (name: string): string => readFileSync(new URL(name, dist), 'utf8');
 const assets = readdirSync(new URL('assets/', dist));
-const scripts = assets.filter((name) => name.endsWith('.js'));
+// The API viewer is a library for programmers, and the docs say that it needs a current browser.
+const scripts = assets.filter((name) => name.endsWith('.js') && !name.startsWith('rapidoc-'));
 const first = scripts.filter((name) => name.startsWith('first-'));
 
 /** Patterns that look behind: Safari reads them since 16.4, and a file with one does not run at all. */
