@@ -6,9 +6,7 @@ import { ask, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
-import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
-import TextField from '../../base/parts/TextField.vue';
 import { deadline } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
@@ -44,19 +42,11 @@ const against = computed(() => road.value?.warnings.filter(({ step }) => step ==
 const isSettled = ref(false);
 
 const isWarned = ref(false);
-const witnesses = ref('');
-const cosigners = computed(() =>
-  witnesses.value
-    .split('\n')
-    .map((line) => line.trim().split(/\s+/))
-    .filter(([name]) => name)
-    .map(([name = '', key = '']) => ({ name, key })),
-);
 
-const { sending, problem, wrong, key, send } = useForm();
+const { sending, problem, key, send } = useForm();
 const prepare = (): Promise<void> =>
   send(async () => {
-    const body = { cosigners: cosigners.value, ...(days.value > 0 && { extend_until: until(days.value) }) };
+    const body = days.value > 0 ? { extend_until: until(days.value) } : {};
     await read(api.POST('/api/v1/communities/{community}/polls/{poll}/opening', { params: { ...params, header: key(body) }, body }));
     emit('done');
   });
@@ -83,9 +73,6 @@ const prepare = (): Promise<void> =>
         </div>
         <p v-else>{{ say(T.noRule) }}</p>
       </AskedPart>
-      <FoldPart :title="say(T.cosigners)">
-        <TextField v-model="witnesses" :label="say(T.cosigners)" :hint="say(T.cosignersHint)" :lines="2" :most="2000" optional :wrong="wrong['cosigners']" />
-      </FoldPart>
       <div class="actions">
         <button type="submit" class="button main" :disabled="sending || !rules.value || !isWarned || road.waiting || !isSettled">{{
           say(STEPS.opening.act)

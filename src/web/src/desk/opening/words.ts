@@ -193,11 +193,6 @@ export const T = {
   ),
   noExtension: said('不延长', 'No'),
   noRule: said('按本次的规则，投票不能延长。', 'By the rules of this vote it cannot be extended.'),
-  cosigners: said('见证程序（一般不用填）', 'Witness programs (usually none)'),
-  cosignersHint: said(
-    '监督部门自己运行程序、见证公开记录时才填。每行一个：名称，空格，公钥。',
-    'Only if a supervising office runs a program that cosigns the public log. One a line: its name, a space, its public key.',
-  ),
 
   authorityPrints: said('通知单由资格码制作方打印，寄给或交给三长。', 'The authority prints the slips and gives them to the canvassers.'),
 } satisfies Record<string, Said>;
