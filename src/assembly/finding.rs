@@ -40,6 +40,10 @@ pub(crate) enum Finding {
     VotingShort(i64),
     /// The voting would end after this last day of the preparatory group.
     GroupLimit(Date),
+    /// The voting would begin after this last day for answering its petition.
+    PetitionLimit(Date),
+    /// Trustees with these names are candidates, or are called like one.
+    CandidateTrustees(Vec<String>),
     /// An independent authority cannot make credentials for the service's address.
     NoHttps,
     /// The signature of the SMS is not filed with all carriers.
@@ -97,6 +101,8 @@ impl Finding {
             Self::PostingTight(_) => "posting_tight",
             Self::VotingShort(_) => "voting_short",
             Self::GroupLimit(_) => "group_limit",
+            Self::PetitionLimit(_) => "petition_limit",
+            Self::CandidateTrustees(_) => "candidate_trustee",
             Self::NoHttps => "no_https",
             Self::SmsSignature => "sms_signature",
             Self::Undelivered(_) => "undelivered",
@@ -173,6 +179,14 @@ impl Finding {
                 format!("投票要到筹备期限（{}）以后才截止", say_day(*day)),
                 format!("Voting would end after the preparatory group's deadline, {day}"),
             ],
+            Self::PetitionLimit(day) => [
+                format!("业主的联名要在 {}以前召集，投票要到这天以后才开始", say_day(*day)),
+                format!("The owners' petition has to be answered by {day}, and voting would begin later"),
+            ],
+            Self::CandidateTrustees(names) => {
+                let ([zh, _], [_, en]) = (name_some(names, "位"), name_some(&quote_all(names), ""));
+                [format!("计票受托人{zh}和候选人同名"), format!("Trustees who have a candidate's name: {en}")]
+            }
             Self::SameTitle => {
                 ["本小区另一次正在进行的表决也叫这个名字", "Another current vote in this estate has the same title"]
                     .map(str::to_owned)
@@ -267,6 +281,14 @@ impl Finding {
             Self::SameTitle => [
                 "通知单、选票和公告都靠名字区分，请在“修改事项”里改一个名字",
                 "Slips, ballots and notices are told apart by the title. Change it under “Change the questions”",
+            ],
+            Self::PetitionLimit(_) => [
+                "公告的天数不能少。赶不上的，请尽早开始，并向业主和街道说明",
+                "The notice period cannot be shortened. If the day cannot be kept, begin early, and tell the owners and the subdistrict why",
+            ],
+            Self::CandidateTrustees(_) => [
+                "是同一个人的，请重新指定：候选人不应保管开票的钥匙。全部锁定以后不能再换",
+                "If it is the same person, name somebody else: a candidate should hold no key to the count. They cannot be changed after “Lock it all”",
             ],
             Self::GroupLimit(_) => ["请先问街道能否延长筹备期限", "Ask the subdistrict office for more time first"],
             Self::NoHttps => [

@@ -41,6 +41,10 @@ pub(crate) struct History {
     pub(crate) today: Date,
     /// When the preparatory group was formed.
     pub(crate) formed: Option<Date>,
+    /// Whether the estate has a roll, so that no days are needed to make one.
+    pub(crate) has_roll: bool,
+    /// The last day on which the voting can begin if it is to answer its petition in time.
+    pub(crate) petition_limit: Option<Date>,
     /// Whether a committee is elected.
     pub(crate) elects: bool,
     /// The states that were reached.
@@ -56,7 +60,17 @@ pub(crate) struct History {
 impl History {
     /// Of a poll that has taken no step.
     pub(crate) const fn new(today: Date, formed: Option<Date>, elects: bool) -> Self {
-        Self { today, formed, elects, reached: BTreeMap::new(), posted: None, nomination_until: None, voting: None }
+        Self {
+            today,
+            formed,
+            has_roll: false,
+            petition_limit: None,
+            elects,
+            reached: BTreeMap::new(),
+            posted: None,
+            nomination_until: None,
+            voting: None,
+        }
     }
 }
 
@@ -146,12 +160,14 @@ impl<'r> Planner<'r> {
         Ok(day)
     }
 
-    /// The voting for a meeting that is announced on this day. It is shortened if that keeps it within the group's time.
-    pub(crate) fn propose_voting(&self, announced: Date, formed: Option<Date>) -> Result<Voting, CalendarFault> {
+    /// The voting for a meeting that is announced on this day. It begins before the weekend if a petition asks for that, and
+    /// is shortened if that keeps it within the group's time.
+    pub(crate) fn propose_voting(&self, announced: Date, history: &History) -> Result<Voting, CalendarFault> {
         let earliest = add_days(self.last_day(add_days(announced, POSTING_DAYS)?, self.rules.notice_days.value)?, 1)?;
         let saturday = add_days(earliest, earliest.weekday().until(Weekday::Saturday).into())?;
-        let usual = self.voting(saturday, lengthen_for_holidays(self.calendar(), saturday, VOTING_DAYS)?)?;
-        let Some(formed) = formed else { return Ok(usual) };
+        let first = history.petition_limit.map_or(saturday, |limit| limit.min(saturday).max(earliest));
+        let usual = self.voting(first, lengthen_for_holidays(self.calendar(), first, VOTING_DAYS)?)?;
+        let Some(formed) = history.formed else { return Ok(usual) };
         let limit = self.calendar().end_of(self.group_limit(formed)?)?;
         let shorter = (MIN_VOTING_DAYS..=VOTING_DAYS).rev().filter_map(|days| self.voting(earliest, days).ok());
         Ok([usual].into_iter().chain(shorter).find(|voting| voting.closes <= limit).unwrap_or(usual))
@@ -170,20 +186,23 @@ impl<'r> Planner<'r> {
     /// All stages from the publication of the roll to the filing.
     pub(crate) fn plan(&self, history: &History) -> Result<Vec<Stage>, CalendarFault> {
         let (rules, calendar) = (self.rules, self.calendar());
-        let earliest = history.formed.map_or(Ok(history.today), |formed| add_days(formed, self.pace().roll))?;
+        let formed = history.formed.filter(|_| !history.has_roll);
+        let earliest = formed.map_or(Ok(history.today), |formed| add_days(formed, self.pace().roll))?;
         let mut plan = Draft { planner: self, history, stages: Vec::new(), earliest };
         plan.add_publication(Phase::RollPublished, rules.roll_publish_days.value)?;
         if history.elects {
             let from = plan.begin(Phase::Nominating);
             let until = history.nomination_until.map_or_else(|| self.nomination_until(from), Ok)?;
             plan.add(Phase::Nominating, from, Some(add_days(from, POSTING_DAYS)?), Some(until));
-            plan.earliest = add_days(until, self.pace().review.saturating_add(1))?;
+            // Once the nominations are closed, the list can be published on any day.
+            let review = if history.today > until { 0 } else { self.pace().review };
+            plan.earliest = add_days(until, review.saturating_add(1))?;
             plan.add_publication(Phase::CandidatesPublished, rules.candidate_publish_days.value)?;
         }
         let announced = plan.begin(Phase::Announced);
         let Voting { opens, closes } = match history.voting {
             Some((opens, closes)) => Voting { opens, closes },
-            None => self.propose_voting(announced, history.formed)?,
+            None => self.propose_voting(announced, history)?,
         };
         plan.add(Phase::Announced, announced, Some(self.post_meeting_by(opens)?.max(announced)), None);
         let last = calendar.date_at(closes.saturating_sub(1))?;

@@ -6,3 +6,10 @@ pub(crate) const DAY_MS: i64 = 24 * HOUR_MS;
 /// SMS providers count days in Beijing time.
 #[cfg(feature = "service")]
 pub(crate) const BEIJING_OFFSET_MS: i64 = 8 * HOUR_MS;
+
+/// What the clocks in Beijing show. `None` for a time beyond the calendar.
+#[cfg(feature = "service")]
+pub(crate) fn to_beijing_time(millis: i64) -> Option<jiff::civil::DateTime> {
+    let shifted = jiff::Timestamp::from_millisecond(millis.checked_add(BEIJING_OFFSET_MS)?).ok()?;
+    Some(jiff::tz::Offset::UTC.to_datetime(shifted))
+}

@@ -99,6 +99,6 @@ pub(in crate::api) fn to_rfc3339(millis: i64) -> String {
 
 /// A time for an operator to read: in Chinese as Beijing time, in English as RFC 3339, which scripts read too.
 pub(crate) fn describe_time(millis: i64) -> Text<String> {
-    let local = jiff::Timestamp::from_millisecond(millis).map(|time| jiff::tz::offset(8).to_datetime(time));
-    [local.map_or_else(|_| String::new(), |time| time.strftime("北京时间 %Y年%-m月%-d日 %H:%M").to_string()), to_rfc3339(millis)]
+    let local = crate::election::time::to_beijing_time(millis);
+    [local.map_or_else(String::new, |time| time.strftime("北京时间 %Y年%-m月%-d日 %H:%M").to_string()), to_rfc3339(millis)]
 }

@@ -38,7 +38,7 @@ impl From<Stage> for PlanStage {
 #[derive(Serialize, ToSchema)]
 pub(in crate::api) struct StepWarning {
     /// `text_missing`, `text_unadapted`, `notice_unwritten`, `notice_unposted`, `periods_overlap`, `nomination_runs`, `namesakes`, `unreachable`,
-    /// `seats_changed`,
+    /// `seats_changed`, `petition_limit`, `candidate_trustee`,
     /// `fewer_than_seats`, `no_choice`, `posting_tight`, `voting_short`, `group_limit`, `no_https`, `single_trustee`,
     /// `no_spare_trustee`, `undelivered`, `unreached`, `officers_missing`, `official_platform`, `named_votes` or `sms_signature`. More may be added.
     code: &'static str,

@@ -500,6 +500,10 @@ pub(in crate::api) struct PublicPoll {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     rehearsal: bool,
+    /// Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    never_began: bool,
     /// Whether the roll has corrections that are currently public.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
@@ -588,6 +592,7 @@ impl PublicPoll {
             restorations: Vec::new(),
             nomination_ends: None,
             rehearsal: community.rehearsal_of.is_some(),
+            never_began: false,
             roll_corrected: false,
             changed_phones: None,
             record_access: match audience {
@@ -602,6 +607,11 @@ impl PublicPoll {
     /// Adds the deadline for nominations.
     pub(in crate::api) fn with_nomination_end(self, end: Option<i64>) -> Self {
         Self { nomination_ends: end.map(to_rfc3339), ..self }
+    }
+
+    /// Sets whether the time for voting has passed without its opening.
+    pub(in crate::api) fn with_never_began(self, never_began: bool) -> Self {
+        Self { never_began, ..self }
     }
 
     /// Sets whether the roll has public corrections.

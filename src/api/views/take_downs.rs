@@ -33,6 +33,9 @@ pub(in crate::api) struct TakeDownMark {
     put_back: Option<PutBack>,
     /// The roles that can undo it now. A supervisor or operator who is also chair or member counts as that.
     undoable_by: Vec<Enterer>,
+    /// When `chair` and `member` leave `undoable_by`. Missing if they are not in it.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    staff_undo_until: Option<String>,
 }
 
 /// When a text was put back (恢复), and in which role.
@@ -44,7 +47,8 @@ struct PutBack {
 }
 
 impl From<&Mark> for TakeDownMark {
-    fn from(Mark { row, last_undoing, undoers }: &Mark) -> Self {
+    fn from(mark: &Mark) -> Self {
+        let Mark { row, last_undoing, undoers } = mark;
         Self {
             id: row.id.clone(),
             at: to_rfc3339(row.taken_at),
@@ -54,6 +58,7 @@ impl From<&Mark> for TakeDownMark {
             undone: row.undone_at.is_some(),
             put_back: last_undoing.map(|(at, by)| PutBack { at: to_rfc3339(at), by }),
             undoable_by: undoers.clone(),
+            staff_undo_until: mark.find_staff_limit().map(to_rfc3339),
         }
     }
 }

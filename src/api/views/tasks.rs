@@ -83,7 +83,7 @@ impl EstateTask {
             when: task.describe_time(today).map(BilingualText::from),
             days_left: task.count_days_left(today),
             only_tick: task.is_only_ticked(),
-            kind: task.kind,
+            kind: task.kind.as_str(),
             area: task.area,
             title: task.title.into(),
             about: task.about,

@@ -189,7 +189,10 @@ impl CourseRefusal {
                 format!("还有 {count} 条异议没有答复，请先答复。"),
                 format!("{count} objections have no answer; answer them first."),
             ],
-            Self::NoCandidates => plain("还没有候选人；请先审核报名。", "There is no candidate; review the nominations first."),
+            Self::NoCandidates => plain(
+                "还没有候选人。有业主报名、通过审查以后，才能公布名单。",
+                "There is no candidate yet. Owners have to stand and be accepted first.",
+            ),
             Self::NominationsUndecided(count) => [
                 format!("还有 {count} 份报名没有审核完，请先审核。"),
                 format!("{count} nominations are not decided; review them first."),

@@ -1,4 +1,10 @@
-//! Tells from its question what a decision about the property company means. The law has one subject for all of them.
+//! What a decision about the property company means. The law has one subject for all of them, so the meaning is known only for a
+//! question that is worded as the desk's templates word it.
+
+/// The template's question about how a company is chosen, without its 是否.
+const PLAN_QUESTION: &str = "通过《物业服务企业选聘方案》";
+/// What follows a template's verb is more than a company's name if it has one of these.
+const SIGNS_OF_MORE: [&str; 14] = ["，", ",", "；", ";", "、", "并", "或", "还是", "聘", "方案", "招标", "新的", "另", "其他"];
 
 /// What the owners have decided about the property company.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -11,28 +17,30 @@ pub(crate) enum CompanyDecision {
     Renewal,
     /// 选聘.
     Hire,
+    /// The staff have worded the question themselves.
+    Unknown,
 }
 
 impl CompanyDecision {
     /// The meaning of a yes to this question.
     pub(crate) fn of_question(title: &str) -> Self {
-        let has_any = |words: &[&str]| words.iter().any(|word| title.contains(word));
-        let declines_renewal = has_any(&["不续", "不再续", "不予续"]);
-        let dismisses = declines_renewal || has_any(&["解聘", "解除", "辞退", "终止"]);
-        let is_about_method = has_any(&["方案", "招标", "公开选聘", "启动", "授权"]);
-        if has_any(&["续聘", "续签", "续约"]) && !declines_renewal {
-            Self::Renewal
-        } else if has_any(&["选聘", "聘用", "聘请", "改聘"]) && !is_about_method {
-            Self::Hire
-        } else if dismisses {
-            Self::Dismissal
-        } else {
-            Self::Plan
+        let question = title.trim_start_matches("是否").trim_start_matches("同意");
+        if question == PLAN_QUESTION {
+            return Self::Plan;
         }
+        let is_name = |rest: &str| !SIGNS_OF_MORE.iter().any(|sign| rest.contains(sign));
+        let verbs = [("续聘", Self::Renewal), ("解聘", Self::Dismissal), ("选聘", Self::Hire)];
+        let found = verbs.into_iter().find(|(verb, _)| question.strip_prefix(verb).is_some_and(is_name));
+        found.map_or(Self::Unknown, |(_, meaning)| meaning)
     }
 
     /// Whether the estate knows afterwards which company will serve it.
     pub(crate) const fn names_company(self) -> bool {
         matches!(self, Self::Renewal | Self::Hire)
+    }
+
+    /// Whether the owners still have to choose a company afterwards.
+    pub(crate) const fn leaves_choice(self) -> bool {
+        matches!(self, Self::Plan | Self::Dismissal)
     }
 }

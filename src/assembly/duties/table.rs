@@ -65,6 +65,8 @@ pub(crate) enum Duty {
     PostRules,
     /// Post what a work that the fund pays has finally cost.
     PostSettlement,
+    /// Carry out a decision about the company of which the service does not know the meaning.
+    FollowDecision,
 }
 
 /// What the period of a duty is counted from.

@@ -41,15 +41,20 @@ fn a_place_changes_single_rows_of_the_national_table() {
 }
 
 #[test]
-fn a_question_about_the_company_says_what_a_yes_means() {
+fn only_a_templates_question_about_the_company_says_what_a_yes_means() {
+    let fill = |template: &str| template.lines().next().unwrap().replace("【请填写：物业公司全称】", "绿园物业服务有限公司");
+    let renewal = fill(include_str!("../../web/src/desk/next-vote/templates/renewal.txt"));
+    let dismissal = fill(include_str!("../../web/src/desk/next-vote/templates/dismissal.txt"));
+    let plan = fill(include_str!("../../web/src/desk/next-vote/templates/selection_plan.txt"));
     for (title, meaning) in [
+        (renewal.as_str(), CompanyDecision::Renewal),
+        (dismissal.as_str(), CompanyDecision::Dismissal),
+        (plan.as_str(), CompanyDecision::Plan),
         ("是否选聘绿园物业", CompanyDecision::Hire),
-        ("是否解聘绿园物业，聘用安和物业", CompanyDecision::Hire),
-        ("是否续聘绿园物业", CompanyDecision::Renewal),
-        ("是否不再续聘绿园物业", CompanyDecision::Dismissal),
-        ("是否解聘绿园物业，公开选聘新的物业", CompanyDecision::Dismissal),
-        ("是否通过《物业服务企业选聘方案》", CompanyDecision::Plan),
-        ("是否更换物业", CompanyDecision::Plan),
+        ("是否选聘新的物业", CompanyDecision::Unknown),
+        ("是否解聘绿园物业，聘用安和物业", CompanyDecision::Unknown),
+        ("是否暂不解聘绿园物业", CompanyDecision::Unknown),
+        ("是否更换物业", CompanyDecision::Unknown),
     ] {
         assert_eq!(CompanyDecision::of_question(title), meaning, "{title}");
     }

@@ -206,6 +206,5 @@ pub(super) fn rfc3339(millis: i64) -> String {
 
 /// `2026-11-27`, in China.
 pub(super) fn day(millis: i64) -> String {
-    let time = jiff::Timestamp::from_millisecond(millis).unwrap_or_default();
-    jiff::tz::offset(8).to_datetime(time).date().to_string()
+    crate::election::time::to_beijing_time(millis).unwrap_or_default().date().to_string()
 }

@@ -251,8 +251,10 @@ fn load_batch(ctx: &mut Context<'_>, estates: &[Community], streets: &HashMap<St
         let proposals = data.term.iter().flat_map(|stored_term| stored_term.term.open_proposals(today));
         let proposals: Vec<&Proposal> = proposals.filter(|proposal| proposal.waits_for == Side::Street).collect();
         let facts = EstateFacts {
+            now: ctx.now,
             today,
             chair,
+            chairs: chairs.iter().filter(|(community, _)| community == id).map(|(_, account)| account.as_str()).collect(),
             has_roll: roll_total.is_some(),
             polls: &data.polls,
             counts: &counts,

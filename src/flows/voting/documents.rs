@@ -1,14 +1,19 @@
 //! Scans and photos that belong to a poll, in named folders. Each folder has its own rules for who may view and change it, and
 //! until when.
 
+use std::collections::HashMap;
+
+use serde_json::Value;
 use zeroize::Zeroizing;
 
 use crate::assembly::course::Phase;
 use crate::flows::accounts::audit::{self, Action};
+use crate::flows::base::column;
 use crate::flows::base::files::{self, Kind, Owner, SanitisedFile};
 use crate::flows::voting::polls::Poll;
 use crate::flows::voting::{filing, mandates, paper};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, Right};
+use crate::store::accounts::{account, audit as audit_rows};
 use crate::store::base::file::File;
 
 /// The folder for photos taken when the ballot boxes are opened.
@@ -80,6 +85,20 @@ fn owner_id(poll: &str, folder: &str) -> String {
 /// Lists a folder's files, oldest first. The caller must already have checked that the user may see the folder.
 pub(crate) fn list(ctx: &mut Context<'_>, poll: &Poll, folder: &str) -> Result<Vec<File>> {
     files::list(ctx, Owner(Kind::Document, &owner_id(&poll.row.id, folder)))
+}
+
+/// The name of whoever added each of a poll's files, by the file's id. The audit log says it, which nobody can change.
+pub(crate) fn load_uploaders(ctx: &mut Context<'_>, poll: &Poll) -> Result<HashMap<String, String>> {
+    let entries = audit_rows::list_actions_on(ctx.conn, &poll.row.community_id, Action::DocumentAdded.as_str(), &poll.row.id)?;
+    let accounts: Vec<&str> = entries.iter().filter_map(|entry| entry.account_id.as_deref()).collect();
+    let names: HashMap<String, String> = account::names(ctx.conn, &accounts)?.into_iter().collect();
+    let mut uploaders = HashMap::new();
+    for entry in &entries {
+        let details: Value = column::from_json("audit_entries.details", &entry.details)?;
+        let name = entry.account_id.as_ref().and_then(|id| names.get(id)).cloned();
+        uploaders.extend(details.get("file").and_then(Value::as_str).map(str::to_owned).zip(name));
+    }
+    Ok(uploaders)
 }
 
 /// Whether a poll's folder contains any files.

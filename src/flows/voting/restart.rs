@@ -30,7 +30,8 @@ pub(crate) fn restart(ctx: &mut Context<'_>, access: &CommunityAccess, cancelled
     polls::record_origin(ctx, cancelled, &row.id, cancelled.origin.convener)?;
     polls::copy_agenda(ctx, cancelled, &row.id, None)?;
     polls::copy_contact(ctx, &cancelled.row.id, &row.id)?;
-    let poll = Poll::read(ctx, row)?;
+    let mut poll = Poll::read(ctx, row)?;
+    polls::link_petition(ctx, &mut poll, cancelled.origin.petition_id.clone())?;
     let copied_count = nominations::copy_active_nominations(ctx, cancelled, &poll)?;
     let count = i64::try_from(copied_count)?;
     let details = [

@@ -13,6 +13,7 @@ use crate::assembly::finding::Finding;
 use crate::assembly::notice::Kind;
 use crate::assembly::pasted::MODEL_HINT_START;
 use crate::assembly::plan::{History, MIN_VOTING_DAYS, POSTING_DAYS, Planner, add_days};
+use crate::assembly::spelling::name;
 use crate::election::package::{AgendaItem, Scope};
 use crate::election::rules::CalendarFault;
 use crate::flows::owners::sms_signature;
@@ -58,7 +59,7 @@ pub(crate) struct ReviewOptions<'i> {
 
 /// Lists all warnings about continuing a poll, including required notices that are not posted.
 pub(crate) fn review(ctx: &mut Context<'_>, poll: &Poll, options: ReviewOptions<'_>) -> Result<Vec<Concern>> {
-    if poll.phase() == Phase::Cancelled || erasure::is_erased(ctx.conn, &poll.row.id)? {
+    if poll.phase() == Phase::Cancelled || poll.has_lapsed(ctx.now) || erasure::is_erased(ctx.conn, &poll.row.id)? {
         return Ok(Vec::new());
     }
     let mut concerns = Vec::new();
@@ -74,7 +75,7 @@ pub(crate) fn review(ctx: &mut Context<'_>, poll: &Poll, options: ReviewOptions<
     }
     concerns.extend(find_extent_concern(ctx, poll)?);
     concerns.extend(find_law_concerns(poll));
-    concerns.extend(find_trustee_concern(ctx, poll)?);
+    concerns.extend(find_trustee_concerns(ctx, poll)?);
     concerns.extend(find_title_concern(ctx, poll)?);
     concerns.extend(find_ballot_concerns(ctx, poll)?);
     if poll.phase() < Phase::Announced && !sms_signature::list_faults(ctx.conn)?.is_empty() {
@@ -131,17 +132,22 @@ fn find_law_concerns(poll: &Poll) -> Vec<Concern> {
     findings.map(|finding| Concern { finding, step, due: None, is_overdue: false }).collect()
 }
 
-/// Warns if the count depends on a single person. Applies only while the trustees can still be changed.
-fn find_trustee_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Concern>> {
+/// Warns if the count depends on a single person, or on a candidate. Applies only while the trustees can still be changed.
+fn find_trustee_concerns(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Concern>> {
     if poll.phase() >= Phase::Open || store::voting::opening::is_prepared(ctx.conn, &poll.row.id)? {
-        return Ok(None);
+        return Ok(Vec::new());
     }
-    let Some(state) = opening::trustees::load_ceremony_state(ctx, &poll.row.id)? else { return Ok(None) };
+    let Some(state) = opening::trustees::load_ceremony_state(ctx, &poll.row.id)? else { return Ok(Vec::new()) };
     let count = state.seats.len();
     let is_below_total = |needed: i64| usize::try_from(needed).is_ok_and(|needed| needed < count);
     let has_spare_trustee = state.joint_holder_count() == count && state.ceremony.threshold.is_some_and(is_below_total);
     let finding = if count == 1 { Finding::SingleTrustee } else { Finding::NoSpareTrustee };
-    Ok((!has_spare_trustee).then_some(Concern::for_step(WarnedStep::PrepareOpening, finding)))
+    let is_candidate = |trustee: &String| {
+        poll.election().is_some_and(|election| election.candidates.iter().any(|one| name::is_same(&one.name, trustee)))
+    };
+    let candidates: Vec<String> = state.seats.into_iter().map(|seat| seat.name).filter(is_candidate).collect();
+    let findings = [(!has_spare_trustee).then_some(finding), (!candidates.is_empty()).then_some(Finding::CandidateTrustees(candidates))];
+    Ok(findings.into_iter().flatten().map(|finding| Concern::for_step(WarnedStep::PrepareOpening, finding)).collect())
 }
 
 /// Warns if owners could not tell this poll from another one. Applies only while the title can still be changed.
@@ -209,8 +215,11 @@ fn find_date_concerns(poll: &Poll, history: &History, meeting: Option<Meeting>) 
         return Ok(Vec::new());
     }
     let (planner, calendar) = (Planner::new(rules), &rules.calendar.value);
-    let last_date = match meeting {
-        None => planner.plan(history)?.into_iter().find(|stage| stage.phase == Phase::Open).and_then(|stage| stage.until),
+    let (first_date, last_date) = match meeting {
+        None => {
+            let voting = planner.plan(history)?.into_iter().find(|stage| stage.phase == Phase::Open);
+            (voting.map(|stage| stage.from), voting.and_then(|stage| stage.until))
+        }
         Some(Meeting { opens, closes }) => {
             let posting_deadline = planner.post_meeting_by(opens)?;
             if posting_deadline < history.today {
@@ -223,9 +232,10 @@ fn find_date_concerns(poll: &Poll, history: &History, meeting: Option<Meeting>) 
             let days = last_date.duration_since(calendar.date_at(opens)?).as_hours().div_euclid(24).saturating_add(1);
             let recommended_days = MIN_VOTING_DAYS.min(rules.vote_window_days.value.max.into());
             findings.extend((days < recommended_days).then_some(Finding::VotingShort(days)));
-            Some(last_date)
+            (Some(calendar.date_at(opens)?), Some(last_date))
         }
     };
+    findings.extend(history.petition_limit.filter(|limit| first_date > Some(*limit)).map(Finding::PetitionLimit));
     let limit = history.formed.map(|formed| planner.group_limit(formed)).transpose()?;
     findings.extend(limit.filter(|limit| last_date.is_some_and(|last_date| last_date > *limit)).map(Finding::GroupLimit));
     let nomination = history.nomination_until.filter(|until| history.today <= *until);

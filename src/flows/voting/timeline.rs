@@ -14,6 +14,7 @@ use crate::flows::voting::paper::offline;
 use crate::flows::voting::polls::{Milestone, Poll, list_milestones, notice_posted_since};
 use crate::flows::voting::{nominations, opening, polls};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, ResultExt as _, Right};
+use crate::store::upkeep::overview::{self, Preparations};
 use crate::store::voting::objection::ObjectionTopic;
 use crate::store::voting::paper;
 use crate::store::voting::poll_step::StepAction;
@@ -95,6 +96,9 @@ pub(crate) fn load_timeline(ctx: &mut Context<'_>, access: &CommunityAccess, pol
             Some(build_chair_step(ctx, poll, action))
         }
         Phase::Final => Some(build_chair_step(ctx, poll, Action::File)),
+        Phase::Announced if poll.has_lapsed(ctx.now) => {
+            Some(build_blocked_step(StepAction::Open, Refusal::Course(CourseRefusal::TooLate)))
+        }
         Phase::Announced => Some(build_start_voting_step(ctx, poll)?),
         _ => None,
     };
@@ -202,23 +206,26 @@ fn build_announce_step(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &P
     }
 }
 
+/// What a poll lacks before everything can be locked, in the order in which the desk asks for it.
+pub(crate) fn list_missing_preparations(preparations: &Preparations, poll: &str) -> Vec<Refusal> {
+    let is_in = |polls: &[String]| polls.iter().any(|id| id == poll);
+    let has_keys = preparations.trustees.iter().find(|(id, _)| id == poll).map(|(_, has_keys)| *has_keys);
+    let has_voters = is_in(&preparations.with_voters);
+    let missing = [
+        has_keys.is_none().then_some(Refusal::TrusteesUnnamed),
+        (!has_voters).then_some(Refusal::VotersNotFrozen),
+        (has_voters && is_in(&preparations.without_credentials)).then_some(Refusal::PointsMissing),
+        (has_keys == Some(false)).then_some(Refusal::TrusteesMissing),
+    ];
+    missing.into_iter().flatten().collect()
+}
+
 /// Builds the step that starts the voting. That step runs automatically, unless preparations are missing.
 fn build_start_voting_step(ctx: &mut Context<'_>, poll: &Poll) -> Result<UpcomingStep> {
-    let (id, mut missing) = (poll.row.id.as_str(), Vec::new());
-    let summary = match opening::find_opening(ctx, id)? {
-        Some(opening) => Some(opening::summary(&opening)?),
-        None => {
-            // These checks are in the order in which the staff UI guides the user through them.
-            let trustees = opening::trustees::load_ceremony_state(ctx, id)?;
-            missing.extend(trustees.is_none().then_some(Refusal::TrusteesUnnamed));
-            match opening::voters::find_frozen_list(ctx, id)? {
-                None => missing.push(Refusal::VotersNotFrozen),
-                Some(frozen) if frozen.no_credential_count > 0 => missing.push(Refusal::PointsMissing),
-                Some(_) => {}
-            }
-            missing.extend(trustees.is_some_and(|state| state.ceremony.list.is_none()).then_some(Refusal::TrusteesMissing));
-            None
-        }
+    let id = poll.row.id.as_str();
+    let (summary, missing) = match opening::find_opening(ctx, id)? {
+        Some(opening) => (Some(opening::summary(&opening)?), Vec::new()),
+        None => (None, list_missing_preparations(&overview::load_preparations(ctx.conn, &[id])?, id)),
     };
     let action = Action::Open { opening: summary, notice_since: notice_posted_since(poll) };
     Ok(UpcomingStep { missing, ..build_step(Actor::Schedule, ctx, poll, action) })

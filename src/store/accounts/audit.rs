@@ -55,6 +55,12 @@ pub(crate) fn page(conn: &mut Connection, chain: &str, from: i64, limit: i64) ->
     Ok(rows.order(audit_entries::seq).limit(limit).select(Entry::as_select()).load(conn)?)
 }
 
+/// The entries of a chain with this action on this object.
+pub(crate) fn list_actions_on(conn: &mut Connection, chain: &str, action: &str, object: &str) -> Result<Vec<Entry>> {
+    let rows = audit_entries::table.filter(audit_entries::chain.eq(chain)).filter(audit_entries::action.eq(action));
+    Ok(rows.filter(audit_entries::object.eq(object)).select(Entry::as_select()).load(conn)?)
+}
+
 /// The end of one audit log, and how far a running service has checked it.
 #[derive(Queryable, Selectable)]
 #[diesel(table_name = chains)]

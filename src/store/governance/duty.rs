@@ -6,7 +6,7 @@ use crate::assembly::board::EntryKind;
 use crate::assembly::course::Phase;
 use crate::store::base::file::OwnerKind;
 use crate::store::base::prelude::*;
-use crate::store::base::schema::{board_entries, company_staff, files, meetings, named_lists, polls, results};
+use crate::store::base::schema::{board_entries, company_staff, files, meetings, named_lists, poll_origins, polls, results};
 use crate::store::governance::board::BoardEntryRow;
 use crate::store::governance::meeting::MeetingState;
 use crate::store::governance::named_list::{ListRow, StoredListState};
@@ -48,6 +48,15 @@ pub(crate) fn list_polls(conn: &mut Connection, communities: &[&str], filed_sinc
         rows.select((polls::community_id, polls::id, polls::state, polls::public_since, polls::items)).load(conn)?;
     rows.sort_by(|one, other| one.id.cmp(&other.id));
     Ok(rows)
+}
+
+/// The ids of the petitions that are answered by a poll which is neither a draft nor cancelled.
+pub(crate) fn list_answered_petitions(conn: &mut Connection, community: &str) -> Result<Vec<Option<String>>> {
+    let rows = polls::table
+        .inner_join(poll_origins::table.on(poll_origins::poll_id.eq(polls::id)))
+        .filter(polls::community_id.eq(community))
+        .filter(polls::state.ne_all([Phase::Draft, Phase::Cancelled]));
+    Ok(rows.select(poll_origins::petition_id).load(conn)?)
 }
 
 /// The id, the time of the count and the certificate of each of these polls that is counted.

@@ -8,8 +8,8 @@ use crate::store::accounts::invitation::Grant;
 use crate::store::accounts::membership::Role;
 use crate::store::base::prelude::*;
 use crate::store::base::schema::{
-    duty_ticks, erasures, invitations, issues, memberships, objections, openings, petitions, poll_agendas, polls, rolls, terms,
-    trustee_boards, turnouts, voter_lists,
+    duty_ticks, erasures, invitations, issues, memberships, objections, openings, petitions, poll_agendas, poll_voters, polls,
+    rolls, terms, trustee_boards, turnouts, voter_lists,
 };
 use crate::store::governance::duty_tick::DutyHolder;
 use crate::store::governance::issue::IssueState;
@@ -60,6 +60,8 @@ pub(crate) struct Preparations {
     pub(crate) trustees: Vec<(String, bool)>,
     /// The polls whose voters are locked.
     pub(crate) with_voters: Vec<String>,
+    /// The polls in which a voter has no credential yet.
+    pub(crate) without_credentials: Vec<String>,
     /// The polls in which everything is locked.
     pub(crate) prepared: Vec<String>,
 }
@@ -136,7 +138,9 @@ pub(crate) fn list_agendas(conn: &mut Connection, polls: &[&str]) -> Result<Vec<
 pub(crate) fn load_preparations(conn: &mut Connection, polls: &[&str]) -> Result<Preparations> {
     let boards = trustee_boards::table.filter(trustee_boards::poll_id.eq_any(polls));
     let lists = voter_lists::table.filter(voter_lists::poll_id.eq_any(polls)).filter(voter_lists::complete);
+    let waiting = poll_voters::table.filter(poll_voters::poll_id.eq_any(polls)).filter(poll_voters::point.is_null());
     Ok(Preparations {
+        without_credentials: waiting.select(poll_voters::poll_id).distinct().load(conn)?,
         trustees: boards.select((trustee_boards::poll_id, trustee_boards::list.is_not_null())).load(conn)?,
         with_voters: lists.select(voter_lists::poll_id).load(conn)?,
         prepared: openings::table.filter(openings::poll_id.eq_any(polls)).select(openings::poll_id).load(conn)?,

@@ -88,6 +88,17 @@ pub(crate) fn list_running_lists(conn: &mut Connection, community: &str, now: Mi
     Ok(rows.order((named_lists::closes_at, named_lists::id)).select(ListRow::as_select()).load(conn)?)
 }
 
+/// The staff's lists that are open for late entry, and those that were closed since then.
+pub(crate) fn list_lists_past_deadline(conn: &mut Connection, community: &str, now: Millis, since: Millis) -> Result<Vec<ListRow>> {
+    let takes_late_entry = named_lists::state.eq(StoredListState::Published).and(named_lists::closes_at.le(now));
+    let is_just_closed = named_lists::state.eq(StoredListState::Closed).and(named_lists::ended_at.ge(since));
+    let rows = named_lists::table
+        .filter(named_lists::community_id.eq(community))
+        .filter(named_lists::purpose.ne(Purpose::Petition))
+        .filter(takes_late_entry.or(is_just_closed));
+    Ok(rows.order((named_lists::closes_at, named_lists::id)).select(ListRow::as_select()).load(conn)?)
+}
+
 /// The duty, subject and time of a party's ticks, newest first.
 pub(crate) fn list_newest_ticks(
     conn: &mut Connection,

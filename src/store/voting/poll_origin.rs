@@ -14,6 +14,8 @@ pub(crate) struct Origin {
     pub(crate) previous_poll_id: Option<String>,
     /// The role that published the poll, if it does not speak for the convener (代录).
     pub(crate) relayed_by: Option<Enterer>,
+    /// The petition that the poll answers.
+    pub(crate) petition_id: Option<String>,
 }
 
 /// The origin of a poll. A poll without a row has the default.
@@ -29,6 +31,7 @@ pub(crate) fn set(conn: &mut Connection, poll: &str, origin: &Origin) -> Result<
         poll_origins::convener.eq(&origin.convener),
         poll_origins::previous_poll_id.eq(&origin.previous_poll_id),
         poll_origins::relayed_by.eq(origin.relayed_by),
+        poll_origins::petition_id.eq(&origin.petition_id),
     );
     diesel::insert_into(poll_origins::table).values(row).execute(conn)?;
     Ok(())

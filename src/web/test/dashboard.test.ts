@@ -100,6 +100,14 @@ it('a tower whose roll names no building has no blank for a name, and its candid
   expect(['本小区', '101室', '3栋'].map((building) => buildingOf({ building }))).toEqual(['', '101室', '3栋']);
 });
 
+it('a planned period is shaded from the day on which its notice hangs, and a vote that never began has no days', () => {
+  const plan: Schema<'PlanStage'>[] = [{ state: 'candidates_published', from: '2027-01-19', post_by: '2027-01-21', until: '2027-01-28', provisional: false }];
+  expect(listPlanned(plan).spans.map(({ first, last }) => [nameDay(first).zh, last - first])).toEqual([['1月21日', 7]]);
+  const { poll, road } = at({ state: 'announced', stops: [] }, [{ period: 'notice', began: '2027-01-10T02:00:00Z', last_day: '2027-01-25' }]);
+  const countDays = (kind: string): number => listDates(poll, road, [createTask(kind, { poll: 'p' })]).milestones.length;
+  expect([countDays('name_trustees'), countDays('cancel_lapsed')]).toEqual([2, 0]);
+});
+
 it('days in a year without holidays are shown as provisional', () => {
   const plan: Schema<'PlanStage'>[] = [
     { state: 'announced', from: '2027-12-20', provisional: false },

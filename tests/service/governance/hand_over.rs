@@ -2,9 +2,11 @@
 
 use serde_json::{Value, json};
 
-use crate::governance::terms::{Estate, SEVEN, day};
+use crate::accounts::offices::{read_first_row, supervise};
+use crate::governance::terms::{Estate, SEVEN, day, member};
 use crate::stories;
-use crate::support::server::{Person, Server};
+use crate::support::server::{Person, Server, secret};
+use crate::upkeep::tasks::read_list;
 
 /// Whether this person reads 主任 and 委员, and their own office.
 fn read_titles(person: &Person<'_>) -> Value {
@@ -62,4 +64,34 @@ fn the_titles_follow_who_runs_the_desk(server: &Server) {
     assert_eq!(read_titles(&teller), json!([true, null]));
 }
 
-stories!(both_sides_sign_a_sheet_and_those_who_left_read_who_took_over, the_titles_follow_who_runs_the_desk);
+fn a_hand_over_that_is_done_does_not_come_back_with_a_new_colleague(server: &Server) {
+    let operator = server.operator();
+    let community = operator.founds("湖光小区");
+    let (leader, office) = (operator.brings(&community, "chair"), supervise(server, &community));
+    let mut members = ["张三", "李四", "赵六", "孙七", "钱八"].map(|name| json!({ "name": name }));
+    members[0]["office"] = json!("director");
+    let terms = format!("/api/v1/communities/{community}/terms");
+    let body = json!({ "starts_on": day(server, 0), "ends_on": day(server, 1000), "seats": 5, "members": members });
+    let term = leader.post(&terms, &body).ok(201);
+    let path = format!("{terms}/{}", term["id"].as_str().unwrap());
+    // The same in the estate's list and in the office's overview.
+    let read_moves = |person: &Person<'_>| {
+        [read_list(person, &community), read_first_row(server, &office)].map(|list| {
+            let kinds = list["tasks"].as_array().unwrap().iter().map(|task| task["kind"].as_str().unwrap());
+            kinds.filter(|kind| ["invite_director", "hand_over"].contains(kind)).collect::<Vec<_>>().join(" ")
+        })
+    };
+    assert_eq!(read_moves(&leader), ["invite_director"; 2]);
+    let invitation = leader.post(&format!("{path}/invitations"), &json!({ "member": member(&term, "张三")["id"] })).ok(201);
+    let director = server.accepts(&secret(invitation["link"].as_str().unwrap()));
+    assert_eq!(read_moves(&leader), ["hand_over"; 2]);
+    director.request("POST", &format!("{path}/hand-over")).send().ok(204);
+    director.brings(&community, "member");
+    assert_eq!(read_moves(&director), [""; 2]);
+}
+
+stories!(
+    both_sides_sign_a_sheet_and_those_who_left_read_who_took_over,
+    the_titles_follow_who_runs_the_desk,
+    a_hand_over_that_is_done_does_not_come_back_with_a_new_colleague
+);

@@ -10,6 +10,7 @@ use crate::governance::petitions::with_code;
 use crate::stories;
 use crate::support::server::{Answer, Person, Server};
 use crate::upkeep::retention::wait_days;
+use crate::upkeep::tasks::{find_task, list_kinds, read_list};
 use crate::voting::polls::matter;
 
 const SIGNATURE: &str = "M20 150L580 160";
@@ -315,7 +316,49 @@ fn absent_members_vote_in_xian_by_name_and_make_no_quorum(server: &Server) {
     assert!(notice.contains("以书面或者委托方式同意的：周五。"), "{notice}");
 }
 
+fn a_poll_on_a_petition_takes_over_its_duty_and_is_planned_for_its_day(server: &Server) {
+    let [mut estate] = found(server, ["jilin-changchun"]);
+    estate.record_term();
+    let petition = estate.open_petition("meeting", 106);
+    let mut item = matter("是否维修屋顶");
+    item["text"] = json!("重做防水。");
+    let draft = json!({ "title": "临时会议", "convener": "owners_committee", "items": [item], "petition": petition.id });
+    // One that is not handed in is as unknown as one that does not exist.
+    estate.chair.post(&estate.path("polls"), &draft).problem(422, "field_invalid");
+    estate.enter_signatures(&petition, &[107, 108, 109, 110]);
+    estate.hand_in(&petition).ok(204);
+    let supervisor = server.operator().brings(&estate.community, "supervisor");
+    let due = estate.find_duty("answer_petition")["due"].take();
+    let is_asked = |estate: &Estate<'_>| list_kinds(&read_list(&estate.chair, &estate.community)).contains(&"answer_petition");
+    let begin = |body: &Value| estate.path(&format!("polls/{}", id(&estate.chair.post(&estate.path("polls"), body).ok(201))));
+    let read_first_day = |chair: &Person<'_>, poll: &str| {
+        let road = chair.get(&format!("{poll}/road")).ok(200);
+        let voting = road["plan"].as_array().unwrap().iter().find(|stage| stage["state"] == "open").unwrap();
+        (voting["from"].as_str().unwrap().to_owned(), road["warnings"].to_string().contains("petition_limit"))
+    };
+
+    let unrelated = begin(&merge(draft.clone(), &json!({ "title": "别的事", "petition": null })));
+    assert!(is_asked(&estate) && read_first_day(&estate.chair, &unrelated).0.as_str() > due.as_str().unwrap());
+    let poll = begin(&draft);
+    let (first_day, is_warned) = read_first_day(&estate.chair, &poll);
+    assert_eq!((json!(first_day), is_warned, is_asked(&estate)), (due.clone(), false, false));
+    let supervised = find_task(&read_list(&supervisor, &estate.community), "answer_petition").clone();
+    assert!(supervised["due"] == due && supervised["hint"]["zh"].as_str().unwrap().contains("《临时会议》"), "{supervised}");
+
+    wait_days(server, &mut estate.chair, 10);
+    assert!(read_first_day(&estate.chair, &poll).1, "it is too late now");
+    let step = |step: &str, body: &Value| crate::governance::terms::step(&estate.chair, &poll, step, body).ok(200);
+    let version = estate.chair.get(&format!("{poll}/road")).ok(200)["next"]["roll_version"].take();
+    step("publish-roll", &json!({ "roll_version": version }));
+    assert!(!is_asked(&estate) && duties(&estate.chair).iter().all(|open| open["duty"] != "answer_petition"));
+    step("cancel", &json!({ "reason": "事项写错了" }));
+    assert!(is_asked(&estate));
+    let again = estate.chair.request("POST", &format!("{poll}/begin-again")).send().ok(201);
+    assert!(!is_asked(&estate) && read_first_day(&estate.chair, &estate.path(&format!("polls/{}", id(&again)))).1);
+}
+
 stories!(
+    a_poll_on_a_petition_takes_over_its_duty_and_is_planned_for_its_day,
     shanghai_warns_of_its_platform_on_one_source_and_takes_the_vote,
     a_signed_vote_in_beijing_takes_no_phones_and_keeps_the_rule_of_its_publication,
     a_change_of_the_place_is_posted_for_the_owners,

@@ -138,7 +138,9 @@ fn a_supervisor_reads_an_entry_that_was_taken_down_for_three_years_and_during_a_
     scene.wait_days(32);
     wait_for("the copy is erased", || scene.supervisor.get(&copy).status == 410);
     scene.undo(&scene.supervisor, mark).problem(410, "erased");
-    assert_eq!(scene.entry(&entry["id"])["taken_down"], merge(mark.clone(), &json!({ "undoable_by": [] })));
+    let mut expected = merge(mark.clone(), &json!({ "undoable_by": [] }));
+    expected.as_object_mut().unwrap().remove("staff_undo_until");
+    assert_eq!(scene.entry(&entry["id"])["taken_down"], expected);
     assert!(scene.read_audit().contains("annex\""), "the file is erased with it");
 }
 
@@ -429,6 +431,8 @@ fn whoever_can_undo_a_take_down_is_told_so_and_reads_the_text_first(server: &Ser
     assert_eq!(list_rows(&scene), [json!([1, "清理楼道", everybody])]);
     let mark = scene.take_entry_down(&posted["id"]).ok(200)["taken_down"].take();
     assert_eq!(mark["undoable_by"], everybody);
+    let [taken_at, until] = ["at", "staff_undo_until"].map(|field| crate::voting::polls::time(mark[field].as_str().unwrap()));
+    assert_eq!(until - taken_at, 7 * crate::voting::polls::DAY);
     // The list is read without a trace, so it gives away no title that is down.
     assert_eq!(list_rows(&scene), [json!([1, "", everybody]), json!([1, "", []])]);
 

@@ -349,6 +349,42 @@ fn what_was_stored_and_sent_before_there_were_budgets_is_counted(server: &Server
     upload_annex(&chair, &community, 2, MIB).ok(201);
 }
 
+fn the_rolls_that_were_stored_before_they_counted_are_added_to_their_estates(server: &Server) {
+    let operator = server.operator();
+    let communities = ["湖光小区", "南湖小区"].map(|name| operator.founds(name));
+    let chairs = communities.each_ref().map(|community| operator.brings(community, "chair"));
+    chairs[0].takes(&communities[0], roll(2).as_bytes());
+    chairs[1].takes(&communities[1], roll(3).as_bytes());
+    chairs[0].request("POST", &format!("/api/v1/communities/{}/rehearsal", communities[0])).send().ok(201);
+    let read_stored = || communities.each_ref().map(|id| estate_usage(&operator, id)["stored_bytes"].as_u64().unwrap());
+    assert_eq!(read_stored(), [4 * 512, 3 * 512], "a rehearsal's roll counts for its estate");
+    // Before, one estate had files and the other no count at all.
+    let earlier = format!("DELETE FROM stored_bytes WHERE community_id <> '{}'; UPDATE stored_bytes SET bytes = 1000;", communities[0]);
+    alter(server, &format!("{earlier}\n{}", include_str!("../../../migrations/0070-rolls-in-quota.sql")));
+    assert_eq!(read_stored(), [1000 + 4 * 512, 3 * 512]);
+}
+
+fn a_phone_gets_seven_codes_a_day_without_a_slip_even_if_each_is_entered(server: &Server) {
+    let open = Open::new(server, 2);
+    let (community, phone) = (&open.poll.community, "13804310000");
+    for number in 0..8 {
+        let challenge = ask_by_name(server, community, "owner/code", ("101", "业主甲")).ok(202)["challenge"].take();
+        if number < 7 {
+            let unit = json!({ "building": "1", "stair": "1", "room": "101" });
+            let proof = json!({ "unit": unit, "name": "业主甲", "challenge": challenge, "code": next_code(server, phone, number) });
+            server.post(&format!("/api/v1/public/communities/{community}/owner/pass"), &proof).ok(201);
+        }
+        server.wait(20 * 60);
+    }
+    assert_eq!(ask_voting_codes(&open)[0].status, 201);
+    let count_sent = |template: &str| {
+        let outbox = server.get("/api/test-outbox").ok(200);
+        outbox.as_array().unwrap().iter().filter(|sms| sms["phone"] == phone && sms["template"] == template).count()
+    };
+    wait_for("the code for voting", || count_sent("otp_vote") == 1);
+    assert_eq!(codes(server, phone).len(), 8);
+}
+
 /// One estate uploads files of so many bytes until it is refused; then every voter of `open` casts a ballot.
 fn fill_and_vote(open: &Open<'_>, operator: &Person<'_>, bytes: usize) {
     let community = operator.founds("南湖小区");
@@ -418,6 +454,8 @@ fn a_code_for_staff_that_was_not_sent_is_not_counted() {
 }
 
 stories!(
+    the_rolls_that_were_stored_before_they_counted_are_added_to_their_estates,
+    a_phone_gets_seven_codes_a_day_without_a_slip_even_if_each_is_entered,
     when_files_are_refused_a_count_sheet_is_taken_and_no_roll_is_restored,
     one_address_gets_thirty_codes_an_hour_to_typed_numbers,
     only_what_is_sent_counts_and_petitions_are_only_in_the_total,

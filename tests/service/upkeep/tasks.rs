@@ -7,14 +7,17 @@ use crate::base::routes::OVERLAPPING;
 use crate::governance::issues::{Raised, leak};
 use crate::governance::terms::{current, day};
 use crate::stories;
+use crate::support::election::id_number;
 use crate::support::server::{PASSWORD, Person, Server};
+use crate::upkeep::retention::{wait_days, wait_for};
+use crate::voting::casting::world::{Open, alter};
 use crate::voting::notices::{begun, encoded, filled, froze, seen};
 use crate::voting::opening::{Announced, BOARDS, DAY, make_key};
 use crate::voting::paper::Desk;
-use crate::voting::polls::{ROLL, Stage, election, matter};
+use crate::voting::polls::{ROLL, Stage, election, matter, time};
 
 /// The whole answer. No key stands in it twice.
-fn read_list(person: &Person<'_>, community: &str) -> Value {
+pub(crate) fn read_list(person: &Person<'_>, community: &str) -> Value {
     let list = person.get(&format!("/api/v1/communities/{}/tasks", community.rsplit('/').next().unwrap())).ok(200);
     let keys: Vec<&str> = list["tasks"].as_array().unwrap().iter().map(|task| task["key"].as_str().unwrap()).collect();
     assert_eq!(keys.iter().collect::<std::collections::BTreeSet<_>>().len(), keys.len(), "{keys:?}");
@@ -22,15 +25,19 @@ fn read_list(person: &Person<'_>, community: &str) -> Value {
 }
 
 /// The kinds of what the reader has to do, in their order.
-fn list_kinds(list: &Value) -> Vec<&str> {
+pub(crate) fn list_kinds(list: &Value) -> Vec<&str> {
     let own = list["tasks"].as_array().unwrap().iter().filter(|task| task["mine"] == true && task["urgency"] != "optional");
     own.map(|task| task["kind"].as_str().unwrap()).collect()
 }
 
 #[track_caller]
-fn find_task<'l>(list: &'l Value, kind: &str) -> &'l Value {
+pub(crate) fn find_task<'l>(list: &'l Value, kind: &str) -> &'l Value {
     let found = list["tasks"].as_array().unwrap().iter().find(|task| task["kind"] == kind);
     found.unwrap_or_else(|| panic!("no {kind} in {list}"))
+}
+
+pub(crate) fn count_undelivered(person: &Person<'_>, community: &str) -> Value {
+    find_task(&read_list(person, community), "deliveries")["count"].clone()
 }
 
 fn freeze_notice(chair: &Person<'_>, poll: &str, kind: &str) -> String {
@@ -226,7 +233,22 @@ fn a_vote_that_never_began_can_only_be_cancelled(server: &Server) {
     let announced = read_list(&poll.chair, &community);
     // Tellers take paper ballots from the first day on.
     assert_eq!(find_task(&announced, "name_tellers")["due"], find_task(&announced, "name_trustees")["due"]);
-    poll.wait(server, 45 * DAY);
+    let (public, others) = (format!("/api/v1/public/polls/{}", poll.poll), format!("/api/v1/public/communities/{community}"));
+    let read_marks = || {
+        let [listed, estate] = [format!("{others}/polls"), others.clone()].map(|path| server.get(&path).ok(200));
+        [&server.get(&public).ok(200), &listed["items"][0], &estate["polls"][0]].map(|view| view["never_began"] == true)
+    };
+    let closes = time(server.get(&public).ok(200)["meeting"]["closes"].as_str().unwrap());
+    poll.wait(server, u32::try_from((closes - server.now().as_millisecond()) / 1000).unwrap() - 600);
+    let overdue = read_list(&poll.chair, &community);
+    assert!(overdue["polls"][0]["note"]["zh"].as_str().unwrap().ends_with("开始投票，现在还没有开始"), "{overdue}");
+    assert_eq!((read_marks(), list_kinds(&overdue).contains(&"cancel_lapsed")), ([false; 3], false));
+    // From the same minute on for the owners and for the staff.
+    poll.wait(server, 660);
+    assert_eq!(read_marks(), [true; 3]);
+    let road = poll.chair.get(&format!("{}/road", poll.path)).ok(200);
+    assert_eq!((&road["plan"], &road["warnings"]), (&json!([]), &json!([])));
+    assert_eq!(road["next"]["blockers"].as_array().unwrap().iter().map(|one| &one["code"]).collect::<Vec<_>>(), ["too_late"]);
     let lapsed = read_list(&poll.chair, &community);
     let of_poll = lapsed["tasks"].as_array().unwrap().iter().filter(|task| task["poll"] == poll.poll);
     assert_eq!(of_poll.map(|task| &task["kind"]).collect::<Vec<_>>(), ["cancel_lapsed"]);
@@ -271,7 +293,108 @@ fn homes_without_a_delivery_have_one_count_until_the_votes_are_counted(server: &
     assert_eq!(row["tasks"][0]["key"], counting["tasks"][0]["key"]);
 }
 
+fn the_count_of_deliveries_minds_retractions_void_slips_and_failed_messages(server: &Server) {
+    let open = Open::new(server, 6);
+    let (chair, community, path) = (&open.poll.chair, &open.poll.community, &open.poll.path);
+    let assert_count = |count: i64| {
+        let page = chair.get(&format!("{path}/slips/deliveries/list?state=open&count=true")).ok(200);
+        assert_eq!((count_undelivered(chair, community), &page["count"]), (json!(count), &json!(count)));
+    };
+    let deliver = |voter: usize| {
+        let record = json!({ "serial": open.voters[voter].serial, "how": "letterbox" });
+        chair.post(&format!("{path}/slips/deliveries"), &record).ok(201)["id"].as_str().unwrap().to_owned()
+    };
+    let retract = |id: &str| {
+        let answer = chair.post(&format!("{path}/slips/deliveries/{id}/take-back"), &json!({ "because": "other_slip" }));
+        assert!(answer.status < 300, "{}", answer.text);
+    };
+    assert_count(6);
+    let records = [0, 0, 1, 2].map(deliver);
+    assert_count(3);
+    retract(&records[0]);
+    assert_count(3);
+    retract(&records[1]);
+    assert_count(4);
+    for voter in [1, 5] {
+        chair.post(&format!("{path}/voters/{}/slip/void", open.voters[voter].number), &json!({ "because": "other" })).ok(204);
+    }
+    assert_count(5);
+
+    // Any message can stand for the one that carries a slip.
+    let sms = chair.request("POST", &format!("/api/v1/communities/{community}/messages/trial")).send().ok(202);
+    let (message, number) = (sms["id"].as_str().unwrap(), open.voters[3].number);
+    alter(server, &format!("UPDATE slips SET sent = 'digest', message = '{message}' WHERE number = {number}"));
+    assert_count(4);
+    let is_sent = |row: &Value| row["id"] == message && row["state"] != "waiting" && row["state"] != "sending";
+    let messages = format!("/api/v1/communities/{community}/messages");
+    wait_for("the message is sent", || chair.get(&messages).ok(200)["items"].as_array().unwrap().iter().any(is_sent));
+    alter(server, "UPDATE messages SET state = 'failed', because = 'undeliverable'");
+    assert_count(5);
+}
+
+fn a_part_of_the_estate_has_the_step_only_when_its_roll_can_be_published(server: &Server) {
+    let operator = server.operator();
+    let community = operator.founds("湖光小区");
+    let chair = operator.brings(&community, "chair");
+    let row = |flat: &str, name: &str, serial: usize| format!("{flat},80.00,{name},{}\n", id_number(serial));
+    let first = [row("1,1,101", "张三", 1), row("1,1,102", "张三", 1), row("1,1,102", "李四", 2)].concat();
+    let headings = "楼栋,单元,房号,专有面积,权利人姓名,证件号码\n";
+    chair.takes(&community, format!("{headings}{first}{}", row("2,1,101", "王五", 3)).as_bytes());
+    let polls = ["1", "2"].map(|building| {
+        let items = json!([{ "type": "matter", "subject": "use_of_fund", "title": "是否维修屋顶", "text": "重做防水。" }]);
+        let draft = json!({ "title": "屋顶维修", "convener": "owners_committee", "items": items, "extent": [{ "building": building }] });
+        chair.post(&format!("/api/v1/communities/{community}/polls"), &draft).ok(201)["id"].take()
+    });
+    let read_titles = || {
+        let list = read_list(&chair, &community);
+        polls.each_ref().map(|id| list["tasks"].as_array().unwrap().iter().find(|task| task["poll"] == *id).unwrap()["title"]["zh"].clone())
+    };
+    assert_eq!(read_titles(), ["定下 1 组房屋怎么算票", "公布业主名册"]);
+    chair.takes(&community, format!("{headings}{first}{}", row("3,1,101", "王五", 3)).as_bytes());
+    assert_eq!(read_titles()[1], "重新选表决范围");
+}
+
+fn a_list_is_named_during_its_late_entry_and_for_a_week_after_its_end(server: &Server) {
+    let operator = server.operator();
+    let community = operator.founds("湖光小区");
+    let mut chair = operator.brings(&community, "chair");
+    chair.takes(&community, ROLL.as_bytes());
+    let lists = format!("/api/v1/communities/{community}/lists");
+    let survey =
+        json!({ "purpose": "opinion", "title": "充电棚", "days": 7, "questions": [{ "text": "建在哪里", "options": ["东门", "西门"] }] });
+    let id = chair.post(&lists, &survey).ok(201)["id"].as_str().unwrap().to_owned();
+    chair.request("POST", &format!("{lists}/{id}/publish")).send().ok(200);
+    wait_days(server, &mut chair, 8);
+    let late = find_task(&read_list(&chair, &community), "lists_to_close").clone();
+    assert_eq!((&late["title"]["zh"], &late["screen"]), (&json!("《充电棚》已经截止，还可以补录"), &json!(format!("lists/{id}"))));
+    assert!(late["due"].is_string(), "{late}");
+    chair.request("POST", &format!("{lists}/{id}/close")).send().ok(200);
+    let ended = read_list(&chair, &community);
+    assert_eq!((&find_task(&ended, "list_ended")["screen"], list_kinds(&ended).contains(&"lists_to_close")), (&late["screen"], false));
+    wait_days(server, &mut chair, 8);
+    assert!(!read_list(&chair, &community).to_string().contains("list_ended"));
+}
+
+fn a_title_has_the_year_in_which_the_owners_will_vote(server: &Server) {
+    let operator = server.operator();
+    let community = operator.founds("湖光小区");
+    let mut chair = operator.brings(&community, "chair");
+    assert_eq!(read_list(&chair, &community)["voting_years"], json!({ "election": 2026, "other": 2026 }));
+    // To the middle of November: only an election takes until the new year.
+    for _ in 0..6 {
+        wait_days(server, &mut chair, 43);
+    }
+    assert_eq!(read_list(&chair, &community)["voting_years"], json!({ "election": 2027, "other": 2026 }));
+    let term = enter_resignation(server, &chair, &community, 0);
+    let draft = chair.post(&format!("{term}/polls"), &json!({ "purpose": "by_election" })).ok(201);
+    assert_eq!(draft["title"], "湖光小区2027年补选业主委员会委员");
+}
+
 stories!(
+    the_count_of_deliveries_minds_retractions_void_slips_and_failed_messages,
+    a_part_of_the_estate_has_the_step_only_when_its_roll_can_be_published,
+    a_list_is_named_during_its_late_entry_and_for_a_week_after_its_end,
+    a_title_has_the_year_in_which_the_owners_will_vote,
     the_first_steps_follow_from_the_facts,
     a_step_is_a_task_only_when_it_can_be_taken,
     missing_texts_and_undecided_flats_come_before_the_step,

@@ -142,6 +142,12 @@ fn nominations_have_a_deadline_and_namesakes_are_pointed_out(server: &Server) {
         .collect();
     // Warnings forbid nothing.
     poll.step("publish-candidates", &json!({ "rule": "strokes", "order": numbers, "reason": "按报名先后" })).ok(200);
+
+    let warns_of = |trustees: [&str; 3]| {
+        chair.post(&format!("{path}/trustees"), &json!({ "members": trustees, "threshold": 2 })).ok(201);
+        list_warnings(&read_road(chair, &path)).contains(&"candidate_trustee".to_owned())
+    };
+    assert_eq!([warns_of(["街道小马", "张 三", "老刘"]), warns_of(["街道小马", "张三丰", "老刘"])], [true, false]);
 }
 
 fn the_preparation_warns_of_few_trustees_and_asks_for_nothing_twice(server: &Server) {

@@ -5,8 +5,9 @@ use serde_json::{Value, json};
 use crate::stories;
 use crate::support::election::Election;
 use crate::support::server::Server;
+use crate::voting::casting::world::alter;
 use crate::voting::notices::{begun, filled, froze, frozen};
-use crate::voting::polls::{Stage, election, matter};
+use crate::voting::polls::{DAY, ROLL, Stage, election, matter, rfc3339};
 
 const HINT: &str = "【本文按范本起草，不是法律意见。请按本小区情况和本地规定修改，交律师或街道办事处审阅后，删去这一行。】";
 
@@ -39,6 +40,22 @@ fn hints_are_no_part_of_a_question_or_a_notice(server: &Server) {
     assert_eq!(refused["errors"][0]["pointer"], "/parts/3/text");
 }
 
+fn a_draft_that_was_stored_with_a_hint_is_announced_without_it(server: &Server) {
+    let mut item = matter("是否通过《管理规约》");
+    item["text"] = json!("管理规约（草案）\n第一条");
+    let mut stage = Stage::new(server, &[item]);
+    alter(server, &format!("UPDATE polls SET items = replace(items, '第一条', '{HINT}\\n第一条　爱护公物。')"));
+    assert_eq!(stage.seen()["items"][0]["text"], "管理规约（草案）\n第一条　爱护公物。");
+    stage.publishes(ROLL);
+    let now = server.now().as_millisecond();
+    let days = json!({ "opens": rfc3339(now + 20 * DAY), "closes": rfc3339(now + 30 * DAY), "override_reason": "街道同意" });
+    stage.step("announce", &days).ok(200);
+    for rest in ["", "/package.json"] {
+        let public = server.get(&format!("/api/v1/public/polls/{}{rest}", stage.id)).text;
+        assert!(public.contains("爱护公物") && !public.contains("范本"), "{public}");
+    }
+}
+
 fn seats_that_differ_from_the_call_for_candidates_are_warned_of_until_it_is_corrected(server: &Server) {
     let poll = Election::nominating(server);
     let (chair, path) = (&poll.chair, poll.path());
@@ -66,6 +83,7 @@ fn seats_that_differ_from_the_call_for_candidates_are_warned_of_until_it_is_corr
 }
 
 stories!(
+    a_draft_that_was_stored_with_a_hint_is_announced_without_it,
     the_public_page_lists_notices_from_the_first_one_on,
     hints_are_no_part_of_a_question_or_a_notice,
     seats_that_differ_from_the_call_for_candidates_are_warned_of_until_it_is_corrected

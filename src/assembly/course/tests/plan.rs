@@ -21,7 +21,7 @@ fn follow(set: &RuleSet, history: &History, plan: &[Stage], late: i64) -> Result
     let (calendar, from) = (&set.rules().calendar.value, |phase| stage(plan, phase).from);
     let morning = |phase| calendar.end_of(from(phase)).unwrap() - 16 * HOUR_MS;
     let posted = |phase| calendar.end_of(add_days(from(phase), late).unwrap()).unwrap() - HOUR_MS;
-    let Voting { opens, closes } = Planner::new(set.rules()).propose_voting(from(Phase::Announced), history.formed).unwrap();
+    let Voting { opens, closes } = Planner::new(set.rules()).propose_voting(from(Phase::Announced), history).unwrap();
     assert_eq!(calendar.date_at(opens), Ok(from(Phase::Open)));
     assert!(closes - opens >= ((MIN_VOTING_DAYS - 1) * DAY_MS).min(i64::from(set.rules().vote_window_days.value.max) * DAY_MS));
 
@@ -108,10 +108,26 @@ fn the_plan_moves_with_a_late_step_and_with_a_late_notice() {
 }
 
 #[test]
+fn days_for_work_that_is_done_are_not_planned() {
+    let set = rules();
+    let from = |history: &History, phase| stage(&Planner::new(set.rules()).plan(history).unwrap(), phase).from;
+    let mut history = History::new(date("2026-03-02"), Some(date("2026-03-02")), true);
+    assert_eq!(from(&history, Phase::RollPublished), date("2026-03-05"));
+    history.has_roll = true;
+    assert_eq!(from(&history, Phase::RollPublished), history.today);
+    history.reached.extend([(Phase::RollPublished, date("2026-03-02")), (Phase::Nominating, date("2026-03-12"))]);
+    (history.nomination_until, history.today) = (Some(date("2026-03-23")), date("2026-03-23"));
+    assert_eq!(from(&history, Phase::CandidatesPublished), date("2026-03-26"));
+    history.today = date("2026-03-24");
+    assert_eq!(from(&history, Phase::CandidatesPublished), history.today);
+}
+
+#[test]
 fn a_voting_has_a_week_more_if_a_long_holiday_falls_into_it() {
     let set = rules();
     let days = |announced| {
-        let Voting { opens, closes } = Planner::new(set.rules()).propose_voting(date(announced), None).unwrap();
+        let history = History::new(date(announced), None, false);
+        let Voting { opens, closes } = Planner::new(set.rules()).propose_voting(history.today, &history).unwrap();
         (closes - opens) / DAY_MS + 1
     };
     assert_eq!([days("2026-07-06"), days("2026-09-07")], [16, 23]);

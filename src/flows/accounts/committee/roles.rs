@@ -3,8 +3,10 @@
 //! The previous committee or preparatory group keeps its roles until the hand-over, which is possible only once a new chair can
 //! sign in.
 
+use jiff::civil::Date;
+
 use crate::assembly::term::proposal::Side;
-use crate::assembly::term::{Caretaker, HandOver, Member, Office, Standing};
+use crate::assembly::term::{Caretaker, HandOver, Member, Office, Standing, Term};
 use crate::flows::accounts::audit::{self, Action};
 use crate::flows::accounts::committee::sides::{self, Footing};
 use crate::flows::accounts::committee::{
@@ -316,21 +318,30 @@ pub(crate) fn link_account(ctx: &mut Context<'_>, community: &str, link: &Invita
 /// ended, all except the caretaker. Returns `None` if no chair would remain.
 pub(crate) fn list_leaving_staff(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<Option<Vec<StaffRow>>> {
     let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
-    let staying_accounts: Vec<&String> = if stored_term.term.has_ended(today) {
-        stored_term.term.caretaker.iter().filter_map(|caretaker| caretaker.account.as_ref()).collect()
-    } else {
-        stored_term.term.sitting().filter_map(|member| member.account.as_ref()).collect()
-    };
     let mut staff = membership::page(ctx.conn, &stored_term.community, ("", ""), i64::MAX)?;
-    staff.retain(|row| COMMITTEE_ROLES.contains(&row.membership.role));
-    let (staying_staff, mut leaving_staff): (Vec<_>, Vec<_>) =
-        staff.into_iter().partition(|row| staying_accounts.contains(&&row.membership.account_id));
-    leaving_staff.dedup_by(|one, other| one.membership.account_id == other.membership.account_id);
-    // During the term, a caretaker who was given a seat is no successor.
-    let is_successor = |held: &Membership| {
-        held.role == Role::Chair && (stored_term.term.has_ended(today) || !stored_term.term.is_caretaker(&held.account_id))
-    };
-    Ok(staying_staff.iter().any(|row| is_successor(&row.membership)).then_some(leaving_staff))
+    let mut chairs = staff.iter().map(|row| &row.membership).filter(|held| held.role == Role::Chair);
+    if !chairs.any(|held| is_successor(&stored_term.term, today, &held.account_id)) {
+        return Ok(None);
+    }
+    staff.retain(|row| {
+        COMMITTEE_ROLES.contains(&row.membership.role) && !stays(&stored_term.term, today, &row.membership.account_id)
+    });
+    staff.dedup_by(|one, other| one.membership.account_id == other.membership.account_id);
+    Ok(Some(staff))
+}
+
+/// Whether an account keeps its role in a hand-over.
+fn stays(term: &Term, today: Date, account: &str) -> bool {
+    if term.has_ended(today) {
+        term.caretaker.as_ref().is_some_and(|caretaker| caretaker.account.as_deref() == Some(account))
+    } else {
+        term.sitting().any(|member| member.account.as_deref() == Some(account))
+    }
+}
+
+/// Whether a chair with this account can take over. During the term, a caretaker who was given a seat cannot.
+pub(crate) fn is_successor(term: &Term, today: Date, chair: &str) -> bool {
+    stays(term, today, chair) && (term.has_ended(today) || !term.is_caretaker(chair))
 }
 
 /// Performs the hand-over (交接): removes the roles of the previous committee or preparatory group.

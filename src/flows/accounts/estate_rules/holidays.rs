@@ -2,9 +2,7 @@
 //!
 //! They are read from the database each time, so all instances agree. They enter a poll's rules only until its roll is published.
 
-use jiff::Timestamp;
 use jiff::civil::{Date, Weekday};
-use jiff::tz;
 use serde::{Deserialize, Serialize};
 
 use crate::election::rules::{Calendar, Holiday, HolidayTable, RuleSet};
@@ -60,7 +58,7 @@ pub(crate) struct KnownYears {
 
 /// The State Council's dates are those of Beijing.
 fn to_beijing_date(now: Millis) -> Option<Date> {
-    Some(tz::offset(8).to_datetime(Timestamp::from_millisecond(now).ok()?).date())
+    Some(crate::election::time::to_beijing_time(now)?.date())
 }
 
 /// Whether `now` is in this month of the year before `year`, or later.

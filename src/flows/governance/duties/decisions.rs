@@ -12,7 +12,7 @@ use crate::election::outcome::{MatterVerdict, Subject};
 use crate::election::package::AgendaItem;
 use crate::flows::Result;
 use crate::flows::governance::duties::facts::{Facts, PollFacts};
-use crate::flows::governance::duties::{EstateDay, OpenDuty};
+use crate::flows::governance::duties::{EstateDay, OpenDuty, Ticks};
 use crate::store::Millis;
 
 /// Long enough for a vote, which takes about two months from publishing the roll to the result.
@@ -73,10 +73,10 @@ fn list_decisions(facts: &Facts) -> Vec<Decision<'_>> {
     decisions
 }
 
-pub(super) fn list_decision_duties(day: &EstateDay<'_>, facts: &Facts) -> Result<Vec<OpenDuty>> {
+pub(super) fn list_decision_duties(day: &EstateDay<'_>, facts: &Facts, ticks: &Ticks) -> Result<Vec<OpenDuty>> {
     // What a rehearsal decides binds nobody.
     let decisions = if day.estate.rehearsal_of.is_some() { Vec::new() } else { list_decisions(facts) };
-    let mut open_duties = list_company_duties(day, facts, &decisions)?;
+    let mut open_duties = list_company_duties(day, facts, &decisions, ticks)?;
     let is_about_rules =
         |decision: &&Decision<'_>| matches!(decision.subject, Subject::RulesOfProcedure | Subject::ManagementRules);
     let unposted_rules = decisions.iter().rfind(is_about_rules).filter(|rules| facts.rules_posted_at < Some(rules.at));
@@ -95,10 +95,10 @@ pub(super) fn list_decision_duties(day: &EstateDay<'_>, facts: &Facts) -> Result
     Ok(open_duties)
 }
 
-fn list_company_duties(day: &EstateDay<'_>, facts: &Facts, decisions: &[Decision<'_>]) -> Result<Vec<OpenDuty>> {
+fn list_company_duties(day: &EstateDay<'_>, facts: &Facts, decisions: &[Decision<'_>], ticks: &Ticks) -> Result<Vec<OpenDuty>> {
     let find_last =
         |is_meant: fn(CompanyDecision) -> bool| decisions.iter().rfind(|decision| decision.of_company().is_some_and(is_meant));
-    let (named, unnamed) = (find_last(CompanyDecision::names_company), find_last(|meaning| !meaning.names_company()));
+    let (named, unnamed) = (find_last(CompanyDecision::names_company), find_last(CompanyDecision::leaves_choice));
     let mut open_duties = Vec::new();
     if let Some(dismissal) = find_last(|meaning| meaning == CompanyDecision::Dismissal) {
         open_duties.extend(dismissal.to_duty(day, Duty::NotifyCompany)?);
@@ -117,6 +117,15 @@ fn list_company_duties(day: &EstateDay<'_>, facts: &Facts, decisions: &[Decision
         let first_day = contract.filter(|_| named.is_some_and(|named| named.at == hire.at)).map(|period| period.from);
         duty.due.value = duty.due.value.max(first_day.unwrap_or(Date::MIN));
         open_duties.push(duty);
+    }
+    // Until the staff have acted on such a decision, it may well be the vote that would be asked for.
+    let is_newest = |unknown: &&Decision<'_>| named.into_iter().chain(unnamed).all(|known| known.at <= unknown.at);
+    if let Some(unknown) = find_last(|meaning| meaning == CompanyDecision::Unknown).filter(is_newest)
+        && !has_contract_since(facts, unknown.at)
+        && let Some(duty) = unknown.to_duty(day, Duty::FollowDecision)?.filter(|duty| !duty.is_ticked(ticks))
+    {
+        open_duties.push(duty);
+        return Ok(open_duties);
     }
     let undecided =
         unnamed.filter(|unnamed| named.is_none_or(|named| named.at < unnamed.at) && !has_contract_since(facts, unnamed.at));

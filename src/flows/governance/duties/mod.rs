@@ -26,6 +26,7 @@ use crate::flows::voting::polls;
 use crate::flows::voting::polls::Poll;
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, Right};
 use crate::store::accounts::community::{self, Community};
+use crate::store::governance::duty;
 use crate::store::governance::duty_tick::{self, DutyHolder, DutyTick};
 use crate::store::governance::petition::{self, PetitionRow};
 use crate::store::upkeep::overview::TickRow;
@@ -73,6 +74,7 @@ impl OpenDuty {
                 | Duty::ChooseCompany
                 | Duty::PostRules
                 | Duty::PostSettlement
+                | Duty::FollowDecision
         )
     }
 
@@ -124,7 +126,7 @@ fn derive_duties(
 ) -> Result<Vec<OpenDuty>> {
     let mut open_duties = poll_duties;
     open_duties.retain(|open_duty| sources::has_arisen(open_duty, facts));
-    open_duties.extend(decisions::list_decision_duties(day, facts)?);
+    open_duties.extend(decisions::list_decision_duties(day, facts, ticks)?);
     if let Some(stored_term) = stored_term {
         // Once its successors are elected, a committee has no use for a director.
         let is_succeeded = facts.polls.iter().any(|poll| poll.is_running() && poll.has_elected_committee());
@@ -167,7 +169,13 @@ pub(crate) fn list_duties_of(
     let stored_term = committee::find_current(ctx, &estate.id)?;
     let facts = load_estate_facts(ctx, estate, stored_term.as_ref())?;
     let mut open_duties = derive_duties(&day, &facts, stored_term.as_ref(), poll_duties, &ticks)?;
-    open_duties.extend(sources::list_petition_duties(estate, &petition::list_handed_in(ctx.conn, &estate.id)?)?);
+    let mut petitions = petition::list_handed_in(ctx.conn, &estate.id)?;
+    // Whether the committee's poll is the one that the owners asked for is for a supervisor to judge.
+    if party == DutyHolder::Committee && !petitions.is_empty() {
+        let answered = duty::list_answered_petitions(ctx.conn, &estate.id)?;
+        petitions.retain(|row| !answered.iter().flatten().any(|id| *id == row.id));
+    }
+    open_duties.extend(sources::list_petition_duties(estate, &petitions)?);
     open_duties.retain(|duty| duty.applies_to(party) && !duty.is_ticked(&ticks));
     open_duties.sort_by_key(|duty| (duty.due.value, duty.duty));
     Ok(open_duties)

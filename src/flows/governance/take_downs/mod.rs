@@ -143,6 +143,13 @@ pub(crate) struct Mark {
     pub(crate) undoers: Vec<Enterer>,
 }
 
+impl Mark {
+    /// Until when the chair and the members can undo it. `None` if they cannot.
+    pub(crate) fn find_staff_limit(&self) -> Option<Millis> {
+        self.undoers.contains(&Enterer::Chair).then(|| undo::find_staff_limit(&self.row))
+    }
+}
+
 /// The marks of a subject (under 0) and of each of its comments or replies.
 pub(crate) fn load_marks(ctx: &mut Context<'_>, subject_id: &str) -> Result<HashMap<i64, Mark>> {
     let mut marks: HashMap<i64, Mark> = HashMap::new();

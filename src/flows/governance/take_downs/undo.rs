@@ -22,13 +22,18 @@ use crate::store::governance::board as board_rows;
 use crate::store::governance::named_list;
 use crate::store::governance::take_down::{self, Scope, Subject, TakeDownRow};
 
+/// The first moment at which the chair and the members can no longer undo their own take-down.
+pub(super) fn find_staff_limit(row: &TakeDownRow) -> Millis {
+    add_days(row.taken_at, UNDO_TAKE_DOWN_DAYS)
+}
+
 fn may_undo(role: Enterer, row: &TakeDownRow, now: Millis) -> bool {
     match role {
         // The operator may not read the copies, and so publishes only what an operator took down.
         Enterer::Operator => row.taken_by == Enterer::Operator,
         Enterer::Supervisor => row.taken_by != Enterer::Operator,
         Enterer::Chair | Enterer::Member | Enterer::Staff => {
-            matches!(row.taken_by, Enterer::Chair | Enterer::Member) && now < add_days(row.taken_at, UNDO_TAKE_DOWN_DAYS)
+            matches!(row.taken_by, Enterer::Chair | Enterer::Member) && now < find_staff_limit(row)
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use crate::assembly::convener::Convener;
 use crate::assembly::course::Phase;
+use crate::assembly::petition::PetitionKind;
 use crate::assembly::term::Office;
 use crate::election::outcome::Subject;
 use crate::election::package::{AgendaMatter, Annex, Scope};
@@ -9,10 +10,14 @@ use crate::election::rules::RuleSet;
 use crate::flows::accounts::committee::{PollPurpose, StoredTerm, list_running_polls, load_law_and_today};
 use crate::flows::accounts::{communities, estate_rules};
 use crate::flows::base::fields;
+use crate::flows::governance::duties;
 use crate::flows::voting::next_vote;
 use crate::flows::voting::polls::{self, NewItem, Poll, PollContent};
 use crate::flows::{CommunityAccess, Context, Faults, FieldFault, Refusal, Result, ResultExt as _};
 use crate::store::Millis;
+use crate::store::accounts::community::Community;
+use crate::store::governance::duty_tick::DutyHolder;
+use crate::store::governance::petition;
 use crate::store::voting::poll;
 
 /// The recall of one member.
@@ -60,6 +65,7 @@ pub(crate) fn create_poll_draft(
             Convener::OwnersCommittee
         }
     };
+    let is_recall = matches!(poll_request, CommitteePollRequest::Recall(_));
     let (subject, convener, items) = match poll_request {
         CommitteePollRequest::Recall(recalls) => {
             let is_director = |recall: &Recall| {
@@ -85,13 +91,28 @@ pub(crate) fn create_poll_draft(
             ("业主委员会换届选举", Convener::RenewalGroup, vec![build_next_committee_election(stored_term, &rules)])
         }
     };
-    let title = polls::find_free_title(ctx, &community.id, &format!("{}{}年{subject}", community.name, today.year()))?;
-    let content =
-        PollContent { convener: Some(convener), title, text: String::new(), items, extent: Vec::new(), annexes: Vec::new() };
+    let year = polls::propose_voting_year(ctx, &community, !is_recall)?;
+    let content = PollContent {
+        convener: Some(convener),
+        title: polls::find_free_title(ctx, &community.id, &format!("{}{year}年{subject}", community.name))?,
+        text: String::new(),
+        items,
+        extent: Vec::new(),
+        annexes: Vec::new(),
+        petition: if is_recall { find_recall_petition(ctx, &community)? } else { None },
+    };
     match last_poll {
         Some(last_poll) => next_vote::begin(ctx, access, &last_poll, content),
         None => polls::create(ctx, access, content, None),
     }
+}
+
+/// The id of the petition for a recall that the committee has to answer first.
+fn find_recall_petition(ctx: &mut Context<'_>, community: &Community) -> Result<Option<String>> {
+    let handed_in = petition::list_handed_in(ctx.conn, &community.id)?;
+    let is_recall = |id: &String| handed_in.iter().any(|row| row.id == *id && row.kind == PetitionKind::Recall);
+    let open_duties = duties::list_duties_of(ctx, DutyHolder::Committee, community, Vec::new())?;
+    Ok(open_duties.into_iter().map(|open_duty| open_duty.subject).find(is_recall))
 }
 
 /// The newest poll that was public and not cancelled.

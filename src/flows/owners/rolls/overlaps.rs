@@ -4,8 +4,10 @@
 //! each case, and either record why this is correct or correct the roll.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use crate::crypto::hash::Digest;
+use crate::election::package::Part;
 use crate::election::roll::{Finding, MaskedVoter, masked_name};
 use crate::flows::accounts::audit::{self, Action};
 use crate::flows::base::cache::{Cache, Cached};
@@ -64,14 +66,25 @@ pub(crate) fn page(
     offset: usize,
     limit: usize,
 ) -> Result<Vec<Overlap>> {
-    roll::by_id(ctx.conn, access.community(), id)?.ok_or(Error::NotFound)?;
+    let found = load_found(ctx, access.community(), id, &[])?;
+    add_decisions(ctx, access, found.0.iter().skip(offset).take(limit).cloned().collect())
+}
+
+/// How many overlaps keep a version from being published for an extent.
+pub(crate) fn count_undecided(ctx: &mut Context<'_>, community: &str, id: &str, extent: &[Part]) -> Result<usize> {
+    let found = load_found(ctx, community, id, extent)?;
+    let decided: BTreeSet<String> = roll_overlap::all(ctx.conn, community)?.into_iter().map(|row| row.pair).collect();
+    Ok(found.0.iter().filter(|overlap| !decided.contains(&overlap.pair)).count())
+}
+
+fn load_found(ctx: &mut Context<'_>, community: &str, id: &str, extent: &[Part]) -> Result<Arc<FoundOverlaps>> {
+    roll::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?;
     expiry::check_not_erased(ctx, id)?;
     let cache: &Cache = ctx.cache;
-    let found = cache.get_or_load(id, || {
+    cache.get_or_load(&format!("{id} {extent:?}"), || {
         let _slot = ROLL_LOADS.wait();
-        find_overlaps(&version::open(ctx, access.community(), id)?).map(FoundOverlaps)
-    })?;
-    add_decisions(ctx, access, found.0.iter().skip(offset).take(limit).cloned().collect())
+        find_overlaps(&version::open_part(ctx, community, id, extent)?).map(FoundOverlaps)
+    })
 }
 
 fn add_decisions(ctx: &mut Context<'_>, access: &CommunityAccess, overlaps: Vec<Overlap>) -> Result<Vec<Overlap>> {

@@ -3,6 +3,7 @@
 use crate::election::language::Text;
 use crate::flows::accounts::roles::Role;
 use crate::flows::upkeep::tasks::backlogs::BacklogKind;
+use crate::flows::upkeep::tasks::kind::TaskKind;
 use crate::flows::upkeep::tasks::task::{Area, CALLERS, CHAIR, GROUP, SUPERVISOR, Screen, Stakes, TELLER, Task, Wording};
 
 const OVERSEERS: &[Role] = &[Role::Chair, Role::Member, Role::Supervisor];
@@ -38,10 +39,11 @@ pub(super) const UNDONE_BY_RESTORE: [Text; 6] = [
 
 /// The task for so many things of a kind. `None` for the kinds that the list breaks down into tasks of their own.
 pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> Option<Task> {
-    let task = |area, roles, stakes, wording| Task::new(kind.as_str(), area, roles, wording).with_stakes(stakes);
+    let task = |area, roles, stakes, wording| Task::new(TaskKind::Backlog(kind), area, roles, wording).with_stakes(stakes);
     let task = match kind {
         BacklogKind::IssuesOverdue
         | BacklogKind::MembersInDoubt
+        | BacklogKind::ListsToClose
         | BacklogKind::NextStep
         | BacklogKind::OpeningBlocked
         | BacklogKind::NoticesToWrite
@@ -52,8 +54,8 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             SUPERVISOR,
             Stakes::High,
             Wording {
-                title: ["还没有组长：请发出邀请", "Nobody leads this estate yet: invite a chair"],
-                hint: ["组长带着大家办完整个表决", "The chair leads the group through the whole vote"],
+                title: ["还没有负责人：请发出邀请", "Nobody leads this estate yet: invite a chair"],
+                hint: ["负责人带着大家办完整个表决", "The chair leads the group through the whole vote"],
                 button: ["去邀请", "Invite"],
                 screen: Screen::Estate("people"),
             },
@@ -96,7 +98,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             GROUP,
             Stakes::Usual,
             Wording {
-                title: ["{} 份业主登记等您审核", "Claims of owners to decide: {}"],
+                title: ["{} 份业主登记等待审核", "Claims of owners to decide: {}"],
                 hint: ["业主申请登记或更正名册", "Owners ask to be entered or corrected"],
                 button: ["去审核", "Decide"],
                 screen: Screen::Estate("claims"),
@@ -107,7 +109,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             OVERSEERS,
             Stakes::Usual,
             Wording {
-                title: ["{} 个问题等您受理", "Issues to take up: {}"],
+                title: ["{} 个问题等待受理", "Issues to take up: {}"],
                 hint: ["定下由谁办、哪天答复", "Say who answers, and by when"],
                 button: ["去受理", "Take up"],
                 screen: Screen::Estate("issues"),
@@ -162,23 +164,9 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             GROUP,
             Stakes::Usual,
             Wording {
-                title: ["{} 条草案意见等您答复", "Comments on a draft to answer: {}"],
+                title: ["{} 条草案意见等待答复", "Comments on a draft to answer: {}"],
                 hint: ["意见和答复会公开，不写姓名", "Both are published, without names"],
                 button: ["去答复", "Answer"],
-                screen: Screen::Estate("lists"),
-            },
-        ),
-        BacklogKind::ListsToClose => task(
-            Area::List,
-            GROUP,
-            Stakes::High,
-            Wording {
-                title: ["{} 份意见征集或记名表决已经截止，还可以补录", "Lists open for late entry: {}"],
-                hint: [
-                    "截止后 48 小时内登记完纸上的签名，到时自动结束",
-                    "Enter all signatures within 48 hours of the deadline; it then closes by itself",
-                ],
-                button: ["去查看", "View"],
                 screen: Screen::Estate("lists"),
             },
         ),
@@ -201,7 +189,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             GROUP,
             Stakes::High,
             Wording {
-                title: ["{} 条异议等您答复", "Objections to answer: {}"],
+                title: ["{} 条异议等待答复", "Objections to answer: {}"],
                 hint: ["答复会公开", "The answer will be published"],
                 button: ["去答复", "Answer"],
                 screen: Screen::Poll("objections"),
@@ -212,7 +200,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             GROUP,
             Stakes::High,
             Wording {
-                title: ["{} 份报名等您审查", "Nominations to review: {}"],
+                title: ["{} 份报名等待审查", "Nominations to review: {}"],
                 hint: ["每份要两个人审查", "Each needs two reviews"],
                 button: ["去审查", "Review"],
                 screen: Screen::Poll("nominations"),
@@ -224,7 +212,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             Stakes::High,
             Wording {
                 title: ["给 {} 户送投票通知单", "Homes that still need their slip: {}"],
-                hint: ["业主要凭它投票", "Owners need it to vote"],
+                hint: ["业主要凭它投票。先打印，再送上门", "Owners need it to vote. Print the slips, then deliver them"],
                 button: ["去安排", "Arrange"],
                 screen: Screen::Poll("deliveries"),
             },

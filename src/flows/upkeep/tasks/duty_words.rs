@@ -177,6 +177,15 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
             button: ["去公布", "Post"],
             screen: Screen::Estate("board/new?kind=rules"),
         },
+        Duty::FollowDecision => Wording {
+            title: ["落实业主关于物业的决定", "Carry out the owners' decision about the company"],
+            hint: [
+                "定了哪一家的，签订并公布合同；解聘的，提前 60 天书面通知物业",
+                "If they named a company, sign and post its contract. If they dismissed it, give 60 days' written notice",
+            ],
+            button: TICK,
+            screen: Screen::Estate("board"),
+        },
         Duty::PostSettlement => Wording {
             title: ["完工以后，公布维修资金的结算", "Post the final cost once the work is done"],
             hint: ["实际花了多少，各户分摊多少", "What it cost, and each flat's share"],
@@ -202,6 +211,7 @@ pub(super) const fn assign_duty(duty: Duty) -> (Area, &'static [Role]) {
         Duty::PostAccounts | Duty::SignContract | Duty::NotifyCompany | Duty::PostRules | Duty::PostSettlement => {
             (Area::Board, GROUP)
         }
+        Duty::FollowDecision => (Area::Board, GROUP),
         Duty::ChangeCompanyAccount => (Area::Estate, CHAIR),
         Duty::AnswerIssue => (Area::Issue, GROUP),
     }
@@ -233,6 +243,7 @@ pub(crate) const fn label_duty(duty: Duty) -> Text {
         Duty::NotifyCompany => ["通知物业", "give notice"],
         Duty::ChooseCompany => ["选聘物业", "choose a company"],
         Duty::PostRules => ["公布规约", "post the rules"],
+        Duty::FollowDecision => ["落实决定", "carry out a decision"],
         Duty::PostSettlement => ["公布结算", "post the final cost"],
     }
 }

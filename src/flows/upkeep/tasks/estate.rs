@@ -7,6 +7,7 @@ use crate::flows::accounts::roles::Role;
 use crate::flows::upkeep::tasks::backlog_words::{UNDONE_BY_RESTORE, describe_backlog};
 use crate::flows::upkeep::tasks::backlogs::{Backlog, BacklogKind, EstateBacklogs};
 use crate::flows::upkeep::tasks::days;
+use crate::flows::upkeep::tasks::kind::{Errand, TaskKind};
 use crate::flows::upkeep::tasks::task::{Area, CHAIR, Screen, Stakes, Task, Template, Wording};
 use crate::flows::{CommunityAccess, Context, Result, Right};
 use crate::store::TextEnum as _;
@@ -15,7 +16,7 @@ use crate::store::governance::issue::IssueState;
 use crate::store::upkeep::overview::{self, IssueBacklog};
 
 const REHEARSE: Template = Template {
-    kind: "rehearsal",
+    kind: TaskKind::Errand(Errand::Rehearsal),
     area: Area::Estate,
     roles: CHAIR,
     stakes: Stakes::Nothing,
@@ -71,7 +72,7 @@ fn describe_counted(ctx: &mut Context<'_>, community: &Community, backlog: &Back
             task.details = UNDONE_BY_RESTORE.iter().map(|text| text.map(str::to_owned)).collect();
         }
         (BacklogKind::Erasures, _) => task.due = backlog.due.map(|at| communities::local_date(community, at)).transpose()?,
-        (BacklogKind::ErasureHeld | BacklogKind::ListsToClose, _) => {}
+        (BacklogKind::ErasureHeld, _) => {}
         _ => task.waits_since = since,
     }
     Ok(Some(task))

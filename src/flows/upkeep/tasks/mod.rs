@@ -10,6 +10,8 @@ pub(crate) mod backlogs;
 mod days;
 mod duty_words;
 mod estate;
+mod kind;
+mod lists;
 mod poll_words;
 mod polls;
 mod running;
@@ -34,6 +36,8 @@ use crate::flows::accounts::communities;
 use crate::flows::governance::duties::{self, OpenDuty};
 use crate::flows::owners::sms_health;
 use crate::flows::upkeep::tasks::backlogs::{EstateBacklogs, Reach};
+use crate::flows::upkeep::tasks::kind::TaskKind;
+use crate::flows::voting::polls::propose_voting_year;
 use crate::flows::{CommunityAccess, Context, Result, Right};
 use crate::store::governance::duty_tick::DutyHolder;
 use crate::store::upkeep::task as rows;
@@ -53,6 +57,8 @@ pub(crate) struct EstateTasks {
     pub(crate) done: Vec<DoneTask>,
     /// The newest term, if the caller may see it.
     pub(crate) term: Option<StoredTerm>,
+    /// The year of the voting if an election is begun today, and if another poll is. `None` unless the caller may begin one.
+    pub(crate) voting_years: Option<(i16, i16)>,
 }
 
 /// A duty that was marked as done.
@@ -81,10 +87,19 @@ pub(crate) fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Es
     }
     running_polls.sort_by_key(|poll| !matches!(poll.phase, Phase::Open | Phase::Closed | Phase::Counted));
     tasks.extend(estate::list_estate_tasks(ctx, access, &backlogs)?);
+    if oversees {
+        let list_tasks = lists::list_tasks_after_deadline(ctx, &backlogs.community)?;
+        tasks.extend(list_tasks.into_iter().map(|task| task.offer_to(access.roles())));
+    }
     let has_successor = term::has_successor(ctx, term.as_ref(), &open_duties)?;
     for open_duty in open_duties.iter().filter(|open_duty| !polls::is_about_result(open_duty.duty)) {
-        // The tasks of a draft take the place of the duty to begin it, and have its date.
-        let mut drafts = backlogs.polls.iter().filter(|counted| polls::is_draft_for(&counted.poll, open_duty.duty));
+        let answer = backlogs.polls.iter().find(|counted| polls::is_answer_to(&counted.poll, open_duty));
+        if let Some(answer) = answer.filter(|_| !access.has_right(Right::Prepare)) {
+            tasks.push(describe_answered_petition(open_duty, &answer.poll.title_with_extent()).offer_to(access.roles()));
+            continue;
+        }
+        // The tasks of a draft take the place of the duty to begin it.
+        let mut drafts = backlogs.polls.iter().filter(|counted| polls::is_draft_for(&counted.poll, open_duty.duty)).chain(answer);
         if drafts.any(|draft| tasks.iter().any(|task: &Task| task.poll.as_ref() == Some(&draft.poll.row.id))) {
             continue;
         }
@@ -105,11 +120,28 @@ pub(crate) fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Es
 
     let lists = running::list_running_lists(ctx, access, &backlogs.community)?;
     let done = list_done(ctx, access, term.as_ref())?;
-    Ok(EstateTasks { today, tasks, polls: running_polls, lists, done, term })
+    let voting_years = if access.has_right(Right::Prepare) {
+        let election = propose_voting_year(ctx, &backlogs.community, true)?;
+        // An election takes longest.
+        let other = if election == today.year() { election } else { propose_voting_year(ctx, &backlogs.community, false)? };
+        Some((election, other))
+    } else {
+        None
+    };
+    Ok(EstateTasks { today, tasks, polls: running_polls, lists, done, term, voting_years })
+}
+
+/// What is left for a supervisor once the estate has begun a poll on a petition.
+fn describe_answered_petition(open_duty: &OpenDuty, poll_title: &str) -> Task {
+    let hint = [
+        format!("小区已经新建《{poll_title}》；核对它就是联名要求的，再标为已办"),
+        format!("The estate has begun “{poll_title}”. Check that the petition asks for this, then mark it as done"),
+    ];
+    Task { hint, ..describe_duty(open_duty, None) }
 }
 
 fn stands_for(task: &Task, open_duty: &OpenDuty) -> bool {
-    task.kind == open_duty.duty.as_str() && task.subject.as_ref() == Some(&open_duty.subject)
+    task.kind == TaskKind::Duty(open_duty.duty) && task.subject.as_ref() == Some(&open_duty.subject)
 }
 
 /// The caller's duties. A supervisor also sees those that are the committee's alone.
@@ -139,7 +171,7 @@ fn describe_duty(open_duty: &OpenDuty, poll: Option<&str>) -> Task {
         about: about.clone().filter(|_| !wording.title.iter().any(|title| title.contains("{}"))),
         poll: poll.map(str::to_owned),
         can_be_ticked: open_duty.can_be_ticked(),
-        ..Task::new(duty.as_str(), area, roles, wording).with_name(name).with_subject(subject).with_deadline(Some(due))
+        ..Task::new(TaskKind::Duty(*duty), area, roles, wording).with_name(name).with_subject(subject).with_deadline(Some(due))
     };
     if poll.is_none() || *duty != Duty::FirstMeeting {
         return task;
@@ -169,7 +201,7 @@ fn list_done(ctx: &mut Context<'_>, access: &CommunityAccess, term: Option<&Stor
         let member = term
             .and_then(|StoredTerm { term, .. }| term.find_member(&term.events.iter().find(|event| event.id == subject)?.member));
         let (area, roles) = duty_words::assign_duty(duty);
-        let task = Task::new(duty.as_str(), area, roles, duty_words::describe_duty(duty));
+        let task = Task::new(TaskKind::Duty(duty), area, roles, duty_words::describe_duty(duty));
         let task = match member {
             Some(member) => task.with_name(&member.name),
             None => task.with_words(["委员", "a member"]),

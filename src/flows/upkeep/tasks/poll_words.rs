@@ -1,10 +1,12 @@
 //! The tasks on a poll's road, in its order. `ID` in a screen stands for the task's subject.
 
+use crate::assembly::duties::Duty;
 use crate::flows::accounts::roles::Role;
+use crate::flows::upkeep::tasks::kind::{Errand, TaskKind};
 use crate::flows::upkeep::tasks::task::{Area, CALLERS, CHAIR, GROUP, Screen, Stakes, TELLER, Template, Wording};
 
 pub(super) const WRITE_NOTICE: Template = Template {
-    kind: "write_notice",
+    kind: TaskKind::Errand(Errand::WriteNotice),
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::High,
@@ -17,7 +19,7 @@ pub(super) const WRITE_NOTICE: Template = Template {
 };
 
 pub(super) const POST_NOTICE: Template = Template {
-    kind: "post_notice",
+    kind: TaskKind::Errand(Errand::PostNotice),
     area: Area::Poll,
     roles: &[Role::Chair, Role::Member, Role::Supervisor, Role::Canvasser],
     stakes: Stakes::High,
@@ -30,7 +32,7 @@ pub(super) const POST_NOTICE: Template = Template {
 };
 
 pub(super) const FINISH_QUESTIONS: Template = Template {
-    kind: "finish_questions",
+    kind: TaskKind::Errand(Errand::FinishQuestions),
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::Usual,
@@ -43,7 +45,7 @@ pub(super) const FINISH_QUESTIONS: Template = Template {
 };
 
 pub(super) const IMPORT_AGAIN: Template = Template {
-    kind: "check_roll",
+    kind: TaskKind::Errand(Errand::CheckRoll),
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::Usual,
@@ -56,7 +58,7 @@ pub(super) const IMPORT_AGAIN: Template = Template {
 };
 
 pub(super) const DECIDE_OVERLAPS: Template = Template {
-    kind: "check_roll",
+    kind: TaskKind::Errand(Errand::CheckRoll),
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::Usual,
@@ -68,8 +70,21 @@ pub(super) const DECIDE_OVERLAPS: Template = Template {
     },
 };
 
+pub(super) const CORRECT_EXTENT: Template = Template {
+    kind: TaskKind::Errand(Errand::CheckRoll),
+    area: Area::Poll,
+    roles: GROUP,
+    stakes: Stakes::Usual,
+    wording: Wording {
+        title: ["重新选表决范围", "Choose again who votes"],
+        hint: ["有的楼栋或单元在现在的名册上没有业主", "A building or stair has no owner on the present roll"],
+        button: ["去修改", "Change"],
+        screen: Screen::Poll("items/edit"),
+    },
+};
+
 pub(super) const FIND_CANDIDATES: Template = Template {
-    kind: "find_candidates",
+    kind: TaskKind::Errand(Errand::FindCandidates),
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::High,
@@ -82,7 +97,7 @@ pub(super) const FIND_CANDIDATES: Template = Template {
 };
 
 pub(super) const PUBLISH_ROLL: Template = Template {
-    kind: "publish_roll",
+    kind: TaskKind::Errand(Errand::PublishRoll),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::Usual,
@@ -95,7 +110,7 @@ pub(super) const PUBLISH_ROLL: Template = Template {
 };
 
 pub(super) const OPEN_NOMINATION: Template = Template {
-    kind: "open_nomination",
+    kind: TaskKind::Errand(Errand::OpenNomination),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::High,
@@ -108,7 +123,7 @@ pub(super) const OPEN_NOMINATION: Template = Template {
 };
 
 pub(super) const PUBLISH_CANDIDATES: Template = Template {
-    kind: "publish_candidates",
+    kind: TaskKind::Errand(Errand::PublishCandidates),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::High,
@@ -121,7 +136,7 @@ pub(super) const PUBLISH_CANDIDATES: Template = Template {
 };
 
 pub(super) const ANNOUNCE: Template = Template {
-    kind: "announce",
+    kind: TaskKind::Errand(Errand::Announce),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::High,
@@ -134,7 +149,7 @@ pub(super) const ANNOUNCE: Template = Template {
 };
 
 pub(super) const NAME_TRUSTEES: Template = Template {
-    kind: "name_trustees",
+    kind: TaskKind::Errand(Errand::NameTrustees),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::Vote,
@@ -147,7 +162,7 @@ pub(super) const NAME_TRUSTEES: Template = Template {
 };
 
 pub(super) const LOCK_VOTERS: Template = Template {
-    kind: "lock_voters",
+    kind: TaskKind::Errand(Errand::LockVoters),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::Vote,
@@ -160,7 +175,7 @@ pub(super) const LOCK_VOTERS: Template = Template {
 };
 
 pub(super) const MAKE_KEYS: Template = Template {
-    kind: "make_keys",
+    kind: TaskKind::Errand(Errand::MakeKeys),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::Vote,
@@ -173,7 +188,7 @@ pub(super) const MAKE_KEYS: Template = Template {
 };
 
 pub(super) const MAKE_CREDENTIALS: Template = Template {
-    kind: "make_credentials",
+    kind: TaskKind::Errand(Errand::MakeCredentials),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::Vote,
@@ -186,7 +201,7 @@ pub(super) const MAKE_CREDENTIALS: Template = Template {
 };
 
 pub(super) const LOCK_OPENING: Template = Template {
-    kind: "lock_opening",
+    kind: TaskKind::Errand(Errand::LockOpening),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::Vote,
@@ -199,7 +214,7 @@ pub(super) const LOCK_OPENING: Template = Template {
 };
 
 pub(super) const CANCEL_LAPSED: Template = Template {
-    kind: "cancel_lapsed",
+    kind: TaskKind::Errand(Errand::CancelLapsed),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::High,
@@ -215,7 +230,7 @@ pub(super) const CANCEL_LAPSED: Template = Template {
 };
 
 pub(super) const DECIDE_OPENING: Template = Template {
-    kind: "decide_opening",
+    kind: TaskKind::Errand(Errand::DecideOpening),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::Vote,
@@ -228,7 +243,7 @@ pub(super) const DECIDE_OPENING: Template = Template {
 };
 
 pub(super) const NAME_TELLERS: Template = Template {
-    kind: "name_tellers",
+    kind: TaskKind::Errand(Errand::NameTellers),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::High,
@@ -241,7 +256,7 @@ pub(super) const NAME_TELLERS: Template = Template {
 };
 
 pub(super) const REMIND_VOTERS: Template = Template {
-    kind: "remind_voters",
+    kind: TaskKind::Errand(Errand::RemindVoters),
     area: Area::Poll,
     roles: CALLERS,
     stakes: Stakes::Vote,
@@ -254,7 +269,7 @@ pub(super) const REMIND_VOTERS: Template = Template {
 };
 
 pub(super) const FINISH_COUNT: Template = Template {
-    kind: "finish_count",
+    kind: TaskKind::Errand(Errand::FinishCount),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::Vote,
@@ -267,7 +282,7 @@ pub(super) const FINISH_COUNT: Template = Template {
 };
 
 pub(super) const CALL_TELLERS: Template = Template {
-    kind: "finish_count",
+    kind: TaskKind::Errand(Errand::FinishCount),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::Vote,
@@ -280,7 +295,7 @@ pub(super) const CALL_TELLERS: Template = Template {
 };
 
 pub(super) const CALL_TRUSTEES: Template = Template {
-    kind: "finish_count",
+    kind: TaskKind::Errand(Errand::FinishCount),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::Vote,
@@ -293,7 +308,7 @@ pub(super) const CALL_TRUSTEES: Template = Template {
 };
 
 pub(super) const PUBLISH_RESULT: Template = Template {
-    kind: "post_result",
+    kind: TaskKind::Duty(Duty::PostResult),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::High,
@@ -306,7 +321,7 @@ pub(super) const PUBLISH_RESULT: Template = Template {
 };
 
 pub(super) const MAKE_FINAL: Template = Template {
-    kind: "make_final",
+    kind: TaskKind::Errand(Errand::MakeFinal),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::High,
@@ -319,7 +334,7 @@ pub(super) const MAKE_FINAL: Template = Template {
 };
 
 pub(super) const UPLOAD_OFFICERS: Template = Template {
-    kind: "upload_officers",
+    kind: TaskKind::Errand(Errand::UploadOfficers),
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::Usual,
@@ -332,7 +347,7 @@ pub(super) const UPLOAD_OFFICERS: Template = Template {
 };
 
 pub(super) const PHOTOGRAPH_BOXES: Template = Template {
-    kind: "upload_box_photos",
+    kind: TaskKind::Errand(Errand::UploadBoxPhotos),
     area: Area::Poll,
     roles: TELLER,
     stakes: Stakes::Usual,
@@ -345,7 +360,7 @@ pub(super) const PHOTOGRAPH_BOXES: Template = Template {
 };
 
 pub(super) const UPLOAD_BOX_PHOTOS: Template = Template {
-    kind: "upload_box_photos",
+    kind: TaskKind::Errand(Errand::UploadBoxPhotos),
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::Usual,
@@ -358,7 +373,7 @@ pub(super) const UPLOAD_BOX_PHOTOS: Template = Template {
 };
 
 pub(super) const RECORD_FILING: Template = Template {
-    kind: "record_filing",
+    kind: TaskKind::Errand(Errand::RecordFiling),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::High,

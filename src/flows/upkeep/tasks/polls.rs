@@ -29,7 +29,7 @@ use crate::flows::voting::timeline::{self, PhaseProgress};
 use crate::flows::voting::{nominations, review};
 use crate::flows::{Context, Error, Refusal, Result, Right};
 use crate::store::Millis;
-use crate::store::accounts::community;
+use crate::store::accounts::{community, membership};
 use crate::store::governance::duty_tick::DutyHolder;
 use crate::store::voting::poll_step::StepAction;
 use crate::store::voting::{poll_staff, slip_delivery};
@@ -49,6 +49,11 @@ pub(super) fn is_draft_for(poll: &Poll, duty: Duty) -> bool {
         && poll.items.iter().any(|item| item.subject() == Subject::PropertyCompany);
     let fills_seats = PollPurpose::of_election(&poll.items).is_some_and(|purpose| purpose.fulfils(duty));
     poll.row.public_since.is_none() && (settles_company || fills_seats)
+}
+
+/// Whether the poll was begun on the petition that the duty arises from.
+pub(super) fn is_answer_to(poll: &Poll, open_duty: &OpenDuty) -> bool {
+    open_duty.duty == Duty::AnswerPetition && poll.origin.petition_id.as_ref() == Some(&open_duty.subject)
 }
 
 /// The date of the task to file a poll's result, with its source. `None` if there is no such task.
@@ -94,7 +99,7 @@ pub(super) fn list_poll_tasks(
     let history = polls::read_history(ctx, poll)?;
     let facts = PollFacts { poll, counted, duties, history, today: polls::local_day(poll, ctx.now)? };
     let oversees = access.has_right(Right::SeeTerm);
-    if let Some(task) = find_lapse_task(poll, facts.today)? {
+    if let Some(task) = find_lapse_task(poll, ctx.now)? {
         return Ok(vec![task.with_poll(poll).offer_to(if is_recalled { &[] } else { access.roles() })]);
     }
     let mut tasks = Vec::from_iter(find_question_task(poll));
@@ -115,15 +120,32 @@ pub(super) fn list_poll_tasks(
         roles.clear();
     }
     let draft_duty = duties.iter().find(|open_duty| is_draft_for(poll, open_duty.duty));
-    let finish = |task: Task| task.with_deadline(draft_duty.map(|open_duty| &open_duty.due)).with_poll(poll).offer_to(&roles);
+    let petition_duty = duties.iter().find(|open_duty| is_answer_to(poll, open_duty)).filter(|_| poll.phase() == Phase::Draft);
+    let finish = |task: Task| {
+        let task = task.with_deadline(draft_duty.map(|open_duty| &open_duty.due)).with_poll(poll).offer_to(&roles);
+        match petition_duty {
+            Some(open_duty) => press_for_petition(task, &open_duty.due, facts.today),
+            None => task,
+        }
+    };
     Ok(tasks.into_iter().map(finish).collect())
 }
 
+/// A petition's day is that of the voting, weeks after the draft's tasks. So it becomes their date only once it has passed.
+fn press_for_petition(mut task: Task, due: &Ruled<Date>, today: Date) -> Task {
+    if due.value < today {
+        return task.with_deadline(Some(due));
+    }
+    let words = ["按业主的联名，{}以前要开始投票，请尽快办", "For the owners' petition, voting has to begin by {}: do this soon"];
+    task.details.push(days::fill_day(words, due.value, today));
+    task.with_stakes(Stakes::High)
+}
+
 /// The only task of a poll whose days of voting have passed without its opening.
-pub(super) fn find_lapse_task(poll: &Poll, today: Date) -> Result<Option<Task>> {
-    let end = poll.course.ends().filter(|_| poll.phase() == Phase::Announced);
+pub(super) fn find_lapse_task(poll: &Poll, now: Millis) -> Result<Option<Task>> {
+    let end = poll.course.ends().filter(|_| poll.has_lapsed(now));
     let last_day = end.map(|end| find_last_day(poll, end)).transpose()?;
-    Ok(last_day.filter(|day| *day < today).map(|day| Task { waits_since: Some(day), ..words::CANCEL_LAPSED.build() }))
+    Ok(last_day.map(|day| Task { waits_since: Some(day), ..words::CANCEL_LAPSED.build() }))
 }
 
 /// What is wrong with the questions in such a way that a step would be refused.
@@ -243,13 +265,13 @@ fn find_draft_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
     if facts.is_step_held() || polls::check_no_gaps(poll).is_err() {
         return Ok(None);
     }
-    // The overlaps of a version are found once, and then kept in memory. Those of a part of the estate are not.
-    let found = match poll.extent.is_empty().then(|| overlaps::page(ctx, access, &version.id, 0, usize::MAX)).transpose() {
+    let undecided = match overlaps::count_undecided(ctx, access.community(), &version.id, &poll.extent) {
         // The roll was erased.
         Err(Error::Refused(_)) => return Ok(None),
-        found => found?.unwrap_or_default(),
+        undecided => undecided?,
     };
-    Ok(Some(match found.iter().filter(|overlap| overlap.decision.is_none()).count() {
+    Ok(Some(match undecided {
+        _ if polls::has_empty_part(ctx, poll, &version.id)? => words::CORRECT_EXTENT.build(),
         0 => words::PUBLISH_ROLL.build().with_step(StepAction::PublishRoll),
         count => words::DECIDE_OVERLAPS.build().with_count(count),
     }))
@@ -346,7 +368,12 @@ fn find_teller_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Opti
     if staff.iter().filter(|(appointment, _)| appointment.role == Role::Teller).count() >= MIN_TELLERS {
         return Ok(None);
     }
-    Ok(Some(words::NAME_TELLERS.build().with_due(find_readiness_day(facts.poll)?)))
+    let mut task = words::NAME_TELLERS.build().with_due(find_readiness_day(facts.poll)?);
+    if membership::count(ctx.conn, &facts.poll.row.community_id, Role::Teller)? < i64::try_from(MIN_TELLERS)? {
+        task.hint = ["先邀请两位计票人加入，再把他们选进这次表决", "First invite two tellers, then choose them for this vote"]
+            .map(str::to_owned);
+    }
+    Ok(Some(task))
 }
 
 /// No rule sets a day for the count, so its task says how long it has waited.

@@ -11,7 +11,7 @@ use crate::flows::accounts::communities;
 use crate::flows::governance::lists::NamedList;
 use crate::flows::upkeep::tasks::backlogs::PollBacklogs;
 use crate::flows::upkeep::tasks::days::fill_day;
-use crate::flows::upkeep::tasks::polls::{find_lapse_task, find_last_day};
+use crate::flows::upkeep::tasks::polls::find_last_day;
 use crate::flows::voting::casting::turnout::Turnout;
 use crate::flows::voting::polls;
 use crate::flows::voting::timeline::{self, PhaseProgress};
@@ -39,6 +39,8 @@ pub(crate) struct RunningPoll {
     pub(crate) phase: Phase,
     /// Whether the preparatory group convenes it.
     pub(crate) is_first: bool,
+    /// The id of the petition that it answers.
+    pub(crate) petition: Option<String>,
     /// How many of its stages it has reached.
     pub(crate) stage: usize,
     pub(crate) stage_count: usize,
@@ -89,12 +91,16 @@ pub(super) fn describe_poll(ctx: &mut Context<'_>, counted: &PollBacklogs, today
     let [tag, dated, undated] = describe_phase(phase);
     let awaits_notice = matches!(phase, Phase::RollPublished | Phase::CandidatesPublished | Phase::Published)
         && counted.required_notices.iter().any(|notice| notice.phase == phase && !notice.is_posted());
+    let has_lapsed = poll.has_lapsed(ctx.now);
     let note = match day {
-        _ if find_lapse_task(poll, today)?.is_some() => {
+        _ if has_lapsed => {
             ["投票时间已经过了，投票没有开始", "The days of voting have passed, and it never began"].map(str::to_owned)
         }
         // Nobody should rely on a day that will move.
         _ if awaits_notice => ["公告贴好以后才开始算公示期", "The period begins once the notice hangs"].map(str::to_owned),
+        Some(day) if phase == Phase::Announced && day < today => {
+            fill_day(["原定{}开始投票，现在还没有开始", "The voting was to begin on {}, and has not"], day, today)
+        }
         Some(day) => fill_day(dated, day, today),
         None => undated.map(str::to_owned),
     };
@@ -108,9 +114,14 @@ pub(super) fn describe_poll(ctx: &mut Context<'_>, counted: &PollBacklogs, today
         title: poll.title_with_extent(),
         phase,
         is_first: poll.origin.convener == Convener::PreparatoryGroup,
+        petition: poll.origin.petition_id.clone(),
         stage: STAGES.iter().filter(is_stage).filter(|stage| **stage <= phase).count(),
         stage_count: STAGES.iter().filter(is_stage).count(),
-        tag: if phase == Phase::Open && day.is_some() { note.clone() } else { tag.map(str::to_owned) },
+        tag: match phase {
+            Phase::Open if day.is_some() => note.clone(),
+            _ if has_lapsed => ["过期未投票", "never began"].map(str::to_owned),
+            _ => tag.map(str::to_owned),
+        },
         note,
         turnout,
     })

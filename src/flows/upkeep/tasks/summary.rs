@@ -4,7 +4,7 @@ use jiff::civil::Date;
 
 use crate::assembly::course::{CourseRefusal, Phase};
 use crate::assembly::duties::Duty;
-use crate::flows::accounts::committee::StoredTerm;
+use crate::flows::accounts::committee::{self, StoredTerm};
 use crate::flows::accounts::roles::Role;
 use crate::flows::governance::duties::OpenDuty;
 use crate::flows::upkeep::overview::{ChairState, PollCounts};
@@ -12,13 +12,18 @@ use crate::flows::upkeep::tasks::backlog_words::describe_backlog;
 use crate::flows::upkeep::tasks::task::{self, Task};
 use crate::flows::upkeep::tasks::{BacklogKind, estate, poll_words, polls, term};
 use crate::flows::voting::polls::Poll;
+use crate::flows::voting::timeline;
 use crate::flows::{Refusal, Result};
+use crate::store::Millis;
 use crate::store::upkeep::overview::IssueBacklog;
 
 /// What an overview knows about one estate.
 pub(in crate::flows) struct EstateFacts<'f> {
+    pub(in crate::flows) now: Millis,
     pub(in crate::flows) today: Date,
     pub(in crate::flows) chair: ChairState,
+    /// The accounts of its chairs.
+    pub(in crate::flows) chairs: Vec<&'f str>,
     pub(in crate::flows) has_roll: bool,
     pub(in crate::flows) polls: &'f [Poll],
     pub(in crate::flows) counts: &'f PollCounts,
@@ -45,8 +50,8 @@ pub(in crate::flows) fn summarize_tasks(facts: &EstateFacts<'_>) -> Result<Vec<T
         tasks.extend(describe_backlog(BacklogKind::TermProposals, facts.proposal_count));
     }
     tasks.extend(facts.issues.iter().filter_map(estate::describe_issues));
-    let director = facts.term.and_then(|stored_term| stored_term.term.director());
-    let has_successor = director.is_some_and(|member| member.account.is_some());
+    let has_successor =
+        facts.term.is_some_and(|stored| facts.chairs.iter().any(|chair| committee::is_successor(&stored.term, facts.today, chair)));
     for open_duty in facts.duties.iter().filter(|open_duty| !polls::is_about_result(open_duty.duty)) {
         let poll = facts.polls.iter().map(|poll| poll.row.id.as_str()).find(|id| *id == open_duty.subject);
         let task = term::adapt_duty(open_duty, poll, facts.term, has_successor);
@@ -58,21 +63,16 @@ pub(in crate::flows) fn summarize_tasks(facts: &EstateFacts<'_>) -> Result<Vec<T
 }
 
 fn summarize_poll(facts: &EstateFacts<'_>, poll: &Poll) -> Result<Vec<Task>> {
-    if let Some(task) = polls::find_lapse_task(poll, facts.today)? {
+    if let Some(task) = polls::find_lapse_task(poll, facts.now)? {
         return Ok(vec![task]);
     }
     let (id, counts) = (&poll.row.id, facts.counts);
     let objections = counts.objections.get(id).and_then(|count| describe_backlog(BacklogKind::Objections, *count));
     let road_task = match poll.phase() {
         Phase::Announced if !counts.preparations.prepared.contains(id) => {
-            let has_keys = counts.preparations.trustees.iter().find(|(poll, _)| poll == id).map(|(_, has_keys)| *has_keys);
-            let missing = [
-                has_keys.is_none().then_some(Refusal::TrusteesUnnamed),
-                (!counts.preparations.with_voters.contains(id)).then_some(Refusal::VotersNotFrozen),
-                (has_keys == Some(false)).then_some(Refusal::TrusteesMissing),
-                Some(Refusal::Course(CourseRefusal::NoOpening)),
-            ];
-            polls::find_preparation_task(poll, &Vec::from_iter(missing.into_iter().flatten()))?
+            let mut missing = timeline::list_missing_preparations(&counts.preparations, id);
+            missing.push(Refusal::Course(CourseRefusal::NoOpening));
+            polls::find_preparation_task(poll, &missing)?
         }
         Phase::Closed => Some(polls::date_count(poll_words::FINISH_COUNT.build(), poll)?),
         Phase::Counted => polls::find_publishing_task(poll, facts.duties).filter(|_| objections.is_none()),

@@ -6,6 +6,7 @@ use crate::assembly::term::Member;
 use crate::election::language::Text;
 use crate::election::rules::Ruled;
 use crate::flows::accounts::roles::Role;
+use crate::flows::upkeep::tasks::kind::TaskKind;
 use crate::flows::upkeep::tasks::{days, duty_words};
 use crate::flows::voting::polls::Poll;
 use crate::store::voting::poll_step::StepAction;
@@ -80,7 +81,7 @@ pub(super) struct Wording {
 /// Everything about a kind of task that does not depend on the facts.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Template {
-    pub(super) kind: &'static str,
+    pub(super) kind: TaskKind,
     pub(super) area: Area,
     pub(super) roles: &'static [Role],
     pub(super) stakes: Stakes,
@@ -96,7 +97,7 @@ impl Template {
 /// Something that somebody in an estate can do now.
 #[derive(Debug)]
 pub(crate) struct Task {
-    pub(crate) kind: &'static str,
+    pub(crate) kind: TaskKind,
     pub(crate) area: Area,
     pub(crate) title: Text<String>,
     /// The title of its poll, or the name of its meeting or period, in Chinese.
@@ -127,7 +128,7 @@ pub(crate) struct Task {
 }
 
 impl Task {
-    pub(super) fn new(kind: &'static str, area: Area, roles: &'static [Role], wording: Wording) -> Self {
+    pub(super) fn new(kind: TaskKind, area: Area, roles: &'static [Role], wording: Wording) -> Self {
         let (Screen::Estate(screen) | Screen::Poll(screen)) = wording.screen;
         Self {
             kind,
@@ -206,12 +207,7 @@ impl Task {
 
     /// Marks the task as the caller's if one of their `roles` may do it.
     pub(super) fn offer_to(self, roles: &[Role]) -> Self {
-        if self.roles.iter().any(|role| roles.contains(role)) {
-            return Self { is_mine: true, ..self };
-        }
-        // What waits for somebody else does not wait for the reader.
-        let [zh, en] = self.title;
-        Self { title: [zh.replace("等您", "等待"), en], ..self }
+        Self { is_mine: self.roles.iter().any(|role| roles.contains(role)), ..self }
     }
 
     /// Whether it is done outside the service, so that marking it as done is all there is to do here.
@@ -222,7 +218,7 @@ impl Task {
     /// Unique in the estate, and the same from day to day and for every reader.
     pub(crate) fn key(&self) -> String {
         let subject = self.subject.as_deref().filter(|subject| self.poll.as_deref() != Some(*subject));
-        [Some(self.kind), self.poll.as_deref(), subject].into_iter().flatten().collect::<Vec<_>>().join(":")
+        [Some(self.kind.as_str()), self.poll.as_deref(), subject].into_iter().flatten().collect::<Vec<_>>().join(":")
     }
 
     /// Negative once the last day has passed.

@@ -1,12 +1,14 @@
 //! The tasks of a committee's term that are not in the table of legal duties, or that are a step towards one.
 
+use crate::assembly::duties::Duty;
 use crate::flows::accounts::roles::Role;
+use crate::flows::upkeep::tasks::kind::{Errand, TaskKind};
 use crate::flows::upkeep::tasks::task::{Area, CHAIR, GROUP, SUPERVISOR, Screen, Stakes, Template, Wording};
 
 const KEEPERS: &[Role] = &[Role::Chair, Role::Supervisor];
 
 pub(super) const INVITE_DIRECTOR: Template = Template {
-    kind: "invite_director",
+    kind: TaskKind::Errand(Errand::InviteDirector),
     area: Area::Term,
     roles: KEEPERS,
     stakes: Stakes::Usual,
@@ -19,7 +21,7 @@ pub(super) const INVITE_DIRECTOR: Template = Template {
 };
 
 pub(super) const STEP_IN: Template = Template {
-    kind: "fill_seat",
+    kind: TaskKind::Duty(Duty::FillSeat),
     area: Area::Term,
     roles: CHAIR,
     stakes: Stakes::Usual,
@@ -32,7 +34,7 @@ pub(super) const STEP_IN: Template = Template {
 };
 
 pub(super) const MEMBER_IN_DOUBT: Template = Template {
-    kind: "member_in_doubt",
+    kind: TaskKind::Errand(Errand::MemberInDoubt),
     area: Area::Term,
     roles: KEEPERS,
     stakes: Stakes::Usual,
@@ -48,7 +50,7 @@ pub(super) const MEMBER_IN_DOUBT: Template = Template {
 };
 
 pub(super) const RECORD_SALE: Template = Template {
-    kind: "record_sale",
+    kind: TaskKind::Errand(Errand::RecordSale),
     area: Area::Term,
     roles: GROUP,
     stakes: Stakes::High,
@@ -61,7 +63,7 @@ pub(super) const RECORD_SALE: Template = Template {
 };
 
 pub(super) const SETTLE_TIE: Template = Template {
-    kind: "settle_tie",
+    kind: TaskKind::Errand(Errand::SettleTie),
     area: Area::Term,
     roles: CHAIR,
     stakes: Stakes::High,
@@ -74,7 +76,7 @@ pub(super) const SETTLE_TIE: Template = Template {
 };
 
 pub(super) const CORRECT_TERM: Template = Template {
-    kind: "correct_term",
+    kind: TaskKind::Errand(Errand::CorrectTerm),
     area: Area::Term,
     roles: KEEPERS,
     stakes: Stakes::High,
@@ -90,7 +92,7 @@ pub(super) const CORRECT_TERM: Template = Template {
 };
 
 pub(super) const TERM_ENDED: Template = Template {
-    kind: "term_ended",
+    kind: TaskKind::Errand(Errand::TermEnded),
     area: Area::Term,
     roles: SUPERVISOR,
     stakes: Stakes::High,
@@ -103,7 +105,7 @@ pub(super) const TERM_ENDED: Template = Template {
 };
 
 pub(super) const HAND_OVER_TO_CARETAKER: Template = Template {
-    kind: "hand_over",
+    kind: TaskKind::Duty(Duty::HandOver),
     area: Area::Term,
     roles: KEEPERS,
     stakes: Stakes::High,
@@ -116,7 +118,7 @@ pub(super) const HAND_OVER_TO_CARETAKER: Template = Template {
 };
 
 pub(super) const INVITE_CARETAKER: Template = Template {
-    kind: "invite_caretaker",
+    kind: TaskKind::Errand(Errand::InviteCaretaker),
     area: Area::Term,
     roles: SUPERVISOR,
     stakes: Stakes::High,

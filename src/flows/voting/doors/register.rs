@@ -11,12 +11,13 @@ use crate::flows::voting::doors::Household;
 use crate::flows::voting::doors::photos::{self, PhotoRule};
 use crate::flows::voting::doors::unreachable::DeliveryNotices;
 use crate::flows::voting::doors::visits::Recipient;
-use crate::flows::voting::opening::deliveries::{self, Filter, SlipSummary};
+use crate::flows::voting::opening::deliveries::{Filter, SlipSummary};
 use crate::flows::voting::polls::Poll;
 use crate::flows::{CommunityAccess, Context, Result};
 use crate::store::Millis;
 use crate::store::accounts::account;
-use crate::store::voting::{paper, slip_delivery};
+use crate::store::voting::voter::VoterSummary;
+use crate::store::voting::{paper, slip_delivery, unreached};
 
 /// One voter's row in the delivery register.
 pub(crate) struct RegisterRow {
@@ -42,18 +43,23 @@ fn load_paper_handouts(ctx: &mut Context<'_>, poll: &Poll) -> Result<HashMap<i64
 /// are excluded, because they clearly had their slip. Before the count they are included, because otherwise the number would tell
 /// staff who has voted.
 pub(crate) fn count_unreached_voters(ctx: &mut Context<'_>, poll: &Poll, buildings: Option<&[String]>) -> Result<usize> {
-    let (notices, papers, mut count) = (DeliveryNotices::read(ctx, poll)?, load_paper_handouts(ctx, poll)?, 0_usize);
-    let voted =
-        if poll.phase() >= Phase::Counted { participants::participant_numbers(ctx, &poll.row.id)? } else { HashSet::new() };
-    deliveries::for_each_voter_unfiltered(ctx, &poll.row.id, |voter, state| {
-        let has_paper_or_voted = papers.contains_key(&voter.number) || voted.contains(&voter.number);
-        if state.needs_delivery() && !has_paper_or_voted && buildings.is_none_or(|names| names.contains(&voter.building)) {
-            let unit = UnitAddress { building: voter.building, stair: voter.stair, room: voter.room };
-            count = count.saturating_add(notices.posted_since(&unit).is_none().into());
-        }
-        Ok(())
-    })?;
-    Ok(count)
+    let (id, notices) = (poll.row.id.as_str(), DeliveryNotices::read(ctx, poll)?);
+    let is_wanted = |voter: &VoterSummary| buildings.is_none_or(|names| names.contains(&voter.building));
+    let is_notified = |voter: &VoterSummary| {
+        let unit = UnitAddress { building: voter.building.clone(), stair: voter.stair.clone(), room: voter.room.clone() };
+        notices.posted_since(&unit).is_some()
+    };
+    if poll.phase() >= Phase::Counted {
+        let (voted, voters) = (participants::participant_numbers(ctx, id)?, unreached::list(ctx.conn, id)?);
+        return Ok(voters.iter().filter(|voter| is_wanted(voter) && !is_notified(voter) && !voted.contains(&voter.number)).count());
+    }
+    // The desk asks for this after most acts, so the voters are not loaded.
+    let count = match buildings {
+        Some(buildings) => unreached::count_in_buildings(ctx.conn, id, buildings)?,
+        None => unreached::count(ctx.conn, id)?,
+    };
+    let listed = unreached::list_in_rooms(ctx.conn, id, &notices.list_possible_rooms())?;
+    Ok(usize::try_from(count)?.saturating_sub(listed.iter().filter(|voter| is_wanted(voter) && is_notified(voter)).count()))
 }
 
 /// Marks the voters who need no slip any more, so that a list of open deliveries agrees with [`count_unreached_voters`].

@@ -3,7 +3,7 @@
 //! The list of notice kinds must not change, so this notice is a [`Kind::Reminder`] with its own title and body. The list of
 //! flats is parsed from the frozen text, because staff may edit the draft and only the posted text is binding.
 
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 
 use crate::assembly::notice::draft::GAP;
 use crate::assembly::notice::{Kind, Part};
@@ -49,6 +49,15 @@ impl DeliveryNotices {
     /// If a notice that lists this flat is posted at all places, returns since when.
     pub(crate) fn posted_since(&self, unit: &UnitAddress) -> Option<Millis> {
         self.0.get(&unit.to_string()).copied().flatten()
+    }
+
+    /// What can be the room of a flat in a posted notice. A room may have a hyphen of its own.
+    pub(crate) fn list_possible_rooms(&self) -> Vec<&str> {
+        let mut rooms = BTreeSet::new();
+        for (flat, _) in self.0.iter().filter(|(_, posted_since)| posted_since.is_some()) {
+            rooms.extend(std::iter::successors(Some(flat.as_str()), |rest| rest.split_once('-').map(|(_, after)| after)));
+        }
+        Vec::from_iter(rooms)
     }
 
     /// Whether delivery to this household failed (by SMS or at the last visit) and no notice lists the flat yet.

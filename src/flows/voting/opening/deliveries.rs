@@ -210,6 +210,7 @@ impl SlipBatch {
     }
 
     /// The state of a voter's slip. The delivery method comes from the latest record that was not retracted.
+    /// [`unreached`](crate::store::voting::unreached) counts by the same rule.
     fn state(&self, number: i64) -> State {
         let Some(slip) = self.valid_slips.get(&number) else { return State::Void };
         let mut records = self.records.get(&number).into_iter().flatten().rev();
@@ -246,26 +247,13 @@ pub(crate) fn for_each_voter(
     poll: &str,
     mut f: impl FnMut(VoterSummary, State) -> Result<()>,
 ) -> Result<()> {
-    for_each_voter_unfiltered(
-        ctx,
-        poll,
-        |voter, state| if access.may_work_in(&voter.building) { f(voter, state) } else { Ok(()) },
-    )
-}
-
-/// Like [`for_each_voter`], but visits the voters of all buildings.
-pub(crate) fn for_each_voter_unfiltered(
-    ctx: &mut Context<'_>,
-    poll: &str,
-    mut f: impl FnMut(VoterSummary, State) -> Result<()>,
-) -> Result<()> {
     let mut after = 0;
     loop {
         let voters = voter::summaries(ctx.conn, poll, after, BATCH_SIZE)?;
         let (Some(first), Some(last)) = (voters.first(), voters.last()) else { return Ok(()) };
         let batch = SlipBatch::load(ctx, poll, (first.number, last.number))?;
         after = last.number;
-        for voter in voters {
+        for voter in voters.into_iter().filter(|voter| access.may_work_in(&voter.building)) {
             let state = batch.state(voter.number);
             f(voter, state)?;
         }

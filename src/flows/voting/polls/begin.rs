@@ -31,6 +31,8 @@ pub(crate) struct PollContent {
     /// The buildings and stairs that decide alone; empty for the whole estate.
     pub(crate) extent: Vec<Part>,
     pub(crate) annexes: Vec<Annex>,
+    /// The id of the petition that the poll answers. `None` keeps the one that it has.
+    pub(crate) petition: Option<String>,
 }
 
 /// One question.
@@ -137,11 +139,12 @@ pub(crate) fn create(ctx: &mut Context<'_>, access: &CommunityAccess, content: P
     let community = communities::get(ctx, access)?;
     let last_rules = last.map(|last| last.row.rules.as_str());
     let (rules, convener) = (estate_rules::load_starting_rules(ctx, &community, last_rules)?.text, content.convener);
-    let row = new_poll_row(ctx, community.id.clone(), rules)?;
+    let (row, petition) = (new_poll_row(ctx, community.id.clone(), rules)?, content.petition.clone());
     let mut poll = Poll::from_row(row)?;
     set_content(ctx, access, &mut poll, content)?;
     poll::add(ctx.conn, &poll.row)?;
     super::origin::set_convener(ctx, access, &mut poll, convener)?;
+    super::link_petition(ctx, &mut poll, petition)?;
     super::agenda::save_agenda(ctx, &poll)?;
     audit::record_in_community(
         ctx,
@@ -159,6 +162,7 @@ pub(crate) fn update(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut
         return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());
     }
     super::origin::set_convener(ctx, access, poll, content.convener)?;
+    super::link_petition(ctx, poll, content.petition.clone())?;
     set_content(ctx, access, poll, content)?;
     super::gaps::check_public_texts(poll)?;
     save(ctx, poll)?;

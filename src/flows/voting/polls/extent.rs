@@ -6,6 +6,7 @@ use crate::assembly::course::Phase;
 use crate::assembly::extent::{FEW_VOTERS, add_to_title};
 use crate::election::package::{Part, extent_label};
 use crate::election::roll::{Roll, UnitAddress};
+use crate::flows::base::cache::{Cache, Cached};
 use crate::flows::owners::masked_lists::MaskedList;
 use crate::flows::owners::rolls;
 use crate::flows::voting::polls::{Context, Error, Poll, Refusal, current_version_id};
@@ -54,6 +55,29 @@ pub(super) fn check_new_extent(ctx: &mut Context<'_>, poll: &Poll) -> Result<()>
 /// Refuses a roll that has no voter in a part of the extent. The roll may have changed since the extent was entered.
 pub(super) fn check_parts_on_roll(poll: &Poll, roll: &Roll) -> Result<()> {
     if find_empty_part(&poll.extent, roll).is_some() { Err(Refusal::ExtentEmpty.into()) } else { Ok(()) }
+}
+
+/// Whether a version of the roll has no voter in some part of an extent. A version never changes, so this is kept in memory.
+struct HasEmptyPart(bool);
+
+impl Cached for HasEmptyPart {
+    fn size_in_bytes(&self) -> usize {
+        // With its key.
+        256
+    }
+}
+
+/// Whether [`check_parts_on_roll`] would refuse this version.
+pub(crate) fn has_empty_part(ctx: &mut Context<'_>, poll: &Poll, version: &str) -> Result<bool> {
+    if poll.extent.is_empty() {
+        return Ok(false);
+    }
+    let cache: &Cache = ctx.cache;
+    let found = cache.get_or_load(&format!("{version} {:?}", poll.extent), || -> Result<HasEmptyPart> {
+        let roll = rolls::load_part(ctx, &poll.row.community_id, version, &poll.extent)?;
+        Ok(HasEmptyPart(find_empty_part(&poll.extent, &roll).is_some()))
+    })?;
+    Ok(found.0)
 }
 
 /// The version that a poll goes by: the published one with its corrections, or the newest while the poll is a draft.

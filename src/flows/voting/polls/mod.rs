@@ -22,6 +22,7 @@ mod holidays;
 mod offers;
 mod open;
 mod origin;
+mod petition;
 mod plan;
 mod reasons;
 mod result;
@@ -39,14 +40,15 @@ pub(crate) use begin::{NewItem, PollContent, add_title_suffix, copy_poll_row, cr
 pub(crate) use contact::{Contact, MAX_LINE_LEN, copy_contact, set_contact, validate_box_places};
 pub(crate) use corrections::{current_version_id, has_public_corrections, load_public_corrections};
 pub(crate) use deadlines::{check_candidates_public, hides_candidate_details, retention_deadlines};
-pub(crate) use extent::{check_in_extent, count_few_voters, find_effective_version, load_voter_list};
+pub(crate) use extent::{check_in_extent, count_few_voters, find_effective_version, has_empty_part, load_voter_list};
 pub(crate) use gaps::{GAP_START, check_no_gaps};
 pub(crate) use holidays::{MissingHolidays, add_missing_holidays, find_missing_holidays};
 pub(crate) use open::{notice_posted_since, waive_notice_period};
 pub(crate) use origin::{find_in_lineage, record_origin};
+pub(crate) use petition::link_petition;
 pub(crate) use plan::{
     CalendarPlan, Milestone, find_nomination_end, list_milestones, local_day, plan_calendar, plan_first_assembly,
-    propose_nomination_dates, read_history,
+    propose_nomination_dates, propose_voting_year, read_history,
 };
 pub(crate) use reasons::{WaiverReasons, explain_latest_end, explained_error, explanation, refused_period};
 pub(crate) use result::{

@@ -1,11 +1,18 @@
 //! Checks or waives the meeting notice's period before the voting begins (投票开始).
 
-use crate::assembly::course::{LegalPeriod, NoticeRecord};
+use crate::assembly::course::{LegalPeriod, NoticeRecord, Phase};
 use crate::flows::Result;
 use crate::flows::voting::polls::reasons::missing_reason_error;
 use crate::flows::voting::polls::{CommunityAccess, Context, Error, Poll, WaiverReasons, explained_error, record_step};
 use crate::store::Millis;
 use crate::store::voting::poll_step::StepAction;
+
+impl Poll {
+    /// Whether its time for voting has passed without its opening. It stays announced until the chair cancels it.
+    pub(crate) fn has_lapsed(&self, now: Millis) -> bool {
+        self.phase() == Phase::Announced && self.course.ends().is_some_and(|end| end <= now)
+    }
+}
 
 /// Returns since when the meeting notice has been posted in all required places. The voting cannot begin while this is `None`.
 pub(crate) fn notice_posted_since(poll: &Poll) -> Option<Millis> {

@@ -40,7 +40,8 @@ pub(super) fn record_mark(ctx: &mut Context<'_>, access: &CommunityAccess, poll:
 
 /// Records that the new poll `target` began from `source`.
 pub(crate) fn record_origin(ctx: &mut Context<'_>, source: &Poll, target: &str, convener: Convener) -> Result<()> {
-    let origin = Origin { convener, previous_poll_id: Some(source.row.id.clone()), relayed_by: None };
+    let previous_poll_id = Some(source.row.id.clone());
+    let origin = Origin { convener, previous_poll_id, relayed_by: None, ..poll_origin::get(ctx.conn, target)? };
     Ok(poll_origin::set(ctx.conn, target, &origin)?)
 }
 

@@ -7,8 +7,9 @@ use crate::assembly::course::{NoticeRecord, Phase};
 use crate::assembly::duties::Duty;
 use crate::assembly::plan::{History, Planner, Stage, Voting};
 use crate::election::rules::CalendarFault;
-use crate::flows::accounts::estate_rules;
+use crate::flows::accounts::{communities, estate_rules};
 use crate::flows::base::law;
+use crate::flows::owners::rolls;
 use crate::flows::voting::notices;
 use crate::flows::voting::polls::{Context, Fault, Poll};
 use crate::flows::{Result, ResultExt as _};
@@ -41,6 +42,8 @@ pub(crate) fn read_history(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<
         .filter(|_| poll.origin.convener == Convener::PreparatoryGroup)
         .filter(|formed_date| planner.group_limit(*formed_date).is_ok_and(|limit| created_on <= limit));
     let mut history = History::new(local_day(poll, ctx.now)?, group_formed_on, poll.election().is_some());
+    history.petition_limit = super::petition::find_petition_limit(ctx, poll)?;
+    history.has_roll = poll.phase() != Phase::Draft || rolls::latest(ctx, &community.id)?.is_some();
     for milestone in list_milestones(ctx, poll)? {
         if let Some(at) = milestone.reached_at {
             history.reached.insert(milestone.phase, local_day(poll, at)?);
@@ -64,16 +67,17 @@ pub(crate) fn read_history(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<
 /// A proposed calendar.
 #[derive(Debug, Default)]
 pub(crate) struct CalendarPlan {
-    /// The planned stages. Empty if the poll has no calendar or its dates are outside the calendar's range.
+    /// The planned stages. Empty if the poll has no calendar, if it has lapsed, or if its dates are outside the calendar's range.
     pub(crate) stages: Vec<Stage>,
     /// The voting dates to propose if the poll is announced today. `None` after the announcement.
     pub(crate) voting: Option<Voting>,
 }
 
 pub(crate) fn plan_calendar(ctx: &mut Context<'_>, poll: &Poll) -> Result<CalendarPlan> {
-    let Some(history) = read_history(ctx, poll)? else { return Ok(CalendarPlan::default()) };
+    let has_lapsed = poll.has_lapsed(ctx.now);
+    let Some(history) = read_history(ctx, poll)?.filter(|_| !has_lapsed) else { return Ok(CalendarPlan::default()) };
     let planner = Planner::new(poll.rules.rules());
-    let voting = planner.propose_voting(history.today, history.formed).ok().filter(|_| history.voting.is_none());
+    let voting = planner.propose_voting(history.today, &history).ok().filter(|_| history.voting.is_none());
     let mut stages = planner.plan(&history).unwrap_or_default();
     if !history.elects {
         date_report(ctx, poll, &mut stages)?;
@@ -106,6 +110,14 @@ pub(crate) fn plan_first_assembly(ctx: &mut Context<'_>, community: &Community) 
         }
     };
     Ok(plan().unwrap_or_default())
+}
+
+/// The year in which the owners would vote on a poll that is begun today, for its title.
+pub(crate) fn propose_voting_year(ctx: &mut Context<'_>, community: &Community, elects: bool) -> Result<i16> {
+    let rules = estate_rules::parse_rules(&estate_rules::rules_for_region(ctx, &community.rules)?)?;
+    let today = communities::local_date(community, ctx.now)?;
+    let stages = Planner::new(rules.rules()).plan(&History::new(today, None, elects)).unwrap_or_default();
+    Ok(stages.iter().find(|stage| stage.phase == Phase::Open).map_or(today, |stage| stage.from).year())
 }
 
 /// The announced deadline for nominations. `None` outside the nomination phase.

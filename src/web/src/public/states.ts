@@ -66,7 +66,7 @@ export function has(poll: Poll, part: Part, now: number): boolean {
     case 'vote':
       return poll.state === 'open';
     case 'request':
-      return poll.state === 'announced' || poll.state === 'open';
+      return (poll.state === 'announced' && !poll.never_began) || poll.state === 'open';
     case 'result':
     case 'picture':
       return reached(poll, 'published');

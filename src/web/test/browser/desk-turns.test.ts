@@ -144,7 +144,7 @@ it('once a colleague has seen the document it is one’s own turn again', async 
   const own = `${stage.path}/nominations/${id}`;
   await stage.members[0]!.change('POST', `${own}/identify`, {}, `${own}/look`, 'POST');
   await goTo(page, '今天');
-  await page.getByRole('link', { name: '1 份报名等您审查' }).click();
+  await page.getByRole('link', { name: '1 份报名等待审查' }).click();
   await page.getByRole('link', { name: /^审查下一份/ }).click();
   await page.getByRole('button', { name: '符合，通过', exact: true }).click();
   await page.getByText('等另一位同事审查').waitFor();

@@ -94,11 +94,14 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
     // The dialog has a form too.
     await dialog.waitFor({ state: 'detached' });
   }
-  await lead('提交业委会会议');
-  await chair.page.getByText('登记了现任委员以后').waitFor();
+  await goTo(chair.page, '小区事务', '议事厅');
+  await chair.page.getByRole('button', { name: '看全文，答复' }).click();
+  await dialog.getByRole('button', { name: '发起意见调查' }).waitFor();
+  expect(await dialog.getByRole('button', { name: '提交业委会会议' }).count(), 'there is no committee yet').toBe(0);
   const members = ['赵一', '钱二', '孙三', '李四', '周五'].map((member, index) => ({ name: member, office: index === 0 ? 'director' : 'member' }));
   await estate.chair.signIn();
   await estate.chair.ok('POST', `${estate.path}/terms`, { body: { starts_on: '2025-01-01', ends_on: '2029-12-31', seats: 5, members } });
+  await chair.page.reload();
   await lead('提交业委会会议');
   expect(await chair.page.getByLabel('议程', { exact: true }).inputValue()).toBe('3 栋屋顶漏水\n');
   await chair.page.getByLabel('开会日期').fill('2026-03-13');

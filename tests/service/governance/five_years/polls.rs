@@ -107,7 +107,7 @@ impl<'s> Estate<'s> {
     fn review_nominations(&mut self, poll: &Announced<'s>) {
         let colleague = self.find_colleague();
         let nominations = std::mem::take(&mut self.nominations);
-        for (reviewer, title) in [(&poll.chair, "份报名等您审查"), (&colleague, "份报名等同事审查")] {
+        for (reviewer, title) in [(&poll.chair, "份报名等待审查"), (&colleague, "份报名等同事审查")] {
             let list = poll.chair.get(&format!("{}/tasks", self.path)).ok(200);
             let task = items(&list["tasks"]).iter().find(|task| task["kind"] == "nominations").unwrap();
             assert_eq!(task["title"]["zh"], format!("{} {title}", nominations.len()));

@@ -9,6 +9,7 @@ use super::world::{Open, is_told_of, phone};
 use crate::stories;
 use crate::support::pictures;
 use crate::support::server::{Answer, Person, Server};
+use crate::upkeep::tasks::count_undelivered;
 use crate::voting::notices;
 use crate::voting::opening::DAY;
 use crate::voting::paper::Desk;
@@ -184,7 +185,9 @@ fn the_register_has_recipients_attempts_and_the_public_notice(server: &Server) {
     notices::froze(chair, &notice, "\"3\"").ok(200);
     assert_eq!(doors(&open)["unreachable"], 0);
     assert!(!register(&open).contains("公告送达"), "it does not hang yet");
+    assert_eq!(count_undelivered(chair, &open.poll.community), 2);
     notices::seen(chair, &notice, "place=A&seen=hangs").ok(201);
+    assert_eq!(count_undelivered(chair, &open.poll.community), 1);
     let sheet = register(&open);
     for told in
         ["&lt;i&gt;钱多多", "配偶", "M17 23L405 211", "有照片", "缺送达照片", "家中无人", "公告送达 1 户", "无送达记录 1 户"]

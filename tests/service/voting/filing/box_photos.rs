@@ -29,6 +29,12 @@ fn the_chair_adds_the_photos_that_the_tellers_forgot_but_removes_none(server: &S
     assert_eq!(chair.get(&desk.at("papers/boxes")).ok(200)["photos"], 1);
     let path = desk.at(&format!("documents/boxes/{}", photo["id"].as_str().unwrap()));
     chair.request("DELETE", &path).send().problem(403, "forbidden");
+
+    let name = chair.get("/api/v1/me").ok(200)["name"].as_str().unwrap().to_owned();
+    let files = super::bundle::unzip(chair.get(&desk.at("filing/bundle")).bytes);
+    let texts: String = files.values().filter_map(|bytes| std::str::from_utf8(bytes).ok()).collect();
+    let (_, caption) = texts.split_once("计票/开箱照片-1.pdf　2026年").unwrap();
+    assert!(caption.split('<').next().unwrap().contains(&format!("{name}在计票完成以后补传")), "{caption}");
 }
 
 stories!(the_chair_adds_the_photos_that_the_tellers_forgot_but_removes_none);

@@ -19,6 +19,7 @@ use crate::api::routes::voting::filing::sheets::{self, SheetContext};
 use crate::api::state::service::Service;
 use crate::api::state::transaction;
 use crate::api::{Answer, Call, PathParams, PollPath, Result, Router, add_routes};
+use crate::assembly::course::Phase;
 use crate::crypto::hash::Digest;
 use crate::election::rules::Calendar;
 use crate::flows::accounts::access;
@@ -93,8 +94,8 @@ fn build_bundle(ctx: &mut Context<'_>, service: &Service, source: &SheetContext<
             &format!("委托与帮扶　第 {number} 号"),
         )?;
     }
+    bundle.add_box_photos(ctx, source)?;
     for (folder, name, title) in [
-        (documents::BALLOT_BOX_FOLDER, "计票/开箱照片", "开箱照片"),
         (documents::OFFLINE_FORMS_FOLDER, "计票/断网登记表", "断网登记表"),
         (filing::ANSWER_FOLDER, "答复/答复", "受理单位的答复"),
     ] {
@@ -193,9 +194,13 @@ impl BundleWriter {
 
     /// Appends uploaded images to the combined file, and adds PDFs to the list of files to print separately.
     fn append_uploads(&mut self, title: &str, size: PictureSize, paths: Vec<String>) -> Result<(), Error> {
-        let (pdfs, images): (Vec<_>, Vec<_>) = paths.into_iter().partition(|path| path.rsplit('.').next() == Some("pdf"));
-        self.pdf_paths.extend(pdfs.into_iter().map(|path| format!("{title}：{path}")));
-        let images: Vec<_> = images.into_iter().map(|path| (path.clone(), path)).collect();
+        self.append_captioned(title, size, paths.into_iter().map(|path| (path.clone(), path)).collect())
+    }
+
+    /// The same for uploads that each have a path and a caption.
+    fn append_captioned(&mut self, title: &str, size: PictureSize, uploads: Vec<(String, String)>) -> Result<(), Error> {
+        let (pdfs, images): (Vec<_>, Vec<_>) = uploads.into_iter().partition(|(path, _)| path.rsplit('.').next() == Some("pdf"));
+        self.pdf_paths.extend(pdfs.into_iter().map(|(_, caption)| format!("{title}：{caption}")));
         let pages = pictures::render(&self.frame, title, size, &images);
         self.append_pages(&pages)
     }
@@ -214,11 +219,25 @@ impl BundleWriter {
             self.add(&path, &bytes)?;
             paths.push(path);
         }
-        self.append_uploads(
-            title,
-            if folder == documents::BALLOT_BOX_FOLDER { PictureSize::Photo } else { PictureSize::Scan },
-            paths,
-        )
+        self.append_uploads(title, PictureSize::Scan, paths)
+    }
+
+    /// Others than the tellers can add these photos, also long after the count. So each says who did, and when.
+    fn add_box_photos(&mut self, ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<(), Error> {
+        let (poll, folder, mut photos) = (source.poll, documents::BALLOT_BOX_FOLDER, Vec::new());
+        let uploaders = documents::load_uploaders(ctx, poll)?;
+        let milestones = polls::list_milestones(ctx, poll)?;
+        let counted_at = milestones.iter().find(|milestone| milestone.phase == Phase::Counted).and_then(|count| count.reached_at);
+        for (page, file) in (1_u32..).zip(documents::list(ctx, poll, folder)?) {
+            let (_, bytes) = documents::open(ctx, poll, folder, &file.id)?;
+            let path = format!("计票/开箱照片-{page}.{}", file.media.extension());
+            self.add(&path, &bytes)?;
+            let uploader = uploaders.get(&file.id).map_or("", String::as_str);
+            let act = if counted_at.is_some_and(|at| at <= file.created_at) { "在计票完成以后补传" } else { "上传" };
+            let caption = format!("{path}　{}　{uploader}{act}", source.format_time(file.created_at));
+            photos.push((path, caption));
+        }
+        self.append_captioned("开箱照片", PictureSize::Photo, photos)
     }
 
     /// Adds the poll's annexes, and the list that gives the titles for their numbers.

@@ -60,6 +60,10 @@ struct PollBody {
     /// The annexes of the whole poll.
     #[serde(default)]
     annexes: Vec<Annex>,
+    /// The id of a petition that was handed in and that this poll answers. Its deadline then shapes the proposed days. If omitted,
+    /// a poll keeps the one that it has.
+    #[serde(default)]
+    petition: Option<String>,
 }
 
 /// A question.
@@ -145,8 +149,9 @@ impl From<NewItem> for polls::NewItem {
 }
 
 impl From<PollBody> for polls::PollContent {
-    fn from(PollBody { convener, title, text, items, extent, annexes }: PollBody) -> Self {
-        Self { convener, title, text, items: convert_all(items), extent: convert_all(extent), annexes: convert_all(annexes) }
+    fn from(PollBody { convener, title, text, items, extent, annexes, petition }: PollBody) -> Self {
+        let (items, extent, annexes) = (convert_all(items), convert_all(extent), convert_all(annexes));
+        Self { convener, title, text, items, extent, annexes, petition }
     }
 }
 
@@ -159,6 +164,10 @@ struct PollListItem {
     title: String,
     /// The poll's state.
     state: Phase,
+    /// Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    never_began: bool,
 }
 
 pub(in crate::api::routes) fn routes(router: &mut Router) {
@@ -198,9 +207,14 @@ fn parse_cursor(page: &PageQuery) -> Result<(i64, String), Code> {
     Ok((at, id))
 }
 
-fn to_poll_page(items: Vec<polls::Poll>, limit: i64) -> Page<PollListItem> {
+fn to_poll_page(items: Vec<polls::Poll>, limit: i64, now: i64) -> Page<PollListItem> {
     let key = |poll: &polls::Poll| [poll.row.created_at.to_string(), poll.row.id.clone()];
-    Page::new(items, limit, key, |poll| PollListItem { title: poll.title_with_extent(), id: poll.row.id, state: poll.row.state })
+    Page::new(items, limit, key, |poll| PollListItem {
+        title: poll.title_with_extent(),
+        never_began: poll.has_lapsed(now),
+        id: poll.row.id,
+        state: poll.row.state,
+    })
 }
 
 /// List a community's polls.
@@ -211,7 +225,7 @@ fn list_polls(call: Call, path: PathParams<CommunityPath>, page: QueryParams<Pag
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
         let (limit, (at, id)) = (page.fetch_limit()?, parse_cursor(&page)?);
-        reply::json(200, &to_poll_page(polls::page(ctx, &access, (at, &id), limit)?, limit))
+        reply::json(200, &to_poll_page(polls::page(ctx, &access, (at, &id), limit)?, limit, ctx.now))
     })
 }
 

@@ -64,7 +64,7 @@ fn list_polls(call: Call, path: PathParams<CommunityPath>, page: QueryParams<Pag
     call.query_anonymous(move |ctx| {
         let (limit, (at, id)) = (page.fetch_limit()?, parse_cursor(&page)?);
         let public_polls = polls::public_page(ctx, &path.community, (at, &id), limit)?;
-        Ok(reply::with_one_minute_cache(reply::json(200, &to_poll_page(public_polls, limit))?))
+        Ok(reply::with_one_minute_cache(reply::json(200, &to_poll_page(public_polls, limit, ctx.now))?))
     })
 }
 
@@ -90,6 +90,7 @@ fn show_poll(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
         let view =
             PublicPoll::new(&poll, &community, &losses, lost_receipt_count, record_access).with_restorations(&restorations);
         let view = view.with_nomination_end(polls::find_nomination_end(ctx, &poll)?);
+        let view = view.with_never_began(poll.has_lapsed(ctx.now));
         let view = view.with_roll_corrected(polls::has_public_corrections(ctx, &poll)?);
         let view = view.with_changed_phones(voters::count_changed_phones(ctx, &poll.row.id)?);
         Ok(reply::with_one_minute_cache(reply::json(200, &view)?))

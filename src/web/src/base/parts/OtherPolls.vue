@@ -4,6 +4,7 @@ import { said, type Said } from '../../audit/said.ts';
 import { fetchJson } from '../api.ts';
 import { ask } from '../asked.ts';
 import { say } from '../lang.ts';
+import { NEVER_BEGAN } from '../lapse.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 
@@ -24,8 +25,8 @@ const APART = said('每次表决各有一张投票通知单，要分别投票。
 // Without an answer the page lacks only this hint.
 const others = ask(async () => {
   const { items } = await fetchJson(`communities/${encodeURIComponent(community)}/polls?limit=200`);
-  return items.flatMap(({ id, title, state }) => {
-    const tag = STATES[state];
+  return items.flatMap(({ id, title, state, never_began: neverBegan }) => {
+    const tag = neverBegan ? NEVER_BEGAN : STATES[state];
     return tag && id !== poll ? [{ id, title, tag }] : [];
   });
 });

@@ -10,9 +10,12 @@ import RelayedTag from '../../base/parts/RelayedTag.vue';
 import { day } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
+import { T as MEETINGS } from '../meetings/words.ts';
 import CopyButton from '../parts/CopyButton.vue';
 import PageActions from '../parts/PageActions.vue';
 import VerdictCard from '../term/VerdictCard.vue';
+import TaskLines from '../today/TaskLines.vue';
+import { listTasks } from '../today/tasks.ts';
 import { isInGroup, usePlace } from '../work.ts';
 import PrintButton from './PrintButton.vue';
 import { T } from './words.ts';
@@ -20,6 +23,7 @@ import { T } from './words.ts';
 const { community } = defineProps<{ community: string }>();
 const place = usePlace();
 const isRehearsal = computed(() => place.community.value?.rehearsal_of !== undefined);
+const tasks = computed(() => listTasks(place.community.value, ({ area }) => area === 'board'));
 const estatePageUrl = `${location.origin}/e/${community}`;
 const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> =>
   read(api.GET('/api/v1/communities/{community}/board', { params: { path: { community }, query: cursor ? { cursor } : {} } }));
@@ -38,6 +42,10 @@ const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> =>
       <CopyButton class="button" :text="estatePageUrl">{{ say(T.copyPage) }}</CopyButton>
     </div>
   </VerdictCard>
+  <section v-if="tasks.length > 0" class="card">
+    <h2>{{ say(MEETINGS.nextSteps) }}</h2>
+    <TaskLines :tasks="tasks" />
+  </section>
   <section class="card">
     <h2>{{ say(T.postedEntries) }}</h2>
     <MoreRows :page="loadPage">

@@ -1,10 +1,12 @@
 <script setup lang="ts">
 /** Shows an issue's follow-ups (meetings, surveys and polls), and the buttons that start one. */
+import { computed } from 'vue';
 import { useRouter } from 'vue-router';
 import type { Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import { LINK_LABELS, STAGES } from '../../estate/issues/words.ts';
 import { linkTo } from '../link.ts';
+import { tasksOf, usePlace } from '../work.ts';
 import { startIssueFollowUp, type FollowUpKind } from './follow-up.ts';
 import MeetingOutcome from './MeetingOutcome.vue';
 import { T } from './words.ts';
@@ -18,6 +20,9 @@ const { community, issue } = defineProps<{
 defineEmits<{ quote: [string] }>();
 const router = useRouter();
 const ROUTES: Readonly<Record<FollowUpKind, string>> = { meeting: 'meetings', list: 'lists', poll: 'polls' };
+const place = usePlace();
+/** Only a committee in office can meet. */
+const kinds = computed((): FollowUpKind[] => (tasksOf(place.community.value)?.committee?.in_office ? ['meeting', 'list', 'poll'] : ['list', 'poll']));
 
 const linkUrl = ({ kind, id }: Schema<'IssueLink'>): string => (kind === 'poll' ? linkTo('', community, id) : linkTo(`${ROUTES[kind]}/${id}`, community));
 async function startFollowUp(kind: FollowUpKind): Promise<void> {
@@ -33,7 +38,7 @@ async function startFollowUp(kind: FollowUpKind): Promise<void> {
   </template>
   <p v-if="canCreate && issue.state === 'open'">
     <span class="soft">{{ say(T.followUps) }}</span>
-    <template v-for="(_, kind) in ROUTES" :key="kind"
+    <template v-for="kind in kinds" :key="kind"
       >{{ ' ' }}<button type="button" class="small-button" @click="startFollowUp(kind)">{{ say(T[kind]) }}</button></template
     >
   </p>

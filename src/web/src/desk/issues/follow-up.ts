@@ -8,6 +8,8 @@ export interface FollowUp {
   readonly title: string;
   /** Only for a petition: the text of the poll. The user still has to write the poll's questions. */
   readonly text?: string;
+  /** The id of the petition that the poll answers. */
+  readonly petition?: string | undefined;
   /** Links the issue to the new meeting, list or poll. It never throws, because the form would then offer to create a duplicate. */
   readonly link: (id: string) => Promise<void>;
 }
@@ -26,9 +28,9 @@ export function startIssueFollowUp(kind: FollowUpKind, community: string, issue:
   pendingFollowUp = { kind, followUp: { title, link } };
 }
 
-/** Call this just before opening the form. The service stores no link between a poll and the petition or meeting that led to it. */
-export function startPollWithText(title: string, text: string): void {
-  pendingFollowUp = { kind: 'poll', followUp: { title, text, link: () => Promise.resolve() } };
+/** Call this just before opening the form. The service stores no link between a poll and the meeting that led to it. */
+export function startPollWithText(title: string, text: string, petition?: string): void {
+  pendingFollowUp = { kind: 'poll', followUp: { title, text, petition, link: () => Promise.resolve() } };
 }
 
 /** Returns the issue or petition that opened this form, if any. It is returned only once, so that later forms are not linked to it. */

@@ -25,7 +25,7 @@ import { findFreeTitle, nameVote, T as NEXT } from '../next-vote/words.ts';
 import { listPolls } from '../polls.ts';
 import { session } from '../session.ts';
 import { tell } from '../told.ts';
-import { loadWork, usePlace } from '../work.ts';
+import { loadWork, tasksOf, usePlace } from '../work.ts';
 import { W } from '../words.ts';
 import { checkMobile, isPhone, saveHelper, type Helper } from './contact.ts';
 import HelperFields from './HelperFields.vue';
@@ -64,17 +64,21 @@ interface Own extends PollText {
   values: Record<string, string>;
   amount: number | null;
   helper: Helper;
+  /** The id of the petition that the poll answers, or nothing. */
+  petition: string;
 }
 const helper = { name: session.me?.name ?? '', phone: '', place: '' };
-const own = useDraft<Own>(`poll/new/${community}`, { ...emptyPoll(), begun: false, template: '', values: {}, amount: null, helper });
+const own = useDraft<Own>(`poll/new/${community}`, { ...emptyPoll(), begun: false, template: '', values: {}, amount: null, helper, petition: '' });
 const asksForHelper = computed(() => history.value?.handover?.contact === undefined);
 const addsTemplate = ref(false);
 const template = computed(() => TEMPLATES[own.fields.template]);
 const { sending, problem, wrong, key, send } = useForm();
 watch([template, () => own.fields.begun], () => window.scrollTo(0, 0));
 
-const titleFor = (matter: Template['name']): string =>
-  findFreeTitle(nameVote(estate.value, moment(serviceNow()).zh.slice(0, 4), matter).zh, history.value?.titles ?? []);
+function titleFor(matter: Template['name'], kind: 'election' | 'other' = 'other'): string {
+  const year = tasksOf(place.community.value)?.voting_years?.[kind].toString() ?? moment(serviceNow()).zh.slice(0, 4);
+  return findFreeTitle(nameVote(estate.value, year, matter).zh, history.value?.titles ?? []);
+}
 function begin(usual: Convener, text: Partial<PollText> = {}): void {
   Object.assign(own.fields, { convener: history.value?.handover?.convener ?? (history.value?.hasCommittee ? 'owners_committee' : usual) }, text, {
     begun: true,
@@ -87,11 +91,12 @@ if (lead) {
   // What somebody has begun to write here stays, and the issue becomes one more question.
   if (own.fields.begun) own.fields.questions = questions;
   else begin('owners_committee', { title: titleFor(said(lead.title, lead.title)), questions: questions.slice(-1) });
+  if (lead.petition) own.fields.petition = lead.petition;
   if (lead.text && !own.fields.text.includes(lead.text)) own.fields.text = `${own.fields.text}\n${lead.text}`.trim();
 }
 
 function electAgain(): void {
-  begin('preparatory_group', { title: titleFor(T.again), questions: firstAssembly(estate.value).questions });
+  begin('preparatory_group', { title: titleFor(T.again, 'election'), questions: firstAssembly(estate.value).questions });
   if (own.fields.convener === 'owners_committee') own.fields.convener = 'renewal_group';
 }
 
@@ -109,7 +114,7 @@ const create = (text: PollText): Promise<void> =>
     if (asksForHelper.value && !isPhone(own.fields.helper.phone))
       throw new Refused('fields', say(T.phoneHint), 422, 0, '', [{ pointer: '/phone', detail: say(T.phoneHint) }]);
     if (asksForHelper.value) checkMobile(own.fields.helper.phone);
-    const [body, poll] = [bodyOf(text), history.value?.last];
+    const [body, poll] = [{ ...bodyOf(text), ...(own.fields.petition ? { petition: own.fields.petition } : {}) }, history.value?.last];
     const header = key(body);
     const made = await read(
       poll

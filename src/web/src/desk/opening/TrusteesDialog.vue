@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Names the trustees, and how many of them are needed for the count. */
 import { computed, useId } from 'vue';
-import { said } from '../../audit/said.ts';
+import { said, type Said } from '../../audit/said.ts';
 import { ask, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -39,6 +39,17 @@ const isProposed = ask(async () => {
   Object.assign(fields, { names: [...trustees.names], threshold: trustees.needed });
   return true;
 });
+const candidates = ask(async () => {
+  const { items } = await read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path: { community, poll } } }));
+  return items.flatMap((item) => (item.type === 'committee' ? item.candidates : [])).map((candidate) => candidate.name);
+});
+const squeeze = (typed: string): string => typed.replace(/\s/g, '');
+const namesakes = computed(() => given.value.filter((typed) => candidates.value?.some((candidate) => squeeze(candidate) === squeeze(typed))));
+const warnOfCandidates = (names: readonly string[]): Said =>
+  said(
+    `“${names.join('、')}”和候选人同名。是同一个人的，请换一位：候选人不应保管开票的钥匙。`,
+    'One of them has a candidate’s name. If it is the same person, choose somebody else: a candidate should hold no key to the count.',
+  );
 /** From more than half to all. Fewer than three people share no key: each has one, and all are needed. */
 const choices = computed(() => {
   const all = given.value.length;
@@ -87,6 +98,7 @@ const several = (count: number) => said(`${count} 位`, `${count} of them`);
             v-if="fields.names.length > 1"
             type="button"
             class="small-button"
+            tabindex="-1"
             :aria-label="`${say(T.drop)} ${index + 1}`"
             @click="fields.names.splice(index, 1)"
             >{{
@@ -97,6 +109,7 @@ const several = (count: number) => said(`${count} 位`, `${count} of them`);
         <p v-if="wrong['singles'] ?? wrong['members']" class="complaint">✗ {{ wrong['singles'] ?? wrong['members'] }}</p>
         <button v-if="fields.names.length < MOST" type="button" class="small-button" @click="fields.names.push('')">{{ say(T.more) }}</button>
       </fieldset>
+      <p v-if="namesakes.length > 0" class="panel warn" role="alert">{{ say(warnOfCandidates(namesakes)) }}</p>
       <p v-if="given.length === 1 || given.length === 2" class="panel warn">{{ say(given.length === 1 ? T.oneNote : T.twoNote) }}</p>
       <fieldset v-if="choices.length > 0" class="field">
         <legend>{{ say(T.threshold) }}</legend>

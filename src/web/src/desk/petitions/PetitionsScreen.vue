@@ -15,7 +15,7 @@ import { startPollWithText } from '../issues/follow-up.ts';
 import { linkTo } from '../link.ts';
 import TakeDownButton from '../take-downs/TakeDownButton.vue';
 import VerdictCard from '../term/VerdictCard.vue';
-import { isInGroup, usePlace } from '../work.ts';
+import { isInGroup, tasksOf, usePlace } from '../work.ts';
 import './petitions.css';
 import SignatureTable from './SignatureTable.vue';
 import { citePetition, T } from './words.ts';
@@ -26,8 +26,11 @@ const petitionsQuery = ask(() => read(api.GET('/api/v1/communities/{community}/p
 const router = useRouter();
 const handedInCount = computed(() => petitionsQuery.value?.items.filter((petition) => petition.handed_in_at).length ?? 0);
 
+/** The id of the running poll that answers a petition. */
+const findPoll = ({ id }: Petition): string | undefined => tasksOf(place.community.value)?.polls.find(({ petition }) => petition === id)?.id;
+
 function callAssembly(petition: Petition): void {
-  startPollWithText(T.extraordinaryAssembly.zh, citePetition(petition));
+  startPollWithText(T.extraordinaryAssembly.zh, citePetition(petition), petition.id);
   void router.push(linkTo('polls/new', community));
 }
 </script>
@@ -48,7 +51,8 @@ function callAssembly(petition: Petition): void {
           }}<template v-if="petition.handed_in_at"> · {{ say(day(petition.handed_in_at)) }} {{ say(T.handedIn) }}</template>
         </p>
         <template v-if="!may_read_names && isInGroup(place.community.value)">
-          <button v-if="petition.kind === 'meeting'" type="button" class="button" :class="{ main: index === 0 }" @click="callAssembly(petition)">{{
+          <RouterLink v-if="findPoll(petition)" class="button" :to="linkTo('', community, findPoll(petition))">{{ say(T.toPoll) }}</RouterLink>
+          <button v-else-if="petition.kind === 'meeting'" type="button" class="button" :class="{ main: index === 0 }" @click="callAssembly(petition)">{{
             say(T.callAssembly)
           }}</button>
           <RouterLink v-else-if="petition.kind === 'recall'" class="button" :class="{ main: index === 0 }" :to="linkTo('term', community)">{{

@@ -28,7 +28,7 @@ import DatesCard from './DatesCard.vue';
 import LossPart from './LossPart.vue';
 import NextCard from './NextCard.vue';
 import { readProgress } from './progress.ts';
-import { describeBlocker, REMEDIES } from './remedies.ts';
+import { REMEDIES } from './remedies.ts';
 import ReturnDialog from './ReturnDialog.vue';
 import RoadStrip from './RoadStrip.vue';
 import StepButton from './StepButton.vue';
@@ -44,6 +44,7 @@ const state = computed(() => asked.value?.road.state ?? '');
 const tasks = computed(() => listTasks(place.community.value, (task) => task.poll === poll));
 const first = computed(() => tasks.value.find(({ task }) => isDue(task)));
 const further = computed(() => tasks.value.filter((line) => line !== first.value));
+const hasLapsed = computed(() => first.value?.task.kind === 'cancel_lapsed');
 const milestones = computed(() => {
   const own = tasks.value.map(({ task }) => task);
   return asked.value ? listDates(asked.value.poll, asked.value.road, own, place.community.value?.group_until).milestones : [];
@@ -111,13 +112,13 @@ async function done(): Promise<void> {
             }}</button>
           </template>
         </NextCard>
-        <section v-if="progress.road.next?.blockers.length || needsOffers" class="card">
+        <section v-if="!hasLapsed && (progress.road.next?.blockers.length || needsOffers)" class="card">
           <header><h2>{{ say(T.missing) }}</h2></header>
           <ul class="list">
             <li v-for="(blocker, index) in progress.road.next?.blockers" :key="index">
               <span class="tile" :class="{ warn: !blocker.until }"><AppIcon :icon="blocker.until ? Clock : CircleAlert" /></span>
               <div class="grow"
-                >{{ say(blocker.code === 'too_early' && progress.road.next?.action === 'open' ? T.notOpenYet : withShortDays(describeBlocker(blocker)))
+                >{{ say(blocker.code === 'too_early' && progress.road.next?.action === 'open' ? T.notOpenYet : withShortDays(blocker.words))
                 }}<p v-if="blocker.can_be_set_aside && !blocker.until">{{ say(T.asideFirst) }}</p
                 ><p v-else-if="blocker.code === 'trustees_missing'">{{ say(T.whoTrusteesAre) }}</p></div
               >
@@ -141,7 +142,7 @@ async function done(): Promise<void> {
       <div>
         <ClockPart :until="state === 'nominating' ? soon : (progress.road.next?.earliest ?? soon)" @jumped="refresh" />
         <DatesCard :milestones="milestones" />
-        <FoldPart v-if="leads && (earlier.length > 0 || cancellable)" :icon="Undo2" :title="say(T.otherSteps)">
+        <FoldPart v-if="leads && (earlier.length > 0 || cancellable)" :icon="Undo2" :title="say(T.otherSteps)" :open="hasLapsed || undefined">
           <button v-if="earlier.length > 0" type="button" class="button" @click="open = 'back'">{{ say(T.back) }}</button>
           <button v-if="cancellable" type="button" class="button danger" @click="open = 'cancel'">{{ say(T.cancel) }}</button>
         </FoldPart>

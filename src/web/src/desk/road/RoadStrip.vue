@@ -13,7 +13,7 @@ import { tasksOf, usePlace } from '../work.ts';
 import { dayFrom, findFilingDay, nameDay } from './dates.ts';
 import { isCounted, type Progress } from './progress.ts';
 import './road.css';
-import { STOPS } from './words.ts';
+import { STOPS, T } from './words.ts';
 
 const { progress, brief = false } = defineProps<{ progress: Progress /** Without the stages that pass by themselves. */; brief?: boolean }>();
 const place = usePlace();
@@ -24,17 +24,18 @@ const isOld = (at: string | undefined): boolean => at !== undefined && serviceNo
 function dateOf({ state, reached_at: reached }: Schema<'RoadStop'>): Said | undefined {
   const { id, meeting } = progress.poll;
   // The voting ends as announced, even if the service closes it later. An end at midnight belongs to the day before.
-  const ended = state === 'closed' && reached && meeting ? new Date(Date.parse(meeting.closes) - 1).toISOString() : undefined;
+  const ended = state === 'closed' && meeting && progress.road.state !== 'cancelled' ? new Date(Date.parse(meeting.closes) - 1).toISOString() : undefined;
   const at = ended ?? reached ?? (state === 'open' ? meeting?.opens : undefined);
   if (at) return isOld(at) ? day(at) : short(day(at));
-  const stage = progress.road.plan.find((one) => one.state === state);
+  const stage = progress.road.plan.find((one) => one.state === (state === 'closed' ? 'open' : state));
   // After the count the filing has the date of its task, and a poll that decided nothing has none.
   const filingDay = isCounted(progress.road.state) ? findFilingDay(id, tasksOf(place.community.value)?.tasks ?? []) : stage?.until;
-  const date = state === 'filed' ? filingDay : stage?.from;
+  const plannedDay = state === 'closed' ? stage?.until : stage?.from;
+  const date = state === 'filed' ? filingDay : plannedDay;
   if (date === undefined) return undefined;
   const named = short(nameDay(dayFrom(date)));
   if (stage?.provisional) return said(`暂定${named.zh}`, `${named.en}?`);
-  return state === 'filed' ? said(`${named.zh}前`, `by ${named.en}`) : named;
+  return state === 'filed' ? said(`${named.zh}前`, `by ${named.en}`) : T.about(named);
 }
 
 const stops = computed(() => {

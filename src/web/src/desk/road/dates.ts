@@ -95,7 +95,7 @@ export function listPlanned(plan: readonly Schema<'PlanStage'>[], road?: Schema<
   const [spans, milestones]: [Span[], Milestone[]] = [[], []];
   const reachedWith: Partial<Record<Phase, Phase>> = { open: 'announced', filed: 'counted' };
   const isReached = (state: string): boolean => road?.stops.some((stop) => stop.state === state && stop.reached_at !== undefined) ?? false;
-  for (const { state, from, until, provisional } of plan) {
+  for (const { state, from, post_by: postBy, until, provisional } of plan) {
     const add = (date: string | undefined, names: Names | undefined, isFixed = false): void => {
       if (date && names)
         milestones.push({ day: dayFrom(date), name: names[0], brief: names[1], plan: provisional ? 'provisional' : isFixed ? undefined : 'proposed' });
@@ -107,13 +107,15 @@ export function listPlanned(plan: readonly Schema<'PlanStage'>[], road?: Schema<
     } else if (!isReached(reachedWith[state] ?? state)) {
       add(from, names.from);
       add(until, names.until);
-      if (names.span && until) spans.push({ kind: names.span, first: dayFrom(from), last: dayFrom(until) });
+      // The days for hanging a notice are no part of its period.
+      if (names.span && until) spans.push({ kind: names.span, first: dayFrom(postBy ?? from), last: dayFrom(until) });
     }
   }
   return { spans, milestones };
 }
 
 export function listDates(poll: Schema<'Poll'>, road: Schema<'PollRoad'>, tasks: readonly Schema<'EstateTask'>[], groupUntil?: string): Dates {
+  if (tasks.some(({ kind, poll: id }) => kind === 'cancel_lapsed' && id === poll.id)) return { spans: [], milestones: [] };
   const planned = listPlanned(road.plan, road);
   const [spans, milestones] = [[...planned.spans], [...planned.milestones]];
   const closes = closeOf(poll);

@@ -9,7 +9,7 @@ import { subtract } from '../voting/gap.ts';
 import type { Task } from '../work.ts';
 import { withShortDays } from './dates.ts';
 import type { Progress } from './progress.ts';
-import { describeBlocker, REMEDIES } from './remedies.ts';
+import { REMEDIES } from './remedies.ts';
 import { NEXT, STEP_WORDS, STEPS, T } from './words.ts';
 
 /** A screen of the desk, or another page of the service. */
@@ -57,7 +57,7 @@ function byDecision(next: Schema<'NextStep'>, poll: Schema<'Poll'>, roles: reado
   for (const own of blockers) {
     const remedy = REMEDIES[own.code];
     if (!remedy) continue;
-    const words = describeBlocker(own);
+    const { words } = own;
     if (!isInGroup) return { heading: remedy.name, lines: [sentence(words), NEXT.groupOnly], ways: [], isWait: true };
     return { heading: remedy.name, lines: [sentence(words), afterwards], ways: [{ ...remedy, name: NEXT.handle }, ...toList], step, stepName: despite };
   }

@@ -1,5 +1,4 @@
 import { said, type Said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
 
 interface Remedy {
   readonly of: 'community' | 'poll';
@@ -40,8 +39,3 @@ export const REMEDIES: Readonly<Record<string, Remedy>> = {
   notice_not_posted: { of: 'poll', path: 'notices', name: said('先把公告贴出去', 'First hang the notice') },
   sheet_missing: { of: 'poll', path: 'count', name: said('先清点纸质选票', 'First count the paper ballots') },
 };
-
-const NO_CANDIDATES = said('还没有候选人。有业主报名、通过审查以后，才能公布名单。', 'There is no candidate yet. Owners have to stand and be accepted first.');
-
-/** The service asks for reviews also when nobody has applied. Nominations that do wait are a blocker of their own. */
-export const describeBlocker = ({ code, words }: Schema<'Blocker'>): Said => (code === 'no_candidates' ? NO_CANDIDATES : words);

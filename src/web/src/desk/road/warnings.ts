@@ -13,6 +13,7 @@ export const WARNING_PLACES: Readonly<Record<string, string>> = {
   namesakes: 'nominations/list',
   single_trustee: 'opening',
   no_spare_trustee: 'opening',
+  candidate_trustee: 'opening',
   undelivered: 'deliveries',
   officers_missing: 'filing',
 };

@@ -122,11 +122,13 @@ export const T = {
   noticeWhen: said('各项都填好以后，这里显示公告。', 'The notice appears here once everything is filled in.'),
   noticeGaps: said('补上标着【请填写】的地方。', 'Fill the marked gaps.'),
   allDates: said('全部日程', 'All dates'),
-  plannedDates: said('一步晚了，后面的自动顺延', 'proposed days move when a step is late'),
+  plannedDates: said('前一步晚了，建议的日子会顺延', 'proposed days move when a step is late'),
   howDaysCount: said(
-    '贴好的当天不算；最后一天是休息日的，顺延到下一个工作日。',
+    '公示期从贴好的第二天算起；它的最后一天是休息日的，顺延到下一个工作日。',
     'The day of posting is not counted, and a period that would end on a rest day ends on the next working day.',
   ),
+  /** For a day that is only proposed. */
+  about: ({ zh, en }: Said): Said => said(`约${zh}`, `c. ${en}`),
   proposed: said('建议', 'proposed'),
   provisional: said('暂定', 'provisional'),
   provisionalWhy: said(

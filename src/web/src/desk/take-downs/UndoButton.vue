@@ -24,9 +24,7 @@ const role = computed(() => ROLES.find((candidate) => rolesIn(community.value).i
 const mayUndo = computed(() => role.value !== undefined && mark.undoable_by.includes(role.value));
 const isStaff = computed(() => role.value === 'chair' || role.value === 'member');
 const needsSupervisor = computed(() => isStaff.value && !mayUndo.value && mark.undoable_by.includes('supervisor'));
-/** `UNDO_TAKE_DOWN_DAYS` in `src/flows/base/limits.rs`. It binds only the estate's own staff. */
-const UNDO_MS = 7 * 86_400_000;
-const timeLimit = computed(() => (isStaff.value && mayUndo.value ? T.undoUntil(moment(Date.parse(mark.at) + UNDO_MS)) : undefined));
+const timeLimit = computed(() => (isStaff.value && mark.staff_undo_until ? T.undoUntil(moment(mark.staff_undo_until)) : undefined));
 
 const isOpen = ref(false);
 const { sending, problem, send } = useForm();

@@ -2,12 +2,12 @@
 /** A calendar of four weeks, starting with last week. It marks the poll's fixed or proposed dates. */
 import { ChevronRight } from 'lucide';
 import { computed } from 'vue';
-import { said } from '../../audit/said.ts';
+import { said, type Said } from '../../audit/said.ts';
 import { short } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import '../../base/styles/figures.css';
-import { dayOfMonth, nameDay, weekdayOf, type Dates } from '../road/dates.ts';
+import { dayOfMonth, nameDay, weekdayOf, type Dates, type Milestone } from '../road/dates.ts';
 import { T as ROAD } from '../road/words.ts';
 import { W } from '../words.ts';
 import { T, WEEKDAYS } from './words.ts';
@@ -30,6 +30,7 @@ const cells = computed(() =>
 );
 const upcoming = computed(() => dates.milestones.filter(({ day }) => day >= today));
 const firstLaterMilestone = computed(() => upcoming.value.find(({ day }) => day >= firstDay.value + DAYS_SHOWN));
+const nameDayOf = ({ day, plan }: Milestone): Said => (plan ? ROAD.about(nameDay(day)) : nameDay(day));
 const KINDS = [
   ['voting', T.votingDays],
   ['posted', T.postedDays],
@@ -58,10 +59,10 @@ const KINDS = [
       <template v-for="[ kind, name ] in KINDS" :key="kind">
         <span v-if="cells.some((cell) => cell.kind === kind)" class="legend"><b :class="kind" />{{ say(name) }}</span>
       </template>
-      <span v-if="firstLaterMilestone" class="soft small">{{ say(nameDay(firstLaterMilestone.day)) }} {{ say(firstLaterMilestone.name) }}</span>
+      <span v-if="firstLaterMilestone" class="soft small">{{ say(nameDayOf(firstLaterMilestone)) }} {{ say(firstLaterMilestone.name) }}</span>
     </p>
     <ul class="unseen">
-      <li v-for="{ day, name } in upcoming" :key="name.en">{{ say(nameDay(day)) }} {{ say(name) }}</li>
+      <li v-for="one in upcoming" :key="one.name.en">{{ say(nameDayOf(one)) }} {{ say(one.name) }}</li>
     </ul>
   </section>
 </template>

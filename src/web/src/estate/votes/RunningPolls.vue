@@ -5,16 +5,15 @@ import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { deadline, short } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
-import { hasLapsed, NEVER_BEGAN } from '../../base/lapse.ts';
+import { NEVER_BEGAN } from '../../base/lapse.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
-import { serviceNow } from '../../base/service.ts';
 import type { Estate } from '../estate.ts';
 import { RUNNING_STATE_LABELS } from './states.ts';
 
 const { estate } = defineProps<{ estate: Estate }>();
 const runningPolls = computed(() =>
   estate.polls.flatMap((poll) => {
-    const tag = hasLapsed(poll.state, poll.closes, serviceNow()) ? NEVER_BEGAN : RUNNING_STATE_LABELS[poll.state];
+    const tag = poll.never_began ? NEVER_BEGAN : RUNNING_STATE_LABELS[poll.state];
     return tag ? [{ ...poll, tag }] : [];
   }),
 );

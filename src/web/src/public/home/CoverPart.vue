@@ -5,7 +5,7 @@ import { said, type Said } from '../../audit/said.ts';
 import { extentSaid } from '../../base/extent.ts';
 import { deadline, left, moment, short } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
-import { hasLapsed, NEVER_BEGAN } from '../../base/lapse.ts';
+import { NEVER_BEGAN } from '../../base/lapse.ts';
 import { titleOf } from '../../base/poll-title.ts';
 import { now, type Poll } from '../poll.ts';
 import { period } from '../states.ts';
@@ -24,15 +24,13 @@ const TAGS: Readonly<Record<string, Said>> = {
   filed: said('已备案', 'Filed'),
 };
 
-const isLapsed = computed(() => hasLapsed(poll.state, poll.meeting?.closes, now.value));
-
 /** Until when the present state lasts, where that is known. */
 const ends = computed(() => {
   const times: Readonly<Record<string, string | undefined>> = {
     roll_published: period(poll, 'roll')?.ends,
     nominating: poll.nomination_ends,
     candidates_published: period(poll, 'candidates')?.ends,
-    announced: isLapsed.value ? undefined : poll.meeting?.opens,
+    announced: poll.never_began ? undefined : poll.meeting?.opens,
     open: poll.meeting?.closes,
     published: period(poll, 'result_comment')?.ends,
   };
@@ -54,7 +52,7 @@ const timeLeft = computed(() => (ends.value !== undefined && Date.parse(ends.val
 <template>
   <div class="cover">
     <p>
-      <span class="tag lamp">{{ say(isLapsed ? NEVER_BEGAN : (TAGS[poll.state] ?? poll.state_name)) }}</span>{{ ' ' }}
+      <span class="tag lamp">{{ say(poll.never_began ? NEVER_BEGAN : (TAGS[poll.state] ?? poll.state_name)) }}</span>{{ ' ' }}
       <span v-if="summary && until" class="keep">{{ say(until) }}</span>
       <span v-else-if="timeLeft" class="keep">{{ say(timeLeft) }}</span>
     </p>

@@ -7,7 +7,6 @@ import { CONVENERS } from '../../base/conveners.ts';
 import { extentSaid } from '../../base/extent.ts';
 import HelperPart from '../../base/HelperPart.vue';
 import { say } from '../../base/lang.ts';
-import { hasLapsed } from '../../base/lapse.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import LossNote from '../../base/parts/LossNote.vue';
@@ -45,7 +44,6 @@ watch(() => poll, () => void result.again());
 
 const offers = computed(() => offersOf(poll, now.value));
 const meaning = computed(() => (poll.extent && poll.state === 'announced' ? slipsWithin(extentSaid(poll.extent)) : MEANING[poll.state as Stop]));
-const isLapsed = computed(() => hasLapsed(poll.state, poll.meeting?.closes, now.value));
 const isCancelled = computed(() => poll.state === 'cancelled');
 const rollStillHangs = computed(() => poll.state !== 'roll_published' && rollHangs(poll, now.value) && !reached(poll, 'announced'));
 </script>
@@ -65,11 +63,11 @@ const rollStillHangs = computed(() => poll.state !== 'roll_published' && rollHan
     </AskedPart>
     <template v-else>
       <div v-if="poll.state !== 'open'" class="card">
-        <p>{{ say(isLapsed ? LAPSED : meaning) }}</p>
+        <p>{{ say(poll.never_began ? LAPSED : meaning) }}</p>
         <p v-if="rollStillHangs">{{ say(W.rollStillHangs) }}</p>
       </div>
       <div v-if="reached(poll, 'open')" class="card so-far"><TurnoutNow :poll="poll" :level="2" /></div>
-      <ComingCards v-else :poll="poll" />
+      <ComingCards v-else-if="!poll.never_began" :poll="poll" />
       <section v-if="poll.state === 'closed'" class="card" aria-labelledby="counting">
         <h2 id="counting">{{ say(W.counting) }}</h2>
         <CountNow :poll="poll" />

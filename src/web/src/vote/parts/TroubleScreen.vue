@@ -4,7 +4,6 @@ import { computed, ref } from 'vue';
 import HelperPart from '../../base/HelperPart.vue';
 import { say } from '../../base/lang.ts';
 import { titleOf } from '../../base/poll-title.ts';
-import { serviceNow } from '../../base/service.ts';
 import { timeSaid } from '../format.ts';
 import { saveReceipt } from '../save.ts';
 import { pollOf } from '../slip.ts';
@@ -16,7 +15,7 @@ import TrackerPart from './TrackerPart.vue';
 
 const trouble = computed(() => state.trouble as Trouble);
 /** The service says `not_open_yet` also after the days of voting have passed. */
-const isLapsed = computed(() => trouble.value.code === 'not_open_yet' && serviceNow() >= Date.parse(state.poll?.meeting?.closes ?? ''));
+const isLapsed = computed(() => trouble.value.code === 'not_open_yet' && state.poll?.never_began === true);
 const words = computed((): Words => {
   const { code, refused } = trouble.value;
   const own = TROUBLES[isLapsed.value ? 'never_began' : code];

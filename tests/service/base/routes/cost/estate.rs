@@ -187,7 +187,7 @@ fn measure_whole_reads(world: &World<'_>, meter: &Meter<'_>, survey: &str, circu
     meter.settle();
     for operation in list_whole_reads() {
         let (id, template) = (operation.id.as_str(), operation.known.path);
-        if id == "imports_begin" || (template.contains("{poll}") && !["polls_road", "polls_preview_step"].contains(&id)) {
+        if ["imports_begin", "notices_post_entry"].contains(&id) || (template.contains("{poll}") && !["polls_road", "polls_preview_step"].contains(&id)) {
             continue;
         }
         let has_own_list = template.ends_with("/comments") || template.ends_with("/shares");
@@ -255,6 +255,9 @@ fn measure_poll_reads(meter: &Meter<'_>, open: &Open<'_>, teller: &str, circumst
             measure_read(meter, operation, circumstances, || person.request("GET", &path));
         }
     }
+    // The desk asks for this after most acts.
+    let tasks = format!("/api/v1/communities/{}/tasks", open.poll.community);
+    meter.measure("communities_list_tasks", circumstances, |_| drop(people[0].get(&tasks).ok(200)));
     let notices = people[0].get(&format!("{}/notices", open.poll.path)).ok(200);
     let notice = notices["items"][0]["id"].as_str().unwrap_or("none");
     for operation in list_whole_reads().iter().filter(|operation| operation.known.path.contains("{poll}")) {

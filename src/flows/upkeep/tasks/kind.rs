@@ -1,0 +1,61 @@
+//! The kinds of tasks.
+
+use crate::assembly::duties::Duty;
+use crate::flows::upkeep::tasks::BacklogKind;
+use crate::store::TextEnum as _;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum TaskKind {
+    Duty(Duty),
+    Backlog(BacklogKind),
+    Errand(Errand),
+}
+
+/// A task that is neither a legal duty nor a count of things that wait.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub(crate) enum Errand {
+    WriteNotice,
+    PostNotice,
+    FinishQuestions,
+    CheckRoll,
+    FindCandidates,
+    PublishRoll,
+    OpenNomination,
+    PublishCandidates,
+    Announce,
+    NameTrustees,
+    LockVoters,
+    MakeKeys,
+    MakeCredentials,
+    LockOpening,
+    CancelLapsed,
+    DecideOpening,
+    NameTellers,
+    RemindVoters,
+    FinishCount,
+    MakeFinal,
+    UploadOfficers,
+    UploadBoxPhotos,
+    RecordFiling,
+    InviteDirector,
+    MemberInDoubt,
+    RecordSale,
+    SettleTie,
+    CorrectTerm,
+    TermEnded,
+    InviteCaretaker,
+    Rehearsal,
+    ListEnded,
+}
+
+impl TaskKind {
+    /// Its name in the API, and the beginning of its tasks' keys.
+    pub(crate) fn as_str(self) -> &'static str {
+        match self {
+            Self::Duty(duty) => duty.as_str(),
+            Self::Backlog(kind) => kind.as_str(),
+            Self::Errand(errand) => errand.into(),
+        }
+    }
+}
