@@ -38,6 +38,19 @@ it('shows how many papers were blank and invalid, as their sheet says', async ()
   ]);
 });
 
+it('says beside the verdict that the service could vote, where it made the codes', async () => {
+  vi.stubGlobal('navigator', { language: 'zh-CN' });
+  vi.stubGlobal('document', { documentElement: {} });
+  const part: { readonly default: unknown } = await import('../src/verify/parts/VerdictCard.vue');
+  const report = await audited(record);
+  const render = (madeBy: string): Promise<string> => {
+    const opened = { kind: 'record', report: { ...report, madeBy } };
+    return renderToString(createSSRApp(part.default as Component, { opened, holds: true, verdict: { zh: '', en: '' }, failing: [] }));
+  };
+  expect(await render('service')).toMatch(/能替没投票的业主投票[^]*#\/participants/);
+  expect(await render('authority')).not.toContain('能替');
+});
+
 it('finds the record inside a filing bundle, and none inside a record', () => {
   const name = Buffer.from('record.zip');
   const [local, central, end] = [Buffer.alloc(30), Buffer.alloc(46), Buffer.alloc(22)];

@@ -102,6 +102,10 @@ export class Reader {
     return typeof value === 'string' && !HALF.test(value) ? value : this.refuse('a text');
   }
 
+  isNull(): boolean {
+    return this.value === null;
+  }
+
   isText(): boolean {
     return typeof this.value === 'string';
   }

@@ -5,6 +5,7 @@ import { onBeforeUnmount, onMounted, useTemplateRef } from 'vue';
 import { said, type Said } from '../audit/said.ts';
 import { say } from '../base/lang.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
+import './preview.css';
 
 defineProps<{ note: Said }>();
 defineEmits<{ close: [] }>();

@@ -1,15 +1,21 @@
 <script setup lang="ts">
 /** The auditor's page: a file is opened and checked from its first byte. The verdict comes first, and what nobody needs at once is folded. */
-import { CircleX, Download, ShieldCheck } from 'lucide';
-import { computed, onMounted, ref, watch } from 'vue';
+import { CircleX, Download, ReceiptText, ShieldCheck } from 'lucide';
+import { computed, onMounted, watch } from 'vue';
 import { isDamaged } from '../audit/record/report.ts';
 import { said, type Said } from '../audit/said.ts';
+import { wordsOf } from '../base/aloud.ts';
 import { lang, say } from '../base/lang.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
 import BrandMark from '../base/parts/BrandMark.vue';
 import PhoneFrame from '../base/parts/PhoneFrame.vue';
+import EvidenceScreen from './evidence/EvidenceScreen.vue';
+import ReceiptScreen from './evidence/ReceiptScreen.vue';
+import { useEvidence } from './evidence/state.ts';
+import { E } from './evidence/words.ts';
 import { summarize } from './outcome.ts';
 import FilePick from './parts/FilePick.vue';
+import PasteForm from './parts/PasteForm.vue';
 import ReportScreen from './parts/ReportScreen.vue';
 import RevealPart from './parts/RevealPart.vue';
 import VersionLine from './parts/VersionLine.vue';
@@ -17,10 +23,14 @@ import { useSession } from './session.ts';
 import { fileLabel, W } from './words.ts';
 import { isSingleFile } from './work/start.ts';
 
-const { state, opened, held, reveal, revealed, holds, open, keep, begin, showReveal, stop, again } = useSession();
+const evidenceState = useEvidence();
+const { audited: evidence, sheet: evidenceSheet, notes, receiptStatus } = evidenceState;
+const { state, opened, held, reveal, revealed, holds, open, keep, begin, paste, stop, again } = useSession(evidenceState);
 onMounted(begin);
+// Another receipt's link, opened in the same tab.
+addEventListener('hashchange', () => location.hash.includes('note=') && location.reload());
 
-const pasted = ref('');
+const title = computed(() => (evidence.value || notes.value.length > 0 ? E.title : W.title));
 
 /** Praise of the record would contradict a receipt that it breaks. */
 const conclusion = computed((): Said => {
@@ -35,23 +45,27 @@ const damaged = computed(() => opened.value?.kind === 'record' && isDamaged(open
 const verdict = computed(() => (holds.value ? W.good : damaged.value ? W.damaged : W.bad));
 const percent = computed(() => Math.floor(state.progress.part * 100));
 
-watch(lang, () => (document.title = `${say(W.title)} · ${say(said('业票', 'Yepiao'))}`), { immediate: true });
+watch([lang, title], () => (document.title = `${say(title.value)} · ${say(said('业票', 'Yepiao'))}`), { immediate: true });
+// Problems and what became of a note stand at the top, and their cause may be a button far below.
+watch([() => state.problem, notes], ([problem, kept]) => (problem || kept.length > 0) && scrollTo(0, 0));
 // Paper cannot be unfolded.
 addEventListener('beforeprint', () => document.querySelectorAll('details').forEach((fold) => (fold.open = true)));
 
 /** What is read aloud: how to begin, or what was found and what was decided. */
 function aloud(): string {
   const own = opened.value;
-  if (!own) return [W.title, W.intro, W.local].map(say).join('\n');
+  if (!own && state.step === 'done') return wordsOf(document.querySelector<HTMLElement>('.verdict') ?? undefined);
+  if (!own) return [W.title, W.intro, E.intro, W.local].map(say).join('\n');
   const summary = holds.value ? summarize(own) : [];
+  const caveat = document.querySelector<HTMLElement>('.caveat')?.innerText ?? '';
   const ballot = document.querySelector<HTMLElement>('.lookup [role=status]')?.innerText ?? '';
-  return [...[verdict.value, ...summary].map(say), ballot, say(conclusion.value)].filter(Boolean).join('\n');
+  return [...[verdict.value, ...summary].map(say), caveat, ballot, say(conclusion.value)].filter(Boolean).join('\n');
 }
 </script>
 
 <template>
   <PhoneFrame :reads="aloud">
-    <template #head><BrandMark /><h1>{{ say(W.title) }}</h1></template>
+    <template #head><BrandMark /><h1>{{ say(title) }}</h1></template>
     <main class="tinted">
       <p v-if="state.problem" class="note bad" role="alert"><AppIcon :icon="CircleX" />{{ say(state.problem) }}</p>
 
@@ -61,18 +75,16 @@ function aloud(): string {
       </template>
 
       <div v-if="state.step === 'start' && reveal === undefined" class="narrow">
+        <p v-if="notes.length > 0" class="note good" role="status"><AppIcon :icon="ReceiptText" />{{ say(E.waiting) }}</p>
         <section class="card">
           <h2 class="row"><span class="tile good"><AppIcon :icon="ShieldCheck" /></span>{{ say(W.invitation) }}</h2>
           <FilePick class="drop" :label="W.choose" :hint="W.drop" main @files="open" />
           <p>{{ say(W.intro) }}</p>
+          <p>{{ say(E.intro) }}</p>
           <p class="soft">{{ say(W.local) }}</p>
           <a v-if="!isSingleFile" class="go" href="/yepiao-verify.html" download><AppIcon :icon="Download" /><span>{{ say(W.offline) }}</span></a>
         </section>
-        <form class="card field entry" @submit.prevent="showReveal(pasted)">
-          <label for="paste">{{ say(W.revealPaste) }}</label>
-          <input id="paste" v-model="pasted" type="text" autocomplete="off" autocapitalize="off" spellcheck="false" required />
-          <button type="submit" class="button">{{ say(W.revealGo) }}</button>
-        </form>
+        <PasteForm class="card" :label="W.revealPaste" @entered="paste" />
       </div>
 
       <section v-else-if="state.step === 'fetching' || state.step === 'working'" class="card narrow">
@@ -88,6 +100,11 @@ function aloud(): string {
       <template v-else-if="opened">
         <ReportScreen :opened="opened" :file="state.file" :held="held" :holds="holds" :damaged="damaged" :verdict="verdict" :conclusion="conclusion" @kept="keep" />
         <p><button type="button" class="button" @click="again">{{ say(W.again) }}</button></p>
+      </template>
+      <template v-else-if="evidenceSheet || receiptStatus">
+        <EvidenceScreen v-if="evidenceSheet" :sheet="evidenceSheet" :evidence="evidence?.report.evidence" @files="open" @entered="paste" />
+        <ReceiptScreen v-else-if="receiptStatus" :status="receiptStatus" @files="open" />
+        <p class="narrow"><button type="button" class="button" @click="again">{{ say(W.again) }}</button></p>
       </template>
       <VersionLine />
     </main>

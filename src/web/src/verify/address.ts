@@ -1,22 +1,34 @@
 /**
- * What the address asks for: `/verify?poll=<uuid>` a record of this service, `/verify#c1.…` a checked ballot.
+ * What the address asks for: `/verify?poll=<uuid>` a record of this service, `/verify#c1.…` a checked ballot,
+ * `/verify?estate=<id>&list=<id>` or `&entry=<id>` an evidence file, `#note=…` a receipt or a checkpoint.
  *
- * The fragment holds seed and choices of a ballot that is never cast. It is taken out of the address bar and the history at once.
+ * A checked ballot's fragment holds seed and choices. It is taken out of the address bar and the history at once. A note stays, because
+ * WeChat cannot print, and hands only the address to a browser that can.
  */
+import { findLinkedNote } from '../audit/evidence/notes.ts';
+
+/** An evidence file of this service. */
+export type EvidenceAddress = { readonly estate: string } & ({ readonly list: string } | { readonly entry: string });
 
 export interface Asked {
   /** The poll whose record is to be fetched. */
   readonly poll: string | undefined;
   /** The text of a checked ballot. */
   readonly reveal: string | undefined;
+  readonly evidence: EvidenceAddress | undefined;
+  /** The note in the fragment; empty if it is damaged. */
+  readonly note: string | undefined;
 }
 
 export function takeAddress(): Asked {
   const { hash, pathname, search } = location;
   const reveal = hash.startsWith('#c1.') ? hash.slice(1) : undefined;
-  if (hash !== '') history.replaceState(null, '', pathname + search);
-  const poll = new URLSearchParams(search).get('poll') ?? '';
-  return { poll: isPoll(poll) ? poll : undefined, reveal };
+  const note = hash.includes('note=') ? (findLinkedNote(hash) ?? '') : undefined;
+  if (hash !== '' && note === undefined) history.replaceState(null, '', pathname + search);
+  const query = new URLSearchParams(search);
+  const [poll = '', estate, list, entry] = ['poll', 'estate', 'list', 'entry'].map((name) => /^[\w-]+$/.exec(query.get(name) ?? '')?.[0]);
+  const evidence = estate === undefined ? undefined : list ? { estate, list } : entry ? { estate, entry } : undefined;
+  return { poll: isPoll(poll) ? poll : undefined, reveal, evidence, note };
 }
 
 /** Base58, as a poll's uuid. */

@@ -1,10 +1,21 @@
-/** Requests of the page, only to the service that it came from: public documents of a poll. */
+/** Requests of the page, only to the service that it came from: public documents. */
+import type { EvidenceAddress } from './address.ts';
 
 const base = (poll: string): string => `/api/v1/public/polls/${poll}`;
 
-/** `record.zip` of a poll, or nothing; `progress` is told which part of it came, where its length is known. */
-export async function fetchRecord(poll: string, signal: AbortSignal, progress: (part: number) => void): Promise<Blob | undefined> {
-  const response = await get(`${base(poll)}/record`, signal);
+export const toRecordPath = (poll: string): string => `${base(poll)}/record`;
+
+export const toEstatePath = (estate: string): string => `/api/v1/public/communities/${encodeURIComponent(estate)}`;
+
+export const toEvidencePath = (address: EvidenceAddress): string =>
+  toEstatePath(address.estate) + ('list' in address ? `/lists/${encodeURIComponent(address.list)}/evidence.zip` : `/board/${encodeURIComponent(address.entry)}/evidence`);
+
+export const fetchRecord = (poll: string, signal: AbortSignal, progress: (part: number) => void): Promise<Blob | undefined> =>
+  fetchFile(toRecordPath(poll), signal, progress);
+
+/** A record or an evidence file, or nothing; `progress` is told which part of it came, where its length is known. */
+export async function fetchFile(path: string, signal: AbortSignal, progress: (part: number) => void): Promise<Blob | undefined> {
+  const response = await get(path, signal);
   if (!response?.body) return undefined;
   const total = Number(response.headers.get('content-length') ?? 0);
   let parts: BlobPart[] = [];

@@ -2,9 +2,10 @@
 import { computed, reactive, shallowRef } from 'vue';
 import type { Said } from '../audit/said.ts';
 import { noteAsSent, readSavedText } from '../audit/saved.ts';
-import { pollOf, takeAddress } from './address.ts';
+import { pollOf, takeAddress, type EvidenceAddress } from './address.ts';
 import { entriesOf } from '../audit/record/entries.ts';
-import { fetchElection, fetchEntries, fetchRecord, fetchRecordAccess } from './service.ts';
+import type { EvidenceState } from './evidence/state.ts';
+import { fetchElection, fetchEntries, fetchFile, fetchRecordAccess, toEvidencePath, toRecordPath } from './service.ts';
 import { watchPace } from './time-left.ts';
 import { W } from './words.ts';
 import type { Audited, Held } from './work/messages.ts';
@@ -26,7 +27,8 @@ const MAX_ELECTION = 16 << 20;
 /** Something held against the record, with the file's name; notes with their bytes, to be held again. */
 type Kept = Held & { readonly name: string; readonly bytes: Uint8Array | undefined };
 
-export function useSession() {
+/** Without `evidence`, evidence files and their notes are refused. */
+export function useSession(evidence?: EvidenceState) {
   const team = new Team();
   const state = reactive({
     step: 'start' as Step,
@@ -68,9 +70,10 @@ export function useSession() {
     team.stop();
   }
 
-  async function audit(file: Blob, name: string): Promise<void> {
+  async function audit(file: Blob, name: string, query = ''): Promise<void> {
     Object.assign(state, { step: 'working', file: name, progress: { part: 0, ballots: 0 }, timeLeft: undefined });
     [opened.value, held.value, later] = [undefined, [], []];
+    evidence?.closeFile();
     const estimate = watchPace();
     const found = await team.audit(file, name, (progress) => {
       state.progress = progress;
@@ -79,6 +82,11 @@ export function useSession() {
     if (found.kind === 'neither') {
       state.step = 'start';
       state.problem = { empty: W.empty, foreign: W.foreign, 'no-manifest': W.noManifest }[found.why];
+      return;
+    }
+    if (found.kind === 'evidence') {
+      if (evidence) [evidence.audited.value, state.step] = [{ ...found, query }, 'done'];
+      else [state.problem, state.step] = [W.noManifest, 'start'];
       return;
     }
     opened.value = found;
@@ -98,20 +106,27 @@ export function useSession() {
     guarded(async () => {
       const sorted = await Promise.all(files.map(async (file) => ({ file, kind: await kindOf(file) })));
       const main = sorted.filter(({ kind }) => kind === 'record' || kind === 'archive' || kind === 'other');
-      const notes = sorted.filter(({ kind }) => kind === 'note' || kind === 'entries');
+      const beside = sorted.filter(({ kind }) => kind === 'note' || kind === 'entries' || kind === 'picture' || kind === 'stamp');
       const election = sorted.find(({ kind }) => kind === 'election');
       const [first] = main;
       if (first) await audit(first.file, first.file.name);
       if (election) await checkReveal(new Uint8Array(await election.file.arrayBuffer()));
-      if (notes.length > 0 && opened.value?.kind !== 'record') state.problem = W.keptFirst;
-      else await addAll(notes.map(({ file }) => file));
+      await addAll(beside.map(({ file }) => file));
     });
 
   /** Receipts, heads and older copies, beside the record that was audited. */
   const keep = (files: readonly File[]): Promise<void> =>
     guarded(() => addAll(files));
 
-  async function addAll(files: readonly File[]): Promise<void> {
+  async function addAll(given: readonly File[]): Promise<void> {
+    const files: File[] = [];
+    for (const file of given) {
+      const isPicture = (await kindOf(file)) === 'picture';
+      if (await addNote(isPicture ? file : await readNote(file))) continue;
+      if (isPicture && evidence) state.problem = W.noCode;
+      else if (opened.value?.kind === 'record') files.push(file);
+      else state.problem = evidence?.audited.value ? W.noNote : W.keptFirst;
+    }
     const kinds = await Promise.all(files.map(kindOf));
     const ofKind = (isEntries: boolean): File[] => files.filter((_, at) => (kinds[at] === 'entries') === isEntries);
     for (const page of ofKind(true)) later = [...later, ...(entriesOf(new Uint8Array(await page.arrayBuffer())) ?? [])];
@@ -121,11 +136,42 @@ export function useSession() {
   }
 
   async function addHeld(file: File): Promise<void> {
-    const isRecord = (await kindOf(file)) === 'record';
-    const bytes = isRecord ? undefined : new TextEncoder().encode(await readNote(file));
-    const found = bytes ? await holdWithLater(bytes) : await team.compare(file);
+    const kind = await kindOf(file);
+    const bytes = kind === 'record' || kind === 'stamp' ? undefined : new TextEncoder().encode(await readNote(file));
+    const holdFile = async (): Promise<Held> => (kind === 'stamp' ? team.holdStamp(new Uint8Array(await file.arrayBuffer()), file.name) : team.compare(file));
+    const found = await (bytes ? holdWithLater(bytes) : holdFile());
     if (found.unreadable) state.problem = W.noNote;
     else held.value = [...held.value, { ...found, name: file.name, bytes }];
+  }
+
+  /** Returns whether it is a list's receipt or a board's checkpoint. */
+  async function addNote(given: string | Blob): Promise<boolean> {
+    const kept = await evidence?.readNote(given);
+    if (!evidence || !kept) return false;
+    if (opened.value) state.problem = W.notForRecord;
+    else {
+      const address = await evidence.addNote(kept);
+      if (address) await fetchEvidence(address);
+      state.step = evidence.audited.value || evidence.receiptStatus.value ? 'done' : 'start';
+    }
+    return true;
+  }
+
+  async function addNoteText(text: string): Promise<void> {
+    if (!(await addNote(text))) state.problem = W.noNote;
+  }
+
+  async function fetchEvidence(address: EvidenceAddress): Promise<void> {
+    const file = await download(toEvidencePath(address));
+    if (file) return audit(file, 'evidence.zip', `?${new URLSearchParams({ ...address }).toString()}`);
+    state.step = 'start';
+    if (!fetching.signal.aborted) state.problem = W.evidenceNotFetched;
+  }
+
+  function download(path: string): Promise<Blob | undefined> {
+    state.step = 'fetching';
+    fetching = new AbortController();
+    return fetchFile(path, fetching.signal, (part) => (state.progress = { part, ballots: 0 }));
   }
 
   async function holdAgain(): Promise<void> {
@@ -156,12 +202,12 @@ export function useSession() {
       const asked = takeAddress();
       if (asked.reveal !== undefined) await showReveal(asked.reveal);
       if (asked.poll !== undefined) await fetchAndAudit(asked.poll);
+      if (asked.evidence) await fetchEvidence(asked.evidence);
+      if (asked.note !== undefined) await addNoteText(asked.note);
     });
 
   async function fetchAndAudit(poll: string): Promise<void> {
-    state.step = 'fetching';
-    fetching = new AbortController();
-    const record = await fetchRecord(poll, fetching.signal, (part) => (state.progress = { part, ballots: 0 }));
+    const record = await download(toRecordPath(poll));
     if (record) return audit(record, 'record.zip');
     const access = fetching.signal.aborted ? undefined : await fetchRecordAccess(poll);
     state.step = 'start';
@@ -187,25 +233,33 @@ export function useSession() {
     open,
     keep,
     begin,
-    showReveal: (text: string) => guarded(() => showReveal(text.trim().replace(/^.*#/, ''))),
+    /** A note, a link with one, or the text of a checked ballot. */
+    paste: (text: string) =>
+      guarded(() => (evidence?.audited.value || /note=|—|―/.test(text) ? addNoteText(text) : showReveal(text.trim().replace(/^.*#/, '')))),
     stop,
     again(): void {
       stop();
       Object.assign(state, { step: 'start', file: '', problem: undefined });
       [opened.value, held.value, later, reveal.value, revealed.value] = [undefined, [], [], undefined, undefined];
+      evidence?.closeFile();
+      if (evidence) evidence.notes.value = [];
     },
   };
 }
 
 /** What a file is, by its first bytes. */
-async function kindOf(file: File): Promise<'record' | 'archive' | 'note' | 'election' | 'entries' | 'other'> {
-  const begin = new TextDecoder('latin1').decode(await file.slice(0, 9).arrayBuffer());
+async function kindOf(file: File): Promise<'record' | 'archive' | 'note' | 'election' | 'entries' | 'picture' | 'stamp' | 'other'> {
+  const first = new Uint8Array(await file.slice(0, 9).arrayBuffer());
+  const begin = String.fromCharCode(...first);
   if (begin.startsWith('PK')) return 'record';
   if (begin === 'BELENIOS\0') return 'archive';
   if (file.size <= MAX_ELECTION && begin.startsWith('{"version')) return 'election';
   if (file.size <= MAX_PAGE && begin.startsWith('{"items"')) return 'entries';
+  if (/^(?:\x89PNG|\xff\xd8\xff|RIFF)/.test(begin)) return 'picture';
   if (file.size > MAX_NOTE) return 'other';
-  return noteAsSent(await readNote(file)).includes('\n\n— ') ? 'note' : 'other';
+  if (/^0[\x81\x82]/.test(begin)) return 'stamp';
+  const text = await readNote(file);
+  return noteAsSent(text).includes('\n\n— ') || text.includes('note=') ? 'note' : 'other';
 }
 
 async function readNote(file: File): Promise<string> {

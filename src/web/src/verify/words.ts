@@ -31,7 +31,7 @@ export const W = {
   again: said('核对另一个文件', 'Check another file'),
   stop: said('停止', 'Stop'),
   working: said('正在核对', 'Checking'),
-  fetching: said('正在下载档案', 'Downloading the record'),
+  fetching: said('正在下载文件', 'Downloading the file'),
   ballots: said('张选票已核对', 'ballots checked'),
   good: said('全部检查通过', 'Every check passed'),
   bad: said('检查没有全部通过', 'Not every check passed'),
@@ -102,8 +102,8 @@ export const W = {
   rules: said('规则', 'Rules'),
   kept: said('核对我留存的回执', 'Check your saved receipt'),
   keptHint: said(
-    '打开您的回执文件、公告栏上的防改码，或以前下载的选举档案，看这份档案有没有兑现当时的承诺。',
-    'Open your receipt, the head of the log from the notice board, or a record that you fetched before, and see whether this record keeps what was promised.',
+    '打开您的回执文件、公告栏上的防改码、参加证明、时间戳，或以前下载的选举档案，看这份档案有没有兑现当时的承诺。',
+    'Open your receipt, the head of the log from the notice board, an extract, a time stamp, or a record that you fetched before, and see whether this record keeps what was promised.',
   ),
   keptChoose: said('打开回执、防改码或旧档案', 'Open a receipt, a head or an older copy'),
   notCompared: said(
@@ -121,6 +121,11 @@ export const W = {
   receipt: said('回执', 'Receipt'),
   head: said('留存的防改码', 'Kept head'),
   older: said('旧文件比对', 'Older copy'),
+  extract: said('参加证明', 'Extract'),
+  stamp: said('时间戳', 'Time stamp'),
+  couldVote: said('管系统的人在技术上能替没投票的业主投票。', 'Whoever runs the service could vote for those who did not.'),
+  notWhoVoted: said('这不证明每一票都是业主本人投的。', 'This does not prove that owners cast each ballot themselves.'),
+  toParticipants: said('查参加名单', 'See who took part'),
   limits: said('档案以外，还可以核对什么', 'What else can be checked'),
   limitsIntro: said(
     '下面几点不是查出的问题，每次表决都一样：只看档案证明不了，要另外核对。',
@@ -145,16 +150,16 @@ export const W = {
   moreEnd: said('处', 'more'),
   empty: said('空文件，请重新取得一份。', 'The file is empty: fetch it again.'),
   foreign: said(
-    '这不是选举档案：应是完整的 record.zip，或 .bel 文件。如果是下载来的，可能没有下完整，请重新下载。',
-    'This is no election record: give a complete record.zip, or a .bel file. If you downloaded it, part of it may be missing: load it again.',
+    '这不是选举档案：应是完整的 record.zip、.bel 文件，或证据文件 evidence.zip。如果是下载来的，可能没有下完整，请重新下载。',
+    'This is no election record: give a complete record.zip, a .bel file, or an evidence.zip. If you downloaded it, part of it may be missing: load it again.',
   ),
   noNote: said(
     '这不是回执或防改码，或者复制时损坏了，没有核对。请用最初保存的那一份。',
     'This is no receipt or head, or it was damaged in copying, so it was not compared. Use the file as it was first saved.',
   ),
   noManifest: said(
-    '这是 zip，但不是选举档案（没有 manifest.json）。',
-    'This is a zip, but no record: there is no manifest.json.',
+    '这是 zip，但不是选举档案，也不是证据文件（没有 manifest.json 或 evidence.json）。',
+    'This is a zip, but no record or evidence file: there is no manifest.json or evidence.json.',
   ),
   failed: said('没有核对完，什么也没有证明。请再试一次，或换一台设备。', 'The check was not finished, so nothing is proved. Try again, or on another device.'),
   keptFirst: said('请先打开选举档案，再打开回执。', 'Open the record first, and then the receipt.'),
@@ -169,6 +174,18 @@ export const W = {
   notFetched: said(
     '从本站下载不到这次表决的档案。也许还没有公布；如果您已经下载过选举档案，请按“选择文件”。',
     'The record of this vote cannot be fetched from here. Perhaps it is not published yet; if you have fetched it before, choose the file.',
+  ),
+  evidenceNotFetched: said(
+    '从本站下载不到这份证据文件。也许还没有结束；如果您已经下载过，请按“选择文件”。',
+    'This evidence file cannot be fetched from here. Perhaps the list has not ended; if you have fetched it before, choose the file.',
+  ),
+  noCode: said(
+    '图片里没有读到回执或防改码。请用保存的原图，或者用手机扫图上的二维码。',
+    'No receipt or checkpoint was found in the picture. Use it as it was saved, or scan its QR code with a phone.',
+  ),
+  notForRecord: said(
+    '这张回执或防改码要和证据文件（evidence.zip）一起核对，不是这份选举档案的。',
+    'This receipt or checkpoint is checked against an evidence file (evidence.zip), not against this record.',
   ),
   reveal: said('核对一张没有投出的选票', 'Check a ballot that was not cast'),
   revealIntro: said(
@@ -191,7 +208,7 @@ export const W = {
     '还没有这次表决的题目。请打开它的选举档案（record.zip、.bel 或 election.json）。',
     'The questions of this vote are not here yet. Open its record (record.zip, .bel or election.json).',
   ),
-  revealPaste: said('粘贴检查码', 'Paste a check code'),
+  revealPaste: said('粘贴检查码或回执', 'Paste a check code or a receipt'),
   revealGo: said('核对', 'Check'),
   chosenBlank: said('（一个也不选：空白票）', '(nothing: a blank vote)'),
 } satisfies Readonly<Record<string, Said>>;

@@ -1,4 +1,5 @@
 /** The auditor's page in a browser: green where everything holds and nowhere else, usable by keyboard, by screen reader, at 320 pixels. */
+import { createHash } from 'node:crypto';
 import { copyFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import type { Server } from 'node:http';
 import { tmpdir } from 'node:os';
@@ -11,15 +12,18 @@ import { fromHex, hex, utf8 } from '../../src/crypto/bytes.ts';
 import { Election } from '../../src/crypto/election.ts';
 import { base64Digest, digest } from '../../src/crypto/hash.ts';
 import { leafHash } from '../../src/crypto/log/merkle.ts';
+import { toLinkParameter } from '../../src/audit/evidence/notes.ts';
 import { EntryStream } from '../../src/audit/zip/entry.ts';
 import { Container } from '../../src/audit/zip/container.ts';
 import { sourceOf } from '../../src/audit/input.ts';
 import { limitOf } from '../../src/audit/record/files.ts';
 import { shortCode } from '../../src/base/short-code.ts';
 import { unpack } from '../archives.ts';
+import { decodeZip, EVIDENCE, type EvidenceCase } from '../evidence-vectors.ts';
 import { note, noteKey } from '../signed.ts';
 import { selectionsOf, vectors } from '../support.ts';
 import { withoutWorkerSrc } from './oldest.ts';
+import { printReport } from './report.ts';
 import { inSight } from './sight.ts';
 import { axeViolations, expectWebAssembly, launch, open, readAloud, serve, shoot, singleFile, tooSmall, untranslated, vectorFile, type Look } from './site.ts';
 
@@ -166,8 +170,9 @@ describe('a good record', () => {
     await page.keyboard.press('Enter');
     await (await chooser).setFiles([named('record.zip', record)]);
     await conclusion(page).waitFor();
-    // The verdict has the focus, and the field for one's own ballot is the next stop.
+    // The verdict has the focus; behind its link, the field for one's own ballot is the next stop.
     expect(await page.evaluate(() => document.activeElement?.textContent)).toContain('全部检查通过');
+    await page.keyboard.press('Tab');
     await page.keyboard.press('Tab');
     expect(await page.getByLabel('查我的票').evaluate((field) => field === document.activeElement)).toBe(true);
     await context.close();
@@ -409,6 +414,81 @@ describe('what somebody kept', () => {
     const { page, context } = await visit();
     await choose(page, named('receipt.txt', receipt(5)));
     expect(await page.getByRole('alert').textContent()).toContain('请先打开选举档案');
+    await context.close();
+  });
+});
+
+describe('the report on a record', () => {
+  it('says beside the verdict what is not proved, and is one printed page with the receipt', async () => {
+    const { page, context, complaints } = await visit('/verify', { width: 1366, height: 768 });
+    await choose(page, named('record.zip', record), named('receipt.txt', receipt(5)));
+    await page.locator('.kept li.passed').waitFor();
+    expect(await page.locator('.verdict').innerText()).toContain('不证明每一票都是业主本人投的');
+    expect(await page.locator('.verdict').getByRole('link', { name: '查参加名单' }).getAttribute('href')).toBe(`/p/${opening.uuid}#/participants`);
+    const printed = await printReport(page, 'poll');
+    expect(printed).toMatch(/52 项检查全部通过[^]*不证明每一票都是业主本人投的[^]*第 5 条，计入结果[^]*参与表决[^]*本报告不能证明的事/);
+    expect(printed.replace(/\s/g, '')).toContain(createHash('sha256').update(record).digest('hex').toUpperCase());
+
+    await page.getByRole('button', { name: '核对另一个文件' }).click();
+    await audit(page, 'record.zip', bytesOf('count-a_wrong_outcome_signed_with_the_true_key.zip'));
+    const refused = await printReport(page, 'poll-refused');
+    expect(refused).toMatch(/没有通过，数字不能采信[^]*表决结果/);
+    expect(refused).not.toContain('重算的结果');
+    expect(complaints).toEqual([]);
+    await context.close();
+  });
+});
+
+describe('an evidence file', () => {
+  const findCase = (name: string): EvidenceCase => EVIDENCE.cases.find((own) => own.name === name) as EvidenceCase;
+  const zipOf = (name: string) => named('evidence.zip', decodeZip(findCase(name)));
+  const keptOf = (name: string, outcome: string): string => findCase(name).kept.find((own) => own.outcome === outcome)?.text ?? '';
+
+  it('is counted again without a network, and finds a receipt that was pasted before it', async () => {
+    const { page, context, complaints } = await open(browser, singleFile, { width: 320, height: 568 }, (own) => own.setOffline(true));
+    await page.getByLabel('粘贴检查码或回执').fill(findCase('full vote').kept[1]?.text ?? '');
+    await page.getByRole('button', { name: '核对' }).click();
+    await page.getByText('请再选择证据文件').waitFor();
+    await choose(page, zipOf('full vote'));
+    expect(await page.locator('.verdict.passed').innerText()).toMatch(/重算结果一致[^]*回执：第 2 条[^]*已计入[^]*只有工作人员的说法/);
+    expect(await page.locator('.fingerprint').innerText()).toContain(EVIDENCE.fingerprint);
+    for (const fold of await page.locator('summary').all()) await fold.click();
+    expect([...(await axeViolations(page)), ...(await tooSmall(page))]).toEqual([]);
+    await shoot(page, 'evidence-320');
+    expect(await printReport(page, 'list')).toMatch(/回执：第 2 条[^]*重算的结果[^]*本报告不能证明的事[^]*小区印记/);
+    expect(complaints).toEqual([]);
+    await context.close();
+  });
+
+  it('tells a changed line, a broken receipt and a restore apart', async () => {
+    const { page, context, complaints } = await visit('/verify', { width: 1366, height: 768, colorScheme: 'dark' });
+    async function check(name: string, outcome?: string): Promise<string> {
+      await choose(page, zipOf(name));
+      await page.locator('.verdict').waitFor();
+      if (outcome) {
+        await page.getByLabel('或者粘贴回执的链接、文字').fill(`https://vote.example.cn/verify#${toLinkParameter(keptOf(name, outcome))}`);
+        await page.getByRole('button', { name: '核对', exact: true }).click();
+        await page.locator('.verdict .own').waitFor();
+      }
+      const verdict = `${await page.locator('.verdict').getAttribute('class')} ${await page.locator('.verdict').innerText()}`;
+      expect(await axeViolations(page)).toEqual([]);
+      await shoot(page, `evidence-${outcome ?? 'refused'}`);
+      await page.getByRole('button', { name: '核对另一个文件' }).click();
+      return verdict;
+    }
+    expect(await check('list/lines.jsonl: line changed')).toMatch(/failed[^]*有记录被改过（第 \d+ 条）[^]*不能采信/);
+    expect(await check('line changed before the end', 'receipt_fork')).toMatch(/failed[^]*记录与您的回执不符[^]*提出异议/);
+    const lost = await check('honest restore', 'lost');
+    expect(lost).toMatch(/open[^]*在恢复备份时丢了[^]*不说明有人篡改/);
+    expect(lost).not.toMatch(/通过|异议/);
+
+    await page.getByRole('button', { name: 'EN English' }).click();
+    await choose(page, zipOf('time stamps'));
+    await page.getByText('Time stamps').last().click();
+    expect(await page.locator('pre').innerText()).toContain('openssl ts -verify -in stamps/');
+    expect(await untranslated(page)).toEqual([]);
+    expect(await printReport(page, 'english', ['Print the report', 'Back'])).toContain('The authority’s signature was not checked');
+    expect(complaints).toEqual([]);
     await context.close();
   });
 });

@@ -80,6 +80,8 @@ export class Container {
   private readonly listedNames = new Set<string>();
   /** What is wrong with the structure and the headers. What is wrong with a file's bytes, its stream knows. */
   readonly faults: Said[] = [];
+  /** Names that the directory has more than once. */
+  readonly doubled: string[] = [];
 
   private constructor(source: Source) {
     this.source = source;
@@ -138,6 +140,7 @@ export class Container {
     const seen = new Set<string>();
     for (const entry of entries) {
       const name = new TextDecoder('utf-8', { ignoreBOM: true }).decode(entry.name);
+      if (this.listedNames.has(name)) this.doubled.push(name);
       this.listedNames.add(name);
       const found = headerFaults(entry);
       const { packed, size, offset } = entry;

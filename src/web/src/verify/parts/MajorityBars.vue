@@ -11,7 +11,7 @@ const { part, whole } = defineProps<{
   part: Weight;
   whole: Weight;
   /** Where the mark stands, from 0 to 1. */
-  needed: number;
+  needed?: number | undefined;
   label?: Said;
   pale?: boolean;
 }>();
@@ -27,7 +27,7 @@ const sides = computed(() => [
     <div v-if="label" class="soft">{{ say(label) }}</div>
     <div v-for="({ own, all, words }, index) in sides" :key="index">
       <span>{{ say(words(own)) }}</span> <b>{{ shortPercent(own, all) }}</b>
-      <ShareMeter :part="own" :whole="all" :needed="all * needed" :pale="pale" />
+      <ShareMeter :part="own" :whole="all" :needed="needed && all * needed" :pale="pale" />
     </div>
   </div>
 </template>

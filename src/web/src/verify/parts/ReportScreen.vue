@@ -10,6 +10,8 @@ import FoldPart from '../../base/parts/FoldPart.vue';
 import { saveBytes } from '../../base/save.ts';
 import { nameChecks, sortChecks } from '../checks.ts';
 import { exposureOf, warningsOf } from '../remarks.ts';
+import { describePoll } from '../sheet/poll.ts';
+import PrintButton from '../sheet/PrintButton.vue';
 import { W } from '../words.ts';
 import type { Audited, Held } from '../work/messages.ts';
 import ArchiveTotals from './ArchiveTotals.vue';
@@ -24,7 +26,7 @@ import RemarksPart from './RemarksPart.vue';
 import ResultCards from './ResultCards.vue';
 import VerdictCard from './VerdictCard.vue';
 
-const { opened, file, held, damaged } = defineProps<{
+const { opened, file, held, damaged, conclusion } = defineProps<{
   opened: Audited;
   file: string;
   held: readonly (Held & { readonly name: string })[];
@@ -37,6 +39,7 @@ const { opened, file, held, damaged } = defineProps<{
 defineEmits<{ kept: [files: File[]] }>();
 
 const record = computed(() => (opened.kind === 'record' && !damaged ? opened.report : undefined));
+const sheet = computed(() => (opened.kind === 'record' ? describePoll(opened, held, damaged, conclusion) : undefined));
 const checks = computed(() => sortChecks(opened, damaged));
 const failing = computed(() => (damaged ? [] : [...nameChecks(checks.value.failed), ...held.filter(({ holds }) => !holds).map(({ what }) => W[what])]));
 const passed = computed(() => {
@@ -56,8 +59,9 @@ function save(): void {
     <CheckList v-for="(group, index) in checks.failed" :key="index" v-bind="group" />
   </section>
 
+  <BallotLookup v-if="record" :report="record" :poll="record.archives[0].election?.parameters.uuid ?? ''" :valid="opened.valid" />
+  <PrintButton v-if="sheet" :sheet="sheet" />
   <template v-if="record">
-    <BallotLookup :report="record" :poll="record.archives[0].election?.parameters.uuid ?? ''" :valid="opened.valid" />
     <p v-for="(warning, index) in warningsOf(record)" :key="index" class="note warn"><AppIcon :icon="TriangleAlert" />{{ say(warning) }}</p>
     <ResultCards v-if="opened.valid && record.items" :items="record.items" />
     <p v-for="(sentence, index) in exposureOf(record)" :key="`exposure${index}`" class="note"><AppIcon :icon="Eye" />{{ say(sentence) }}</p>

@@ -8,10 +8,12 @@ import AppIcon from '../../base/parts/AppIcon.vue';
 import { summarize } from '../outcome.ts';
 import { W } from '../words.ts';
 import type { Audited } from '../work/messages.ts';
+import { isSingleFile } from '../work/start.ts';
 import MajorityBars from './MajorityBars.vue';
 
 const { opened } = defineProps<{ opened: Audited; holds: boolean; verdict: Said; failing: readonly Said[] }>();
-const title = computed(() => (opened.kind === 'record' ? opened.report.archives[0] : opened.report).election?.parameters.name);
+const poll = computed(() => (opened.kind === 'record' ? opened.report.archives[0] : opened.report).election?.parameters);
+const caveat = computed(() => (opened.kind === 'record' && opened.report.madeBy === 'service' ? W.couldVote : W.notWhoVoted));
 const summary = computed(() => summarize(opened));
 const turnout = computed(() => (opened.kind === 'record' ? opened.report.participation : undefined));
 const extent = computed(() => (opened.kind === 'record' ? opened.report.extent : ''));
@@ -24,7 +26,7 @@ const COMMA = said('、', ', ');
 </script>
 
 <template>
-  <p v-if="title" class="poll" lang="zh-CN">{{ title }}</p>
+  <p v-if="poll?.name" class="poll" lang="zh-CN">{{ poll.name }}</p>
   <div ref="card" class="card band verdict" :class="holds ? 'passed' : 'failed'" tabindex="-1" role="status">
     <span class="tile"><AppIcon :icon="holds ? Check : X" /></span>
     <h2>{{ say(verdict) }}</h2>
@@ -33,6 +35,10 @@ const COMMA = said('、', ', ');
       <p v-if="extent">{{ say(extentSaid(extent)) }}</p>
       <p v-if="summary[1]" class="hint">{{ say(summary[1]) }}</p>
       <MajorityBars v-if="turnout" :label="W.tookPart" :part="turnout.tookPart" :whole="turnout.entitled" :needed="2 / 3" />
+      <p class="hint caveat">
+        {{ say(caveat) }}
+        <a v-if="poll && opened.kind === 'record' && !isSingleFile" :href="`/p/${encodeURIComponent(poll.uuid)}#/participants`">{{ say(W.toParticipants) }}</a>
+      </p>
     </template>
     <template v-else>
       <p v-if="failing.length > 0">{{ say(W.notPassed) }}{{ failing.map(say).join(say(COMMA)) }}</p>

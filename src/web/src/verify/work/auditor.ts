@@ -5,16 +5,21 @@
 import { auditArchive } from '../../audit/archive/audit.ts';
 import { conclusion, isValid } from '../../audit/archive/report.ts';
 import type { Checker } from '../../audit/checker.ts';
+import { auditEvidence } from '../../audit/evidence/audit.ts';
 import { inputOf, type Source } from '../../audit/input.ts';
 import { archiveObject, recordObject } from '../../audit/machine.ts';
 import { auditRecord } from '../../audit/record/audit.ts';
 import { compare } from '../../audit/record/compare.ts';
+import { holdExtract, holdStamp } from '../../audit/record/extract.ts';
+import { CERTIFICATE } from '../../audit/record/files.ts';
 import { hold } from '../../audit/record/kept.ts';
 import { findFiledRecord, recordSize } from '../../audit/record/reader.ts';
 import { isRecordValid, recordConclusion, type RecordReport } from '../../audit/record/report.ts';
 import { rebuild } from '../../audit/reveal.ts';
 import { said } from '../../audit/said.ts';
-import { textOf } from '../../crypto/bytes.ts';
+import { STAMP_FAULTS } from '../../audit/stamp.ts';
+import { hex, textOf } from '../../crypto/bytes.ts';
+import { Hasher } from '../../crypto/hash.ts';
 import type { Held, Opened, RecordView, Reply, Task } from './messages.ts';
 
 /** Only workers have it. */
@@ -47,8 +52,14 @@ export class Auditor {
       switch (task.kind) {
         case 'audit':
           return this.reply({ kind: 'opened', opened: await this.audit(sourceOfBlob(task.file), task.name) });
-        case 'note':
-          return this.reply({ kind: 'held', held: hold(task.bytes, this.needRecord(), task.later) });
+        case 'note': {
+          const extract = holdExtract(task.bytes, this.needRecord());
+          return this.reply({ kind: 'held', held: extract ? { what: 'extract', ...extract } : hold(task.bytes, this.needRecord(), task.later) });
+        }
+        case 'stamp': {
+          const verdict = holdStamp(task.bytes, task.name, this.needRecord()) ?? { holds: false, said: STAMP_FAULTS.form, unreadable: true as const };
+          return this.reply({ kind: 'held', held: { what: 'stamp', ...verdict } });
+        }
         case 'older':
           return this.reply({ kind: 'held', held: older(sourceOfBlob(task.file), this.needRecord()) });
         case 'reveal':
@@ -69,6 +80,8 @@ export class Auditor {
     [this.record, this.election] = [undefined, undefined];
     if (source.size === 0) return { kind: 'neither', why: 'empty' };
     const isArchive = textOf(source.read(0, MAGIC.length)) === MAGIC;
+    const evidence = isArchive || isFiled ? undefined : auditEvidence(source);
+    if (evidence) return { kind: 'evidence', report: evidence, digest: digestSource(source) };
     const filed = isArchive || isFiled ? undefined : findFiledRecord(source);
     if (filed) return this.audit(filed, `${name} › record.zip`, true);
     const total = isArchive ? source.size : recordSize(source);
@@ -83,8 +96,15 @@ export class Auditor {
     if (typeof report === 'string') return { kind: 'neither', why: report === 'no-zip' ? 'foreign' : report };
     [this.record, this.election] = [report, report.election];
     const machine = recordObject(name, report);
-    return { kind: 'record', name, report: viewOf(report), valid: isRecordValid(report), conclusion: recordConclusion(report), machine };
+    const digests = { file: digestSource(source), roll: report.opening?.maskedRoll, result: report.digests.get(CERTIFICATE) };
+    return { kind: 'record', name, report: viewOf(report), valid: isRecordValid(report), conclusion: recordConclusion(report), machine, digests };
   }
+}
+
+function digestSource(source: Source): string {
+  const [hasher, input] = [new Hasher(), inputOf(source)];
+  for (let piece = input.take(1 << 20); piece.length > 0; piece = input.take(1 << 20)) hasher.update(piece);
+  return hex(hasher.finish());
 }
 
 /** What the page shows: plain data, and no more than it needs. */

@@ -1,6 +1,7 @@
 /** Messages between the page, its auditor and its checkers. Plain data only: browsers copy it from one to another. */
 import type { ArchiveReport } from '../../audit/archive/report.ts';
 import type { Checked } from '../../audit/checker.ts';
+import type { EvidenceReport } from '../../audit/evidence/audit.ts';
 import type { RecordReport } from '../../audit/record/report.ts';
 import type { Revealed } from '../../audit/reveal.ts';
 import type { Said } from '../../audit/said.ts';
@@ -27,10 +28,12 @@ export type CheckReply =
 
 /** From the page to the auditor, one at a time. */
 export type Task =
-  /** Audit a file: a record or an archive. */
+  /** Audit a file: a record, an archive or an evidence file. */
   | { readonly kind: 'audit'; readonly file: Blob; readonly name: string }
   /** Hold a receipt or a kept head of the log against the record that was audited, and entries that the log got later. */
   | { readonly kind: 'note'; readonly bytes: Uint8Array; readonly later: readonly Uint8Array[] }
+  /** Hold a time stamp against the record. */
+  | { readonly kind: 'stamp'; readonly bytes: Uint8Array; readonly name: string }
   /** Hold an older copy of the record against it. */
   | { readonly kind: 'older'; readonly file: Blob }
   /** Rebuild a checked ballot: with the election of the file that was audited, or with these bytes. */
@@ -42,25 +45,42 @@ export type RecordView = Omit<RecordReport, 'opening' | 'digests' | 'leafHashes'
   readonly madeBy: 'authority' | 'service' | undefined;
 };
 
+/** What the printed report names a record by: the whole file, the masked roll and the certificate. */
+export interface RecordDigests {
+  readonly file: string;
+  readonly roll: string | undefined;
+  readonly result: string | undefined;
+}
+
+/** `digest` is that of the whole file. */
+export interface AuditedEvidence {
+  readonly kind: 'evidence';
+  readonly report: EvidenceReport;
+  readonly digest: string;
+}
+
 /** A file that was audited. `machine`: the report for machines. */
 export type Opened =
-  | { readonly kind: 'record'; readonly name: string; readonly report: RecordView; readonly valid: boolean; readonly conclusion: Said; readonly machine: object }
+  | { readonly kind: 'record'; readonly name: string; readonly report: RecordView; readonly valid: boolean; readonly conclusion: Said; readonly machine: object; readonly digests: RecordDigests }
   | { readonly kind: 'archive'; readonly report: ArchiveReport; readonly valid: boolean; readonly conclusion: Said; readonly machine: object }
-  /** Neither. */
+  | AuditedEvidence
+  /** None of these. */
   | { readonly kind: 'neither'; readonly why: 'empty' | 'foreign' | 'no-manifest' };
 
 /** A record or an archive. */
-export type Audited = Exclude<Opened, { kind: 'neither' }>;
+export type Audited = Exclude<Opened, { kind: 'neither' | 'evidence' }>;
 
 /** Something held against a record. */
 export interface Held {
-  readonly what: 'receipt' | 'head' | 'older';
+  readonly what: 'receipt' | 'head' | 'older' | 'extract' | 'stamp';
   readonly holds: boolean;
   readonly said: Said;
   /** Of a head that is newer than the record: where the service, without its host, shows the entries that are needed. */
   readonly needs?: string;
   /** Of a head: the log says itself that it lost these entries, or that the poll was cancelled after the record was made. */
   readonly since?: 'lost' | 'cancelled';
+  /** Of a time stamp: what checks its signature. */
+  readonly command?: string;
   /** It has not even the form of a note, which says nothing about the record. */
   readonly unreadable?: true;
 }

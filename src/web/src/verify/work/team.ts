@@ -34,6 +34,11 @@ export class Team {
     return (await this.#ask({ kind: 'note', bytes, later }, 'held')).held;
   }
 
+  /** Holds a time stamp against it. */
+  async holdStamp(bytes: Uint8Array, name: string): Promise<Held> {
+    return (await this.#ask({ kind: 'stamp', bytes, name }, 'held')).held;
+  }
+
   /** Holds an older copy against it. */
   async compare(file: Blob): Promise<Held> {
     return (await this.#ask({ kind: 'older', file }, 'held')).held;

@@ -1,0 +1,42 @@
+/** Why an evidence file is refused. The names are those of docs/verify/evidence.md and of `yepiao verify`. */
+
+export type EvidenceCheck =
+  | 'container'
+  | 'file_doubled'
+  | 'file_unknown'
+  | 'file_missing'
+  | 'file_changed'
+  | 'malformed'
+  | 'signature'
+  | 'board_rewritten'
+  | 'entry_dropped'
+  | 'entry_rewritten'
+  | 'other_attachment'
+  | 'other_end'
+  | 'text_changed'
+  | 'line_added'
+  | 'line_dropped'
+  | 'line_reordered'
+  | 'line_changed'
+  | 'other_electorate'
+  | 'other_table'
+  | 'other_totals'
+  | 'other_verdict'
+  | 'other_stamp';
+
+export interface EvidenceFault {
+  readonly check: EvidenceCheck;
+  readonly file: string | undefined;
+  /** Of the line or the entry. */
+  readonly number: number | undefined;
+}
+
+/** Ends the audit at the first check that fails. */
+export class Refusal extends Error {
+  readonly fault: EvidenceFault;
+
+  constructor(check: EvidenceCheck, file?: string, number?: number) {
+    super(check);
+    this.fault = { check, file, number };
+  }
+}

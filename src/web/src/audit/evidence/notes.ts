@@ -1,0 +1,105 @@
+/** An estate's key and the notes that owners keep (docs/verify/evidence.md). Small, because the owners' pages load it too. */
+import { base64url, fromBase64, fromBase64url, hex, textOf, utf8 } from '../../crypto/bytes.ts';
+import { VerifyingKey } from '../../crypto/ed25519.ts';
+import { Fault } from '../../crypto/fault.ts';
+import { digestOfText, type Digest } from '../../crypto/hash.ts';
+import { writeSorted, type Json } from '../../crypto/json.ts';
+import { leafHash } from '../../crypto/log/merkle.ts';
+import { Note, NoteKey } from '../../crypto/log/note.ts';
+
+export const RECEIPT_HEADER = 'yepiao/list-receipt/v1';
+
+/** A signed state of the board. It can be given to `verifyConsistency` and `verifyInclusion`. */
+export interface BoardCheckpoint {
+  readonly origin: string;
+  readonly size: number;
+  readonly root: Digest;
+  /** The newest entry among the leaves, or 0. */
+  readonly number: number;
+  /** The time of the last leaf. */
+  readonly time: number;
+}
+
+export interface LineReceipt {
+  readonly list: string;
+  /** The hash of the list's leaf 0. */
+  readonly opening: Digest;
+  readonly number: number;
+  readonly hash: Digest;
+  /** When the line was recorded. */
+  readonly time: number;
+}
+
+/** Reads `<name>+<id>+<base64>`. Throws a `Fault` for anything else. */
+export function parseKey(text: string): NoteKey {
+  const [, name = '', id, encoded = ''] = /^([^+]+)\+([0-9a-f]{8})\+(.+)$/.exec(text) ?? [];
+  const bytes = fromBase64(encoded);
+  if (bytes?.[0] !== 1) throw new Fault('key', 'not a key: <name>+<id>+<base64>');
+  const key = new NoteKey(name, 'note', VerifyingKey.fromBytes(bytes.subarray(1)));
+  if (hex(key.id) !== id) throw new Fault('key', 'not a key: the id is that of another');
+  return key;
+}
+
+/** The fingerprint of a key's text, as the stair's poster prints it. */
+export const formatFingerprint = (key: string): string =>
+  hex(digestOfText(key))
+    .slice(0, 20)
+    .toUpperCase()
+    .replace(/.{4}(?=.)/g, '$& ');
+
+/** The hash of a leaf of the board, of an opening or of a line. */
+export const hashLeaf = (leaf: Json): Digest => leafHash(utf8(writeSorted(leaf)));
+
+/** What stands in the fragment of a link to a note. */
+export const toLinkParameter = (note: string): string => `note=${base64url(utf8(note))}`;
+
+/** The note in a link or in its fragment. */
+export function findLinkedNote(link: string): string | undefined {
+  const encoded = /[#?&]note=([\w-]+)/.exec(link.replace(/^[^#]*/, ''))?.[1];
+  const bytes = encoded === undefined ? undefined : fromBase64url(encoded);
+  return bytes && textOf(bytes);
+}
+
+function parseNumber(text = ''): number | undefined {
+  return /^(?:0|[1-9]\d*)$/.test(text) && Number.isSafeInteger(Number(text)) ? Number(text) : undefined;
+}
+
+function parseHash(text = ''): Digest | undefined {
+  const bytes = fromBase64(text);
+  return bytes?.length === 32 ? bytes : undefined;
+}
+
+/** Reads the text of a note, whose signature is still to be checked. */
+export function parseBoardCheckpoint(text: string): BoardCheckpoint | undefined {
+  const [, origin, ...fields] = /^([^\n]+)\n(\d+)\n(\S+)\nlast (\d+) (\d+)\n$/.exec(text) ?? [];
+  const [size, root, number, time] = [parseNumber(fields[0]), parseHash(fields[1]), parseNumber(fields[2]), parseNumber(fields[3])];
+  return origin && size && root && number !== undefined && time !== undefined ? { origin, size, root, number, time } : undefined;
+}
+
+/** Reads the text of a note, whose signature is still to be checked. */
+export function parseLineReceipt(text: string): LineReceipt | undefined {
+  const [, header, list, ...fields] = /^(\S+)\n([^\n]+)\n(\S+)\n(\d+)\n(\S+)\n(\d+)\n$/.exec(text) ?? [];
+  const [opening, number, hash, time] = [parseHash(fields[0]), parseNumber(fields[1]), parseHash(fields[2]), parseNumber(fields[3])];
+  return header === RECEIPT_HEADER && list && opening && number && hash && time !== undefined ? { list, opening, number, hash, time } : undefined;
+}
+
+/** Throws a `Fault`: `note-unsigned` if the key did not sign, `note-false` if its signature is false. */
+function openText(note: string, key: NoteKey): string {
+  const parsed = Note.parse(utf8(note));
+  parsed.verifyBy(key);
+  return parsed.text;
+}
+
+/** Checks the signature of a whole note and reads it. Throws a `Fault`. */
+export function openBoardCheckpoint(note: string, key: NoteKey): BoardCheckpoint {
+  const checkpoint = parseBoardCheckpoint(openText(note, key));
+  if (checkpoint?.origin !== key.name) throw new Fault('checkpoint', 'not a checkpoint of this board');
+  return checkpoint;
+}
+
+/** Checks the signature of a whole note and reads it. Throws a `Fault`. */
+export function openLineReceipt(note: string, key: NoteKey): LineReceipt {
+  const receipt = parseLineReceipt(openText(note, key));
+  if (!receipt) throw new Fault('receipt', 'not the receipt of a line');
+  return receipt;
+}

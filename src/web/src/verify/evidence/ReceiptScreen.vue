@@ -1,0 +1,55 @@
+<script setup lang="ts">
+/** A receipt of a list that has no public evidence file, mostly because it still runs: its signature, and what the service says of its line. */
+import { computed } from 'vue';
+import { said, type Said } from '../../audit/said.ts';
+import { say } from '../../base/lang.ts';
+import FilePick from '../parts/FilePick.vue';
+import type { Tone } from '../sheet/sheet.ts';
+import FingerprintCard from './FingerprintCard.vue';
+import type { ReceiptStatus } from './service.ts';
+import VerdictBand from './VerdictBand.vue';
+import { describeKept, findTone, OUTCOMES } from './words.ts';
+
+const { status } = defineProps<{ status: ReceiptStatus }>();
+defineEmits<{ files: [files: File[]] }>();
+
+const T = {
+  genuine: said('回执是真的，这一条还在', 'The receipt is genuine, and its line is there'),
+  goneHeadline: said('回执是真的，系统里却没有这件事', 'The receipt is genuine, but the service has no such list'),
+  gone: said(
+    '可能是保存期满删除了，或在恢复备份时丢了。请留好回执，问工作人员；说不清的，请提出异议。',
+    'It may have been erased after its retention, or lost in a restore. Keep the receipt and ask the staff; object if they cannot explain it.',
+  ),
+  erasedHeadline: said('回执是真的，记录已经到期删除', 'The receipt is genuine; the lines were erased'),
+  erased: said('保存期满以后，只能用当时下载的证据文件核对。', 'After the retention, only an evidence file that was saved can confirm it.'),
+  running: said(
+    '还没有结束，所以“还在”只是系统现在的说法。请留好回执，结束以后再扫一次，与签名的结果核对。',
+    'The list still runs, so this is only what the service says now. Keep the receipt, and scan it again after the end to check it against the signed result.',
+  ),
+  noPublicFile: said(
+    '这只是系统现在的说法。这件事没有公开的证据文件；从发起人或街道拿到文件，可以在这里一起核对。',
+    'This is only what the service says now. There is no public evidence file; if the initiator or the street office gives you one, check it here.',
+  ),
+  again: said('还没有结束，请再提交一次。', 'The list still runs: please answer again.'),
+  choose: said('打开证据文件', 'Open an evidence file'),
+};
+
+const finding = computed((): { tone: Tone; headline: Said; label?: Said; text: Said } => {
+  const { outcome, receipt } = status;
+  if (outcome === 'gone') return { tone: 'open', headline: T.goneHeadline, text: T.gone };
+  if (outcome === 'erased') return { tone: 'open', headline: T.erasedHeadline, text: T.erased };
+  return { ...describeKept({ ...receipt, outcome }), tone: findTone(outcome), headline: outcome === 'included' ? T.genuine : OUTCOMES[outcome][0] };
+});
+</script>
+
+<template>
+  <div class="narrow">
+    <VerdictBand :subject="status.title" :tone="finding.tone" :headline="finding.headline">
+      <p><b v-if="finding.label" class="label">{{ say(finding.label) }}</b>{{ say(finding.text) }}</p>
+      <p v-if="status.outcome === 'included'" class="hint caveat">{{ say(status.isRunning ? T.running : T.noPublicFile) }}</p>
+      <p v-else-if="status.outcome === 'lost' && status.isRunning"><b>{{ say(T.again) }}</b></p>
+    </VerdictBand>
+    <FingerprintCard :fingerprint="status.fingerprint" />
+    <FilePick v-if="!status.isRunning" :label="T.choose" @files="$emit('files', $event)" />
+  </div>
+</template>

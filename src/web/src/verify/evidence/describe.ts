@@ -1,0 +1,217 @@
+/** What the screen and the printed report say of an evidence file. */
+import type { BoardEvidence, Evidence, ListEvidence } from '../../audit/evidence/audit.ts';
+import type { EvidenceFault } from '../../audit/evidence/fault.ts';
+import { weighOutcomes, type Judged } from '../../audit/evidence/kept.ts';
+import type { Opening } from '../../audit/evidence/list.ts';
+import { formatFingerprint } from '../../audit/evidence/notes.ts';
+import { majorityOf } from '../../audit/outcome/law.ts';
+import { LOAD_AGAIN } from '../../audit/report.ts';
+import { said, shown, type Said } from '../../audit/said.ts';
+import { extentSaid } from '../../base/extent.ts';
+import { moment } from '../../base/figures.ts';
+import { VERDICTS } from '../../public/result/verdict.ts';
+import { groupDigits, joinSentences, quote, S, type Code, type Figure, type Row, type Sheet } from '../sheet/sheet.ts';
+import { W } from '../words.ts';
+import type { AuditedEvidence } from '../work/messages.ts';
+import { describeFault, describeKept, E, findTone, OUTCOMES } from './words.ts';
+
+const PURPOSES: Readonly<Record<Opening['purpose'], Said>> = {
+  opinion: said('意见调查', 'Survey'),
+  comments: said('草案意见', 'Comments on a draft'),
+  petition: said('联名', 'Petition'),
+  signed_vote: said('记名表决', 'Signed vote'),
+};
+
+const toPassedRow = (label: Said, text: Said): Row => ({ label, text, tone: 'passed' });
+
+function listBoardChecks({ leaf, entry, attachments }: BoardEvidence): Row[] {
+  const [when, files] = [moment(leaf.at), attachments.length];
+  const text = joinSentences([
+    said(`第 ${leaf.number} 号公告 ${when.zh} 发布，在签名的公告栏里。`, `Entry ${leaf.number}, posted on ${when.en}, is in the signed board.`),
+    entry ? said('内容相符。', 'Its text agrees.') : said('它已撤下，文件里没有内容。', 'It was taken down, so the file has no text.'),
+    files > 0 && said(`${files} 份附件是公告写明的。`, `It names the ${files} attached files.`),
+  ]);
+  return [toPassedRow(said('公告', 'Entry'), text)];
+}
+
+function listListChecks({ hashes, lines, statuses, end: { totals } }: ListEvidence): Row[] {
+  const all = hashes.length;
+  const seen = lines
+    ? said(`${all} 条记录逐条验过，与结束时的签名相符。`, `${all} lines were checked one by one against the signed end.`)
+    : said(`${all} 条记录的校验码与结束时的签名相符。`, `The hashes of ${all} lines agree with the signed end.`);
+  const counted = joinSentences([
+    statuses ? said('人数、面积逐条重算，与签名的合计相同。', 'People and area were counted again, and agree.') : said('各项合计彼此相符。', 'The totals agree with each other.'),
+    totals?.verdict !== undefined && said('结论符合民法典第二百七十八条。', 'The verdict follows by article 278 of the Civil Code.'),
+  ]);
+  return [toPassedRow(said('记录', 'Lines'), seen), ...(totals ? [toPassedRow(said('合计', 'Totals'), counted)] : [])];
+}
+
+function listChecks({ board, list, stamps }: Evidence): Row[] {
+  const stamped = stamps.map(({ file, time }): Row => {
+    const when = moment(time);
+    const what = file.includes('board') ? said('公告栏防改码', 'the board’s checkpoint') : said('签名的结果', 'the signed end');
+    const text = said(`写着${what.zh}在 ${when.zh} 已经存在。没有检查时间戳机构的签名。`, `It says that ${what.en} existed on ${when.en}. The authority’s signature was not checked.`);
+    return { label: E.stamps, text, tone: 'open' };
+  });
+  return [
+    toPassedRow(said('文件', 'Files'), said('证据文件齐全，每个文件都与小区的签名相符。', 'The file is complete, and each part matches the estate’s signature.')),
+    ...(board ? listBoardChecks(board) : []),
+    ...(list ? listListChecks(list) : []),
+    ...stamped,
+  ];
+}
+
+function listFigures({ opening: { subject }, wording, end: { totals } }: ListEvidence): Figure[] {
+  if (!totals) return [];
+  const { answered, entitled, questions, verdict } = totals;
+  if (subject && verdict) {
+    const isSpecial = majorityOf(subject) === 'special';
+    const [favour, ...others] = questions[0]?.options ?? [];
+    return [
+      { name: S.quorum, part: answered, whole: entitled, needed: 2 / 3, verdict: verdict === 'too_few_took_part' ? S.notReached : S.reached },
+      { name: isSpecial ? W.threeQuarters : W.half, part: favour ?? answered, whole: answered, needed: isSpecial ? 3 / 4 : 1 / 2, verdict: VERDICTS[verdict] },
+      ...others.map((part, index) => ({ name: index === 0 ? W.against : W.abstain, part, whole: answered })),
+    ];
+  }
+  const options = questions.flatMap(({ options: parts }, question) =>
+    parts.map((part, option) => {
+      const asked = wording?.questions[question];
+      const answer = shown(asked?.options[option] ?? `#${option + 1}`);
+      return { name: quote(option === 0 ? `${question + 1}. ${shown(asked?.text ?? '')} ${answer}` : `\u3000\u3000${answer}`), part, whole: entitled };
+    }),
+  );
+  return [{ name: said('参加', 'Took part'), part: answered, whole: entitled }, ...options];
+}
+
+function listListNotes({ opening, wording, end }: ListEvidence): (Said | false)[] {
+  const [extent, proved, lapsed] = [extentSaid(opening.extent), moment(end.provedFrom), end.totals?.lapsed ?? 0];
+  return [
+    opening.extent.length > 0 && said(`范围：${shown(extent.zh)}的业主。`, `Asked were the owners of ${shown(extent.en)}.`),
+    end.totals !== undefined &&
+      (opening.subject
+        ? said('同意、反对、弃权按参与表决的业主算。', 'For, against and abstentions are shares of those who took part.')
+        : said('比例按全体业主算。这不是表决，不产生决定。', 'Shares are of all owners. This is no vote, and decides nothing.')),
+    !wording && said('正文已撤下，文件里没有。', 'The text was taken down, and is not in the file.'),
+    lapsed > 0 && said(`另有 ${lapsed} 人结束时已不在名册上，没有计入。`, `Not counted, as no longer on the roll at the end: ${lapsed}.`),
+    end.joined > 0 &&
+      said(`前 ${end.joined} 条是系统升级以前记的，只能证明 ${proved.zh} 以后没有改过。`, `Lines 1 to ${end.joined} are from before an upgrade, and are proved only from ${proved.en}.`),
+    ...end.restores.map(({ at, kept }) =>
+      said(
+        `系统声明 ${moment(at).zh} 从备份恢复过：备份里有前 ${kept} 条，此后到恢复时记下的都丢了。`,
+        `The service declares a restore on ${moment(at).en}, from a backup with ${kept} lines. Any recorded between the two were lost.`,
+      ),
+    ),
+  ];
+}
+
+const listBoardNotes = ({ leaves, leaf }: BoardEvidence): (Said | false)[] =>
+  leaves.map((own) => {
+    if (own.type === 'entry') return false;
+    const { zh, en } = moment(own.at);
+    if (own.type === 'restore') return said(`系统声明 ${zh} 从备份恢复过公告栏，备份以后发的公告丢了。`, `The service declares a restore of the board on ${en}. Entries since the backup were lost.`);
+    return leaf.number < own.next && said(`这条公告是系统升级以前发的，只能证明 ${zh} 以后没有改过。`, `This entry is from before an upgrade, and is proved only from ${en}.`);
+  });
+
+function listLimits({ list, form }: Evidence, kept: readonly Judged[]): Row[] {
+  const anew = {
+    label: said('是否整份重做过', 'Made anew'),
+    text: joinSentences([
+      said('须用业主留存的回执或公告上的防改码核对。', 'Only a kept receipt, or the checkpoint of a printed notice, shows that.'),
+      kept.length === 0 && said('本次没有核对。', 'None was checked here.'),
+    ]),
+  };
+  const key = { label: said('是不是本小区签的', 'Whose key'), text: said('须把小区印记与楼道里张贴的比对。', 'Compare the fingerprint with the poster in the stair.') };
+  if (!list) return [{ label: said('内容是否属实', 'Whether it is true'), text: said('公告写的事，须查原始材料。', 'See the papers behind what the entry says.') }, anew, key];
+  const sums = {
+    label: said('合计是否加对', 'The sums'),
+    text: said(
+      '公开的文件没有各户的回答，不能重算，也看不出某一条是否被替换。须用完整的文件，能看汇总表的人可以下载。',
+      'The public file has no answers: it shows neither the sums nor which line counts. Who may read the table can fetch the full file.',
+    ),
+  };
+  return [
+    { label: said('是否本人的意思', 'Who answered'), text: said('当时就冒填的，仍然只有工作人员的说法。须向业主本人核实。', 'A line forged at the time is still only the staff’s word. Ask the owners.') },
+    ...(form === 'public' && list.end.totals ? [sums] : []),
+    anew,
+    key,
+    { label: S.rollLimit, text: S.rollRemedy },
+  ];
+}
+
+function listCodes({ key, board, list }: Evidence): Code[] {
+  const codes = [
+    { label: E.fingerprint, code: formatFingerprint(key), hint: E.compareFingerprint },
+    { label: said('公告校验码', 'Entry'), code: groupDigits(board?.leaf.digest ?? ''), hint: said('应与张贴的公告上的相同', 'as on the printed notice') },
+    { label: said('结果校验码', 'Signed end'), code: groupDigits(list?.digest ?? '') },
+    { label: said('汇总表校验码', 'Table'), code: groupDigits(list?.end.table ?? ''), hint: said('应与汇总表上的相同', 'as on the printed table') },
+  ];
+  return codes.filter(({ code }) => code !== '');
+}
+
+/** What the file is about, and how it ended. */
+export function summarizeEvidence({ board, list }: Evidence): Said {
+  if (!list) return said(`第 ${board?.leaf.number ?? 0} 号公告与签名的公告栏相符`, `Entry ${board?.leaf.number ?? 0} agrees with the signed board`);
+  const { totals } = list.end;
+  const people = Number(totals?.answered.people);
+  const ending = totals ? (VERDICTS[totals.verdict ?? ''] ?? said(`${people} 人参加`, `${people} took part`)) : said('已取消，没有结果', 'cancelled, without a result');
+  const purpose = PURPOSES[list.opening.purpose];
+  return said(`${purpose.zh}：${ending.zh}`, `${purpose.en}: ${ending.en}`);
+}
+
+function describeRefusal(fault: EvidenceFault): Omit<Sheet, 'codes' | 'file' | 'query'> {
+  const what = describeFault(fault);
+  return {
+    subject: '',
+    period: undefined,
+    tone: 'failed',
+    headline: said(`没有通过：${what.zh}`, `Not passed. ${what.en}`),
+    caveat: joinSentences([
+      said('这份文件不能采信。', 'Do not rely on this file.'),
+      ['malformed', 'file_unknown'].includes(fault.check) && said('也可能是本程序太旧，请换最新版。', 'Or this program is too old: use the newest.'),
+      LOAD_AGAIN,
+    ]),
+    checked: [{ label: W.failures, text: quote(shown([fault.check, fault.file].filter(Boolean).join(' · '))), tone: 'failed' }],
+    kept: [],
+    result: undefined,
+    notes: [],
+    limits: [{ label: said('是谁改的', 'Who changed it'), text: said('文件在下载、转发时也可能损坏或被改动。', 'A file can also be damaged or altered on its way.') }],
+  };
+}
+
+function findQuery({ key, list }: Evidence): string | undefined {
+  if (!list || list.opening.purpose === 'petition') return undefined;
+  return `?${new URLSearchParams({ estate: /([^/+]*)\+/.exec(key)?.[1] ?? '', list: list.end.list }).toString()}`;
+}
+
+/** `query` is that of the page, if it fetched the file. */
+export function describeEvidence({ report, digest }: AuditedEvidence, kept: readonly Judged[], query: string): Sheet {
+  const fileCode = { label: S.fileCode, code: groupDigits(digest, 64) };
+  const file = 'evidence.zip';
+  if (report.fault) return { ...describeRefusal(report.fault), codes: [fileCode], file, query };
+  const { evidence } = report;
+  const { board, list } = evidence;
+  const tone = ({ valid: 'passed', invalid: 'failed', incomplete: 'open' } as const)[weighOutcomes(kept)];
+  const worst = kept.find(({ outcome }) => findTone(outcome) === tone && outcome !== 'included');
+  const passed = list?.statuses ? said('全部检查通过，重算结果一致', 'Every check passed, and the recount agrees') : W.good;
+  const ended = list && moment(list.end.endedAt);
+  const notes = [...(list ? listListNotes(list) : []), ...(board ? listBoardNotes(board) : [])];
+  return {
+    subject: shown([list?.end.estate ?? board?.entry?.signature, list?.wording?.title ?? board?.entry?.title].filter(Boolean).join(' · ')),
+    period: ended && (list.end.totals ? said(`${ended.zh} 结束`, `Ended on ${ended.en}`) : said(`${ended.zh} 取消`, `Cancelled on ${ended.en}`)),
+    tone,
+    headline: worst ? OUTCOMES[worst.outcome][0] : passed,
+    caveat: list ? E.notOwnersWord : said('这不证明公告写的属实。', 'This does not prove that what it says is true.'),
+    checked: listChecks(evidence),
+    kept: kept.map((own) => describeKept(own, list?.wording)),
+    result: list?.end.totals && {
+      title: list.statuses ? S.recounted : said('签名的结果（没有重算）', 'The signed result (not counted again)'),
+      all: list.end.totals.entitled,
+      figures: listFigures(list),
+    },
+    notes: notes.flatMap((note) => (note ? [note] : [])),
+    limits: listLimits(evidence, kept),
+    codes: [...listCodes(evidence), fileCode],
+    file,
+    query: findQuery(evidence) ?? query,
+  };
+}

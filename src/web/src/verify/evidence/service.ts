@@ -1,0 +1,50 @@
+/** What the service that the page came from says of a receipt. It is needed only until there is a public evidence file. */
+import { findSignatureFault, judgeReceipt, type KeptNote, type KeptOutcome } from '../../audit/evidence/kept.ts';
+import type { Restore } from '../../audit/evidence/list.ts';
+import { formatFingerprint } from '../../audit/evidence/notes.ts';
+import { base64url, utf8 } from '../../crypto/bytes.ts';
+import type { EvidenceAddress } from '../address.ts';
+import { toEstatePath } from '../service.ts';
+import { isSingleFile } from '../work/start.ts';
+
+export interface ReceiptStatus {
+  readonly receipt: KeptNote;
+  /** `gone`: the service knows nothing of the list. `erased`: its retention has ended. */
+  readonly outcome: KeptOutcome | 'gone' | 'erased';
+  readonly fingerprint: string;
+  readonly title?: string;
+  readonly isRunning?: boolean;
+}
+
+interface StatusResponse {
+  readonly title: string;
+  readonly state: string;
+  readonly has_public_file: boolean;
+  readonly opening: string;
+  readonly line?: string;
+  readonly restores: readonly Restore[];
+}
+
+async function askService(receipt: Extract<KeptNote, { kind: 'receipt' }>): Promise<ReceiptStatus | EvidenceAddress | undefined> {
+  const estate = /^— \S*\/(\w[\w-]*) /m.exec(receipt.note)?.[1];
+  if (estate === undefined) return undefined;
+  const get = (path: string, headers: HeadersInit = {}): Promise<Response> => fetch(toEstatePath(estate) + path, { credentials: 'omit', redirect: 'error', headers });
+  const head = await get('/board/checkpoint');
+  if (!head.ok) return undefined;
+  const { key } = (await head.json()) as { key: string };
+  const known = { receipt, fingerprint: formatFingerprint(key) };
+  const fault = findSignatureFault(receipt, key);
+  if (fault) return { ...known, outcome: fault };
+  const response = await get('/receipt-status', { 'Yepiao-Secret': base64url(utf8(receipt.note)) });
+  if (response.status === 404 || response.status === 410) return { ...known, outcome: response.status === 404 ? 'gone' : 'erased' };
+  if (!response.ok) return undefined;
+  const { title, state, has_public_file: hasFile, opening, line, restores } = (await response.json()) as StatusResponse;
+  if (hasFile) return { estate, list: receipt.list };
+  return { ...known, title, isRunning: state === 'open', outcome: judgeReceipt(receipt, opening, line, restores) };
+}
+
+/** Returns the file to check a receipt against, or its state while there is none; nothing if the service cannot tell. */
+export async function fetchReceiptStatus(kept: KeptNote): Promise<ReceiptStatus | EvidenceAddress | undefined> {
+  // From the disk, or without a network, nobody can be asked.
+  return kept.kind === 'receipt' && !isSingleFile ? await askService(kept).catch(() => undefined) : undefined;
+}

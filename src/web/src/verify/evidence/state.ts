@@ -1,0 +1,41 @@
+/** An evidence file and the notes that are held against it. They stand apart from the session, which the trustees' page uses without them. */
+import { computed, shallowRef } from 'vue';
+import { judgeKeptNote, readKeptNote, type KeptNote } from '../../audit/evidence/kept.ts';
+import type { EvidenceAddress } from '../address.ts';
+import type { AuditedEvidence } from '../work/messages.ts';
+import { describeEvidence } from './describe.ts';
+import { readPictureCode } from './picture.ts';
+import { fetchReceiptStatus, type ReceiptStatus } from './service.ts';
+
+export type EvidenceState = ReturnType<typeof useEvidence>;
+
+export function useEvidence() {
+  /** `query` fetches the file again, if it was fetched. */
+  const audited = shallowRef<AuditedEvidence & { readonly query: string }>();
+  /** Receipts of lists and checkpoints of a board. They may come before their file. */
+  const notes = shallowRef<readonly KeptNote[]>([]);
+  const receiptStatus = shallowRef<ReceiptStatus>();
+
+  return {
+    audited,
+    notes,
+    receiptStatus,
+    sheet: computed(() => {
+      const passed = audited.value?.report.evidence;
+      return audited.value && describeEvidence(audited.value, passed ? notes.value.map((kept) => judgeKeptNote(kept, passed)) : [], audited.value.query);
+    }),
+    /** Reads a text, or the QR code of a picture. */
+    readNote: async (given: string | Blob): Promise<KeptNote | undefined> => readKeptNote(typeof given === 'string' ? given : ((await readPictureCode(given)) ?? '')),
+    /** Without a file the service is asked about the note. Returns the file to fetch, if it names one. */
+    async addNote(kept: KeptNote): Promise<EvidenceAddress | undefined> {
+      notes.value = [...notes.value.filter(({ note }) => note !== kept.note), kept];
+      const found = audited.value ? undefined : await fetchReceiptStatus(kept);
+      if (found && 'estate' in found) return found;
+      receiptStatus.value = found;
+      return undefined;
+    },
+    closeFile(): void {
+      [audited.value, receiptStatus.value] = [undefined, undefined];
+    },
+  };
+}

@@ -1,0 +1,133 @@
+/** What the page says of an evidence file's faults, and of receipts and checkpoints that somebody kept. */
+import type { LineStatus } from '../../audit/evidence/count.ts';
+import type { EvidenceCheck, EvidenceFault } from '../../audit/evidence/fault.ts';
+import type { Judged, KeptOutcome } from '../../audit/evidence/kept.ts';
+import type { Line, Wording } from '../../audit/evidence/list.ts';
+import { said, shown, type Said } from '../../audit/said.ts';
+import { moment, room } from '../../base/figures.ts';
+import { joinSentences, type Row, type Tone } from '../sheet/sheet.ts';
+
+export const E = {
+  title: said('核对证据文件', 'Verify evidence'),
+  intro: said(
+    '记名表决、意见调查、联名和公告的证据文件（evidence.zip）也在这里核对。有回执图片的，直接选那张图片。',
+    'The evidence file (evidence.zip) of a signed vote, a survey, a petition or a notice is checked here too. If you have the picture of a receipt, choose it.',
+  ),
+  waiting: said('已经读到您留存的回执或防改码。请再选择证据文件（evidence.zip），两者一起核对。', 'What you kept was read. Now choose the evidence file (evidence.zip) to check it against.'),
+  keep: said('核对我留存的回执', 'Check your saved receipt'),
+  keepHint: said(
+    '只看文件，查不出它是不是整份重做过。打开您保存的回执图片，或公告上二维码的照片，就能查出来。',
+    'The file alone cannot show that it was not made anew as a whole. The picture of your receipt, or a photo of a notice’s QR code, can.',
+  ),
+  keepChoose: said('打开回执图片或文件', 'Open a picture or a file'),
+  paste: said('或者粘贴回执的链接、文字', 'Or paste its link or text'),
+  fingerprint: said('小区印记', 'Estate’s fingerprint'),
+  compareFingerprint: said('应与楼道里张贴的相同，否则什么也不能证明', 'must be that on the poster in your stair, or nothing is proved'),
+  notOwnersWord: said(
+    '这不证明每一条都是业主本人的意思：当时就冒填的，仍然只有工作人员的说法。名册对不对也不能证明。',
+    'This does not prove that owners gave each line: one forged at the time is still only the staff’s word. Nor is the roll proved.',
+  ),
+  stamps: said('时间戳', 'Time stamps'),
+  stampsHint: said('本页没有检查时间戳机构的签名。拿到该机构的根证书，解压证据文件，再运行：', 'This page did not check the authority’s signature. Get its root certificate, unpack the file, and run:'),
+} satisfies Readonly<Record<string, Said>>;
+
+const FAULTS: Readonly<Record<EvidenceCheck, Said>> = {
+  container: said('压缩包损坏了，或夹带了别的东西', 'The zip is damaged, or hides something'),
+  file_doubled: said('同名的文件有两个', 'A file is there twice'),
+  file_unknown: said('多了不该有的文件', 'There is a file that does not belong'),
+  file_missing: said('少了文件', 'A file is missing'),
+  file_changed: said('有文件在签名以后被改过', 'A file was changed after the signing'),
+  malformed: said('有文件不是规定的写法', 'A file is not in the prescribed form'),
+  signature: said('签名不对', 'A signature is wrong'),
+  board_rewritten: said('公告栏的记录与防改码不符', 'The board is not the one that was signed'),
+  entry_dropped: said('公告栏少了公告', 'An entry of the board is missing'),
+  entry_rewritten: said('公告被改写过', 'The entry was rewritten'),
+  other_attachment: said('附件不是公告写明的那一份', 'An attachment is not one that the entry names'),
+  other_end: said('签名的结果不是这一次的', 'The signed end belongs to another list or entry'),
+  text_changed: said('正文、题目或期限被改过', 'The text, the questions or the dates were changed'),
+  line_added: said('多了一条记录', 'A line was added'),
+  line_dropped: said('少了一条记录', 'A line was dropped'),
+  line_reordered: said('记录的次序被调换过', 'Lines were reordered'),
+  line_changed: said('有记录被改过', 'A line was changed'),
+  other_electorate: said('业主名单不是签名时的那一份', 'The electorate is not the one that was signed'),
+  other_table: said('汇总表不是签名时的那一份', 'The table is not the one that was signed'),
+  other_totals: said('合计算得不对', 'The totals are wrong'),
+  other_verdict: said('结论与合计不符', 'The verdict does not follow from the totals'),
+  other_stamp: said('时间戳不是给这份内容盖的', 'A time stamp is not for this content'),
+};
+
+export function describeFault({ check, number }: EvidenceFault): Said {
+  const { zh, en } = FAULTS[check];
+  if (number === undefined) return FAULTS[check];
+  return check === 'entry_rewritten' ? said(`${zh}（第 ${number} 号）`, `${en} (entry ${number})`) : said(`${zh}（第 ${number} 条）`, `${en} (line ${number})`);
+}
+
+/** The headline and the explanation of each outcome. */
+export const OUTCOMES: Readonly<Record<KeptOutcome, readonly [Said, Said]>> = {
+  included: [said('留存的与记录相符', 'What you kept agrees'), said('在记录里，没有改过。', 'It is there, unchanged.')],
+  lost: [
+    said('您留存的这一条在恢复备份时丢了', 'What you kept was lost in a restore'),
+    said(
+      '系统自己声明过从备份恢复，这一条在丢失的那段时间里，已不在记录中。这不说明有人篡改。请留好它，告诉工作人员。',
+      'It was lost in a restore that the service declared, and is no longer there. This does not show tampering. Keep it, and tell the staff.',
+    ),
+  ],
+  newer: [
+    said('防改码比这份文件新，还没有比对', 'The checkpoint is newer than the file'),
+    said('它是文件做好以后签的。请重新下载证据文件，再查一次。', 'It was signed after the file was made. Fetch the file again, and check once more.'),
+  ],
+  unrelated: [
+    said('您留存的不是这份文件的', 'What you kept is not about this file'),
+    said('它是本小区另一件事的，没有比对。请打开那件事的证据文件。', 'It is about another matter of this estate, and was not compared. Open that matter’s evidence file.'),
+  ],
+  other_key: [
+    said('您留存的不是同一个小区印记签的', 'What you kept was signed by another key'),
+    said(
+      '它和这里的小区印记不同：要么是别的小区的，要么有一份是假的。请与楼道里张贴的小区印记比对。',
+      'Another key signed it: it is another estate’s, or one of the two is false. Compare the fingerprint with the poster in your stair.',
+    ),
+  ],
+  false_note: [
+    said('您留存的签名不对', 'The signature of what you kept is false'),
+    said('签名不对：它被改过，或者复制时损坏了。请用最初保存的那一份。', 'Its signature is false: it was changed, or damaged in copying. Use it as it was first saved.'),
+  ],
+  receipt_fork: [
+    said('记录与您的回执不符', 'The list contradicts your receipt'),
+    said('系统为这一条签过回执，后来却改了或删了它。请留好回执，提出异议。', 'The service signed for this line, and later changed or removed it. Keep the receipt, and object.'),
+  ],
+  checkpoint_fork: [
+    said('公告栏与您留存的防改码不符', 'The board contradicts your checkpoint'),
+    said('系统签过这个防改码，后来却改写了公告栏。请留好那张公告，提出异议。', 'The service signed this checkpoint, and later rewrote the board. Keep the notice, and object.'),
+  ],
+};
+
+const STATUSES: Readonly<Record<LineStatus, Said>> = {
+  counts: said('已计入。', 'It counts.'),
+  replaced: said('没有计入：以同一位业主的另一条为准。', 'It does not count: another line of the same owner stands.'),
+  withdrawal: said('这是撤回，此前的都不计入。', 'It is a withdrawal: no earlier line counts.'),
+  lapsed: said('没有计入：结束时已不是名册上的业主。', 'It does not count: at the end the signer was no longer on the roll.'),
+};
+
+export const findTone = (outcome: KeptOutcome): Tone => (outcome === 'included' ? 'passed' : ['lost', 'newer', 'unrelated'].includes(outcome) ? 'open' : 'failed');
+
+function describeLine({ units, names, answers, comment }: Line, wording: Wording | undefined): Said {
+  const chosen = answers.flatMap((options, question) => options.map((option) => wording?.questions[question]?.options[option] ?? `#${option + 1}`));
+  const what = shown([names.join(' '), ...chosen, comment?.text ?? ''].filter(Boolean).join(' · '));
+  const flats = units.map(room);
+  return said(`内容：${shown(flats.map(({ zh }) => zh).join('、'))} ${what}。`, `It says: ${shown(flats.map(({ en }) => en).join('; '))}, ${what}.`);
+}
+
+export function describeKept({ kind, number, time, outcome, line, status }: Judged, wording?: Wording): Row {
+  const when = moment(time);
+  const isReceipt = kind === 'receipt';
+  return {
+    tone: findTone(outcome),
+    label: isReceipt ? said(`回执：第 ${number} 条`, `Receipt: line ${number}`) : said(`防改码：到第 ${number} 号`, `Checkpoint: up to entry ${number}`),
+    text: joinSentences([
+      isReceipt ? said(`${when.zh} 记下。`, `Recorded on ${when.en}.`) : said(`${when.zh} 的公告栏。`, `The board of ${when.en}.`),
+      OUTCOMES[outcome][1],
+      line && describeLine(line, wording),
+      status && STATUSES[status],
+    ]),
+  };
+}

@@ -1,0 +1,22 @@
+<script setup lang="ts">
+/** Takes a link or a text that was copied elsewhere. A note has several lines, which a field of one line would join. */
+import { ref, useId } from 'vue';
+import type { Said } from '../../audit/said.ts';
+import { say } from '../../base/lang.ts';
+import { W } from '../words.ts';
+
+defineProps<{ label: Said }>();
+const emit = defineEmits<{ entered: [text: string] }>();
+
+const id = useId();
+const text = ref('');
+const submit = (): void => emit('entered', text.value);
+</script>
+
+<template>
+  <form class="field entry" @submit.prevent="submit">
+    <label :for="id">{{ say(label) }}</label>
+    <textarea :id="id" v-model="text" rows="1" autocomplete="off" autocapitalize="off" spellcheck="false" required @keydown.enter.exact.prevent="submit"></textarea>
+    <button type="submit" class="button">{{ say(W.revealGo) }}</button>
+  </form>
+</template>

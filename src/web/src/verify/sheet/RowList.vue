@@ -1,0 +1,16 @@
+<script setup lang="ts">
+/** Labels with a sentence each, on the screen and on the printed report. */
+import { langOf, say } from '../../base/lang.ts';
+import { TONE_SIGNS, type Row } from './sheet.ts';
+
+defineProps<{ rows: readonly Row[] }>();
+</script>
+
+<template>
+  <dl class="terms">
+    <template v-for="({ label, text, tone }, index) in rows" :key="index">
+      <dt><span v-if="tone" class="sign" :class="`is-${tone}`" aria-hidden="true">{{ TONE_SIGNS[tone] }}</span>{{ say(label) }}</dt>
+      <dd :lang="langOf(text)">{{ say(text) }}</dd>
+    </template>
+  </dl>
+</template>

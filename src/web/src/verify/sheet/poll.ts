@@ -1,0 +1,161 @@
+/** The printed report on a poll's record. */
+import { participation } from '../../audit/outcome/law.ts';
+import type { RecordCheck } from '../../audit/record/checks.ts';
+import type { ItemResult } from '../../audit/record/decide.ts';
+import { isWrong } from '../../audit/report.ts';
+import { said, shown, type Said } from '../../audit/said.ts';
+import { day } from '../../base/figures.ts';
+import { tagOf } from '../../public/result/verdict.ts';
+import { nameChecks, sortChecks } from '../checks.ts';
+import { count } from '../figures.ts';
+import { listOffers, outcomeOf, rankCandidates, stageOf } from '../outcome.ts';
+import { warningsOf } from '../remarks.ts';
+import { W } from '../words.ts';
+import type { Audited, Held, RecordView } from '../work/messages.ts';
+import { groupDigits, joinSentences, quote, S, type Code, type Figure, type Row, type Sheet } from './sheet.ts';
+
+type AuditedRecord = Extract<Audited, { kind: 'record' }>;
+
+const FILE_CHECKS: readonly RecordCheck[] = ['container', 'files', 'manifest'];
+const OPENING_CHECKS: readonly RecordCheck[] = ['rules', 'roll', 'package', 'opening', 'threshold'];
+const COUNT_CHECKS: readonly RecordCheck[] = ['closing', 'strong', 'outcome', 'certificate'];
+
+/** `Date` throws beyond this, and a record may name any time. */
+const LAST_DATE = 8.64e15;
+
+const countPassed = (checks: readonly { readonly status: string }[]): number => checks.filter(({ status }) => status === 'passed').length;
+const listAllChecks = ({ checks, archives }: RecordView) => [...checks, ...archives.flatMap((archive) => archive.checks)];
+
+function listPassed(report: RecordView): Row[] {
+  const [files = 0, opening = 0, counting = 0] = [FILE_CHECKS, OPENING_CHECKS, COUNT_CHECKS].map((group) =>
+    countPassed(report.checks.filter(({ check }) => group.includes(check))),
+  );
+  const paper = count(report.participation?.paper.people ?? 0n);
+  const toRow = (name: Said, checks: number, text: Said): Row => ({ label: said(`${name.zh}（${checks} 项）`, `${name.en} (${checks})`), text, tone: 'passed' });
+  const rows = [
+    toRow(said('文件', 'Files'), files, said('选举档案齐全，每个文件都与清单相符。', 'The record is complete, and each file matches its list.')),
+    toRow(said('约定', 'Terms'), opening, said('名册、事项、规则和计票受托人，都在投票前锁定。', 'Roll, items, rules and trustees were fixed before the vote.')),
+    toRow(
+      said('选票', 'Ballots'),
+      countPassed(listAllChecks(report)) - files - opening - counting,
+      said(
+        `网上 ${report.log.ballots} 张逐张验过，纸质 ${paper} 张票数相符，没有重复计入。`,
+        `${report.log.ballots} online ballots were checked one by one, ${paper} on paper add up, and none counts twice.`,
+      ),
+    ),
+  ];
+  const counted = said('解密证明和签名有效；人数、面积按民法典第二百七十八条重算。', 'Proofs and signatures hold; people and area were counted by article 278.');
+  return report.stage === 'counted' ? [...rows, toRow(said('计票', 'Count'), counting, counted)] : rows;
+}
+
+/** A matter's votes in favour, the elected, or the offers. */
+function listItemFigures(item: ItemResult, index: number): Figure[] {
+  const whole = item.readings.byRule.tookPart;
+  const label = (name: Said): Said => said(`${index + 1}. ${shown(item.title)}：${name.zh}`, `${index + 1}. ${shown(item.title)}: ${name.en}`);
+  const verdict = tagOf(outcomeOf(item)).word;
+  if (item.type === 'matter') return item.options.slice(0, 1).map(({ both }) => ({ name: label(W.favour), part: both, whole, verdict }));
+  const all = item.type === 'choice' ? listOffers(item).sort((one, other) => Number(other.votes.people - one.votes.people)) : rankCandidates(item);
+  const elected = all.filter(({ isElected }) => isElected);
+  // Where nobody won, the one who leads stands for the item.
+  return (elected.length > 0 ? elected : all.slice(0, 1)).map(({ name, votes, isElected, standing }, rank) => ({
+    name: rank === 0 ? label(quote(shown(name))) : quote(`\u3000\u3000${shown(name)}`),
+    part: votes,
+    whole,
+    verdict: isElected ? standing : verdict,
+  }));
+}
+
+function describeResult({ participation: turnout, items }: RecordView): Sheet['result'] {
+  if (!turnout || !items) return undefined;
+  const { tookPart, entitled } = turnout;
+  const quorum = { name: S.quorum, part: tookPart, whole: entitled, verdict: participation(tookPart, entitled).reached ? S.reached : S.notReached };
+  return { title: S.recounted, all: entitled, figures: [quorum, ...items.flatMap(listItemFigures)] };
+}
+
+function listNotes(report: RecordView): Said[] {
+  const special = (report.items ?? []).flatMap((item, index) => (item.type !== 'committee' && item.majority === 'special' ? [index + 1] : []));
+  const majorities = joinSentences([
+    report.extent !== '' && said(`表决范围：${shown(report.extent)}。`, `Only the owners of ${shown(report.extent)} decide.`),
+    special.length > 0
+      ? said(
+          `各事项按参与表决的业主算：第 ${special.join('、')} 项须达到四分之三，其余须过半。`,
+          `Shares are of those who took part: item ${special.join(', ')} needs three quarters, any other more than half.`,
+        )
+      : said('各事项按参与表决的业主算，须过半。', 'Shares are of those who took part; more than half is needed.'),
+    report.items?.some(({ type }) => type !== 'matter') && said('没有当选、选中的不一一列出。', 'Not all who lost are listed.'),
+  ]);
+  return [...(report.items ? [majorities] : []), ...warningsOf(report)];
+}
+
+const listLimits = ({ madeBy }: RecordView, held: readonly Held[]): Row[] => [
+  {
+    label: said('是否本人投票', 'Who voted'),
+    text:
+      madeBy === 'service'
+        ? said('本次表决中，管系统的人在技术上能替没有投票的业主投票。须查参加名单。', 'Whoever runs the service could vote for owners who did not. See the list of who took part.')
+        : said('拿到投票通知单的人就能投票。须查参加名单。', 'Whoever holds a slip can vote with it. See the list of who took part.'),
+  },
+  {
+    label: said('是否漏收选票', 'Missing ballots'),
+    text: joinSentences([
+      said('须用每位业主留存的回执核对。', 'Only each voter’s receipt shows that.'),
+      !held.some(({ what }) => what === 'receipt') && said('本次没有核对回执。', 'None was checked here.'),
+    ]),
+  },
+  { label: said('手机是否如实加密', 'The phones'), text: said('只能由业主在投票时检查。', 'Only the voter can check the encryption, while voting.') },
+  { label: said('纸质选票是否数对', 'The paper count'), text: said('档案里的选择只有合计，须查封存的原票。', 'The record has only its totals. See the sealed ballots.') },
+  { label: S.rollLimit, text: S.rollRemedy },
+];
+
+function listCodes({ report, digests }: AuditedRecord): Code[] {
+  const phi = report.archives[0].election?.phi;
+  const codes = [
+    { label: S.fileCode, code: groupDigits(digests.file, 64) },
+    { label: W.fingerprint, code: phi ?? '' },
+    { label: said('名册校验码', 'Roll'), code: groupDigits(digests.roll ?? ''), hint: said('应与名册公示上的相同', 'as on the posted roll') },
+    { label: said('结果校验码', 'Result'), code: groupDigits(digests.result ?? ''), hint: said('应与结果公告上的相同', 'as on the result’s notice') },
+  ];
+  return codes.filter(({ code }) => code !== '');
+}
+
+function describePeriod(opened: AuditedRecord): Said {
+  const { stage, remarks } = opened.report;
+  if (stage !== 'counted' || !remarks.window) return stageOf(opened);
+  const toDay = (time: number): Said => day(new Date(Math.min(time, LAST_DATE)).toISOString());
+  // The end itself is too late, and is often midnight.
+  const [first, last] = [toDay(remarks.window.from), toDay(Math.max(remarks.window.from, remarks.window.until - 1))];
+  return said(`${first.zh}至${last.zh}投票`, `Voting from ${first.en} to ${last.en}`);
+}
+
+function writeHeadline(opened: AuditedRecord, holds: boolean): Said {
+  const all = listAllChecks(opened.report);
+  const [passed, wrong] = [countPassed(all), all.filter(isWrong).length];
+  if (!opened.valid) return said(`${wrong} 项检查没有通过，数字不能采信`, `${wrong} checks did not pass: do not rely on the figures`);
+  if (!holds) return said('档案自身的检查通过，留存的文件没有得到确认', 'The record passed by itself, but does not confirm what was kept');
+  if (opened.report.stage !== 'counted') return said(`${passed} 项检查通过，没有结果`, `${passed} checks passed; there is no result`);
+  return said(`${passed} 项检查全部通过，重算结果与档案一致`, `All ${passed} checks passed, and the recount agrees`);
+}
+
+/** `conclusion` is what the page says of the record together with what was held against it. */
+export function describePoll(opened: AuditedRecord, held: readonly Held[], isDamaged: boolean, conclusion: Said): Sheet {
+  const { report, valid } = opened;
+  const holds = valid && held.every((own) => own.holds);
+  const parameters = report.archives[0].election?.parameters;
+  const failed = nameChecks(sortChecks(opened, isDamaged).failed);
+  const names = said(failed.map(({ zh }) => zh).join('、'), failed.map(({ en }) => en).join(', '));
+  return {
+    subject: shown(parameters?.name ?? ''),
+    period: valid ? describePeriod(opened) : undefined,
+    tone: holds ? 'passed' : 'failed',
+    headline: writeHeadline(opened, holds),
+    caveat: holds ? said('这只说明档案里的票没有算错，不证明每一票都是业主本人投的。', 'This shows that the ballots were counted rightly, not that owners cast each themselves.') : conclusion,
+    checked: valid ? listPassed(report) : [{ label: W.failures, text: names, tone: 'failed' }],
+    kept: held.map(({ what, holds: isKept, needs, said: text }) => ({ label: W[what], text, tone: isKept ? 'passed' : needs === undefined ? 'failed' : 'open' })),
+    result: valid ? describeResult(report) : undefined,
+    notes: valid ? listNotes(report) : [],
+    limits: listLimits(report, held),
+    codes: listCodes(opened),
+    file: 'record.zip',
+    query: parameters ? `?poll=${encodeURIComponent(parameters.uuid)}` : '',
+  };
+}

@@ -1,0 +1,19 @@
+/** The verification report, as the printer gets it. */
+import { writeFileSync } from 'node:fs';
+import type { Page } from 'playwright-core';
+import { expect } from 'vitest';
+import { axeViolations, shoot } from './site.ts';
+
+/** Prints the report of the file that /verify shows, demands a single page, and returns its text. */
+export async function printReport(page: Page, name: string, [print, back] = ['打印核验报告', '返回']): Promise<string> {
+  await page.getByRole('button', { name: print }).click();
+  const text = await page.locator('.report-sheet').innerText();
+  expect(await axeViolations(page)).toEqual([]);
+  await shoot(page, `report-${name}`);
+  const pdf = await page.pdf({ preferCSSPageSize: true });
+  const folder = process.env['YEPIAO_SCREENSHOTS'];
+  if (folder) writeFileSync(`${folder}/report-${name}.pdf`, pdf);
+  expect(pdf.toString('latin1').match(/\/Type\s*\/Page\b/g), 'pages').toHaveLength(1);
+  await page.getByRole('button', { name: back }).click();
+  return text;
+}

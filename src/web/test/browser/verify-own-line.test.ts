@@ -1,0 +1,73 @@
+/** A distrustful owner: from the QR code in his stair to a printed report that includes his own line. */
+import { readFileSync } from 'node:fs';
+import type { Browser } from 'playwright-core';
+import { afterAll, beforeAll, expect, onTestFinished } from 'vitest';
+import { readCodes } from './copier.ts';
+import { open } from './desk.ts';
+import { PHONE, tap } from './doors.ts';
+import { itOn } from './engines.ts';
+import { Estate, OWNERS } from './estate.ts';
+import { proveOwner, publishList } from './lists.ts';
+import { makeOld } from './oldest.ts';
+import { PASSWORD } from './program.ts';
+import { printReport } from './report.ts';
+import { axeViolations, launch, shoot, tooSmall } from './site.ts';
+
+let browser: Browser;
+beforeAll(async () => {
+  browser = await launch();
+});
+afterAll(() => browser.close());
+
+itOn('SQLite', 'from the poster in the stair to a printed report with his own line', async (program) => {
+  const estate = await Estate.create(program, { owners: OWNERS.slice(0, 1) });
+  const title = '3栋加装电梯';
+  const vote = { purpose: 'signed_vote', subject: 'rebuilding', title, text: '方案见公告栏。', convener: 'preparatory_group' };
+  const { id, opens_at } = await publishList(estate, vote);
+  await program.wait((Date.parse(opens_at) - (await program.now())) / 1000 + 1);
+
+  const office = await browser.newContext({ viewport: { width: 900, height: 1200 } });
+  await office.request.post(`${program.url}/api/v1/sessions`, { data: { login: estate.chair.login, password: PASSWORD } });
+  const poster = (await open(browser, program, `${estate.path}/board/poster`, office)).page;
+  const fingerprint = /小区印记\s+((?:\w{4} ){4}\w{4})/.exec(await poster.innerText('body'))?.[1] ?? 'none on the poster';
+  const [address = ''] = await readCodes(poster.locator('body'), 'stair-poster', 'print');
+  await office.close();
+
+  const context = await browser.newContext({ ...PHONE, viewport: { width: 390, height: 844 } });
+  await makeOld(context);
+  const { page, complaints, outside } = await open(browser, program, address.replace(program.url, ''), context);
+  onTestFinished(() => context.close());
+  const follow = (name: string): Promise<void> => page.getByRole('link', { name }).first().click();
+  await follow(title);
+  await follow('我要表决');
+  await proveOwner(page, program, estate.findOwner('3', '101'));
+  await page.getByLabel('同意', { exact: true }).check();
+  await tap(page, '记名投出');
+  const saving = page.waitForEvent('download');
+  await follow('保存回执图片');
+  const picture = { name: '回执.png', mimeType: 'image/png', buffer: readFileSync(await (await saving).path()) };
+
+  await follow('核对这张回执');
+  await page.getByRole('heading', { name: '回执是真的，这一条还在' }).waitFor();
+  expect(await page.innerText('main')).toMatch(new RegExp(`${title}[^]*回执：第 1 条[^]*只是系统现在的说法[^]*${fingerprint}`));
+  expect([await axeViolations(page), await tooSmall(page)]).toEqual([[], []]);
+  await shoot(page, 'receipt-running');
+  const link = page.url();
+
+  await estate.chair.signIn();
+  await estate.chair.change('POST', `${estate.path}/lists/${id}/close`, {});
+  // He has only the picture.
+  await page.goto(`${program.url}/verify`);
+  await page.locator('input[type=file]').setInputFiles(picture);
+  await page.locator('.verdict.passed .own').waitFor();
+  expect(await page.locator('.verdict').innerText()).toMatch(/全部检查通过[^]*记名表决：通过[^]*回执：第 1 条[^]*没有改过[^]*只有工作人员的说法/);
+  expect([await axeViolations(page), await tooSmall(page)]).toEqual([[], []]);
+  await shoot(page, 'receipt-ended');
+
+  // Its QR code leads to the same, and the report can be printed from there.
+  await page.goto('about:blank');
+  await page.goto(link);
+  await page.locator('.verdict.passed .own').waitFor();
+  expect(await printReport(page, 'own-line')).toMatch(new RegExp(`${title}[^]*回执：第 1 条[^]*没有重算[^]*不能证明[^]*${fingerprint}`));
+  expect([...complaints, ...outside]).toEqual([]);
+});
