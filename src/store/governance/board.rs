@@ -55,6 +55,13 @@ pub(crate) fn list(conn: &mut Connection, community: &str) -> Result<Vec<BoardEn
     Ok(rows.select(BoardEntryRow::as_select()).load(conn)?)
 }
 
+/// The number, kind, time and digest of each of a community's entries up to the number `last`, oldest first.
+pub(crate) fn list_digests(conn: &mut Connection, community: &str, last: i64) -> Result<Vec<(i64, EntryKind, Millis, String)>> {
+    let rows = board_entries::table.filter(board_entries::community_id.eq(community)).filter(board_entries::number.le(last));
+    let columns = (board_entries::number, board_entries::kind, board_entries::posted_at, board_entries::digest);
+    Ok(rows.order(board_entries::number).select(columns).load(conn)?)
+}
+
 pub(crate) fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<BoardEntryRow>> {
     let row = board_entries::table.find(id).filter(board_entries::community_id.eq(community));
     Ok(row.select(BoardEntryRow::as_select()).first(conn).optional()?)

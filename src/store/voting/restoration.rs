@@ -73,6 +73,8 @@ pub(crate) fn mark_restored(conn: &mut Connection, id: &str, now: Millis, source
         diesel::insert_into(restored_logs::table).values(&row).execute(conn)?;
     }
     crate::store::governance::number_floor::raise_all(conn, now)?;
+    crate::store::governance::board_mark::add_restores(conn)?;
+    crate::store::governance::list_end::add_restores(conn)?;
     identity::clear(conn)?;
     // Like any other copy, a database that was moved away signs again only once its logs are confirmed.
     crate::store::upkeep::moving::clear_moved_out_state(conn)?;

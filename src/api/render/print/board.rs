@@ -10,10 +10,11 @@ use crate::assembly::board::{Balance, Remainder};
 use crate::assembly::fund::Yuan;
 use crate::assembly::notice::Part;
 use crate::assembly::notice::draft::spoken;
-use crate::flows::governance::board::{self, PostedEntry};
+use crate::election::evidence::{fingerprint, to_link_parameter};
+use crate::flows::governance::board::{self, PostedEntry, log};
 use crate::flows::{Context, Error, Refusal};
 use crate::store::accounts::community::Community;
-use crate::store::governance::board::EntryState;
+use crate::store::governance::board::{BoardEntryRow, EntryState};
 
 const POSTER_STYLE: &str = include_str!("styles/stair.css");
 
@@ -27,6 +28,18 @@ const USES: [(&str, &str); 4] = [
 
 fn page_url(service: &Service, community: &Community) -> String {
     format!("{}/e/{}", service.web_origin(), community.id)
+}
+
+/// The fingerprint of the estate's key, with its name. Every notice and the poster print it.
+pub(in crate::api) fn describe_fingerprint(ctx: &Context<'_>, community: &str) -> Result<String, Error> {
+    Ok(format!("小区印记 {}", fingerprint(log::derive_signer(ctx.vault, community)?.key())))
+}
+
+/// The link to an entry, with the checkpoint that ends with it. So each print of the entry has the same one.
+fn build_check_link(ctx: &mut Context<'_>, service: &Service, community: &Community, row: &BoardEntryRow) -> Result<String, Error> {
+    let signer = log::derive_signer(ctx.vault, &community.id)?;
+    let checkpoint = log::load_log_until(ctx, &community.id, row.number)?.sign_head(&signer)?;
+    Ok(format!("{}#/board/{}?{}", page_url(service, community), row.id, to_link_parameter(&checkpoint)))
 }
 
 /// What the estate's page says beside the entry, and a reader of the sheet has to know too.
@@ -66,11 +79,11 @@ pub(in crate::api) fn render_entry(
     if entry.row.state == EntryState::FilesTakenDown {
         content.annexes.clear();
     }
-    let caption = if content.annexes.is_empty() { "扫码看公告" } else { "扫码看公告\n和附件" };
-    let qr = QrLink { link: format!("{}#/board/{}", page_url(service, community), entry.row.id), caption };
+    let caption = if content.annexes.is_empty() { "扫码看公告\n核对防改码" } else { "扫码看附件\n核对防改码" };
+    let check_link = build_check_link(ctx, service, community, &entry.row)?;
     let text = content.to_notice(list_remarks(ctx, entry)?);
     let (issuer, date) = (part_text(&text, Part::Signature), part_text(&text, Part::Date));
-    let mut frame = Frame::new(service, community, issuer, ctx.now).with_signature(issuer, date).with_qr(qr);
+    let mut frame = Frame::new(service, community, issuer, ctx.now).with_signature(issuer, date);
     if entry.row.relayed_by.is_some() {
         frame.closing = Closing::Copy;
     }
@@ -78,7 +91,10 @@ pub(in crate::api) fn render_entry(
         None | Some(Err(Error::Refused(Refusal::Erased))) => html! {},
         Some(loaded) => {
             let (poll, table) = loaded?;
-            shares::render_shares(&frame.clone().with_subject(&heading(&community.name, &poll.title_with_extent())), &table)
+            // The table's code is too small for a checkpoint.
+            let qr = QrLink { link: format!("{}#/board/{}", page_url(service, community), entry.row.id), caption: "扫码看公告" };
+            let subject = heading(&community.name, &poll.title_with_extent());
+            shares::render_shares(&frame.clone().with_qr(qr).with_subject(&subject), &table)
         }
     };
     let remark = if entry.corrected_by.is_some() { "，已有更正，请扫码查看" } else { "" };
@@ -89,7 +105,9 @@ pub(in crate::api) fn render_entry(
         title: format!("{}（{series}第\u{a0}{}\u{a0}号{remark}）", content.title, content.number),
         digest: Some(&entry.row.digest),
         corrected_by: &[],
-        frame: &frame,
+        fingerprint: &describe_fingerprint(ctx, &community.id)?,
+        check_link: Some(&check_link),
+        frame: &frame.with_qr(QrLink { link: check_link.clone(), caption }),
         origin: service.web_origin(),
         public_page: None,
     };
@@ -97,8 +115,8 @@ pub(in crate::api) fn render_entry(
 }
 
 /// Renders the poster. It has no date and names no poll, so it can hang for years.
-pub(in crate::api) fn render_stair_poster(service: &Service, community: &Community) -> Document {
-    let link = page_url(service, community);
+pub(in crate::api) fn render_stair_poster(ctx: &Context<'_>, service: &Service, community: &Community) -> Result<Document, Error> {
+    let (link, estate_mark) = (page_url(service, community), describe_fingerprint(ctx, &community.id)?);
     let body = html! {
         @if let Some(code) = render_qr(&link) { (code) }
         @if community.rehearsal_of.is_some() {
@@ -108,9 +126,10 @@ pub(in crate::api) fn render_stair_poster(service: &Service, community: &Communi
         }
         dl { @for (what, details) in USES { dt { (what) } dd { (details) } } }
         p.remark { "这个码长期有效，请不要撕掉。它不收钱，不要银行卡号和密码。" br; "不记名投票不用这个码，请用发给您家的投票通知单。" }
+        p.fingerprint { b { (estate_mark) } br; "公告和核验报告上的小区印记，应当和这里一样。" }
         p.address { "扫出来的网址应当是 " (link) }
     };
     let frame = Frame { closing: Closing::Omitted, ..Frame::new(service, community, &community.name, 0) };
     let page = frame.render(&Sheet { class: "stair", title: "小区的事，扫这个码", body, ..Sheet::default() });
-    Document::new(&frame.letterhead, "楼道二维码", &[POSTER_STYLE], page)
+    Ok(Document::new(&frame.letterhead, "楼道二维码", &[POSTER_STYLE], page))
 }

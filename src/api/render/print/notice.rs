@@ -22,6 +22,10 @@ const WIDTH_UM: usize = 180_000;
 const HEIGHT_UM: usize = 275_000;
 /// Height of the signature block, the digest footer, and the space around issuer and title.
 const FIXED_HEIGHT_UM: usize = 56_000;
+/// By so much a QR code that holds a checkpoint is larger. At the usual size, its modules would not survive a photocopy.
+const CHECKPOINT_HEIGHT_UM: usize = 14_000;
+/// The height of a line of digests. It holds two.
+const IMPRINT_LINE_UM: usize = 4_000;
 /// The number of lines at the end of the text that stay on the same page as the signature.
 const LINES_KEPT_WITH_SIGNATURE: usize = 3;
 
@@ -33,6 +37,10 @@ pub(in crate::api) struct NoticePage<'n> {
     pub(in crate::api) digest: Option<&'n str>,
     /// Digests of the notices that correct this notice.
     pub(in crate::api) corrected_by: &'n [String],
+    /// The fingerprint of the estate's key, with its name.
+    pub(in crate::api) fingerprint: &'n str,
+    /// The link of the QR code, if it holds the board's checkpoint.
+    pub(in crate::api) check_link: Option<&'n str>,
     /// Gives the QR code and the mark of a demo or a rehearsal. Issuer and date are those of the text.
     pub(in crate::api) frame: &'n Frame,
     /// The service's origin URL.
@@ -154,6 +162,7 @@ impl NoticePage<'_> {
                 button id="print" type="button" hidden { "打印" }
                 "用 A4 纸，缩放选 100%。在微信里印不了的，请用电脑打开。"
                 @if let Some(page) = self.public_page { a href=(page) { "打开本次表决的公开页" } }
+                @if let Some(link) = self.check_link { a href=(link) { "核对这份公告的防改码" } }
             }
             (self.render())
             (annex_pages)
@@ -164,8 +173,14 @@ impl NoticePage<'_> {
     fn render(&self) -> Markup {
         let (issuer, lines) = (part_text(self.text, Part::Signature), build_lines(self.text));
         let warning_count = self.corrected_by.len().saturating_add(usize::from(self.digest.is_none()));
-        let extra_heights =
-            [(count_lines(issuer, 18, 0), 12_000), (count_lines(&self.title, 20, 0), 10_000), (warning_count, 15_000)];
+        let (imprint, has_checkpoint) = (self.list_digests(), self.check_link.is_some());
+        let extra_heights = [
+            (count_lines(issuer, 18, 0), 12_000),
+            (count_lines(&self.title, 20, 0), 10_000),
+            (warning_count, 15_000),
+            (usize::from(has_checkpoint), CHECKPOINT_HEIGHT_UM),
+            (imprint.len().div_ceil(2).saturating_sub(1), IMPRINT_LINE_UM),
+        ];
         let used_height = extra_heights
             .into_iter()
             .fold(FIXED_HEIGHT_UM, |sum, (count, height)| sum.saturating_add(count.saturating_mul(height)));
@@ -189,12 +204,12 @@ impl NoticePage<'_> {
             (render_lines(first))
         };
         frame.render(&Sheet {
-            class: &format!("notice pt{}", choose_font_size(&lines, used_height)),
+            class: &format!("notice pt{}{}", choose_font_size(&lines, used_height), if has_checkpoint { " checked" } else { "" }),
             title: &self.title,
             body,
             ending: render_lines(last),
             signers: &[],
-            imprint: self.list_digests(),
+            imprint,
         })
     }
 
@@ -210,7 +225,8 @@ impl NoticePage<'_> {
         let uses_old_term = self.text.parts.iter().any(|part| part.text.contains("下方的防改码"));
         let own = self.digest.map(|digest| format!("公告校验码 {}", shorten_digest(digest)));
         let named = self.text.names.iter().map(|name| format!("{label}校验码 {}", shorten_digest(&name.to_string())));
-        own.into_iter().chain(named).chain(uses_old_term.then(|| "（即正文所说的防改码）".to_owned())).collect()
+        let old_term = uses_old_term.then(|| "（即正文所说的防改码）".to_owned());
+        own.into_iter().chain(named).chain(old_term).chain([self.fingerprint.to_owned()]).collect()
     }
 }
 
@@ -259,8 +275,18 @@ mod tests {
                 &"是否把<中央>绿地改建为停车位，占用绿地约600平方米，新增停车位24个，费用从公共收益中列支。\n".repeat(paragraphs),
             );
             let title = part_text(&text, Part::Title).to_owned();
-            NoticePage { text: &text, title, digest: Some(&digest), corrected_by: &[], frame, origin: "", public_page: None }
-                .render()
+            let page = NoticePage {
+                text: &text,
+                title,
+                digest: Some(&digest),
+                corrected_by: &[],
+                fingerprint: "小区印记 3f2a 91c0 77be 04d1 a9e5",
+                check_link: None,
+                frame,
+                origin: "",
+                public_page: None,
+            };
+            page.render()
         };
         let body = html! { @for paragraphs in [1, 2, 3, 4, 5, 7, 9, 12] { (draw(paragraphs)) } };
         assert!(!body.0.contains("<中央>") && body.0.contains("<span class=\"keep\">0431-88880000</span>"));

@@ -5,6 +5,7 @@ use base64::engine::general_purpose::STANDARD;
 use maud::{Markup, html};
 
 use crate::api::render::print::annexes::{self, PhotoUrls};
+use crate::api::render::print::board::describe_fingerprint;
 use crate::api::render::print::frame::Frame;
 use crate::api::render::print::notice::{NoticePage, part_text};
 use crate::api::render::print::offers::render_comparisons;
@@ -84,6 +85,8 @@ pub(in crate::api) fn render_notice(
         title: part_text(&text, Part::Title).to_owned(),
         digest,
         corrected_by: &notice.corrected_by,
+        fingerprint: &describe_fingerprint(ctx, &poll.row.community_id)?,
+        check_link: None,
         frame: &frame,
         origin,
         public_page: public_link,

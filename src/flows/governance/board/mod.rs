@@ -1,7 +1,9 @@
 //! The estate's notice board (公告栏). A posted entry cannot be edited, only corrected by a later entry. When it is
 //! [taken down](crate::flows::governance::take_downs), the board still shows that it existed, and its figures.
 
+pub(crate) mod evidence;
 pub(crate) mod feed;
+pub(crate) mod log;
 mod write;
 
 use std::collections::HashSet;

@@ -17,13 +17,14 @@ use crate::flows::base::fields::invalid_field;
 use crate::flows::base::limits::MAX_BOARD_ENTRIES_PER_DAY;
 use crate::flows::base::{column, fields};
 use crate::flows::governance::board::{
-    CONTENT_COLUMN, PostedEntry, find_correction, list_current_entries, list_financial_accounts,
+    CONTENT_COLUMN, PostedEntry, find_correction, list_current_entries, list_financial_accounts, log,
 };
+use crate::flows::voting::time_stamps::{self, Subject};
 use crate::flows::voting::{annexes, polls, shares};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result};
 use crate::store::accounts::community;
 use crate::store::governance::board::{self, BoardEntryRow, EntryState};
-use crate::store::governance::number_floor;
+use crate::store::governance::{board_mark, number_floor};
 
 /// Maximum length of a title, in characters.
 const MAX_TITLE_LEN: usize = 200;
@@ -149,9 +150,18 @@ pub(crate) fn post_entry(
         relayed_by,
         remainder: None,
     };
+    // `yepiao restore` may have marked the database while this service was running.
+    board_mark::date_in_community(ctx.conn, community, ctx.now)?;
     board::add(ctx.conn, &row, &content_json)?;
+    request_time_stamp(ctx, community)?;
     audit::record(ctx, community, account, Action::BoardPosted, &row.id, &[("digest", row.digest.as_str().into())])?;
     Ok(PostedEntry { row, content: Some(content), corrected_by: None })
+}
+
+fn request_time_stamp(ctx: &mut Context<'_>, community: &str) -> Result<()> {
+    let board_log = log::load_log(ctx, community)?;
+    let checkpoint = board_log.sign_head(&log::derive_signer(ctx.vault, community)?)?;
+    time_stamps::request(ctx, community, Subject::Board { size: u64::try_from(board_log.leaves.len())? }, checkpoint.text())
 }
 
 /// Posts an entry for a staff member, unless the daily limit is reached.

@@ -8,10 +8,10 @@ use crate::flows::accounts::audit::{self, Action};
 use crate::flows::accounts::committee::StoredTerm;
 use crate::flows::base::fields::{self, invalid_field};
 use crate::flows::base::files::{self, Kind, Owner, SanitisedFile};
-use crate::flows::governance::board;
+use crate::flows::governance::board::{self, NewEntry};
 use crate::flows::governance::meetings::plan::{MAX_AGENDA_ITEMS, attach_json_pointer};
 use crate::flows::governance::meetings::{
-    LawAndDate, Meeting, build_entry, decode_meeting, list_members, load_law_and_date, load_meeting, load_term_in_office,
+    LawAndDate, Meeting, build_entry, decode_meeting, evidence, list_members, load_law_and_date, load_meeting, load_term_in_office,
     lock_meeting, save_and_log,
 };
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result};
@@ -112,7 +112,8 @@ pub(crate) fn post_resolutions(ctx: &mut Context<'_>, access: &CommunityAccess, 
     }
     let title = format!("{}{}", words::title(meeting.day), if minutes.has_passed_any() { "决定" } else { "情况" });
     let text = words::report(meeting.day, &meeting.plan, minutes);
-    let entry = board::post_staff_entry(ctx, access, build_entry(title, text))?;
+    let names = evidence::list_digests(ctx, &meeting, minutes)?;
+    let entry = board::post_staff_entry(ctx, access, NewEntry { names, ..build_entry(title, text) })?;
     (meeting.row.state, meeting.row.notice_entry) = (MeetingState::Posted, Some(entry.row.id));
     save_and_log(ctx, access, meeting, Action::MeetingPosted)
 }
@@ -148,6 +149,10 @@ pub(crate) fn add_scan(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str
     Ok(meeting)
 }
 
+pub(super) fn open_scan(ctx: &mut Context<'_>, meeting: &Meeting, file: &str) -> Result<(File, Zeroizing<Vec<u8>>)> {
+    files::open(ctx, Owner(Kind::Document, &scan_folder(&meeting.row.id)), file)
+}
+
 pub(crate) fn load_scan_and_log_access(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -155,7 +160,7 @@ pub(crate) fn load_scan_and_log_access(
     file: &str,
 ) -> Result<(File, Zeroizing<Vec<u8>>)> {
     let meeting = load_meeting(ctx, access, id)?;
-    let scan = files::open(ctx, Owner(Kind::Document, &scan_folder(&meeting.row.id)), file)?;
+    let scan = open_scan(ctx, &meeting, file)?;
     audit::record_in_community(ctx, access, Action::LookedAtDocument, id, &[("file", file.into())])?;
     Ok(scan)
 }

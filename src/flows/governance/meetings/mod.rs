@@ -1,5 +1,6 @@
 //! The committee's meetings. A meeting is drafted, announced and held; then its minutes are signed and its resolutions posted.
 
+pub(crate) mod evidence;
 pub(crate) mod minutes;
 pub(crate) mod plan;
 

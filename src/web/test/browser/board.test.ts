@@ -35,7 +35,9 @@ itOn('SQLite', 'accounts go from the desk to the phone, and a file with personal
   const estate = await Estate.create(program);
   const clerk = await sitDown(browser, program, estate.chair, `/c/${estate.community}/board`);
   const { page } = clerk;
-  expect(await readOnePage(page, '打印楼道二维码')).toContain(program.url + estate.page);
+  const poster = await readOnePage(page, '打印楼道二维码');
+  expect(poster).toContain(program.url + estate.page);
+  const fingerprint = /小区印记 ((?:\w{4} ){4}\w{4})/.exec(poster)?.[1] ?? 'none on the poster';
 
   await page.getByRole('link', { name: '发公告' }).click();
   await page.getByLabel('类别').selectOption('accounts');
@@ -84,6 +86,7 @@ itOn('SQLite', 'accounts go from the desk to the phone, and a file with personal
   await page.getByLabel('附件名称 1').waitFor();
   await post(page);
   await page.getByRole('button', { name: '打印公告' }).waitFor();
+  const corrected = page.url().split('/').pop() ?? '';
 
   await page.goto(`${program.url}/desk#/c/${estate.community}/board`);
   await page.getByText('已有更正').waitFor();
@@ -106,6 +109,36 @@ itOn('SQLite', 'accounts go from the desk to the phone, and a file with personal
     expect(await text(phone)).not.toContain('带电话');
   });
   await new Reader(browser, program.url + estate.page).sound(['#/', '#/board', mistaken], 'estate');
+
+  // The QR code of a printed notice and the phone's memory both show a board that was rewritten.
+  const [owner, board] = [new Reader(browser, program.url + estate.page), `/api/v1/public/communities/${estate.community}/board`];
+  const sheet = new TextDecoder().decode(await program.bytes(`${board}/${corrected}/print`));
+  await owner.visit(/#\/board\/[^"]+\?note=[\w-]+/.exec(sheet)?.[0] ?? '', USUAL_PHONE, async (phone) => {
+    await phone.getByText('和纸上的防改码对得上').waitFor();
+    await shoot(phone, 'board-notice-matches');
+    const scanned = phone.url();
+    await phone.getByRole('link', { name: '返回' }).click();
+    await phone.locator('summary', { hasText: '小区印记' }).click();
+    await phone.getByText(fingerprint).waitFor();
+    await shoot(phone, 'board-fingerprint');
+
+    await estate.chair.ok('POST', `/api/v1/communities/${estate.community}/board`, { body: { kind: 'notice', title: '停水', text: '明天停水。' } });
+    await phone.reload();
+    await phone.locator('summary', { hasText: '小区印记' }).waitFor();
+    expect(await text(phone)).not.toContain('对不上');
+
+    const log = JSON.stringify((await program.ask('GET', `${board}/log`)).body);
+    const rewritten = log.replace('\\"kind\\":\\"accounts\\"', '\\"kind\\":\\"notice\\"');
+    expect(rewritten).not.toBe(log);
+    owner.spoil = (asked) => (asked === `${board}/log` ? { status: 200, body: rewritten, type: 'application/json' } : undefined);
+    await estate.chair.ok('POST', `/api/v1/communities/${estate.community}/board`, { body: { kind: 'notice', title: '停电', text: '后天停电。' } });
+    await phone.goto(`${program.url}${estate.page}#/`);
+    await phone.getByText('公告栏和您上次看到的对不上').waitFor();
+    await shoot(phone, 'board-rewritten');
+    await phone.goto(scanned);
+    await phone.getByText('和纸上的防改码对不上').waitFor();
+    await shoot(phone, 'board-notice-differs');
+  });
 
   // After a restore the first screen says which hours may be lost.
   const [restored, path] = [new Reader(browser, program.url + estate.page), `/api/v1/public/communities/${estate.community}`];

@@ -108,6 +108,14 @@ pub(super) const TABLE: &[Known] = &[
     },
     Known { method: "GET", path: SCAN, who: READERS, body: none, done: 200 },
     Known { method: "DELETE", path: SCAN, who: WRITERS, body: none, done: 204 },
+    // The resolutions are not posted: `board_log.rs` posts some.
+    Known {
+        method: "GET",
+        path: "/api/v1/communities/{community}/meetings/{meeting}/evidence",
+        who: READERS,
+        body: none,
+        done: 409,
+    },
     // No member has changed.
     Known { method: "PUT", path: TICK, who: READERS, body: none, done: 404 },
     Known { method: "DELETE", path: TICK, who: READERS, body: none, done: 404 },

@@ -1,5 +1,6 @@
 //! Staff routes for the estate's notice board (公告栏).
 
+mod log;
 mod public;
 mod views;
 
@@ -43,6 +44,8 @@ pub(in crate::api::routes) fn routes(router: &mut Router) {
         print_entry,
         take_entry_down
     );
+    // First, because `checkpoint` and `log` would also match an entry's id.
+    log::routes(router);
     public::routes(router);
 }
 
@@ -245,7 +248,7 @@ fn show_board_defaults(call: Call, path: PathParams<CommunityPath>) -> PendingAn
     })
 }
 
-/// Get a poster for the stairwells, with the QR code of the estate's page.
+/// Get a poster for the stairwells, with the QR code of the estate's page and the fingerprint of its key.
 #[utoipa::path(get, path = "/api/v1/communities/{community}/board/poster",
     tag = "notices", params(CommunityPath),
     responses((status = 200, description = "HTML, one A4 page", body = String, content_type = "text/html")))]
@@ -253,7 +256,8 @@ fn print_stair_poster(call: Call, path: PathParams<CommunityPath>) -> PendingAns
     let service = call.shared_service();
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
-        Ok(reply::page(&render_stair_poster(&service, &communities::get(ctx, &access)?).to_html()))
+        let community = communities::get(ctx, &access)?;
+        Ok(reply::page(&render_stair_poster(ctx, &service, &community)?.to_html()))
     })
 }
 

@@ -94,6 +94,10 @@ struct EstatePoll {
     /// When the voting ends. Missing until the date is announced.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
     closes: Option<String>,
+    /// Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    never_began: bool,
 }
 
 /// List the estates of this service.
@@ -121,11 +125,13 @@ fn show_estate(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let Community { id, name, address, created_at, .. } = communities::load_public(ctx, &path.community)?;
         let (owners, buildings) = rolls::count_owners_and_buildings(ctx, &id)?.unzip();
+        let now = ctx.now;
         let to_view = |poll: &polls::Poll| EstatePoll {
             id: poll.row.id.clone(),
             title: poll.title_with_extent(),
             state: poll.phase(),
             closes: poll.course.ends().map(to_rfc3339),
+            never_began: poll.has_lapsed(now),
         };
         let polls = polls::public_page(ctx, &id, (Millis::MIN, ""), i64::MAX)?.iter().rev().map(to_view).collect();
         let last_accounts = LastAccounts::find(ctx, &id)?;

@@ -20,13 +20,13 @@ use crate::flows::base::files;
 use crate::flows::governance::duties;
 use crate::flows::governance::meetings::minutes::{self, MinutesInput};
 use crate::flows::governance::meetings::plan::{self, PlanInput};
-use crate::flows::governance::meetings::{self, Meeting};
+use crate::flows::governance::meetings::{self, Meeting, evidence};
 use crate::flows::{Error, Refusal, Right};
 
 pub(in crate::api::routes) fn routes(router: &mut Router) {
     add_routes!(router, list_meetings, create_meeting, show_meeting_attendance, show_meeting, update_meeting, discard_meeting);
     add_routes!(router, post_meeting_agenda, cancel_meeting, record_meeting, print_meeting_minutes, post_meeting_resolutions);
-    add_routes!(router, add_meeting_scan, download_meeting_scan, remove_meeting_scan);
+    add_routes!(router, add_meeting_scan, download_meeting_scan, remove_meeting_scan, download_meeting_evidence);
 }
 
 /// Path parameters of a meeting.
@@ -280,7 +280,8 @@ fn print_meeting_minutes(call: Call, path: PathParams<MeetingPath>) -> PendingAn
 
 /// Post the resolutions of a meeting on the estate's board.
 ///
-/// If any resolution has passed, a scan of the signed minutes is required. The minutes cannot be changed afterwards.
+/// If any resolution has passed, a scan of the signed minutes is required. The entry names the digests of the minutes and the
+/// scans. The minutes cannot be changed afterwards.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/meetings/{meeting}/notice",
     tag = "meetings", params(MeetingPath, ("If-Match" = String, Header, description = "The meeting's latest ETag")),
     responses((status = 200, description = "Posted", body = CommitteeMeeting, headers(("ETag" = String)))))]
@@ -329,6 +330,21 @@ async fn download_meeting_scan(call: Call, path: PathParams<MeetingScanPath>) ->
     });
     let (file, bytes) = scan_future.await?;
     Ok(reply::file(file.media.as_str(), &format!("minutes.{}", file.media.extension()), &bytes))
+}
+
+/// Download the full `evidence.zip` of a meeting whose resolutions are posted.
+///
+/// It has their notice, the board's signed log, and the minutes and scans that the notice names. The access is recorded in the
+/// audit log.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/meetings/{meeting}/evidence",
+    tag = "meetings", params(MeetingPath),
+    responses((status = 200, description = "A zip", body = Vec<u8>, content_type = "application/zip")))]
+async fn download_meeting_evidence(call: Call, path: PathParams<MeetingPath>) -> Answer {
+    let zip_future = call.write_signed_in_value(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
+        Ok(evidence::pack_and_log_access(ctx, &access, &path.meeting)?)
+    });
+    Ok(reply::file("application/zip", "evidence.zip", &zip_future.await?))
 }
 
 /// Delete a scan of the signed minutes.

@@ -11,7 +11,14 @@ const NAMES: Readonly<Record<string, Said>> = {
   rules_of_procedure: said('议事规则', 'the rules of procedure'),
 };
 
-export const isModel = (item: Schema<'PollItem'>): boolean => item.type === 'matter' && item.text === MODELS[item.subject];
+/** The paragraph on evidence files (证据文件). Drafts that began with the model of an earlier version lack it. */
+const EVIDENCE_CLAUSE = /\n.*\u8bc1\u636e\u6587\u4ef6.*/;
+
+export function isModel(item: Schema<'PollItem'>): boolean {
+  if (item.type !== 'matter') return false;
+  const model = MODELS[item.subject];
+  return model !== undefined && (item.text === model || item.text === model.replace(EVIDENCE_CLAUSE, ''));
+}
 
 /** Says which texts of a ballot nobody has adapted, if there are any. */
 export function describeModels(items: readonly Schema<'PollItem'>[]): Said | undefined {

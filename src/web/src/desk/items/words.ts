@@ -30,8 +30,8 @@ export const T = {
   ballot: said('看业主看到的选票', 'See the ballot as owners will'),
   document: said('还没有附上全文。业主要先看到全文，才好表决。', 'The full text is missing. Owners have to read it before they decide.'),
   isModel: said(
-    '全文还是范本的原文。请按本小区的情况改，并请律师或街道看一遍。',
-    'The text is still the model. Adapt it, and have a lawyer or the street office read it.',
+    '全文还是范本的原文。请按本小区的情况改，并请律师或街道看一遍。议事规则里关于证据文件的约定只是草稿，要请律师看。',
+    'The text is still the model. Adapt it, and have a lawyer or the street office read it. The clause on evidence files in the rules of procedure is a draft for a lawyer.',
   ),
   whole: said('看全文', 'The full text'),
   unreachable: said(
@@ -63,8 +63,8 @@ export const T = {
   titleHint: said('印在选票和公告上。', 'Printed on the ballot and on notices.'),
   text: said('说明（可以不写）', 'Explanation (may be empty)'),
   pollAnnexesHint: said(
-    '只和某一项有关的文件（方案、预算、合同），请加在下面那一项里。',
-    'What belongs to one question, such as a plan, a budget or a contract, goes with that question below.',
+    '只和某一项有关的文件（方案、预算、合同），请加在那一项里。',
+    'What belongs to one question, such as a plan, a budget or a contract, goes with that question.',
   ),
   itemAnnexesHint: said(
     '这一项的方案、预算、合同等。业主在选票上这一项里就能打开。',
@@ -79,8 +79,8 @@ export const T = {
   fullDocument: said('全文', 'Full text'),
   useModel: said('用范本起草', 'Start from a model text'),
   modelNote: said(
-    '范本只是草稿，不是法律意见。请按本小区情况修改，并请律师或街道审阅。',
-    'The model is a draft in Chinese, not legal advice. Adapt it to the estate, and have a lawyer or the street office read it.',
+    '范本只是草稿，不是法律意见。请按本小区情况修改，并请律师或街道审阅。议事规则里关于证据文件的约定，要请律师看。',
+    'The model is a draft in Chinese, not legal advice. Adapt it to the estate, and have a lawyer or the street office read it. The clause on evidence files is for a lawyer to check.',
   ),
   fullHint: said('业主点“看全文”就能看到。可以从 Word 里复制、粘贴。', 'Owners see it when they choose “The whole text”. You can paste it from Word.'),
   scope: said('选什么', 'What is elected'),

@@ -50,6 +50,7 @@ async function beginAssembly(text: string): Promise<void> {
 const { sending, problem, send } = useForm();
 const downloadScan = ({ id, media }: Meeting['scans'][number]): Promise<void> =>
   send(async () => saveBytes(await download(`${meetingApiPath}/scans/${id}`), `${meeting.title}.${media === 'application/pdf' ? 'pdf' : 'jpg'}`));
+const downloadEvidence = (): Promise<void> => send(async () => saveBytes(await download(`${meetingApiPath}/evidence`), 'evidence.zip'));
 const removeScan = (file: string): Promise<void> =>
   send(async () => {
     // Download the scan first so that the deletion can be undone: it may be the only copy.
@@ -109,6 +110,7 @@ const removeScan = (file: string): Promise<void> =>
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
     <div class="actions">
       <PrintButton v-if="!awaitsSigning" :path="`${meetingApiPath}/minutes`" :name="say(T.printMinutes)" />
+      <button v-if="meeting.state === 'posted'" type="button" class="button" :disabled="sending" @click="downloadEvidence">{{ say(T.saveEvidence) }}</button>
       <ScanButton v-if="canEdit && !awaitsSigning" :path="path" :refresh="refresh" />
       <RouterLink
         v-if="canEdit && meeting.state === 'held' && meeting.scans.length === 0"

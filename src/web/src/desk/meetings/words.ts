@@ -146,6 +146,7 @@ export const T = {
   printMinutes: said('打印会议记录', 'Print the minutes'),
   uploadMinutes: said('上传签字的记录', 'Upload the signed minutes'),
   signedMinutes: said('签字的记录', 'Signed minutes'),
+  saveEvidence: said('下载证据文件（含会议记录）', 'Download the evidence file, with the minutes'),
   removeScan: said('删除', 'Delete'),
   scanRemoved: said('文件已删除。', 'The file is deleted.'),
   signedMinutesNote: said('要修改会议记录，请先删除上传的文件，改完重新签字。', 'To change the minutes, delete the scans first, and have them signed again.'),

@@ -10,9 +10,12 @@ import MoreRows from '../../base/parts/MoreRows.vue';
 import { path, type Estate } from '../estate.ts';
 import { TAB_NAMES } from '../words.ts';
 import BoardLines from './BoardLines.vue';
+import BoardWatch from './BoardWatch.vue';
 import EntryView from './EntryView.vue';
 
-defineProps<{ estate: Estate; subpath: string }>();
+const { subpath } = defineProps<{ estate: Estate; subpath: string }>();
+// The QR code of a printed notice adds its checkpoint.
+const [entryId, noteParameter] = subpath.split('?');
 const kind = ref('');
 const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> => fetchJson(path(`board${query({ kind: kind.value, cursor, limit: 20 })}`));
 
@@ -25,7 +28,7 @@ const T = {
 </script>
 
 <template>
-  <EntryView v-if="subpath" :id="subpath" />
+  <EntryView v-if="entryId" :id="entryId" :note-parameter="noteParameter" />
   <template v-else>
     <h1 tabindex="-1">{{ say(TAB_NAMES.board) }}</h1>
     <div class="field">
@@ -41,5 +44,6 @@ const T = {
       >
       <template #none><p class="card">{{ say(kind ? T.noneOfKind : T.noEntries) }}</p></template>
     </MoreRows>
+    <BoardWatch shows-fingerprint />
   </template>
 </template>

@@ -1,0 +1,83 @@
+<script setup lang="ts">
+/** Remembers the board's checkpoint on this device, and warns if the board has not only grown since the last visit. */
+import { Fingerprint } from 'lucide';
+import { said, type Said } from '../../audit/said.ts';
+import { json } from '../../base/api.ts';
+import { ask, type Schema } from '../../base/asked.ts';
+import { day } from '../../base/figures.ts';
+import { say } from '../../base/lang.ts';
+import FoldPart from '../../base/parts/FoldPart.vue';
+import { saveBytes } from '../../base/save.ts';
+import { headSeen, sawHead } from '../../public/log/seen.ts';
+import { estateId, path } from '../estate.ts';
+import type { Outcome } from './compare.ts';
+
+defineProps<{ showsFingerprint?: boolean }>();
+const storageName = `board.${estateId}`;
+
+const watchQuery = ask(async () => {
+  // Read first, so that another tab cannot put a checkpoint there that is newer than the answer.
+  const kept = headSeen(storageName);
+  const head = await json<Schema<'BoardCheckpoint'>>(path('board/checkpoint'), { fresh: true });
+  const outcome: Outcome = kept === undefined || kept === head.checkpoint ? 'included' : await (await import('./compare.ts')).compareVisit(kept);
+  // Otherwise the older checkpoint stays: it is the evidence.
+  if (outcome === 'included') sawHead(storageName, head.checkpoint);
+  return { head, outcome, kept: kept ?? '' };
+});
+
+function saveCheckpoint(note: string): void {
+  saveBytes(new Blob([note], { type: 'text/plain' }), 'board-checkpoint.txt');
+}
+
+function startAnew(checkpoint: string): void {
+  sawHead(storageName, checkpoint);
+  void watchQuery.again();
+}
+
+const WARNINGS: Record<Exclude<Outcome, 'included'>, { verdict: Said; advice: Said }> = {
+  fork: {
+    verdict: said('公告栏和您上次看到的对不上。', 'The board does not match what you saw last time.'),
+    advice: said(
+      '以前的公告被改过或删掉了。请保存上次的防改码，连同这一页的截图交给居委会。',
+      'An earlier entry was changed or deleted. Save the earlier checkpoint, and give it to the residents’ committee with a picture of this page.',
+    ),
+  },
+  lost: {
+    verdict: said('服务器恢复过备份，您上次看到的公告可能少了几份。', 'The server was restored from a backup. Entries that you saw last time may be missing.'),
+    advice: said(
+      '这次恢复是系统自己声明的，不表示有人改过公告。少了的，请业委会重新发布。',
+      'The service declared the restore itself; it does not mean that somebody changed an entry. Ask the committee to post again what is missing.',
+    ),
+  },
+  unsigned: {
+    verdict: said('小区印记和您上次来的时候不一样。', 'The estate’s fingerprint is not that of your last visit.'),
+    advice: said(
+      '以前的公告和回执没法再核对了。请保存上次的防改码，告诉居委会。',
+      'Earlier notices and receipts can no longer be checked. Save the earlier checkpoint, and tell the residents’ committee.',
+    ),
+  },
+};
+
+const T = {
+  save: said('保存上次的防改码', 'Save the earlier checkpoint'),
+  dismiss: said('知道了，不再提醒', 'Do not warn me again'),
+  fingerprint: said('小区印记', 'The estate’s fingerprint'),
+  compare: said('应当和楼道里那张二维码上印的一样。', 'It should be the one on the poster in your stair.'),
+  provedFrom: ({ zh, en }: Said): Said =>
+    said(`从 ${zh}起，公告改没改过可以核对：扫纸质公告上的二维码就行。`, `Since ${en}, any change of an entry shows: scan the QR code on a printed notice.`),
+};
+</script>
+
+<template>
+  <template v-if="watchQuery.value">
+    <div v-if="watchQuery.value.outcome !== 'included'" class="panel" :class="watchQuery.value.outcome === 'lost' ? 'warn' : 'bad'" role="alert">
+      <p><b>{{ say(WARNINGS[watchQuery.value.outcome].verdict) }}</b> {{ say(WARNINGS[watchQuery.value.outcome].advice) }}</p>
+      <button v-if="watchQuery.value.outcome !== 'lost'" type="button" class="button" @click="saveCheckpoint(watchQuery.value.kept)">{{ say(T.save) }}</button>
+      <button type="button" class="button" @click="startAnew(watchQuery.value.head.checkpoint)">{{ say(T.dismiss) }}</button>
+    </div>
+    <FoldPart v-if="showsFingerprint" :title="say(T.fingerprint)" :icon="Fingerprint">
+      <code class="digest">{{ watchQuery.value.head.fingerprint }}</code>
+      <p class="small soft">{{ say(T.compare) }} {{ say(T.provedFrom(day(watchQuery.value.head.proved_from))) }}</p>
+    </FoldPart>
+  </template>
+</template>

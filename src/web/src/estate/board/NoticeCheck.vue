@@ -1,0 +1,53 @@
+<script setup lang="ts">
+/** Says whether the board still is what the QR code of a printed notice was signed for. */
+import { said, type Said } from '../../audit/said.ts';
+import { ask, type Schema } from '../../base/asked.ts';
+import { say } from '../../base/lang.ts';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import type { Outcome } from './compare.ts';
+
+const { parameter, entry } = defineProps<{
+  /** `note=…`, from the link in the QR code. */
+  parameter: string;
+  entry?: Schema<'BoardEntry'> | undefined;
+}>();
+const outcomeQuery = ask(async () => (await import('./compare.ts')).compareNotice(parameter, entry));
+
+const VERDICTS: Record<Outcome, { tone: string; verdict: Said; advice: Said }> = {
+  included: {
+    tone: 'good',
+    verdict: said('✓ 和纸上的防改码对得上。', '✓ This matches the printed checkpoint.'),
+    advice: said(
+      '这份公告和更早的公告，印出来以后没有改过。纸上的字应当和下面的一样。',
+      'Neither this entry nor an earlier one was changed after the printing. The paper should read like the text below.',
+    ),
+  },
+  lost: {
+    tone: 'warn',
+    verdict: said('纸上的防改码在服务器恢复备份时丢了。', 'The printed checkpoint was lost when the server was restored from a backup.'),
+    advice: said(
+      '这次恢复是系统自己声明的，不表示有人改过公告。请留着这张纸；公告不见了的，请业委会重新发布。',
+      'The service declared the restore itself; it does not mean that somebody changed an entry. Keep the paper. If the entry is gone, ask the committee to post it again.',
+    ),
+  },
+  fork: {
+    tone: 'bad',
+    verdict: said('✗ 和纸上的防改码对不上。', '✗ This does not match the printed checkpoint.'),
+    advice: said(
+      '这份公告或者更早的公告，印出来以后被改过或删掉了。请把这张纸连二维码拍下来，告诉居委会。',
+      'This entry or an earlier one was changed or deleted after the printing. Photograph the paper with its QR code, and tell the residents’ committee.',
+    ),
+  },
+  unsigned: {
+    tone: 'bad',
+    verdict: said('✗ 纸上的防改码不是本小区为这份公告签的。', '✗ The estate did not sign the printed checkpoint for this entry.'),
+    advice: said('请再扫一次。还是这样，请把这张纸拍下来，告诉居委会。', 'Scan it again. If it stays so, photograph the paper and tell the residents’ committee.'),
+  },
+};
+</script>
+
+<template>
+  <AskedPart v-slot="{ value: outcome }" :asked="outcomeQuery">
+    <p class="panel" :class="VERDICTS[outcome].tone" role="status"><b>{{ say(VERDICTS[outcome].verdict) }}</b> {{ say(VERDICTS[outcome].advice) }}</p>
+  </AskedPart>
+</template>

@@ -1,0 +1,214 @@
+//! The board as a signed log: what a printed notice and `evidence.zip` show when rows are changed or a backup is restored.
+
+use std::fs;
+use std::io::{Cursor, Read as _};
+use std::time::{SystemTime, UNIX_EPOCH};
+
+use serde_json::{Value, json};
+use yepiao::crypto::hash::Digest;
+
+use super::meetings::{plan, record, scan, step};
+use super::second_party::Working;
+use super::terms::day;
+use crate::owners::large::execute;
+use crate::stories;
+use crate::support::server::{PASSWORD, Person, Server, program};
+use crate::voting::notices::frozen;
+use crate::voting::polls::{Stage, matter};
+
+/// An entry, and what is printed of it.
+struct Notice {
+    id: String,
+    /// The entry's public path.
+    path: String,
+    /// The link in the QR code of its sheet.
+    link: String,
+}
+
+fn to_public(community: &str) -> String {
+    community.replace("/v1/", "/v1/public/")
+}
+
+fn read_printed_link(server: &Server, entry: &str) -> String {
+    let sheet = server.get(&format!("{entry}/print")).text;
+    let link = sheet.split('"').find(|part| part.contains("?note=")).expect("a sheet with a checkpoint");
+    link.to_owned()
+}
+
+fn post_and_print(server: &Server, chair: &Person<'_>, community: &str, text: &str) -> Notice {
+    server.wait(120);
+    let entry = chair.post(&format!("{community}/board"), &json!({ "kind": "notice", "title": "通知", "text": text })).ok(201);
+    let id = entry["id"].as_str().unwrap().to_owned();
+    let path = format!("{}/board/{id}", to_public(community));
+    Notice { link: read_printed_link(server, &path), id, path }
+}
+
+fn download_evidence(server: &Server, notice: &Notice) -> Vec<u8> {
+    let answer = server.get(&format!("{}/evidence", notice.path));
+    assert_eq!((answer.status, answer.header("content-type")), (200, Some("application/zip")));
+    answer.bytes
+}
+
+/// What `yepiao verify --json` says of a file, and of a printed notice beside it.
+fn verify(zip: &[u8], printed: Option<&Notice>) -> Value {
+    let folder = tempfile::tempdir().unwrap();
+    let [file, kept] = ["evidence.zip", "notice.txt"].map(|name| folder.path().join(name).to_str().unwrap().to_owned());
+    fs::write(&file, zip).unwrap();
+    let mut arguments = vec!["verify", &file, "--json"];
+    if let Some(notice) = printed {
+        fs::write(&kept, &notice.link).unwrap();
+        arguments.extend(["--checkpoint", &kept]);
+    }
+    let said = program(&arguments);
+    serde_json::from_str(&said.out).unwrap_or_else(|_| panic!("{said:?}"))
+}
+
+/// What a printed notice comes to, beside today's file of the entry `about`.
+fn judge(server: &Server, about: &Notice, printed: &Notice) -> Value {
+    verify(&download_evidence(server, about), Some(printed))["kept"][0]["outcome"].take()
+}
+
+/// Changes an entry's text in the database, and its digest with it.
+fn rewrite(server: &Server, notice: &Notice, from: &str, to: &str) {
+    let content = server.get(&format!("{}/frozen", notice.path)).text.replace(from, to);
+    let (digest, id) = (Digest::of(content.as_bytes()), &notice.id);
+    execute(server, &format!("UPDATE board_entries SET content = '{content}', digest = '{digest}' WHERE id = '{id}';"));
+}
+
+fn list_names(zip: &[u8]) -> Vec<String> {
+    zip::ZipArchive::new(Cursor::new(zip)).unwrap().file_names().map(|name| name.unwrap().into_owned()).collect()
+}
+
+fn a_printed_notice_shows_that_a_row_was_changed(server: &Server) {
+    let stage = Stage::new(server, &[matter("是否续聘")]);
+    let post = |text| post_and_print(server, &stage.chair, &stage.community, text);
+    let (first, second, third, fourth) = (post("电话 13904310001"), post("工程款 8 万元"), post("明天停水"), post("后天停电"));
+    assert_eq!(read_printed_link(server, &first.path), first.link);
+    let take_down = format!("{}/board/{}/take-down", stage.community, first.id);
+    stage.chair.post(&take_down, &json!({ "only_files": false })).ok(200);
+    let taken_down = download_evidence(server, &first);
+    assert!(!list_names(&taken_down).contains(&"entry.json".to_owned()));
+    assert_eq!(verify(&taken_down, Some(&fourth))["verdict"], "valid");
+
+    execute(server, &format!("DELETE FROM board_entries WHERE id = '{}';", fourth.id));
+    server.wait(120);
+    assert_eq!([judge(server, &second, &third), judge(server, &second, &fourth)], ["included", "checkpoint_fork"]);
+
+    execute(server, "UPDATE board_entries SET content = replace(content, '8 万元', '9 万元');");
+    assert_eq!(verify(&download_evidence(server, &second), None)["fault"]["check"], "entry_rewritten");
+
+    // With a new digest the file is right in itself. Only paper shows the change, also that of a later notice.
+    rewrite(server, &second, "9 万元", "18 万元");
+    assert_eq!(verify(&download_evidence(server, &second), None)["verdict"], "valid");
+    let outcomes = [&first, &second, &third].map(|printed| judge(server, &second, printed));
+    assert_eq!(outcomes, ["included", "checkpoint_fork", "checkpoint_fork"]);
+
+    execute(server, &format!("DELETE FROM board_entries WHERE id = '{}';", second.id));
+    assert_eq!(verify(&download_evidence(server, &third), None)["fault"]["check"], "entry_dropped");
+}
+
+fn the_poster_and_every_notice_print_the_estates_own_fingerprint(server: &Server) {
+    let stage = Stage::new(server, &[matter("是否续聘")]);
+    let read_head = |community: &str| server.get(&format!("{}/board/checkpoint", to_public(community))).ok(200);
+    let head = read_head(&stage.community);
+    let fingerprint = format!("小区印记 {}", head["fingerprint"].as_str().unwrap());
+    let entry = post_and_print(server, &stage.chair, &stage.community, "明天停水");
+    let (_, of_poll) = frozen(&stage.chair, &stage.poll, &json!(["北门"]));
+    for sheet in [
+        stage.chair.get(&format!("{}/board/poster", stage.community)),
+        server.get(&format!("{}/print", entry.path)),
+        server.get(&format!("/api/v1/public/notices/{}/print", of_poll["digest"].as_str().unwrap())),
+    ] {
+        assert!(sheet.text.contains(&fingerprint), "{}", sheet.text);
+    }
+    assert_eq!(verify(&download_evidence(server, &entry), None)["evidence"]["fingerprint"], head["fingerprint"]);
+    let log = server.get(&format!("{}/board/log", to_public(&stage.community))).ok(200);
+    assert_eq!((&log["head"], log["leaves"].as_array().unwrap().len()), (&read_head(&stage.community), 2));
+
+    let other = format!("/api/v1/communities/{}", server.operator().founds("另一个小区"));
+    assert_ne!(read_head(&other)["fingerprint"], head["fingerprint"]);
+}
+
+fn a_resolution_names_its_minutes_which_only_the_full_form_has(server: &Server) {
+    let working = Working::new(server, 900);
+    let (director, meetings) = (&working.director, format!("{}/meetings", working.estate.path));
+    let id = director.post(&meetings, &plan(&json!(day(server, 0)))).ok(201)["id"].take();
+    let meeting = format!("{meetings}/{}", id.as_str().unwrap());
+    record(director, &meeting, 4, &[3]).ok(200);
+    scan(director, &meeting).ok(201);
+    let entry = step(director, &meeting, "notice").ok(200)["notice_entry"].take();
+    let entry = format!("{}/board/{}", to_public(&working.estate.path), entry.as_str().unwrap());
+    let names = server.get(&entry).ok(200)["content"]["names"].take();
+    assert_eq!(names.as_array().unwrap().len(), 2);
+    let public = server.get(&format!("{entry}/evidence")).bytes;
+    assert_eq!(verify(&public, None)["evidence"]["form"], "public");
+    assert!(list_names(&public).iter().all(|name| !name.starts_with("named/")));
+
+    let full = working.supervisor.get(&format!("{meeting}/evidence")).bytes;
+    let report = verify(&full, None);
+    assert_eq!([&report["verdict"], &report["evidence"]["form"]], ["valid", "full"]);
+    assert_eq!(report["evidence"]["board"]["attachments"].as_array().unwrap().len(), 2);
+    let (mut archive, mut minutes) = (zip::ZipArchive::new(Cursor::new(full)).unwrap(), String::new());
+    archive.by_name("named/minutes.json").unwrap().read_to_string(&mut minutes).unwrap();
+    assert_eq!(names[0], Digest::of(minutes.as_bytes()).to_string());
+    assert!(minutes.contains("\"salt\"") && minutes.contains("欧阳书记"), "{minutes}");
+    assert!(working.supervisor.get(&format!("{}/audit?limit=200", working.estate.path)).text.contains("looked.minutes"));
+
+    execute(server, "UPDATE meetings SET plan = replace(plan, '活动室', '物业办公室');");
+    assert_eq!(verify(&director.get(&format!("{meeting}/evidence")).bytes, None)["fault"]["check"], "other_attachment");
+}
+
+fn an_older_board_joins_and_says_from_when_it_is_proved(server: &Server) {
+    let stage = Stage::new(server, &[matter("是否续聘")]);
+    let post = |text| post_and_print(server, &stage.chair, &stage.community, text);
+    let older = post("明天停水");
+    // The older program was restored once, and left a gap without a leaf.
+    execute(server, "INSERT INTO number_floors (community_id, last_issue, last_entry) SELECT id, 0, 1500 FROM communities;");
+    post("后天停电");
+    let migration = include_str!("../../../migrations/0073-board-marks.sql");
+    execute(server, &migration[migration.find("INSERT INTO").unwrap()..]);
+    let upgraded_at = i64::try_from(SystemTime::now().duration_since(UNIX_EPOCH).unwrap().as_millis()).unwrap();
+    drop(server.beside_with_real_clock());
+
+    let newer = post("周末消杀");
+    let [older, newer] = [&older, &newer].map(|notice| verify(&download_evidence(server, notice), Some(&newer)));
+    assert_eq!([&older["verdict"], &newer["verdict"]], ["valid"; 2]);
+    assert_eq!([&older, &newer].map(|report| report["evidence"]["board"]["is_joined"].clone()), [true, false]);
+    assert!(older["evidence"]["board"]["proved_from"].as_i64().unwrap() >= upgraded_at, "{older}");
+}
+
+stories!(
+    a_printed_notice_shows_that_a_row_was_changed,
+    the_poster_and_every_notice_print_the_estates_own_fingerprint,
+    a_resolution_names_its_minutes_which_only_the_full_form_has,
+    an_older_board_joins_and_says_from_when_it_is_proved,
+);
+
+#[test]
+fn a_restore_explains_the_notices_that_it_lost_and_no_others() {
+    let server = Server::of_the_program(None);
+    let (secrets, now) = (server.folder().join("secrets.toml"), server.now().to_string());
+    let place =
+        ["--database", server.database(), "--secrets-file", secrets.to_str().unwrap(), "--test-clock", "--test-clock-from", &now];
+    let link = program(&[&["admin", "invite", "--role", "operator"], &place[..]].concat()).ok();
+    let operator = server.accepts(link.trim().split_once('#').unwrap().1);
+    let id = operator.founds("湖光小区");
+    let (chair, community) = (operator.brings(&id, "chair").login, format!("/api/v1/communities/{id}"));
+    let post = |server: &Server, text: &str| post_and_print(server, &server.signs_in(&chair, PASSWORD), &community, text);
+    let kept = post(&server, "工程款 8 万元");
+    let backup = server.folder().join("backup.db");
+    program(&["backup", "--database", server.database(), backup.to_str().unwrap()]).ok();
+    let lost = post(&server, "明天停水");
+
+    let restored = format!("sqlite:{}", server.folder().join("restored.db").display());
+    program(&["restore", "--database", &restored, backup.to_str().unwrap()]).ok();
+    let server = server.serving(&restored);
+    assert_eq!(judge(&server, &kept, &lost), "lost");
+    let later = post(&server, "后天停电");
+    let judge_all = || [&kept, &lost, &later].map(|printed| judge(&server, &kept, printed));
+    assert_eq!(judge_all(), ["included", "lost", "included"]);
+    rewrite(&server, &later, "后天", "今天");
+    assert_eq!(judge_all(), ["included", "lost", "checkpoint_fork"]);
+    rewrite(&server, &kept, "8 万元", "18 万元");
+    assert_eq!(judge(&server, &kept, &kept), "checkpoint_fork");
+}
