@@ -9,7 +9,6 @@ import { itOn } from './engines.ts';
 import { Estate, OWNERS } from './estate.ts';
 import { proveOwner, publishList } from './lists.ts';
 import { makeOld } from './oldest.ts';
-import { PASSWORD } from './program.ts';
 import { printReport } from './report.ts';
 import { axeViolations, launch, shoot, tooSmall } from './site.ts';
 
@@ -26,16 +25,17 @@ itOn('SQLite', 'from the poster in the stair to a printed report with his own li
   const { id, opens_at } = await publishList(estate, vote);
   await program.wait((Date.parse(opens_at) - (await program.now())) / 1000 + 1);
 
-  const office = await browser.newContext({ viewport: { width: 900, height: 1200 } });
-  await office.request.post(`${program.url}/api/v1/sessions`, { data: { login: estate.chair.login, password: PASSWORD } });
-  const poster = (await open(browser, program, `${estate.path}/board/poster`, office)).page;
+  await estate.chair.signIn();
+  const poster = await browser.newPage({ viewport: { width: 900, height: 1200 } });
+  await poster.setContent(await estate.chair.ok<string>('GET', `${estate.path}/board/poster`));
   const fingerprint = /小区印记\s+((?:\w{4} ){4}\w{4})/.exec(await poster.innerText('body'))?.[1] ?? 'none on the poster';
   const [address = ''] = await readCodes(poster.locator('body'), 'stair-poster', 'print');
-  await office.close();
+  await poster.close();
+  expect(address).toBe(program.url + estate.page);
 
   const context = await browser.newContext({ ...PHONE, viewport: { width: 390, height: 844 } });
   await makeOld(context);
-  const { page, complaints, outside } = await open(browser, program, address.replace(program.url, ''), context);
+  const { page, complaints, outside } = await open(browser, program, new URL(address).pathname, context);
   onTestFinished(() => context.close());
   const follow = (name: string): Promise<void> => page.getByRole('link', { name }).first().click();
   await follow(title);
@@ -54,7 +54,6 @@ itOn('SQLite', 'from the poster in the stair to a printed report with his own li
   await shoot(page, 'receipt-running');
   const link = page.url();
 
-  await estate.chair.signIn();
   await estate.chair.change('POST', `${estate.path}/lists/${id}/close`, {});
   // He has only the picture.
   await page.goto(`${program.url}/verify`);

@@ -1,7 +1,7 @@
 /** What the service that the page came from says of a receipt. It is needed only until there is a public evidence file. */
 import { findSignatureFault, judgeReceipt, type KeptNote, type KeptOutcome } from '../../audit/evidence/kept.ts';
-import type { Restore } from '../../audit/evidence/list.ts';
 import { formatFingerprint } from '../../audit/evidence/notes.ts';
+import type { Schema } from '../../base/asked.ts';
 import { base64url, utf8 } from '../../crypto/bytes.ts';
 import type { EvidenceAddress } from '../address.ts';
 import { toEstatePath } from '../service.ts';
@@ -16,29 +16,20 @@ export interface ReceiptStatus {
   readonly isRunning?: boolean;
 }
 
-interface StatusResponse {
-  readonly title: string;
-  readonly state: string;
-  readonly has_public_file: boolean;
-  readonly opening: string;
-  readonly line?: string;
-  readonly restores: readonly Restore[];
-}
-
 async function askService(receipt: Extract<KeptNote, { kind: 'receipt' }>): Promise<ReceiptStatus | EvidenceAddress | undefined> {
   const estate = /^— \S*\/(\w[\w-]*) /m.exec(receipt.note)?.[1];
   if (estate === undefined) return undefined;
   const get = (path: string, headers: HeadersInit = {}): Promise<Response> => fetch(toEstatePath(estate) + path, { credentials: 'omit', redirect: 'error', headers });
   const head = await get('/board/checkpoint');
   if (!head.ok) return undefined;
-  const { key } = (await head.json()) as { key: string };
+  const { key } = (await head.json()) as Schema<'BoardCheckpoint'>;
   const known = { receipt, fingerprint: formatFingerprint(key) };
   const fault = findSignatureFault(receipt, key);
   if (fault) return { ...known, outcome: fault };
   const response = await get('/receipt-status', { 'Yepiao-Secret': base64url(utf8(receipt.note)) });
   if (response.status === 404 || response.status === 410) return { ...known, outcome: response.status === 404 ? 'gone' : 'erased' };
   if (!response.ok) return undefined;
-  const { title, state, has_public_file: hasFile, opening, line, restores } = (await response.json()) as StatusResponse;
+  const { title, state, has_public_file: hasFile, opening, line, restores } = (await response.json()) as Schema<'ListReceiptStatus'>;
   if (hasFile) return { estate, list: receipt.list };
   return { ...known, title, isRunning: state === 'open', outcome: judgeReceipt(receipt, opening, line, restores) };
 }
