@@ -15,6 +15,10 @@ pub(crate) enum Enterer {
     Operator,
     /// One of the estate's staff, whose role was not recorded.
     Staff,
+    /// The chair or a member, who is the committee's 主任.
+    Director,
+    /// The chair or a member, who has another seat on the committee.
+    CommitteeMember,
 }
 
 /// A body in whose name a text is published.
@@ -44,7 +48,9 @@ impl Enterer {
     /// Returns this role if its text in the name of `body` gets the mark.
     pub(crate) fn mark_for(self, body: Body, has_committee: bool) -> Option<Self> {
         let is_own_body = match self {
-            Self::Chair | Self::Member | Self::Staff => body == Body::Committee || (body == Body::StandIn && !has_committee),
+            Self::Chair | Self::Member | Self::Staff | Self::Director | Self::CommitteeMember => {
+                body == Body::Committee || (body == Body::StandIn && !has_committee)
+            }
             Self::Supervisor => body == Body::Authority,
             Self::Operator => false,
         };
@@ -64,6 +70,8 @@ impl Enterer {
             Self::Supervisor => "街道社区监督",
             Self::Operator => "系统管理员",
             Self::Staff => "小区工作人员",
+            Self::Director => "业委会主任",
+            Self::CommitteeMember => "业委会委员",
         }
     }
 

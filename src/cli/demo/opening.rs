@@ -24,7 +24,7 @@ pub(super) fn prepare(stage: &Stage<'_>, days: &Days, rng: &mut ChaCha20Rng) -> 
     let trustees = make_key(stage, rng)?;
     let (count, needed) = (NAMES.len(), NEEDED);
     stage.tell(
-        &format!("{count} 位计票受托人各用自己的程序共同制作密钥，{needed} 位到场才能开票"),
+        &format!("{count} 位计票受托人各用自己的程序共同做好钥匙，{needed} 位到场才能开票"),
         &format!("{count} trustees generate the election key together; {needed} of them are needed to decrypt the totals"),
     )?;
     let latest = rfc3339(days.closing.saturating_add(EXTENSION));

@@ -33,8 +33,8 @@ pub(super) const OFFICES: [Office; 9] = [
     office("member", ["chengyuan1", "孙立新"], ["筹备组成员", "member"], "19999990003"),
     office("member", ["chengyuan2", "马晓燕"], ["筹备组成员", "member"], "19999990004"),
     office("supervisor", ["jiedao", "郑文博"], ["街道社区监督", "supervisor"], "19999990005"),
-    office("teller", ["jianpiao1", "吴秀兰"], ["监票计票人", "teller"], "19999990006"),
-    office("teller", ["jianpiao2", "韩建民"], ["监票计票人", "teller"], "19999990007"),
+    office("teller", ["jianpiao1", "吴秀兰"], ["计票人", "teller"], "19999990006"),
+    office("teller", ["jianpiao2", "韩建民"], ["计票人", "teller"], "19999990007"),
     office("canvasser", ["louzhang", "赵玉珍"], ["三长（1、2 栋）", "canvasser, buildings 1, 2"], "19999990008"),
     office("auditor", ["shenji", "林思齐"], ["审计人", "auditor"], "19999990009"),
 ];

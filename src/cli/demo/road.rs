@@ -10,7 +10,7 @@ use super::stage::{Stage, day, rfc3339};
 use super::{companies, objections, outbox};
 use crate::cli::Unusable;
 use crate::election::rules::RuleSet;
-use crate::election::time::DAY_MS;
+use crate::election::time::{DAY_MS, to_beijing_time};
 
 /// Who stands, with the forms.
 const NOMINEES: &str = include_str!("nominees.json");
@@ -71,6 +71,11 @@ fn take_roll(stage: &Stage<'_>) -> Result<String, Unusable> {
         chair.post(&format!("{rolls}/versions/{id}/overlaps/{}", text(overlap, "pair")), &json!({ "reason": APART }))?;
     }
     Ok(id)
+}
+
+/// A day as people write it in a notice.
+fn spell_day(millis: i64) -> String {
+    to_beijing_time(millis).unwrap_or_default().strftime("%Y年%-m月%-d日").to_string()
 }
 
 /// What is asked.
@@ -186,7 +191,7 @@ pub(super) fn announced(stage: &mut Stage<'_>, days: &Days) -> Result<(), Unusab
     let made = stage.chair()?.post(&format!("{}/polls", stage.community), &package())?;
     stage.poll = text(&made, "id");
     helped(stage)?;
-    notice(stage, "group_formed", &[("matter", &day(days.roll)), ("objections", &day(days.nomination))])?;
+    notice(stage, "group_formed", &[("matter", &spell_day(days.roll)), ("objections", &spell_day(days.nomination))])?;
     stage.step("publish-roll", &json!({ "roll_version": version }))?;
     notice(stage, "roll", &[])?;
     stage.tell("导入业主名册，隐去姓名公示 7 天", "the owners' roll is imported and published for 7 days, with names masked")?;

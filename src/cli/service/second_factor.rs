@@ -58,7 +58,7 @@ fn find_account(service: &Service, matches: &ArgMatches, lang: Language) -> Resu
     let login = matches.get_one::<String>("login").map_or("", String::as_str);
     service.find_account(login).map_err(|fault| describe_start_fault(&fault, lang))?.ok_or_else(|| {
         let fault = lang
-            .pick("没有这个登录名。登录名在工作台的“人员与分工”里", "there is no such login. The desk shows them under People");
+            .pick("没有这个登录名。登录名在工作台的“人员与设置”里", "there is no such login. The desk shows them under People");
         Unusable(format!("{}: {fault}", printable(login, 100)))
     })
 }

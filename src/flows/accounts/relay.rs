@@ -2,7 +2,7 @@
 
 use crate::assembly::convener::Convener;
 use crate::assembly::relay::{Body, Enterer};
-use crate::assembly::term::Term;
+use crate::assembly::term::{Office, Term};
 use crate::flows::accounts::committee::{self, StoredTerm, sides};
 use crate::flows::accounts::roles::Role;
 use crate::flows::{Context, Result};
@@ -39,9 +39,9 @@ pub(crate) fn find_role(ctx: &mut Context<'_>, community: &str, account: &str) -
     let memberships = membership::list_in_community(ctx.conn, community, account)?;
     let has_role = |role: Role| memberships.iter().any(|membership| membership.role == role);
     Ok(if has_role(Role::Chair) {
-        Enterer::Chair
+        find_title(ctx, community, account)?.unwrap_or(Enterer::Chair)
     } else if has_role(Role::Member) {
-        Enterer::Member
+        find_title(ctx, community, account)?.unwrap_or(Enterer::Member)
     } else if sides::supervises(ctx, community, account)? {
         Enterer::Supervisor
     } else if account::by_id(ctx.conn, account)?.is_some_and(|account| account.operator) {
@@ -49,6 +49,12 @@ pub(crate) fn find_role(ctx: &mut Context<'_>, community: &str, account: &str) -
     } else {
         Enterer::Staff
     })
+}
+
+/// Owners know the people on the committee by their seats, not by their roles at the desk.
+fn find_title(ctx: &mut Context<'_>, community: &str, account: &str) -> Result<Option<Enterer>> {
+    let office = committee::find_current(ctx, community)?.and_then(|current| Some(current.term.find_seat(account)?.office));
+    Ok(office.map(|office| if office == Office::Director { Enterer::Director } else { Enterer::CommitteeMember }))
 }
 
 pub(crate) fn has_committee_in_office(ctx: &mut Context<'_>, community: &str) -> Result<bool> {

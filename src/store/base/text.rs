@@ -155,7 +155,15 @@ impl_text_enum!(EntryKind {
     Fund = "fund", Committee = "committee", Expenses = "expenses", Accounts = "accounts"
 });
 impl_text_enum!(Origin { Typed = "typed", Meeting = "meeting", Term = "term", Result = "result", Setting = "setting" });
-impl_text_enum!(Enterer { Chair = "chair", Member = "member", Supervisor = "supervisor", Operator = "operator", Staff = "staff" });
+impl_text_enum!(Enterer {
+    Chair = "chair",
+    Member = "member",
+    Supervisor = "supervisor",
+    Operator = "operator",
+    Staff = "staff",
+    Director = "director",
+    CommitteeMember = "committee_member"
+});
 text_column!(EntryKind, Origin, Enterer);
 impl_text_enum!(Channel { Electronic = "electronic", Paper = "paper", Assisted = "assisted" });
 impl_text_enum!(ConflictRule { FirstValid = "first_valid", Paper = "paper" });

@@ -148,7 +148,7 @@ fn the_overview_shows_who_needs_help_and_every_list_has_pages(server: &Server) {
     let invited: Value = starting.as_array().unwrap().iter().filter(|row| row["chair_invited"] == true).cloned().collect();
     assert_eq!(names(&invited), ["南苑一区"]);
     let saved = rows(&saves(&staff, &format!("{office}/overview?state=attention"))).concat();
-    assert_eq!(["组长还没加入", "还没有名册"].map(|label| saved.iter().filter(|cell| *cell == label).count()), [1, 2]);
+    assert_eq!(["负责人还没加入", "还没有名册"].map(|label| saved.iter().filter(|cell| *cell == label).count()), [1, 2]);
     chair.takes(&calm, crate::base::routes::OVERLAPPING.as_bytes());
     chair.takes(&late, crate::base::routes::OVERLAPPING.as_bytes());
     let members = json!([{ "name": "周五", "office": "director" }, { "name": "吴八" }, { "name": "赵六" }]);

@@ -166,11 +166,27 @@ fn a_caretaker_is_not_the_committee_and_an_ended_committee_is_not_its_successor(
             person.post(&format!("{}/board", working.estate.path), &notice).ok(201)["relayed_by"].take()
         }))
     };
-    assert_eq!(find_marks(&working.member), json!([null, "member"]));
+    assert_eq!(find_marks(&working.member), json!([null, "committee_member"]));
     assert_eq!(find_marks(&working.bring_caretaker()), json!(["chair", null]));
 }
 
+fn the_mark_names_the_director_and_the_committee_can_undo_her_take_down(server: &Server) {
+    let working = Working::new(server, 100);
+    let (director, board) = (&working.director, format!("{}/board", working.estate.path));
+    let notice = json!({ "kind": "notice", "title": "换届", "text": "下月换届。", "signer": "renewal_group" });
+    let entry = director.post(&board, &notice).ok(201);
+    assert_eq!(entry["relayed_by"], "director");
+    let id = entry["id"].as_str().unwrap();
+    assert!(director.get(&format!("{board}/{id}/print")).text.contains("换届小组［业委会主任代录］"));
+    director.post(&format!("{board}/{id}/take-down"), &json!({ "only_files": false })).ok(200);
+    let mark = director.get(&format!("{board}/{id}")).ok(200)["taken_down"].take();
+    assert_eq!(mark["by"], "director");
+    let undo = format!("{}/take-downs/{}/undo", working.estate.path, mark["id"].as_str().unwrap());
+    working.member.request("POST", &undo).send().ok(204);
+}
+
 stories!(
+    the_mark_names_the_director_and_the_committee_can_undo_her_take_down,
     a_relayed_notice_names_the_street_office_and_has_no_place_for_its_seal,
     a_caretaker_is_not_the_committee_and_an_ended_committee_is_not_its_successor,
     entries_and_replies_for_another_body_name_the_role_that_entered_them,

@@ -11,6 +11,9 @@ use crate::election::weight::{SquareMetres, Weight};
 
 const TITLE: &str = "纸质选票计票单";
 
+/// A paper counts as issued once it is made out to a home.
+pub(in crate::api) const ISSUED_NOTE: &str = "“发出”和“未收回”包括已经印给某一户、但没有交到业主手里的票。";
+
 /// The sheet as HTML. `tellers` has the names of both tellers, and `totals` one entry for each question.
 pub(in crate::api) fn html(
     frame: &Frame,
@@ -26,6 +29,7 @@ pub(in crate::api) fn html(
             tr { @for name in ["印制", "发出", "未用", "收回", "未收回", "有效", "作废", "重复"] { th { (name) } } }
             tr { @for count in [printed, issued, unused, returned, outstanding, valid, void, duplicate] { td { (count) } } }
         }
+        @if *outstanding > 0 { p.note { (ISSUED_NOTE) } }
         div.beside {
             @for (number, (question, total)) in (1_u32..).zip(questions.iter().zip(totals)) {
                 section {

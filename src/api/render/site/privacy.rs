@@ -58,7 +58,7 @@ const PROCESSING: [Text; 7] = [
         "Names and phone numbers on the roll, and papers that you upload, are stored encrypted on this site's server. When staff look at them, that is logged.",
     ],
     [
-        "意见调查、草案意见和记名表决不保密：组长、成员和街道、社区能看到您的姓名和答复，汇总表可以交给主管部门。公开的只有合计、各楼层的费用分摊和答复过的草案意见，都不写姓名；从分摊，或者人少时从面积合计，可能推算出个别住户的选择。",
+        "意见调查、草案意见和记名表决不保密：筹备组或业委会的人和街道、社区能看到您的姓名和答复，汇总表可以交给主管部门。公开的只有合计、各楼层的费用分摊和答复过的草案意见，都不写姓名；从分摊，或者人少时从面积合计，可能推算出个别住户的选择。",
         "Surveys, comments on drafts and signed votes are not secret: the chair, the members and the supervisors see your name with your answer, and the table may be handed to an office. Only totals, each floor's share of a cost and answered comments are published, without names. The shares, or among few homes the totals by area, can show what one home chose.",
     ],
     [

@@ -226,14 +226,14 @@ fn kind_cell(deadline: Option<&Deadline>) -> Cell {
 fn office_action_cell(row: &EstateOverview) -> Cell {
     match (row.has_unhandled_petition(), row.chair) {
         (true, _) => Cell::Label(["联名已递交", "petition handed in"]),
-        (false, ChairState::Missing) => Cell::Label(["还没有组长", "no chair yet"]),
+        (false, ChairState::Missing) => Cell::Label(["还没有负责人", "no chair yet"]),
         (false, _) => Cell::Empty,
     }
 }
 
 const fn missing_setup_cell(row: &EstateOverview) -> Cell {
     match (row.chair, row.owners) {
-        (ChairState::Invited, _) => Cell::Label(["组长还没加入", "chair has not joined"]),
+        (ChairState::Invited, _) => Cell::Label(["负责人还没加入", "chair has not joined"]),
         (ChairState::Joined, None) => Cell::Label(["还没有名册", "no roll yet"]),
         _ => Cell::Empty,
     }

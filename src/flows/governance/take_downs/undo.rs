@@ -32,8 +32,9 @@ fn may_undo(role: Enterer, row: &TakeDownRow, now: Millis) -> bool {
         // The operator may not read the copies, and so publishes only what an operator took down.
         Enterer::Operator => row.taken_by == Enterer::Operator,
         Enterer::Supervisor => row.taken_by != Enterer::Operator,
-        Enterer::Chair | Enterer::Member | Enterer::Staff => {
-            matches!(row.taken_by, Enterer::Chair | Enterer::Member) && now < find_staff_limit(row)
+        Enterer::Chair | Enterer::Member | Enterer::Staff | Enterer::Director | Enterer::CommitteeMember => {
+            matches!(row.taken_by, Enterer::Chair | Enterer::Member | Enterer::Director | Enterer::CommitteeMember)
+                && now < find_staff_limit(row)
         }
     }
 }

@@ -56,7 +56,9 @@ impl Notice {
     pub(crate) fn find_mark(&self, ctx: &mut Context<'_>) -> Result<Option<Enterer>> {
         if self.row.digest.is_none() {
             // Only a chair can freeze it.
-            return Ok(self.decide_mark(ctx, &self.row.created_by)?.map(|_| Enterer::Chair));
+            let has_seat = |mark| matches!(mark, Enterer::Director | Enterer::CommitteeMember);
+            let mark = self.decide_mark(ctx, &self.row.created_by)?;
+            return Ok(mark.map(|mark| if has_seat(mark) { Enterer::Director } else { Enterer::Chair }));
         }
         if self.row.relayed_by.is_some() {
             return Ok(self.row.relayed_by);

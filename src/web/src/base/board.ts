@@ -31,7 +31,9 @@ export const ACCOUNT_FIGURES: readonly (readonly [keyof Accounts, Said])[] = [
 ];
 
 export const TAKEN_DOWN = said('已撤下的公告', 'An entry that was taken down');
-export const COUNTED = said('系统计票', 'Counted by the service');
+/** The tag of a result. A survey or a consultation has totals, but no votes. */
+export const tagResult = ({ kind }: BoardItem): Said =>
+  kind === 'decision' ? said('系统计票', 'Counted by the service') : said('系统汇总', 'Summed up by the service');
 export const TYPED_RESULT = said('工作人员填写', 'Typed by the staff');
 export const CORRECTED = said('已有更正', 'Corrected');
 export const ABOVE_VOTE = said('超出表决金额', 'Above the voted sum');

@@ -11,21 +11,21 @@ export const STEPS = {
   passphrase: [1, said('给资格码文件定一个口令', 'Choose a passphrase for the credentials')],
   keep: [1, said('把资格码文件存好', 'Keep the credentials safe')],
   open: [1, said('打开资格码文件', 'Open the credentials')],
-  points: [2, said('把登记文件交给组长', 'Give points.json to the chair')],
+  points: [2, said('把登记文件交给负责人', 'Give points.json to the chair')],
   print: [3, said('打印通知单', 'Print the slips')],
 } as const;
 
 export const T = {
   title: said('制作投票资格码', 'Voters’ credentials'),
   what: said(
-    '每位业主一张投票通知单，扫上面的二维码就能投票。请准备好组长给的名单文件、您自己拍的会议公告、手机和打印机。',
+    '每位业主一张投票通知单，扫上面的二维码就能投票。请准备好负责人给的名单文件、您自己拍的会议公告、手机和打印机。',
     'Each owner gets a slip, and scans its code to vote. Have at hand the chair’s file of voters, your own photo of the posted notice, a phone and a printer.',
   ),
   why: said(
     '二维码里有一串只属于这位业主的密码，叫“投票资格码”。谁有全部资格码，谁就可能替别人投票，所以请您在自己的电脑上做。这一页不联网，您可以先把网断开。',
     'The code on a slip holds a secret of this owner alone, the credential. Whoever has them all could vote for others, so you make them on your own computer. This page uses no network; you may disconnect first.',
   ),
-  first: said('第一次：选组长给的名单 voters.json', 'First time: choose voters.json from the chair'),
+  first: said('第一次：选负责人给的名单 voters.json', 'First time: choose voters.json from the chair'),
   later: said('做过了，要打印或补印：选资格码文件 credentials.age', 'To print, or print again: choose credentials.age'),
   onlyOnce: said(
     '一次表决只做一次。再做一次是另一批资格码，和先前的不通用。',
@@ -44,14 +44,14 @@ export const T = {
   publicPage: said('表决的公开页', 'The public page of the vote'),
   sameMeeting: said('和公告一样，继续', 'As on the notice; go on'),
   otherMeeting: said(
-    '不一样，或者打不开：先不要做，告诉组长和监督人。',
+    '不一样，或者打不开：先不要做，告诉负责人和监督人。',
     'If they differ, or the page does not open, make nothing yet; tell the chair and the supervisor.',
   ),
   compare: said('核对，继续', 'Compare and go on'),
   make: said('做资格码', 'Make the credentials'),
   save: said('存下资格码文件 credentials.age', 'Save credentials.age'),
   keepWhy: said(
-    '全部资格码都在这个文件里。自己留着，再复制一份到 U 盘；不要发给任何人，组长也不给。',
+    '全部资格码都在这个文件里。自己留着，再复制一份到 U 盘；不要发给任何人，负责人也不给。',
     'This file has all credentials. Keep it, and a copy on a USB stick. Send it to nobody, not even the chair.',
   ),
   tryWhy: said('请试着打开一次，打得开才算数。它一般在“下载”文件夹里。', 'Open it once; only then does it count. It is usually in the folder Downloads.'),
@@ -66,16 +66,16 @@ export const T = {
   ),
   open: said('打开', 'Open'),
   pointsWhy: said(
-    '系统靠这个文件认出真的通知单。它不能用来投票，但能看出哪张选票是谁的（打不开选票），所以只给组长。',
+    '系统靠这个文件认出真的通知单。它不能用来投票，但能看出哪张选票是谁的（打不开选票），所以只给负责人。',
     'By it the service knows the slips. Nobody can vote with it, but it tells whose each ballot is (it opens none), so it is for the chair alone.',
   ),
   savePoints: said('存下登记文件 points.json', 'Save points.json'),
   sendPoints: said(
-    '它一般在“下载”文件夹里。请用 U 盘交给组长，或者单独发给他，不要发到群里。等的时候可以关掉这一页，回头选“做过了”。',
+    '它一般在“下载”文件夹里。请用 U 盘交给负责人，或者单独发给他，不要发到群里。等的时候可以关掉这一页，回头选“做过了”。',
     'It is usually in the folder Downloads. Give it to the chair on a USB stick or in a private message, never in a group. You may close this page meanwhile, and come back with “To print”.',
   ),
-  toPrint: said('组长收下了，去印通知单', 'The chair has taken it in; print the slips'),
-  pointsAgain: said('组长还没有拿到 points.json？', 'Does the chair still need points.json?'),
+  toPrint: said('负责人收下了，去印通知单', 'The chair has taken it in; print the slips'),
+  pointsAgain: said('负责人还没有拿到 points.json？', 'Does the chair still need points.json?'),
   close: said('全部收起，回到开头', 'Put everything away and begin again'),
 
   head: said('通知单上印的话（照公告填）', 'What the slips say, from the notice'),
@@ -95,7 +95,7 @@ export const T = {
   byStair: said('一个单元一个单元地印', 'One stair at a time'),
   single: said('补印一张', 'One slip again'),
   singleWhy: said(
-    '印坏了的，直接补印。丢了的，要先请工作人员作废、换编号，再向组长要一份新的 voters.json 放进来。',
+    '印坏了的，直接补印。丢了的，要先请工作人员作废、换编号，再向负责人要一份新的 voters.json 放进来。',
     'A misprint is simply printed again. A lost slip is first replaced by the staff; then add a new voters.json from the chair, which has its new serial.',
   ),
   newer: said('放进新的 voters.json', 'Add a newer voters.json'),

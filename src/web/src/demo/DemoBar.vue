@@ -23,6 +23,7 @@ interface Step {
 const say = (words: Said): string => words[lang.value];
 const page = location.pathname.split('/')[1];
 const isOpen = ref(false);
+document.documentElement.classList.add('with-demo-bar');
 
 // Without an answer the bar offers no step; the page itself says that the service is away.
 const refresh = (): void => void refreshProgress().catch(() => undefined);

@@ -33,6 +33,9 @@ export function saveDraft(name: string, fields: object): void {
   remember(PREFIX + name, JSON.stringify(fields));
 }
 
+/** What `saveDraft` left, or nothing. */
+export const readDraft = (name: string): object => parsed(remembered(PREFIX + name));
+
 function parsed(text: string | undefined): object {
   if (text === undefined) return {};
   try {

@@ -84,7 +84,7 @@ export function readVoters(json: Json | undefined): Voters {
   const where = json === undefined ? said('', '') : said(fault.zh, ` (${fault.en})`);
   throw new Trouble(
     said(
-      `这不是系统导出的业主名单 voters.json，或者被改动过。请组长重新导出。${where.zh}`,
+      `这不是系统导出的业主名单 voters.json，或者被改动过。请负责人重新导出。${where.zh}`,
       `This is not voters.json as the service exports it. Ask the chair to export it again.${where.en}`,
     ),
   );
@@ -132,7 +132,7 @@ export function renewSlips(list: PrivateList, newer: Voters): Slip[] {
     if (!slip)
       throw new Trouble(
         said(
-          '这份名单和资格码文件对不上，不是同一次表决的同一批业主。请问组长。',
+          '这份名单和资格码文件对不上，不是同一次表决的同一批业主。请问负责人。',
           'This list does not have the vote and the voters of these credentials. Ask the chair.',
         ),
       );

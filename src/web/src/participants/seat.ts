@@ -24,7 +24,7 @@ export const exchangedMessages = (round: number): Trouble =>
 export const otherMessage = (round: number): Trouble =>
   new Trouble(
     said(
-      `您名下第 ${round} 轮的材料不是这个钥匙文件做的。请换成这次表决最新的钥匙文件；如果没有别的文件，请告诉组长和监督人。`,
+      `您名下第 ${round} 轮的材料不是这个钥匙文件做的。请换成这次表决最新的钥匙文件；如果没有别的文件，请告诉负责人和监督人。`,
       `The message of round ${round} under your name was not made with this key file. Open your newest key file of this vote; if you have no other, tell the chair and the supervisor.`,
     ),
   );

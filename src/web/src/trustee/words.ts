@@ -28,7 +28,7 @@ export const KEY_FILES = {
 
 export const PROMISES = [
   said(
-    '钥匙和它的口令（密码）自己保管，不给任何人，组长和物业也不给。',
+    '钥匙和它的口令（密码）自己保管，不给任何人，负责人和物业也不给。',
     'I keep key and passphrase to myself. Not even the chair or the property company gets them.',
   ),
   said('要核对数字时，亲自打电话或者当面核对。', 'When digits are to be compared, I do it myself, by telephone or face to face.'),
@@ -60,35 +60,35 @@ export const damagedMessage = (name: string): Said =>
 
 export const falseMessage = (name: string, { zh, en }: Said): Said =>
   said(
-    `${name}的材料不对：${zh}。请打电话问他本人，并告诉组长；问清楚以前不要再做下去。`,
+    `${name}的材料不对：${zh}。请打电话问他本人，并告诉负责人；问清楚以前不要再做下去。`,
     `The message of ${name} is not right: ${en}. Ring this trustee and tell the chair; do not go on before it is clear.`,
   );
 
 export const T = {
   title: said('计票受托人', 'Trustee'),
   noLink: said(
-    '请打开组长发给您的专用链接。找不到了，请组长再发一个；您的钥匙不受影响。',
+    '请打开负责人发给您的专用链接。找不到了，请负责人再发一个；您的钥匙不受影响。',
     'Open the link that the chair sent you. If it is lost, ask for a new one; your key stays good.',
   ),
   offline: said(
-    '这一页不用联网。请放进组长发给您的文件；已经做过钥匙的，把钥匙文件也放进来。',
+    '这一页不用联网。请放进负责人发给您的文件；已经做过钥匙的，把钥匙文件也放进来。',
     'This page needs no network. Add the file that the chair sent you, and your key file if you have made one.',
   ),
   take: said('放进收到的文件', 'Add files that you were sent'),
   rather: said('不想用这个网站上的页面？', 'Would you rather not rely on this site?'),
   ratherWhy: said(
-    '网站如果被人控制，页面就可能偷走钥匙。离线版不联网，材料用文件和组长来回传。要用离线版，请从做钥匙起就用，并告诉组长。',
+    '网站如果被人控制，页面就可能偷走钥匙。离线版不联网，材料用文件和负责人来回传。要用离线版，请从做钥匙起就用，并告诉负责人。',
     'Whoever controls the site could make its page steal your key. The offline page has no network and exchanges files with the chair. Use it from the start, and tell the chair.',
   ),
   back: said('返回', 'Back'),
 
   why: said(
-    '业主用手机投的票，都锁在电子票箱里。投票结束后，受托人用钥匙算出各项得了多少票，这叫“开票”。开出来的只有总数，不打开任何一户的选票。',
+    '业主用手机投的票，都锁在电子票箱里。投票结束后，受托人用钥匙算出各项得了多少票，这叫“开票”。开出来的只有总数，不单独打开选票。',
     'The ballots from the owners’ phones are locked in an electronic box. After the voting the trustees use their keys to learn how many votes each choice got: they “open the sums”. No household’s ballot is opened.',
   ),
   what: said(
-    '钥匙是一个小文件，就在您这台电脑上做。请准备好纸和笔。现在大约十分钟，投票结束后再来一次。',
-    'A key is a small file, made here on your computer. Have pen and paper at hand. It takes about ten minutes now, and one more visit after the voting.',
+    '钥匙是一个小文件，就在您这台电脑上做。请准备好纸和笔。请留出半小时；有别的受托人的，中间要互相打电话核对数字。投票结束后再来一次。',
+    'A key is a small file, made here on your computer. Have pen and paper at hand. Allow half an hour, with a call to each other trustee. One more visit follows after the voting.',
   ),
   weChat: said(
     '微信里存不了钥匙文件。请回到聊天，复制那个链接，用电脑上的浏览器打开。',
@@ -131,7 +131,7 @@ export const T = {
   codes: said('也可以用扫码枪，或者照着纸输入', 'Or use a scanner, or type from the sheet'),
   readCodes: said('读这些码', 'Read these codes'),
   paper: said('备份纸', 'Paper copy'),
-  forgot: said('口令忘了，或者备份也没有了：请马上告诉组长。', 'If the passphrase or all copies are lost, tell the chair at once.'),
+  forgot: said('口令忘了，或者备份也没有了：请马上告诉负责人。', 'If the passphrase or all copies are lost, tell the chair at once.'),
 
   joinWhy: said(
     '合钥匙，就是把几位的钥匙配成一套，一个人开不了票箱。这由电脑来做，您的钥匙不会交给别人。',
@@ -142,19 +142,19 @@ export const T = {
     'Leave this page open: it goes on when the others are done. If you close it, open link and key file again.',
   ),
   exchange: said(
-    '一共三轮。每一轮把您的文件发给组长；等他发来新文件，再放进来。',
+    '一共三轮。每一轮把您的文件发给负责人；等他发来新文件，再放进来。',
     'There are three rounds. In each, send your file to the chair, and add the new one that you get back.',
   ),
   send: said(
-    '请存下来（一般在“下载”文件夹里），发给组长。这不是钥匙，可以用微信发；不用打开，也不要改名。',
+    '请存下来（一般在“下载”文件夹里），发给负责人。这不是钥匙，可以用微信发；不用打开，也不要改名。',
     'Save this (it usually goes to Downloads) and send it to the chair. It is not your key, and may go by any chat. Do not open or rename it.',
   ),
-  savePublic: said('存下给组长的文件', 'Save the file for the chair'),
+  savePublic: said('存下给负责人的文件', 'Save the file for the chair'),
   saveSignature: said('存下签好的文件', 'Save your signature'),
   savePart: said('存下算好的文件', 'Save your part'),
   compareKeys: said(
-    '请给下面每一位打电话，或者当面核对：对方念，您输入；再换您念。每一位都打上 ✓，才说明没有人冒名顶替。',
-    'Ring each person below, or meet them: they read and you type, then you read. Only when each has a ✓ do you know that nobody has taken the place of one of you.',
+    '请给下面每一位打电话（没有号码，问负责人要），或者当面核对：对方念，您输入；再换您念。每一位都打上 ✓，才说明没有人冒名顶替。',
+    'Ring each person below (ask the chair for numbers), or meet them: they read and you type, then you read. Only when each has a ✓ do you know that nobody has taken the place of one of you.',
   ),
   speaker: said('现在和谁核对？（先后随意）', 'With whom are you comparing now? (in any order)'),
   same: said('对上了', 'has digits that fit'),
@@ -173,11 +173,11 @@ export const T = {
   goOn: said('核对，继续', 'Compare and go on'),
 
   ready: said(
-    '现在可以关掉这一页了。投票结束后组长会通知您，到时要用链接、钥匙文件和口令，请都留好。',
+    '现在可以关掉这一页了。投票结束后负责人会通知您，到时要用链接、钥匙文件和口令，请都留好。',
     'You can close this page now. The chair will call you after the voting; keep the link, the key file and the passphrase until then.',
   ),
   readyOffline: said(
-    '投票结束后，组长会发来选举档案 record.zip（全部加密的选票都在里面）。到时再打开这一页，把它和钥匙文件放进来。',
+    '投票结束后，负责人会发来选举档案 record.zip（全部加密的选票都在里面）。到时再打开这一页，把它和钥匙文件放进来。',
     'After the voting the chair sends you the record, record.zip. Open this page then, and add it together with your key file.',
   ),
   saveMade: said('存下做好的钥匙文件（自己留着）', 'Save the finished key file (for you alone)'),
@@ -199,7 +199,7 @@ export const T = {
     'The record has all the locked ballots. You need not read it: your computer checks each and adds them up itself, without opening any. A large estate takes some minutes.',
   ),
   check: said('开始核对', 'Begin the check'),
-  needRecord: said('请放进组长发来的选举档案，文件名是 record.zip。', 'Add the record, the file record.zip, which the chair sends you.'),
+  needRecord: said('请放进负责人发来的选举档案，文件名是 record.zip。', 'Add the record, the file record.zip, which the chair sends you.'),
   doNotSign: said('不要签名。请告诉其他受托人和街道、社区。', 'Do not sign. Tell the other trustees and the subdistrict office.'),
   kept: said('投票期间存过防改码？', 'Did you save checkpoints during the voting?'),
   noneKept: said(
@@ -222,25 +222,25 @@ export const T = {
     'You sign only once in a vote. If this is the first time, go on. If you have signed and are asked again, stop and tell the subdistrict office.',
   ),
   needBoard: said(
-    '这是刚做钥匙时的文件或备份纸。请向组长要一份最新的文件放进来，就能接着做。',
+    '这是刚做钥匙时的文件或备份纸。请向负责人要一份最新的文件放进来，就能接着做。',
     'This is your first key file or the paper copy. Ask the chair for the newest file and add it; then you can go on.',
   ),
   sign: said('签名', 'Sign'),
   compareAndSign: said('核对并签名', 'Compare and sign'),
-  needSignatures: said('等组长发来别人的签名，再放进来。', 'Add the signatures of the others when the chair sends them.'),
+  needSignatures: said('等负责人发来别人的签名，再放进来。', 'Add the signatures of the others when the chair sends them.'),
   decryptWhy: said(
-    '开票就是用您的钥匙算出各项的总票数，不会打开任何一户的选票。',
-    'Your key helps to compute how many votes each choice got. Only these sums are opened, never the ballot of a household.',
+    '开票就是用您的钥匙算出各项的总票数，不单独打开选票。用手机投票的人很少时，从总数也能看出他们的选择；请照常开票，不要对外说谁用了手机。',
+    'Your key helps to compute how many votes each choice got. Only these sums are opened. If very few voted by phone, the sums show their choices: go on all the same, and tell nobody who they were.',
   ),
   signWhy: said('签名表示您认可这份档案，签了才能开票。', 'By signing you accept this record; only then can the sums be opened.'),
   decrypt: said('开票', 'Open the sums'),
-  lastFile: said('最后一步：把文件发给组长', 'Last step: send the file to the chair'),
+  lastFile: said('最后一步：把文件发给负责人', 'Last step: send the file to the chair'),
   destroy: said(
     '结果确定、异议期过了以后，请删掉钥匙文件，撕掉备份纸。',
     'When the result is final and the time for objections is over, delete the key files and tear up the paper copy.',
   ),
   result: said('看表决的公开页', 'See the public page of the vote'),
-  resultWhen: said('结果由组长公布，公布以后在公开页上能看到。', 'The chair publishes the result; it is then on the public page.'),
+  resultWhen: said('结果由负责人公布，公布以后在公开页上能看到。', 'The chair publishes the result; it is then on the public page.'),
 
   more: said('备份和其他', 'Copies and more'),
   saveNow: said('再存一份钥匙文件', 'Save the key file as it is now'),

@@ -25,6 +25,7 @@ afterAll(async () => {
 it('freezes the voters, with a reason why the service makes their credentials', async () => {
   const { page } = clerk;
   await page.getByRole('button', { name: '锁定名册' }).click();
+  expect(await page.getByLabel(/^本系统/).isChecked()).toBe(true);
   // This service has no https address.
   await page.getByLabel(/^独立的制作方/).check();
   await page

@@ -110,7 +110,7 @@ it('the chair names three trustees, sees who is missing, and then names one alon
   for (const [index, name] of ['街道办', '居委会', '业主代表'].entries()) await page.getByLabel(`受托人 ${index + 1}`, { exact: true }).fill(name);
   expect(await axeViolations(page)).toEqual([]);
   await presses(page, '指定这些人');
-  await page.getByText('请打电话给：街道办、居委会、业主代表').waitFor();
+  await page.getByText('把链接发给：街道办、居委会、业主代表').waitFor();
   await (await makesKey(page, '居委会')).leave();
   await page.getByText('请打电话给：街道办、业主代表').waitFor();
   expect(await axeViolations(page)).toEqual([]);
@@ -118,8 +118,14 @@ it('the chair names three trustees, sees who is missing, and then names one alon
   await page.getByRole('button', { name: '重新指定' }).click();
   await page.getByLabel('受托人 1', { exact: true }).fill('赵书记');
   await presses(page, '指定这些人');
-  await page.getByText('请打电话给：赵书记').waitFor();
-  // After a reload the desk no longer knows the link, and offers a new one.
+  await page.getByText('把链接发给：赵书记').waitFor();
+  // The link outlives a reload. Another tab does not know it, and offers a new one.
+  await page.reload();
+  await page.getByRole('button', { name: '通知、提醒他' }).click();
+  expect(await page.locator('.trustees .words').innerText()).toContain('/trustee#');
+  await page.evaluate(() => {
+    for (const key of Object.keys(sessionStorage)) if (key.includes('trustee-links')) sessionStorage.removeItem(key);
+  });
   await page.reload();
   trustee = await makesKey(page, '赵书记');
   await trustee.sees('钥匙做好了');
@@ -250,8 +256,10 @@ it('the chair sees what is missing and where, and extends the voting', async () 
 it('a member notes a delivery, finds it in the list, and takes it back', async () => {
   const page = await goesTo(stage.members[0] as Person, '通知单送达');
   await page.getByText('共 6 条').waitFor();
-  await page.getByLabel('通知单编号').fill(voting.slip(2).slice(-8));
-  await presses(page, '记下已送达');
+  // As a scanner types: a wrong serial costs neither the focus nor the next one.
+  await page.getByLabel('通知单编号').focus();
+  await page.keyboard.type(`XXXX\n${voting.slip(2).slice(-8)}\n`);
+  await page.getByRole('alert').getByText('XXXX').waitFor();
   await page.getByText('通知单已送达：3栋2单元102 王**').waitFor();
   await page.getByText('共 5 条').waitFor();
   await page.getByRole('heading', { name: '还有 5 户没有送到' }).waitFor();

@@ -46,7 +46,7 @@ it('the operator sets a street office up, whose staff enter an estate, invite it
   await page.getByLabel('登录名').fill('li.mingyuan');
   await page.getByLabel('密码', { exact: true }).fill(PASSWORD);
   await page.getByRole('button', { name: '加入', exact: true }).click();
-  await page.getByRole('heading', { name: '柳岸新村 · 还没有组长' }).waitFor();
+  await page.getByRole('heading', { name: '柳岸新村 · 还没有负责人' }).waitFor();
   await inspect(page, 'street-overview');
   // The overview is the office's day; 今天 belongs to one estate.
   expect(await page.locator('.menu a').allInnerTexts()).toEqual(['总览']);
@@ -90,7 +90,7 @@ it('the operator sets a street office up, whose staff enter an estate, invite it
   await page.getByRole('searchbox').fill('松涛');
   await page.keyboard.press('Enter');
   const rows = (): Promise<string[]> => page.locator('tbody tr').allInnerTexts();
-  await expect.poll(rows).toEqual([expect.stringMatching(/松涛苑[^]*已邀请组长，还没加入/)]);
+  await expect.poll(rows).toEqual([expect.stringMatching(/松涛苑[^]*已邀请负责人，还没加入/)]);
   await operator.ok('POST', '/api/v1/invitations/join', { body: { secret: /#(\S+)/.exec(message)?.[1] ?? '' } });
   await page.reload();
   await expect.poll(rows).toEqual([expect.stringMatching(/松涛苑[^]*还没有名册/)]);

@@ -140,7 +140,7 @@ it('takes pictures of the desk during the voting', async () => {
   await keepScreen(chair, `p/${poll}/notices`, 'notices', '全部公告，按先后次序');
   await keepScreen(chair, `p/${poll}/opening`, 'opening', '受托人做钥匙');
   await keepScreen(chair, `p/${poll}/turnout`, 'turnout', '每天累计多少人');
-  await keepScreen(await signIn('laptop', /^监票计票/), `p/${poll}/envelopes`, 'envelopes', '下一个信封');
+  await keepScreen(await signIn('laptop', /^计票人/), `p/${poll}/envelopes`, 'envelopes', '下一个信封');
 });
 
 it(
@@ -149,7 +149,7 @@ it(
     const chair = await signIn('laptop', /^组长/);
     await press(chair, '跳到投票截止');
     await chair.getByRole('button', { name: '请大家开票计票' }).waitFor();
-    await keepScreen(await signIn('laptop', /^监票计票/), `p/${poll}/count`, 'count', '开箱记录');
+    await keepScreen(await signIn('laptop', /^计票人/), `p/${poll}/count`, 'count', '开箱记录');
     await press(chair, '请大家开票计票');
     await keep(chair, 'laptop-result', /^表决有效/);
     await keepScreen(chair, `p/${poll}/filing`, 'filing', '街道怎么说');

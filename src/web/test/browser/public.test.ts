@@ -113,7 +113,7 @@ it('shows a notice word for word, and catches one that was changed', async () =>
   await sound(['#/notices', `#/notices/${digest}`], 'notice');
   await visit('#/notices', PHONE, async (page) => {
     await page.locator('.notices a').click();
-    await page.waitForSelector('text=在这部设备上重算：相同');
+    await page.waitForSelector('text=内容和校验码相符');
     expect(await text(page)).not.toContain(digest);
     await page.locator('summary', { hasText: '公告校验码' }).click();
     expect(await text(page)).toContain(digest);

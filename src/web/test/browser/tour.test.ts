@@ -124,12 +124,12 @@ describe.runIf(hasDemo)('the demo', () => {
     await page.waitForURL(/\/doors/);
     await page.getByRole('button', { name: '换角色' }).click();
     await page
-      .getByRole('button', { name: /^监票计票/ })
+      .getByRole('button', { name: /^计票人/ })
       .first()
       .waitFor();
     expect(await axeViolations(page)).toEqual([]);
     await page
-      .getByRole('button', { name: /^监票计票/ })
+      .getByRole('button', { name: /^计票人/ })
       .first()
       .click();
     await page.getByRole('heading', { name: '今天要做的事' }).waitFor({ state: 'attached' });

@@ -17,6 +17,7 @@ use crate::api::render::print::offers::summarize_offer;
 use crate::api::render::print::{Document, annex_list, render_qr};
 use crate::assembly::fund::describe_amount;
 use crate::assembly::list::table::label_unit;
+use crate::election::outcome::Subject;
 use crate::election::package::ask::FAVOUR_AGAINST_ABSTAIN;
 use crate::election::package::{Agenda, AgendaItem, ChoiceItem, CommitteeItem, CommitteeVote};
 use crate::election::weight::SquareMetres;
@@ -53,6 +54,8 @@ pub(super) fn style() -> String {
 /// Maximum height of a text between a question and its checkboxes, in the large font. The ballot only refers to a taller text,
 /// which hangs with the notice and stands on the poll's page.
 const MAX_TEXT_HEIGHT: Height = 500;
+/// The same for 议事规则 and 管理规约, if that saves a sheet.
+const MAX_TIGHT_RULES_HEIGHT: Height = 120;
 /// Height of the envelope label, including the cut line.
 const LABEL_HEIGHT: Height = 550;
 /// Space below a title and above a table.
@@ -153,13 +156,15 @@ struct BallotLayout {
     class: &'static str,
 }
 
-/// Lays the ballot out in the large font, or in the small font if that takes fewer sheets.
+/// Lays the ballot out in the large font. Only to save a sheet does it take the small font, and then refer to short rules too.
 fn lay_out_ballot(head: &Header<'_>, package: &Agenda) -> BallotLayout {
-    let [large, small] = [LARGE_FONTS, SMALL_FONTS].map(|sizes| lay_out_with_sizes(head, package, &sizes));
-    if small.sheets.len() < large.sheets.len() { small } else { large }
+    let [large, tighter @ ..] =
+        [(LARGE_FONTS, MAX_TEXT_HEIGHT), (SMALL_FONTS, MAX_TEXT_HEIGHT), (SMALL_FONTS, MAX_TIGHT_RULES_HEIGHT)]
+            .map(|(sizes, max_rules_height)| lay_out_with_sizes(head, package, &sizes, max_rules_height));
+    tighter.into_iter().fold(large, |best, layout| if layout.sheets.len() < best.sheets.len() { layout } else { best })
 }
 
-fn lay_out_with_sizes(head: &Header<'_>, package: &Agenda, sizes: &FontSizes) -> BallotLayout {
+fn lay_out_with_sizes(head: &Header<'_>, package: &Agenda, sizes: &FontSizes, max_rules_height: Height) -> BallotLayout {
     let title = format!("{}　表决票", head.frame.subject);
     let header_height = sizes.plain.height("", 0).saturating_add(measure_letterhead(&head.frame.letterhead.issuer));
     // Always reserve space for the note that is added to ballots with several sheets.
@@ -172,11 +177,12 @@ fn lay_out_with_sizes(head: &Header<'_>, package: &Agenda, sizes: &FontSizes) ->
         FRAME_HEIGHT,
     ];
     let first_header_height = heights.into_iter().fold(0, Height::saturating_add);
-    let questions: Vec<_> = (1..).zip(&package.items).map(|(number, item)| lay_out_question(number, item, sizes)).collect();
+    let questions: Vec<_> =
+        (1..).zip(&package.items).map(|(number, item)| lay_out_question(number, item, sizes, max_rules_height)).collect();
     BallotLayout { title, sheets: paginate(&questions, first_header_height, header_height), class: sizes.class }
 }
 
-fn lay_out_question(number: u32, item: &AgendaItem, sizes: &FontSizes) -> QuestionLayout {
+fn lay_out_question(number: u32, item: &AgendaItem, sizes: &FontSizes, max_rules_height: Height) -> QuestionLayout {
     let (title, text) = (item.title(), item.text());
     let (instruction, table_start, rows) = match item {
         AgendaItem::Matter(_) => matter_table(sizes),
@@ -189,8 +195,13 @@ fn lay_out_question(number: u32, item: &AgendaItem, sizes: &FontSizes) -> Questi
     // The question number and the "continued" suffix need up to eight characters.
     let title_height =
         sizes.question.height(&format!("12345678{title}"), 0).saturating_add(sizes.question_gap).saturating_add(SPACING);
+    let is_rules = matches!(
+        item,
+        AgendaItem::Matter(matter) if matches!(matter.subject, Subject::RulesOfProcedure | Subject::ManagementRules)
+    );
+    let max_height = if is_rules { max_rules_height } else { MAX_TEXT_HEIGHT };
     let is_long =
-        split_paragraphs(text, &LARGE_FONTS).iter().map(|block| block.height).fold(0, Height::saturating_add) > MAX_TEXT_HEIGHT;
+        split_paragraphs(text, &LARGE_FONTS).iter().map(|block| block.height).fold(0, Height::saturating_add) > max_height;
     let reference = is_long.then(|| format!("全文共 {} 字，见张贴的会议公告的附件和投票网页。", text.chars().count()));
     let amount = split_paragraphs(&describe_amount(item).unwrap_or_default(), sizes);
     let text = amount.into_iter().chain(split_paragraphs(reference.as_deref().unwrap_or(text), sizes)).collect();
@@ -294,7 +305,6 @@ mod tests {
     use crate::api::render::print::offers::tests::build_choice;
     use crate::api::render::print::snapshot;
     use crate::crypto::hash::Digest;
-    use crate::election::outcome::Subject;
     use crate::election::package::{Candidate, Item, MatterItem, Package, Scope};
     use crate::election::roll::UnitAddress;
 
@@ -448,6 +458,21 @@ mod tests {
         assert_eq!(ballots(&page).len(), 2, "a sheet for each voter");
         let page = render_with(format!("一\n\n{}", "条".repeat(200)));
         assert!(page.contains("条条") && page.contains("<p class=\"text\">&nbsp;</p>"));
+    }
+
+    #[test]
+    fn short_rules_are_referred_to_only_if_that_saves_a_sheet() {
+        let matter = |subject, text: &str| {
+            AgendaItem::from(Item::Matter(MatterItem { subject, title: "是否通过".into(), text: text.into() }))
+        };
+        let rules = || matter(Subject::RulesOfProcedure, &["遛狗要牵绳。"; 8].join("\n"));
+        let mut agenda = package(CommitteeVote::UpToSeats);
+        agenda.items.extend([rules(), matter(Subject::OtherMajor, "")]);
+        let page = render_package(&agenda);
+        assert_eq!(ballots(&page).len(), 2, "a sheet for each voter");
+        assert!(page.contains("全文共") && !page.contains("遛狗") && page.contains("合同三年。"));
+        agenda.items = vec![rules()];
+        assert!(render_package(&agenda).contains("遛狗"));
     }
 
     #[test]

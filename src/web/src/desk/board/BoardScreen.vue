@@ -3,7 +3,7 @@
 import { QrCode } from 'lucide';
 import { computed } from 'vue';
 import type { Page } from '../../base/asked.ts';
-import { ABOVE_VOTE, CORRECTED, COUNTED, KINDS, nameItem, pollNoticeUrl, TAKEN_DOWN, type BoardItem } from '../../base/board.ts';
+import { ABOVE_VOTE, CORRECTED, KINDS, nameItem, pollNoticeUrl, tagResult, TAKEN_DOWN, type BoardItem } from '../../base/board.ts';
 import { say } from '../../base/lang.ts';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import RelayedTag from '../../base/parts/RelayedTag.vue';
@@ -56,7 +56,7 @@ const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> =>
               <RouterLink v-if="line.id" :to="linkTo(`board/${line.id}`, community)">{{ line.title || say(TAKEN_DOWN) }}</RouterLink>
               <a v-else :href="pollNoticeUrl(line)" target="_blank" rel="noopener" lang="zh-CN">{{ nameItem(line) }}</a>
               <small class="apart">{{ say(line.id ? KINDS[line.kind] : line.poll_result ? KINDS.decision : T.pollNotice) }}</small>
-              <span v-if="line.origin === 'result'" class="tag good apart">{{ say(COUNTED) }}</span>
+              <span v-if="line.origin === 'result'" class="tag good apart">{{ say(tagResult(line)) }}</span>
               <span v-if="line.relayed_by" class="apart"><RelayedTag :by="line.relayed_by" /></span>
               <span v-if="line.state === 'taken_down' && line.title" class="tag apart">{{ say(TAKEN_DOWN) }}</span>
               <span v-if="line.state === 'files_taken_down'" class="tag apart">{{ say(T.filesTakenDown) }}</span>

@@ -7,7 +7,7 @@ import SignInForm from './SignInForm.vue';
 
 const HEADING = said('登录工作台', 'Sign in to the desk');
 const WHO = said(
-  '给筹备组、业委会、监督、监票计票、三长（网格长、楼栋长、单元长）和管理员用。',
+  '给筹备组、业委会、监督、计票人、三长（网格长、楼栋长、单元长）和管理员用。',
   'For those who convene a vote, supervisors, tellers, canvassers and operators.',
 );
 const FIRST = said(

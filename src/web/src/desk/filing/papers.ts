@@ -37,7 +37,7 @@ const KNOWN: Readonly<Record<string, Partial<Paper>>> = {
     note: said('先在“业委会”里登记分工；主任签字', 'record the offices first; the head signs'),
     sheet: 'members',
   },
-  pledges: { note: said('每位委员签一份', 'one signed by each member'), sheet: 'pledge_form' },
+  pledges: { note: said('每位委员签名', 'signed by each member'), sheet: 'pledge_form' },
   bids: { source: FROM_COMPANIES },
   fund_plan: {
     name: said('维修资金使用方案', 'Plan for the fund'),

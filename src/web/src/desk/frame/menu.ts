@@ -30,7 +30,7 @@ export const ENTRIES: readonly Entry[] = [
   { name: W.today, icon: House, tabs: [TODAY, ''] },
   { name: said('业主名册', 'Owners'), icon: Users, group: BEFORE, tabs: ['roll', 'roll/voters', 'roll/import', 'claims'] },
   { name: said('事项与候选人', 'Ballot'), icon: ClipboardList, group: BEFORE, tabs: ['items', 'nominations', 'polls/new'] },
-  { name: said('公告与异议', 'Notice board'), icon: Megaphone, group: BEFORE, tabs: ['notices', 'objections'] },
+  { name: said('公告与异议', 'Notices'), icon: Megaphone, group: BEFORE, tabs: ['notices', 'objections'] },
   {
     name: said('投票', 'Voting'),
     icon: Vote,

@@ -14,8 +14,12 @@ import { T } from './words.ts';
 
 const { draft, preview, decides } = defineProps<{ draft: DraftImport; preview: Schema<'ImportPreview'>; decides: boolean }>();
 const { community } = draft.path;
-// Warnings stand at the top of the screen, and remembered words below, with their button.
-const others = computed(() => preview.notes.filter((note) => !note.check && note.code !== 'word_explained'));
+// Warnings stand at the top of the screen, and remembered words below, with their button. The basis of an area changes no count.
+const others = computed(() => preview.notes.filter((note) => !note.check && !['word_explained', 'basis_assumed'].includes(note.code)));
+const USE_ASSUMED = said(
+  '没有写用途的，都算住宅；名称里有“车位”“商铺”“储藏”的，按名称算。',
+  'Rows that name no use are homes, unless their name says parking, shop or storage.',
+);
 const SKIPPED = (lines: number) => said(`${count(lines)} ${T.skippedNote.zh}`, `${count(lines)} ${T.skippedNote.en}`);
 const LEFT_OUT = (rows: number) => said(`${count(rows)} 行您决定不收`, `${count(rows)} row${rows === 1 ? ' is' : 's are'} left out by decision`);
 const HELD = (rows: number) =>
@@ -41,7 +45,7 @@ const forget = (word: string): Promise<void> =>
     <li v-if="preview.skipped > 0">{{ say(SKIPPED(preview.skipped)) }}</li>
     <li v-if="preview.left_out > 0">{{ say(LEFT_OUT(preview.left_out)) }}</li>
     <li v-if="preview.held > 0">{{ say(HELD(preview.held)) }}</li>
-    <li v-for="note in others" :key="note.zh">{{ say(note) }}</li>
+    <li v-for="note in others" :key="note.zh">{{ say(note.code === 'use_assumed' ? USE_ASSUMED : note) }}</li>
   </ul>
   <AskedPart v-slot="{ value }" :asked="words">
     <ul v-if="value.length > 0" class="facts">

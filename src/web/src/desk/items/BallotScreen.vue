@@ -82,7 +82,7 @@ const factsOf = (candidate: Schema<'Candidate'>): string =>
         >
         <details v-if="question.text">
           <summary>{{ say(ITEM.wholeText) }}</summary>
-          <p class="full-text" lang="zh-CN" tabindex="0">{{ question.text }}</p>
+          <p class="full-text" lang="zh-CN">{{ question.text }}</p>
         </details>
         <p v-if="question.item?.type === 'matter' && question.item.amount"><strong>{{ say(money(question.item.amount)) }}</strong></p>
         <AnnexLinks :community="community" :annexes="question.item?.annexes" />
@@ -96,7 +96,7 @@ const factsOf = (candidate: Schema<'Candidate'>): string =>
             <small>{{ factsOf(candidate) }}</small>
             <details v-if="candidate.resume || candidate.plans">
               <summary>{{ say(ITEM.resume) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ candidate.name }}</span></summary>
-              <p class="full-text" lang="zh-CN" tabindex="0">{{ [candidate.resume, candidate.plans].filter(Boolean).join('\n') }}</p>
+              <p class="full-text" lang="zh-CN">{{ [candidate.resume, candidate.plans].filter(Boolean).join('\n') }}</p>
             </details>
           </div>
         </div>

@@ -99,7 +99,7 @@ async function done(): Promise<void> {
               <div v-else-if="isModel(item) && changeable" class="panel warn small">{{ say(T.isModel) }}</div>
               <details v-if="item.text">
                 <summary>{{ say(T.whole) }}</summary>
-                <div class="full-text" lang="zh-CN" tabindex="0">{{ item.text }}</div>
+                <div class="full-text" lang="zh-CN">{{ item.text }}</div>
               </details>
               <AnnexLinks v-if="item.type !== 'committee'" :community="community" :annexes="item.annexes" />
             </div>

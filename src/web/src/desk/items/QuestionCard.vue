@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** One question in the form: its words, and for an election the number of seats. */
 import { computed, useId } from 'vue';
+import { said } from '../../audit/said.ts';
 import { choiceRuleSaid } from '../../base/choice.ts';
 import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
@@ -30,6 +31,10 @@ const { number, wrong, seats, alternates } = defineProps<{
 const question = defineModel<Question>({ required: true });
 const id = useId();
 const subject = computed(() => SUBJECTS[question.value.subject]);
+/** A petition or an issue arrives as 别的大事, and its real subject decides the majority. */
+const asksForSubject = question.value.subject === 'other_major';
+const MATTERS = Object.entries(SUBJECTS).filter(([key, { document }]) => key !== COMMITTEE && !document);
+const WHICH_SUBJECT = said('这是哪一类事？', 'What kind of matter is it?');
 const elects = computed(() => question.value.subject === COMMITTEE);
 const recalls = computed(() => question.value.subject === RECALL);
 const isChoice = computed(() => question.value.kind === 'choice');
@@ -65,6 +70,12 @@ const alternateChoices = computed(() => withOwn(upTo(alternates(question.value.s
 <template>
   <fieldset class="card question">
     <legend>{{ number }}. {{ recalls ? say(RECALL_NAME) : subject ? say(subject.name) : question.subject }}</legend>
+    <div v-if="asksForSubject" class="field">
+      <label :for="`${id}-subject`">{{ say(WHICH_SUBJECT) }}</label>
+      <select :id="`${id}-subject`" v-model="question.subject">
+        <option v-for="[key, { name }] in MATTERS" :key="key" :value="key">{{ say(name) }}</option>
+      </select>
+    </div>
     <p class="soft">{{ say(isChoice ? choiceRuleSaid(subject?.special ? 'special' : 'ordinary', false) : majorityOf(question.subject)) }}</p>
     <ChoiceField v-if="!elects && !recalls && (isChoice || !subject?.document)" v-model="question.kind" class="inline" :label="say(O.kind)" :choices="kinds" />
     <!-- The title says whose recall it is. -->

@@ -1,6 +1,7 @@
 /** Who helps owners, asked once for all notices and slips of a poll. */
 import { Refused } from '../../base/api.ts';
 import { say } from '../../base/lang.ts';
+import { isMistypedPhone } from '../../public/objections/phone.ts';
 import { api, read, readVersion } from '../client.ts';
 import { T } from './words.ts';
 
@@ -21,8 +22,10 @@ export async function saveHelper(path: { community: string; poll: string }, { na
   await read(api.PUT('/api/v1/communities/{community}/polls/{poll}/contact', { params: { path, header: { 'If-Match': version } }, body }));
 }
 
-/** Whether it is a mobile number with a digit too many, or one or two too few. Hotlines such as 12345 pass. */
-export const isMistypedMobile = (text: string): boolean => /^(?:\+86)?1[3-9](?:\d{7,8}|\d{10})$/.test(text.normalize('NFKC').replace(/[\s-]/g, ''));
+/** Hotlines such as 12345 and 962121 are no owner's number, but can be a helper's. */
+const MAX_HOTLINE_LENGTH = 6;
+
+export const isMistypedMobile = (text: string): boolean => text.trim().length > MAX_HOTLINE_LENGTH && isMistypedPhone(text);
 
 /** Refuses such a number at the field `phone`, since every notice and slip would print it. */
 export function checkMobile(phone: string): void {

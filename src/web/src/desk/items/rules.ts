@@ -55,7 +55,7 @@ export function summaryOf(rules: Rules, extent: readonly Part[] | undefined, sea
       `The roll hangs out for ${roll.en}${listed.en}; the meeting is announced ${notice.en} before.`,
     ),
     said(`投票 ${window.zh}。${channel.zh}。`, `The voting takes ${window.en} days. Ways of voting: ${channel.en}.`),
-    said(`投出后能不能改：${revote.zh}。`, `Voting again: ${revote.en}.`),
+    said(`重新投票：${revote.zh}。`, `Voting again: ${revote.en}.`),
     ...(seats === undefined ? [] : [each ? onEach : mostNamed(seats)]),
     said(`算票数时，车位面积${parking.zh}。`, `For the votes, the area of parking ${parking.en}.`),
   ];

@@ -23,7 +23,7 @@ const message = computed(() => writeMessage(list, community.value?.name ?? '', l
       <div class="field">
         <p v-if="list.state !== 'closed'" class="hint">{{ say(T.announceHint) }}</p>
         <textarea :value="message" rows="6" readonly lang="zh-CN" :aria-label="say(T.message)" />
-        <p>
+        <p class="list-share">
           <CopyButton class="button" :class="{ main: isNextStep }" :text="message">{{ say(T.copyMessage) }}</CopyButton>
           <PrintButton v-if="list.state !== 'closed'" :path="path" sheet="notice" :label="say(T.printNotice)" :title="list.title" />
           <PrintButton v-if="list.state !== 'closed'" :path="path" sheet="form" :label="say(T.printForm)" :title="list.title" />

@@ -60,7 +60,7 @@ export const T = {
   yes: said('是', 'yes'),
   items: said('委托的事项', 'Items'),
   partly: said(
-    '发票以前，请把没有委托的事项在票上划掉。这些事项计为空白。',
+    '把选票交给代理人以前，请把没有委托的事项在票上划掉。这些事项计为空白。',
     'Strike the other items out on the ballot before you hand it over. They count as blank.',
   ),
   scope: said('权限', 'Scope'),

@@ -21,7 +21,7 @@ export const T = {
 
   convener: said('由谁召集', 'Who convenes the meeting'),
   convenerHint: said(
-    '公告和备案材料由它署名。第一次业主大会是筹备组，以后一般是业主委员会。替别的单位录入的（如街道、居委会，或业委会在任时的换届小组），业主会看到“代录”和您的身份。',
+    '公告和备案材料由它署名。第一次业主大会是筹备组，以后一般是业主委员会。替别的单位录入的（如街道、居委会，或业委会在任时的换届小组），业主会看到是谁替它录入的，例如“业委会主任代录”。',
     'It signs the notices and the papers for filing: the preparatory group at first, later usually the owners’ committee. If you enter it for another body (an authority, or the renewal group while a committee is in office), owners see that, and your role.',
   ),
 
@@ -46,7 +46,7 @@ export const T = {
   contact: said('业主找谁帮忙', 'Who helps owners'),
   boxes: said('投票箱', 'Ballot boxes'),
   places: said('公告贴在哪里', 'Where notices hang'),
-  staff: said('监票计票和三长', 'Tellers and canvassers'),
+  staff: said('计票人和三长', 'Tellers and canvassers'),
   trustees: said('计票受托人', 'Trustees'),
   trusteesNote: said('只沿用姓名，到时候请您确认；钥匙每次表决都要重新做。', 'Only the names, for you to confirm later. Every vote has new keys.'),
   trusteesProposed: said(

@@ -4,8 +4,8 @@ import { said, type Said } from '../../audit/said.ts';
 export const T = {
   heading: said('录入纸质报名', 'Enter a paper form'),
   intro: said(
-    '照着报名表从上往下填。没填完可以先去做别的，内容会留在这里。',
-    'Follow the paper form from top to bottom. You can leave and come back: what you typed stays here.',
+    '照着报名表从上往下填。没填完，内容会留在这里。请本人带着证件先别走：录完还要另一位同事当面看一次。',
+    'Follow the paper form from top to bottom. What you typed stays here. Ask the person to wait with their document: a colleague has to see both afterwards.',
   ),
   who: said('谁报名', 'Who stands'),
   how: said('怎么报名的', 'How'),
@@ -86,11 +86,11 @@ export const T = {
   thenAsk: said('接下来：把下面的回条交给本人。本人同意以后才审查。', 'Next, give the note below to the person. The review begins once they have agreed.'),
   note: said('给本人的报名回条', 'Note for the nominee'),
   noteWhy: said(
-    '用手机扫码，可以看审查结果、改报名表、退出。口令只显示这一次，请不要给别人。',
+    '用手机扫码，可以看审查结果、改报名表、退出。扫码就行，不用输口令；回条只印这一次，请不要给别人。',
     'Scan it with a phone to see the result of the review, change the form or withdraw. The secret is shown this once; give it to nobody.',
   ),
   noteAsk: said(
-    '有人推荐您当业主委员会候选人。请用手机扫码，看清楚再决定同意不同意。口令只显示这一次，请不要给别人。',
+    '有人推荐您当业主委员会候选人。请用手机扫码，看清楚再决定同意不同意。扫码就行，不用输口令；回条只印这一次，请不要给别人。',
     'You are recommended for the owners’ committee. Scan this with a phone, read it, and decide whether you agree. The secret is shown this once; give it to nobody.',
   ),
   noteNumber: said('编号', 'Number'),

@@ -12,6 +12,7 @@ export interface Gap {
 }
 
 const DAY = said('写上年月日。例：2028年6月30日', 'A day, in Chinese as the notice is');
+const UNTIL = said('一般留 7 天以上。写上年月日，例：2028年6月30日', 'Usually 7 days or more after it is posted; in Chinese, as the notice is');
 const NAMES = said('几个人的，用顿号隔开。', 'All names in a row.');
 const PLACE = said('例：社区服务站', 'For example: the community office');
 
@@ -31,7 +32,7 @@ const KNOWN: readonly (Gap & { readonly after: Said })[] = [
   { key: 'chairs', after: said('组长：', 'chair'), label: said('筹备组组长是谁', 'Who chairs the group'), example: NAMES },
   { key: 'members', after: said('成员：', 'members'), label: said('筹备组成员有谁', 'The members of the group'), example: NAMES },
   { key: 'tellers', after: said('监票人：', 'tellers'), label: said('监票人有谁', 'The tellers'), example: NAMES },
-  { key: 'until', after: said('请在', 'until'), label: said('有异议的，哪天以前提', 'Before which day owners can object'), example: DAY },
+  { key: 'until', after: said('请在', 'until'), label: said('有异议的，哪天以前提', 'Before which day owners can object'), example: UNTIL },
   {
     key: 'opening',
     after: said('开箱时间：', 'opening'),

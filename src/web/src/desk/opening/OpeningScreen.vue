@@ -28,7 +28,6 @@ const { community, poll } = defineProps<{ community: string; poll: string }>();
 const router = useRouter();
 const asked = ask(() => readPreparation(community, poll));
 const steps = computed(() => (asked.value ? stepsOf(asked.value) : []));
-const next = computed(() => steps.value.find(({ standing }) => standing === 'now')?.name);
 const place = usePlace();
 const leads = computed(() => rolesIn(place.community.value).includes('chair'));
 /** Before the voting everything can still be done; afterwards only slips are printed. */
@@ -57,6 +56,7 @@ function named(links: readonly Schema<'TrusteeLink'>[]): void {
 const STANDINGS = { done: T.done, now: T.next, waits: T.waits, later: T.later };
 /** Until a trustee has handed in something, the links may not have been sent. */
 const needsLinks = computed(() => leads.value && asked.value?.trustees?.messages.length === 0);
+const next = computed(() => steps.value.find(({ name, standing }) => standing === 'now' || (name === 'keys' && standing === 'waits' && needsLinks.value))?.name);
 const sum = (stairs: readonly Schema<'SlipsOfStair'>[], of: (stair: Schema<'SlipsOfStair'>) => number): number =>
   stairs.reduce((all, stair) => all + of(stair), 0);
 </script>
@@ -117,6 +117,7 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], of: (stair: Schema<'Slip
           :title="value.poll.title"
           :table="value.trustees"
           :leads="leads && before && !value.opening"
+          :needs-links="needsLinks"
           @changed="again"
         />
         <template v-else-if="name === 'slips' && value.stairs.length > 0">

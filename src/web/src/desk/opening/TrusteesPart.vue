@@ -29,6 +29,8 @@ const { community, poll, title, table, count, leads } = defineProps<{
   count?: Schema<'CountShown'>;
   /** Whether the reader can act for the trustees. */
   leads: boolean;
+  /** Whether the trustees may not have been sent their links yet. */
+  needsLinks?: boolean;
 }>();
 const emit = defineEmits<{ changed: [] }>();
 
@@ -95,8 +97,8 @@ const SAVE = computed(() =>
 
 <template>
   <p>{{ say(needed) }}</p>
-  <p v-if="missing.length > 0" class="panel warn">{{ say(T.call) }}<strong lang="zh-CN">{{ missing.join('、') }}</strong></p>
-  <p v-else-if="table.list && !count" class="is-good">✓ {{ say(T.allDid) }} <template v-if="done > 0 && leads">{{ say(T.lastRound) }}</template></p>
+  <p v-if="missing.length > 0" class="panel warn">{{ say(needsLinks ? T.sendLinks : T.call) }}<strong lang="zh-CN">{{ missing.join('、') }}</strong></p>
+  <p v-else-if="table.list && !count" class="is-good">✓ {{ say(T.allDid) }}</p>
   <FormProblem :problem="problem" />
   <p v-for="(own, field) in wrong" :key="field" class="complaint">✗ {{ own }}</p>
   <ul class="lines trustees">
@@ -120,7 +122,7 @@ const SAVE = computed(() =>
   </ul>
   <template v-if="leads">
     <FoldPart :title="say(T.byFiles)">
-      <p>{{ say(T.byFilesHow) }}</p>
+      <p>{{ say(T.byFilesHow) }} <template v-if="done > 0 && !count">{{ say(T.lastRound) }}</template></p>
       <OfflinePage name="yepiao-trustee.html" />
       <p v-if="count"><a :href="`/api/v1/public/polls/${poll}/record`" download="record.zip">{{ say(T.sendRecord) }}</a></p>
       <ul class="lines trustees files">

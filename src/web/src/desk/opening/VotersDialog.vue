@@ -17,7 +17,7 @@ import { REASONS, STEPS, T } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const emit = defineEmits<{ close: []; done: [] }>();
-const maker = ref<'' | 'service' | 'authority'>('');
+const maker = ref<'service' | 'authority'>('service');
 const { fields, clear } = useDraft(`voters/${poll}`, { reason: '', because: '' });
 const OTHER = 'other';
 const reasons = computed(() => [...Object.values(REASONS).map((own) => ({ value: own.zh, name: say(own) })), { value: OTHER, name: say(T.otherReason) }]);
@@ -30,7 +30,6 @@ const isSettled = ref(false);
 
 const freeze = (): Promise<void> =>
   send(async () => {
-    if (!maker.value) return;
     const because = fields.reason === OTHER ? fields.because : fields.reason;
     const body = maker.value === 'service' ? { made_by: maker.value, because } : { made_by: maker.value };
     await read(api.POST('/api/v1/communities/{community}/polls/{poll}/voters', { params: { path: { community, poll }, header: key(body) }, body }));
@@ -49,7 +48,7 @@ const freeze = (): Promise<void> =>
         <div>
           <label class="choice"
             ><input v-model="maker" type="radio" name="maker" value="service" required /><span
-              ><strong>{{ say(T.service) }}</strong> <small>{{ say(T.serviceWhy) }}</small></span
+              ><strong>{{ say(T.service) }}</strong> <span class="tag good">{{ say(T.serviceAdvised) }}</span> <small>{{ say(T.serviceWhy) }}</small></span
             ></label
           >
           <label class="choice"

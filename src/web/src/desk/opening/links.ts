@@ -1,13 +1,14 @@
 /**
- * Trustees' links, as long as this page is open: the service shows each once. Files that a trustee sent to the chair are handed in with that
+ * Trustees' links, until the tab is closed or the chair signs out: the service shows each once. Files that a trustee sent to the chair are handed in with that
  * trustee's link.
  */
-import { shallowReactive } from 'vue';
+import { ref } from 'vue';
 import { said } from '../../audit/said.ts';
 import { Refused } from '../../base/api.ts';
 import type { Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import { api, read } from '../client.ts';
+import { readDraft, saveDraft } from '../draft.ts';
 import type { Task } from './trustee-words.ts';
 
 const KEY_FILE = said(
@@ -15,21 +16,29 @@ const KEY_FILE = said(
   'This is their key file, which nobody else should have. Delete it, and ask for the file that ends in .json.',
 );
 
-const links = shallowReactive(new Map<string, string>());
-const nameOf = (poll: string, place: number): string => `${poll}/${place}`;
+type Links = Readonly<Record<number, string>>;
 
-export const linkOf = (poll: string, place: number): string | undefined => links.get(nameOf(poll, place));
+/** The links made on this page, by poll. They are also stored, for a reload, unless the browser forbids it. */
+const fresh = ref<Readonly<Record<string, Links>>>({});
+const nameOf = (poll: string): string => `trustee-links/${poll}`;
+const listLinks = (poll: string): Links => fresh.value[poll] ?? (readDraft(nameOf(poll)) as Links);
+
+function storeLinks(poll: string, links: Links): void {
+  saveDraft(nameOf(poll), links);
+  fresh.value = { ...fresh.value, [poll]: links };
+}
+
+export const linkOf = (poll: string, place: number): string | undefined => listLinks(poll)[place];
 
 /** Keeps the links of new trustees, and forgets those of the ones before. */
 export function keepLinks(poll: string, made: readonly Schema<'TrusteeLink'>[]): void {
-  for (const name of links.keys()) if (name.startsWith(`${poll}/`)) links.delete(name);
-  for (const { place, link } of made) links.set(nameOf(poll, place), link);
+  storeLinks(poll, Object.fromEntries(made.map(({ place, link }) => [place, link])));
 }
 
 /** Makes a new link. The one before stops working. */
 export async function makeLink(community: string, poll: string, place: number): Promise<string> {
   const { link } = await read(api.POST('/api/v1/communities/{community}/polls/{poll}/trustees/{place}/link', { params: { path: { community, poll, place } } }));
-  links.set(nameOf(poll, place), link);
+  storeLinks(poll, { ...listLinks(poll), [place]: link });
   return link;
 }
 

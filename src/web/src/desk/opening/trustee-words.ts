@@ -4,8 +4,8 @@ import { said, type Said } from '../../audit/said.ts';
 /** By round of the ceremony, then by stage of the count. */
 const TASKS = {
   1: said(
-    '请做您的钥匙，大约十分钟。最好和其他受托人约在同一个时间。',
-    'Please make your key; it takes about ten minutes, best at the same time as the other trustees.',
+    '请用电脑做您的钥匙，留出半小时。有几位受托人的，中间要互相打电话核对一串数字，请先约好时间、留好电话。',
+    'Please make your key on a computer; allow half an hour. Where there are several trustees, each rings the others to compare digits, so agree on a time and exchange numbers.',
   ),
   2: said('大家的钥匙都做了，现在等您打电话和其他受托人核对数字。', 'Everybody has a key; now please compare the digits with the other trustees by telephone.'),
   3: said('只差最后一步：请再打开一次您的钥匙。', 'One last step: please open your key once more.'),
@@ -27,7 +27,7 @@ export function askTrustee(name: string, title: string, task: Task, link: string
       )
     : said('请用电脑打开您的专用链接。还没有收到，或者找不到了，请告诉我。', 'Open your own link on your computer. Tell me if you have none.');
   return said(
-    `${name}，您好！您是“${title}”的计票受托人。${TASKS[task].zh}\n${where.zh}`,
+    `${name}，您好！您是“${title}”的计票受托人，保管手机票的开票钥匙。${TASKS[task].zh}\n${where.zh}`,
     `Hello ${name}! You are a trustee of “${title}”. ${TASKS[task].en}\n${where.en}`,
   );
 }

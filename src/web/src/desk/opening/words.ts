@@ -6,8 +6,8 @@ export const STEPS: Readonly<Record<StepName, { readonly name: Said; readonly wh
   trustees: {
     name: said('指定计票受托人', 'Name the trustees'),
     why: said(
-      '他们分开保管开票的钥匙。没有他们，谁也打不开手机票的合计，管系统的人也不行。',
-      'They keep the key to the result between them. Without them nobody opens the sum of the phones’ ballots, not even who runs the service.',
+      '他们分开保管手机票的开票钥匙。没有他们，谁也打不开合计，管系统的人也不行。清点纸质选票的是计票人，另外指定。',
+      'They keep the key to the result between them. Without them nobody opens the sum of the phones’ ballots, not even who runs the service. Paper ballots are counted by tellers, who are named separately.',
     ),
     act: said('指定受托人', 'Name the trustees'),
   },
@@ -105,14 +105,18 @@ export const T = {
   anewNote: said('已经交来的钥匙材料全部作废，所有人从头再做。', 'What the trustees have handed in is lost, and everybody begins again.'),
   name: said('指定这些人', 'Name them'),
 
+  sendLinks: said('请点名字后面的“通知、提醒他”，把链接发给：', 'Choose “Invite or remind” to send the link to: '),
   call: said('请打电话给：', 'Please ring: '),
   allDid: said('钥匙做好了。', 'The key is made.'),
   lastRound: said(
-    '有人用离线版或命令行程序的，请把最新的文件再发给他一次，直到他那边也说做好了。',
-    'Send whoever works with files the newest ones once more, until their side too says that it is finished.',
+    '钥匙做好以后，请把最新的文件再发给他一次，直到他那边也说做好了。',
+    'Once the key is made, send them the newest file once more, until their side too says that it is finished.',
   ),
   words: said('通知、提醒他', 'Invite or remind'),
-  linkMissing: said('这段话里没有链接。还没有给他发过链接的，请先生成一个。', 'This message has no link. If they never got one, make it first.'),
+  linkMissing: said(
+    '链接只留在生成它的那个窗口里，所以这段话里没有。还没有发给他的，请先生成一个新的。',
+    'A link stays only in the window that made it, so this message has none. If they never got one, make a new one first.',
+  ),
   noLink: said('他没有链接：生成一个新的', 'They have no link: make a new one'),
   byFiles: said('有人不联网，用文件来回传', 'Somebody works without a network, by files'),
   byFilesHow: said(
@@ -140,8 +144,12 @@ export const T = {
     'The roll is fixed: who votes, and with which phone number. Who makes the credentials is fixed too.',
   ),
   maker: said('投票资格码由谁制作？', 'Who makes the credentials?'),
-  makerHint: said('做资格码的人，理论上能替没投票的业主投票。', 'Whoever makes them could, in theory, vote for owners who do not.'),
+  makerHint: said(
+    '资格码就是通知单上的二维码。制作的一方在技术上能替没投票的业主投票，所以要告诉业主是谁做的。',
+    'A credential is the code on a slip. Whoever makes them could vote for owners who do not, so owners are told who did.',
+  ),
   service: said('本系统', 'This service'),
+  serviceAdvised: said('没有约好制作方，就选这个', 'advised, unless an authority has agreed'),
   serviceWhy: said('最省事：通知单从这里打印。要选一个理由，理由会向业主公开。', 'Simplest: slips are printed here. You pick a reason, which owners can read.'),
   authority: said('独立的制作方', 'An independent authority'),
   authorityWhy: said(

@@ -61,7 +61,7 @@ function record(): void {
     <SealsPart v-if="boxes.value?.takes_entries" :poll="own" :seals="boxes.value.seals" @changed="boxes.again()" />
     <p v-if="!['announced', 'open', 'closed'].includes(own.state)" class="empty">{{ say(T.deskWhen) }}</p>
     <form v-else class="card" @submit.prevent="record">
-      <OfflineForm v-bind="params.path" :ended="own.state === 'closed'" @closed="input?.focus()" />
+      <OfflineForm v-if="own.state === 'closed'" v-bind="params.path" ended />
       <p v-if="own.state === 'open'"
         >{{ say(papers.balance.issued > 0 && boxes.value?.emptied_afterwards === false ? T.recordBefore : SEALS.sealBefore)
         }}<strong>{{ say(deadline(closeOf(own) ?? '')) }}</strong></p
@@ -98,6 +98,7 @@ function record(): void {
       <button type="button" class="small-button" @click="sendWaiting().then(() => input?.focus())">{{ say(T.retry) }}</button>
     </p>
     <VerdictLine :verdict="stuck.length === 0 ? verdicts[0] : undefined" />
+    <OfflineForm v-if="['announced', 'open'].includes(own.state)" v-bind="params.path" :ended="false" @closed="input?.focus()" />
     <p v-if="boxes.value?.takes_entries"><RouterLink :to="linkTo('count', community, poll)">{{ say(SEALS.toCount) }}</RouterLink></p>
     <section v-if="verdicts.length > 1" class="card">
       <h2>{{ say(T.before) }}</h2>

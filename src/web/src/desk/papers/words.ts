@@ -55,7 +55,7 @@ export const askForUnused = (unused: number): Said =>
 
 export const T = {
   balance: said('纸质选票的张数', 'Balance of papers'),
-  explain: said('这些数怎么算', 'How these are counted'),
+  explain: said('“发出”含还没交到手的。这些数怎么算', 'Issued includes those not handed over. How these are counted'),
   countsSerials: said(
     '“印制”数的是编号，重印不另算。印发给某一户就算“发出”，没交到手里也算；“未用”是还没分给哪一户的备用票。',
     '“Printed” counts serials; printing again adds none. A paper made out to a voter is “issued”, handed over or not; “unused” are the spare ones.',
@@ -65,8 +65,8 @@ export const T = {
   print: said('印发纸质选票', 'Print paper ballots'),
   printWhen: said('从通知单做好到投票截止，可以印发纸质选票。', 'Paper ballots can be printed from when the slips are made until the voting ends.'),
   printHow: said(
-    '按单元印，每户一张；再点一次，印出的还是原来的编号。交给业主时，要在“收票台”登记，否则收不回来。只给一户的，到“名册”里点那一户。',
-    'By stair, one for each voter; printing again gives the same serials. Record each hand-over at the envelope desk, or the paper cannot be taken in. For a single voter, open their flat in the roll.',
+    '按单元印，每户一张；再点一次，印出的还是原来的编号。交给业主时，要在“收票台”选“交给业主的票”登记，否则收不回来；交票和收票不能是同一个人。只给一户的，到“名册”里点那一户。',
+    'By stair, one for each voter; printing again gives the same serials. Record each hand-over at the envelope desk, or the paper cannot be taken in; whoever hands it over cannot take it in. For a single voter, open their flat in the roll.',
   ),
   spare: said('加 20 张备用票', 'Add 20 spare papers'),
   stair: said('单元', 'Stair'),
@@ -190,13 +190,13 @@ export const OFFLINE = {
 
 export const SEALS = {
   sealBefore: said(
-    '票箱里的信封可以截止后 48 小时内再登记。最晚到截止时，两人给票箱贴上封条、写上时间；交给业主的票也要在这以前登记：',
+    '票箱里的信封，截止后 48 小时内还能登记。截止以前，要登记完发出的票，并由两人给票箱贴封条、写时间。截止：',
     'Envelopes in boxes can be recorded within 48 hours after the end. Two of you seal each box and write down the time, and every hand-over is recorded, by: ',
   ),
   heading: said('票箱里的信封', 'Envelopes in the boxes'),
   how: said(
-    '先请见证人看封条，拍照，记下开箱的时间。两位计票人再当着见证人取出信封，数一数，不要拆。一人填写，另一人用自己的账号确认，然后在下面逐个扫码。',
-    'First show the seals to the witnesses, take photos and note the time. Then two tellers take the envelopes out before them and count them unopened. One fills this in, the other confirms it under their own account; then scan them below.',
+    '先请见证人看封条，拍照，记下开箱的时间。两位计票人再当着见证人取出信封，数一数，不要拆。一人填写，另一人用自己的账号确认，然后在下面逐个扫码。显示“登记过了”的不用管。',
+    'First show the seals to the witnesses, take photos and note the time. Then two tellers take the envelopes out before them and count them unopened. One fills this in, the other confirms it under their own account; then scan them below. Those that were recorded before need nothing.',
   ),
   box: said('哪个票箱（会公开）', 'Which box (published)'),
   envelopes: said('里面有几个信封', 'Envelopes in it'),
@@ -222,7 +222,11 @@ export const SEALS = {
 export function describeSeal({ sealed_at: sealed, envelopes, tellers, valid }: Schema<'BoxSeal'>): Said {
   const state =
     tellers.length > 1 ? said(`两人已确认，已计入 ${valid} 个`, `confirmed by two; ${valid} count`) : said('等另一位计票人确认', 'waits for the other teller');
-  return said(`${moment(sealed).zh} 封箱，${envelopes} 个信封。${state.zh}`, `sealed ${moment(sealed).en} with ${envelopes} envelopes: ${state.en}`);
+  const earlier = tellers.length > 1 && valid < envelopes ? said('（截止以前登记过的不在内，照样算数）', ', beside those recorded before the end') : said('', '');
+  return said(
+    `${moment(sealed).zh} 封箱，${envelopes} 个信封。${state.zh}${earlier.zh}`,
+    `sealed ${moment(sealed).en} with ${envelopes} envelopes: ${state.en}${earlier.en}`,
+  );
 }
 
 export const BOXES = {

@@ -34,7 +34,7 @@ async function close(): Promise<void> {
   button.value?.focus();
   emit('closed');
 }
-const PRINT = said('打印', 'Print ');
+const PRINT = said('打印', 'Print: ');
 </script>
 
 <template>

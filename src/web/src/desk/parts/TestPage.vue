@@ -3,10 +3,14 @@
 import { shallowRef, useTemplateRef } from 'vue';
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
+import SheetHead from '../../base/parts/SheetHead.vue';
 import QrCode from '../../base/QrCode.vue';
+import letterheadStyle from '../../base/styles/sheet-head.css?raw';
+import { usePlace } from '../work.ts';
 import SheetView from './SheetView.vue';
 
 const { poll } = defineProps<{ poll: string }>();
+const { community } = usePlace();
 /** As long as the link of a slip, so that its code is as fine. */
 const link = `${location.origin}/p/${poll}?${'test-page'.padEnd(34, '-')}`;
 /** The frame is where the print of slips comes nearest to the paper's edge. */
@@ -16,7 +20,7 @@ const STYLE =
 const source = useTemplateRef<HTMLElement>('source');
 const html = shallowRef<string>();
 function show(): void {
-  html.value = `<style>${STYLE}</style>${source.value?.innerHTML ?? ''}`;
+  html.value = `<style>${STYLE}${letterheadStyle}</style>${source.value?.innerHTML ?? ''}`;
 }
 const T = {
   name: said('打印机测试页', 'Printer test page'),
@@ -32,6 +36,7 @@ const T = {
   <div ref="source" hidden>
     <section class="page">
       <div class="frame">
+        <SheetHead :issuer="community?.name ?? ''" />
         <h2>{{ say(T.name) }}</h2>
         <p>{{ say(T.frame) }}</p>
         <p>{{ say(T.ruler) }}</p>

@@ -80,7 +80,7 @@ async function changeAll(people: readonly Colleague[], serve: boolean): Promise<
 const unnamed = computed(() => offices.value.flatMap(({ left }) => left));
 const verdict = computed(() => {
   const [tellers = 0, canvassers = 0] = offices.value.map(({ people }) => people.filter((one) => asked.value?.named.has(nameOf(one))).length);
-  const heading = said(`本次有 ${tellers} 位监票计票人、${canvassers} 位三长`, `Tellers in this vote: ${tellers}; canvassers: ${canvassers}`);
+  const heading = said(`本次有 ${tellers} 位计票人、${canvassers} 位三长`, `Tellers in this vote: ${tellers}; canvassers: ${canvassers}`);
   if (ended.value) return { heading, note: T.counted, isWarning: false };
   if (!names.value) return { heading, note: T.chairNames, isWarning: false };
   return { heading, note: tellers < 2 ? T.few : T.servingHint, isWarning: tellers < 2 };

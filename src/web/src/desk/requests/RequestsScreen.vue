@@ -42,7 +42,7 @@ const finish = (request: VoterRequest): Promise<void> =>
 const T = {
   heading: said('业主申请', 'Owners’ requests'),
   intro: said(
-    '业主申请的纸质选票由监票计票人发，投票通知单由组长补，都在那一户的页面上办。办完以后，申请自动从这里消失。',
+    '业主申请的纸质选票由计票人发，投票通知单由组长补，都在那一户的页面上办。办完以后，申请自动从这里消失。',
     'Tellers give out paper ballots and the chair replaces slips, both on the page of the flat. The request then leaves this list by itself.',
   ),
   when: said(

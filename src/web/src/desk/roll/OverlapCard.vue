@@ -40,7 +40,7 @@ const record = (): Promise<void> =>
 </script>
 
 <template>
-  <article class="card">
+  <article class="card overlap">
     <ul class="lines">
       <li v-for="voter in overlap.voters" :key="voter.number">
         <strong lang="zh-CN">{{ voter.name }}</strong> · {{ say(weight(flatsOf(voter))) }}

@@ -64,7 +64,7 @@ const totals = ({ parking_counts, with_parking, without_parking }: Version) => (
             </thead>
             <tbody>
               <tr v-for="voter in rows" :key="voter.number">
-                <td>
+                <td class="voter-sum">
                   <strong lang="zh-CN">{{ voter.name }}</strong><br />
                   {{ say(weight(flatsOf(voter))) }} · {{ say(area(voter.area_centi_m2)) }}
                 </td>

@@ -39,7 +39,7 @@ function hasQuorum({ took_part: part, entitled }: NonNullable<EstateRow['poll']>
 
 /** These make the service count an estate among those that need attention, also when nothing is overdue. */
 const WORRIES: Readonly<Record<string, Said>> = {
-  chair_missing: said('已邀请组长，还没加入', 'chair invited, not joined'),
+  chair_missing: said('已邀请负责人，还没加入', 'chair invited, not joined'),
   objections: said('有异议待答复', 'objections wait'),
   roll_missing: said('还没有名册', 'no roll yet'),
 };

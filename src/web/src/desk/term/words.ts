@@ -68,7 +68,7 @@ export const T = {
   cause: said('原因', 'Cause'),
   day: said('从哪天起', 'From which day'),
   leaveEffect: said(
-    '变动会马上发布到小区主页，不影响今天以前开过的会。两种情况要先由组长确认：别人登记组长离任；街道/社区登记以后委员人数不够了。',
+    '变动会马上发布到小区主页，不影响今天以前开过的会。别人替组长登记离任的，要等组长本人确认；街道、社区登记以后委员不够数的，也要等组长确认。',
     'The change is posted at once, and counts for meetings from then on. A chair’s departure entered by somebody else, or a supervisor’s entry that leaves too few, waits for the chair.',
   ),
   leaveLinked: said('这位在工作台上的权限随即取消。登记错了可以撤销。', 'The person’s role at the desk ends with it. A mistake can be taken back.'),
@@ -77,7 +77,7 @@ export const T = {
     'This ends the seat and leaves the roll as it is. Put the buyer on the roll afterwards.',
   ),
   leaveUnlinked: said(
-    '系统不知道这位的账号。如果本人能登录工作台，请另外到“人员与设置”的“人员与分工”里取消角色。登记错了可以撤销。',
+    '系统不知道这位的账号。如果本人能登录工作台，请另外到“人员与设置”里取消角色。登记错了可以撤销。',
     'This person’s account is not known. If they can sign in at the desk, remove their role among the staff as well. A mistake can be taken back.',
   ),
   leaveSelf: said(
@@ -99,7 +99,7 @@ export const T = {
   saveAndPost: said('保存并公告', 'Save and post'),
   handOver: said('完成交接', 'Hand over'),
   handOverEffect: said(
-    '监票计票、三长和街道社区的人不受影响。交出权限的是：',
+    '计票人、三长和街道社区的人不受影响。交出权限的是：',
     'Tellers, canvassers and supervisors keep their roles. These people give up theirs: ',
   ),
   handOverNobody: said('没有人需要退出。', 'Nobody has to leave.'),

@@ -1,13 +1,12 @@
 <script setup lang="ts">
 /** 通知单送达: which slips are still to be delivered, and noting one that was. */
-import { computed, ref } from 'vue';
-import { ask, type RowOf, type Schema } from '../../base/asked.ts';
+import { computed, reactive, ref } from 'vue';
+import { ask, asRefused, type RowOf, type Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
-import { useForm } from '../../base/form.ts';
+import { randomKey } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
-import FormProblem from '../../base/parts/FormProblem.vue';
 import ShareMeter from '../../base/parts/ShareMeter.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { api, read } from '../client.ts';
@@ -19,7 +18,7 @@ import ListFrame from '../parts/ListFrame.vue';
 import { HANDED, SLIPS } from '../roll/words.ts';
 import { quiet, tell } from '../told.ts';
 import { labelled } from '../words.ts';
-import { loadWork, rolesIn, usePlace } from '../work.ts';
+import { isInGroup, loadWork, rolesIn, usePlace } from '../work.ts';
 import DoorsPart from './DoorsPart.vue';
 import PrintLink from './PrintLink.vue';
 import { readSlips } from './stairs.ts';
@@ -34,6 +33,7 @@ const place = usePlace();
 const hasEnded = computed(() => !['announced', 'open', 'closed'].includes(place.poll.value?.state ?? ''));
 const delivers = computed(() => !hasEnded.value && rolesIn(place.community.value).some((role) => ['chair', 'member', 'teller', 'canvasser'].includes(role)));
 const prints = computed(() => ['announced', 'open'].includes(place.poll.value?.state ?? '') && rolesIn(place.community.value).includes('chair'));
+const reminds = computed(() => place.poll.value?.state === 'open' && isInGroup(place.community.value));
 
 const page = (query: ListQuery) => read(api.GET('/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list', { params: { path, query } }));
 /** As 今天 counts them: a paper ballot or a public notice takes a slip's place. */
@@ -52,7 +52,6 @@ async function refresh(): Promise<void> {
 
 const [serial, how] = [ref(''), ref<Schema<'HandedHow'> | ''>('in_person')];
 const ways = computed(() => (['in_person', 'household', 'letterbox', 'post'] as const).map((value) => ({ value, name: say(HANDED[value]) })));
-const { sending, problem, wrong, key, send } = useForm();
 const takeBack = (delivery: string): Promise<void> =>
   api
     .POST('/api/v1/communities/{community}/polls/{poll}/slips/deliveries/{delivery}/take-back', {
@@ -60,17 +59,29 @@ const takeBack = (delivery: string): Promise<void> =>
       body: { because: 'other' },
     })
     .then(refresh);
-const record = (): Promise<void> =>
-  send(async () => {
-    quiet();
-    const body = { serial: serial.value, how: how.value || 'in_person' };
-    const { id, address, name } = await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/slips/deliveries', { params: { path, header: key(body) }, body }),
-    );
-    serial.value = '';
+
+/** Why each serial was refused, until it is recorded. */
+const missed = reactive(new Map<string, string>());
+async function send(body: { serial: string; how: Schema<'HandedHow'> }): Promise<void> {
+  try {
+    const params = { path, header: { 'Idempotency-Key': randomKey() } };
+    const { id, address, name } = await read(api.POST('/api/v1/communities/{community}/polls/{poll}/slips/deliveries', { params, body }));
+    missed.delete(body.serial);
     tell(labelled(T.handed, `${say(room(address))} ${name}`), () => takeBack(id));
-    await refresh();
-  });
+    void refresh();
+  } catch (reason) {
+    const { fields, message } = asRefused(reason);
+    quiet();
+    missed.set(body.serial, fields[0]?.detail ?? message);
+  }
+}
+/** A scanner is faster than the network, so the field is free at once, and the serials wait their turn. */
+let queue = Promise.resolve();
+function record(): void {
+  const body = { serial: serial.value.trim(), how: how.value || 'in_person' } as const;
+  serial.value = '';
+  queue = queue.then(() => send(body));
+}
 </script>
 
 <template>
@@ -86,16 +97,21 @@ const record = (): Promise<void> =>
         <ShareMeter :part="delivered" :whole="slips" />
         <p v-if="hasEnded">{{ say(T.deliveriesEnded) }}</p>
         <p v-else-if="delivered < slips" class="hint">{{ say(T.notWhoVoted) }}</p>
+        <p v-if="reminds">{{ say(T.remindHow) }} <RouterLink :to="linkTo('turnout', community, poll)">{{ say(T.toStairs) }}</RouterLink></p>
         <PrintLink v-if="prints" :community="community" :poll="poll" />
       </section>
       <div class="grid" :class="{ halves: delivers }">
         <DoorsPart :community="community" :poll="poll" :has-ended="hasEnded" @changed="refresh" />
         <form v-if="delivers" class="card" @submit.prevent="record">
           <h2>{{ say(T.byHand) }}</h2>
-          <TextField v-model="serial" :label="say(T.serial)" :hint="say(T.neverScan)" :most="16" :wrong="wrong['serial']" />
+          <TextField v-model="serial" :label="say(T.serial)" :hint="say(T.neverScan)" :most="16" />
           <ChoiceField v-model="how" class="inline" :label="say(T.how)" :choices="ways" />
-          <FormProblem :problem="problem" />
-          <button type="submit" class="button main" :disabled="sending">{{ say(T.noteDelivery) }}</button>
+          <div v-if="missed.size > 0" class="panel bad" role="alert">
+            <p>✗ {{ say(T.missed) }}</p>
+            <p v-for="[typed, why] in missed" :key="typed"><strong>{{ typed }}</strong> {{ why }}</p>
+            <button type="button" class="small-button" @click="missed.clear()">{{ say(T.forgetMissed) }}</button>
+          </div>
+          <button type="submit" class="button main">{{ say(T.noteDelivery) }}</button>
         </form>
       </div>
       <ListFrame

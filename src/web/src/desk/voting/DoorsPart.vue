@@ -76,6 +76,7 @@ const savePhoto = (door: Door, visit: string): Promise<void> =>
       <p v-if="!hasEnded">{{ say(D.how) }} <a :href="address">{{ say(D.open) }}</a></p>
       <div v-if="!hasEnded && roles.includes('chair')" class="field">
         <label for="photo-rule">{{ say(D.rule) }}</label>
+        <p class="hint">{{ say(D.ruleHint) }}</p>
         <select id="photo-rule" :value="rule" @change="setRule">
           <option v-for="(name, value) in PHOTO_RULES" :key="value" :value="value">{{ say(name) }}</option>
         </select>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Lists the board's items. Each links to its entry, or to a poll's notice. */
 import { ChevronRight } from 'lucide';
-import { ABOVE_VOTE, CORRECTED, COUNTED, KINDS, nameItem, pollNoticeUrl, TAKEN_DOWN, TYPED_RESULT, type BoardItem } from '../../base/board.ts';
+import { ABOVE_VOTE, CORRECTED, KINDS, nameItem, pollNoticeUrl, tagResult, TAKEN_DOWN, TYPED_RESULT, type BoardItem } from '../../base/board.ts';
 import { day } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
@@ -18,7 +18,7 @@ defineProps<{ lines: readonly BoardItem[] }>();
       <span v-else lang="zh-CN">{{ nameItem(line) }}</span>
       <span class="soft below">
         {{ say(KINDS[line.poll_result ? 'decision' : line.kind]) }} · <span class="keep">{{ say(day(line.posted_at)) }}</span>{{ ' ' }}
-        <span v-if="line.origin === 'result'" class="tag good">{{ say(COUNTED) }}</span>
+        <span v-if="line.origin === 'result'" class="tag good">{{ say(tagResult(line)) }}</span>
         <span v-else-if="line.typed_result" class="tag">{{ say(TYPED_RESULT) }}</span>{{ ' ' }}
         <span v-if="line.signer" lang="zh-CN">{{ line.signer }}</span>{{ ' ' }}
         <RelayedTag :by="line.relayed_by" />{{ ' ' }}

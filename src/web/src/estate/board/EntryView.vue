@@ -2,7 +2,7 @@
 /** Shows a board entry with its files. Warns if its content does not match the digest, which is also printed on the paper notice. */
 import { said, type Said } from '../../audit/said.ts';
 import { bytes, fetchJson } from '../../base/api.ts';
-import { ask } from '../../base/asked.ts';
+import { ask, query } from '../../base/asked.ts';
 import { KINDS, TAKEN_DOWN } from '../../base/board.ts';
 import { day } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
@@ -15,11 +15,13 @@ import { digest as sha256 } from '../../crypto/hash.ts';
 import SharesPart from '../../public/items/SharesPart.vue';
 import CodeFold from '../../public/parts/CodeFold.vue';
 import { linkTo } from '../../public/place.ts';
-import { apiUrl, path } from '../estate.ts';
+import { apiUrl, estateId, path } from '../estate.ts';
 import EntryFigures from './EntryFigures.vue';
+import NoticeCheck from './NoticeCheck.vue';
 
-const { id } = defineProps<{ id: string }>();
+const { id, noteParameter } = defineProps<{ id: string; noteParameter?: string | undefined }>();
 const entryRoute = `board/${encodeURIComponent(id)}` as const;
+const verifyLink = `/verify${query({ estate: estateId, entry: id })}${noteParameter ? `#${noteParameter}` : ''}`;
 const entryQuery = ask(async () => {
   const entry = await fetchJson(path(entryRoute));
   const shown = entry.content ?? entry.remainder;
@@ -38,21 +40,29 @@ const T = {
   ),
   typedResult: said('这份公告由工作人员填写，不是本系统计票的结果。', 'The staff typed this entry. It is not a result that this service counted.'),
   relayed: ({ zh, en }: Said): Said =>
-    said(`这份公告由${zh}代录，内容以落款单位的原件为准。`, `This was entered by ${en}. The original of the body that signs it holds.`),
+    said(`这份公告是${zh}替落款单位录入的（代录），内容以落款单位的原件为准。`, `This was entered by ${en}. The original of the body that signs it holds.`),
   firstFigures: said('更正以前，最初公布的数字', 'The figures as they were first posted'),
   toPoll: said('看这次表决的结果', 'See the result of the vote'),
   seeMore: said('看详情', 'See more'),
   digest: said('公告校验码', 'The notice’s digest'),
+  verify: said('自己核验，出核验报告', 'Verify it and print a report'),
+  saveEvidence: said('下载证据文件', 'Download the evidence file'),
+  gone: said('公告栏上没有这份公告', 'The board has no such entry'),
   printEntry: said('打印版', 'For printing'),
 };
 </script>
 
 <template>
-  <AskedPart v-slot="{ value: { entry, shown, matchesDigest } }" :asked="entryQuery">
+  <template v-if="noteParameter && entryQuery.problem?.status === 404">
+    <h1 tabindex="-1">{{ say(T.gone) }}</h1>
+    <NoticeCheck :parameter="noteParameter" />
+  </template>
+  <AskedPart v-else v-slot="{ value: { entry, shown, matchesDigest } }" :asked="entryQuery">
     <p class="where">{{ say(KINDS[entry.kind]) }} · {{ say(T.number(entry.number)) }} · <span class="keep">{{ say(day(entry.posted_at)) }}</span></p>
     <h1 v-if="shown?.title" tabindex="-1" lang="zh-CN">{{ shown.title }}</h1>
     <h1 v-else tabindex="-1">{{ say(TAKEN_DOWN) }}</h1>
     <p v-if="!matchesDigest" class="panel bad"><b>{{ say(T.digestMismatch) }}</b></p>
+    <NoticeCheck v-else-if="noteParameter" :parameter="noteParameter" :entry="entry" />
     <p v-if="entry.corrected_by" class="panel warn">{{ say(T.correctedNote) }} <a :href="linkTo('board', entry.corrected_by)">{{ say(T.toCorrection) }}</a></p>
     <TakenDownNote :mark="entry.taken_down" />
     <p v-if="entry.relayed_by" class="panel">{{ say(T.relayed(ENTERERS[entry.relayed_by])) }}</p>
@@ -78,5 +88,7 @@ const T = {
     <p v-if="entry.corrects"><a :href="linkTo('board', entry.corrects)">{{ say(T.viewCorrectedEntry) }}</a></p>
     <CodeFold :name="T.digest" :code="entry.digest" />
     <a v-if="entry.content" class="button" :href="apiUrl(`${entryRoute}/print`)" target="_blank" rel="noopener">{{ say(T.printEntry) }}</a>
+    <a class="button" :href="verifyLink">{{ say(T.verify) }}</a>
+    <a class="button" :href="apiUrl(`${entryRoute}/evidence`)" download>{{ say(T.saveEvidence) }}</a>
   </AskedPart>
 </template>

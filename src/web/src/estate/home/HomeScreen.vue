@@ -18,6 +18,7 @@ import { W } from '../words.ts';
 
 const { estate } = defineProps<{ estate: Estate }>();
 const loadRestoreNote: Loader = () => import('../parts/RestoreNote.vue');
+const loadBoardWatch: Loader = () => import('../board/BoardWatch.vue');
 const latestEntries = ask(async () => {
   const { items } = await fetchJson(path('board?limit=5'));
   // An entry without a title was taken down, and would only take the place of one that can be read.
@@ -64,6 +65,7 @@ const T = {
     <p v-if="sizeSentence">{{ say(sizeSentence) }}</p>
   </div>
   <component :is="toComponent(loadRestoreNote)" v-if="estate.lost_periods" :estate="estate" about="estate" />
+  <component :is="toComponent(loadBoardWatch)" />
   <component :is="toComponent(card)" v-for="(card, index) in CARDS.committee" :key="index" :estate="estate" />
   <RunningPolls :estate="estate" />
   <component :is="toComponent(card)" v-for="(card, index) in CARDS.running" :key="index" :estate="estate" />

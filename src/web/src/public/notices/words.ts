@@ -16,7 +16,7 @@ export const W = {
   corrected: said('这份公告后来有更正', 'It was corrected later'),
   print: said('打印版和附件', 'To print, with its annexes'),
   digest: said('公告校验码', 'Digest of the notice'),
-  here: said('公告校验码在这部设备上重算：相同', 'The digest was computed again on this device: the same'),
+  here: said('已经核对：内容和校验码相符', 'Checked on this device: the text fits its digest'),
   correction: said('看更正', 'See the correction'),
   notSame: said('公告校验码与内容不符！请不要相信这份公告，并告诉居委会', 'It does not fit the text. Do not rely on this notice, and tell the residents\' committee'),
 } satisfies Record<string, Said>;

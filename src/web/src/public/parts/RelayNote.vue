@@ -17,6 +17,6 @@ const T = {
 
 <template>
   <p class="panel warn">
-    {{ say(convener ? T.poll(ENTERERS[by], convener) : T.notice(ENTERERS[by])) }}{{ by === 'supervisor' || by === 'operator' ? '' : say(T.staff) }}
+    {{ say(convener ? T.poll(ENTERERS[by], convener) : T.notice(ENTERERS[by])) }}{{ ['chair', 'member', 'staff'].includes(by) ? say(T.staff) : '' }}
   </p>
 </template>

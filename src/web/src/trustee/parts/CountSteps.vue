@@ -37,6 +37,7 @@ const lockedIn = (name: string): Said =>
 </script>
 
 <template>
+  <p v-if="state.lockedFile && step !== 'done'" class="panel">{{ say(lockedIn(state.lockedFile)) }}</p>
   <OutgoingFiles :files="files" />
   <template v-if="step === 'check'">
     <p v-if="objection" class="panel bad" role="alert"><strong>✗ {{ say(T.doNotSign) }}</strong> {{ say(objection) }}</p>
@@ -77,5 +78,4 @@ const lockedIn = (name: string): Said =>
       ><p><code>{{ state.count?.statement }}</code></p></FoldPart
     >
   </template>
-  <p v-if="state.lockedFile && step !== 'done'" class="panel">{{ say(lockedIn(state.lockedFile)) }}</p>
 </template>

@@ -14,9 +14,9 @@ import { state } from '../state.ts';
 import { TROUBLES } from '../words.ts';
 
 const T = {
-  without: said('组长没有发文件，只告诉了我号数', 'The chair sent no file, only my number'),
+  without: said('负责人没有发文件，只告诉了我号数', 'The chair sent no file, only my number'),
   alone: said('我单独保管一把钥匙', 'I keep a key of my own'),
-  name: said('姓名（和组长登记的一样）', 'Name, as the chair entered it'),
+  name: said('姓名（和负责人登记的一样）', 'Name, as the chair entered it'),
   index: said('我是第几号', 'My number'),
   members: said('一共几位', 'How many there are'),
   threshold: said('开票要几位', 'How many are needed'),

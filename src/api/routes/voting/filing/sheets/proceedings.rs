@@ -1,6 +1,7 @@
 //! Reports on the course of the meeting: minutes, ballot boxes, mandates, notices and objections.
 
 use crate::api::http::list::{Cell, ListRow as _, label_cell};
+use crate::api::render::print::count_sheet::ISSUED_NOTE;
 use crate::api::routes::voting::filing::sheets::cover::format_decrypting_trustees;
 use crate::api::routes::voting::filing::sheets::result::{format_weight, read_tie_break, split_sentences};
 use crate::api::routes::voting::filing::sheets::{Report, SheetContext};
@@ -116,6 +117,9 @@ fn add_paper_count(ctx: &mut Context<'_>, source: &SheetContext<'_>, report: &mu
         "纸质选票印制 {printed} = 发出 {issued} + 未用 {unused}\n发出 {issued} = 收回 {returned} + 未收回 {outstanding}\n\
          收回 {returned} = 有效 {valid} + 作废 {void} + 重复 {duplicate}"
     ));
+    if outstanding > 0 {
+        report.add_text(ISSUED_NOTE);
+    }
     for restart in &state.restarts {
         report.add_text(format!("{}，{}要求重新计票：{}", source.format_time(restart.at), restart.by, restart.reason));
     }
