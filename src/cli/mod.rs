@@ -52,6 +52,8 @@ pub(crate) enum Exit {
     Good,
     /// What was checked is not valid.
     Invalid,
+    /// Evidence is valid, but what somebody kept could not be confirmed by it.
+    Incomplete,
 }
 
 /// A command that could not be done: one line for standard error, without a trailing newline, in the user's language.
@@ -68,6 +70,7 @@ pub fn main(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     match run(&matches, lang) {
         Ok(Exit::Good) => ExitCode::SUCCESS,
         Ok(Exit::Invalid) => ExitCode::from(1),
+        Ok(Exit::Incomplete) => ExitCode::from(3),
         Err(Unusable(message)) => {
             terminal::complain(&message);
             ExitCode::from(2)

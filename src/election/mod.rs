@@ -14,6 +14,7 @@
 //! | the count | [`ballot_box`], [`tally`], [`strong`], [`outcome`] (民法典 278), [`certificate`] |
 //! | the files | [`archive`] (`.bel`, for every Belenios program), [`record`] (`record.zip`, everything) |
 //! | the checks | [`audit`] (one archive), [`record::audit()`] (the whole record) |
+//! | lists and the board | `evidence` (`evidence.zip`, with its count and its audit) |
 //! | texts | [`json`] (canonical as the independent tool writes it), [`jcs`] (RFC 8785, for everything that Yepiao itself signs or hashes), [`jws`] (signed documents) |
 //! | used by every layer above | `language` (Chinese and English texts), `time` (minute, hour and day) |
 
@@ -26,7 +27,11 @@ pub mod channels;
 pub mod count;
 pub mod credential;
 pub mod envelope;
+// Only the service signs and packs evidence.
+#[cfg_attr(not(feature = "service"), allow(dead_code))]
+pub(crate) mod evidence;
 pub(crate) mod exposure;
+pub(crate) mod extract;
 pub mod jcs;
 pub mod json;
 pub mod jws;
@@ -45,6 +50,7 @@ pub mod roll;
 pub mod rules;
 pub mod serial;
 pub mod shape;
+pub(crate) mod stamp;
 pub mod strike;
 pub mod strong;
 pub mod tally;

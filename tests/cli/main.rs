@@ -13,6 +13,7 @@
 mod credentials;
 #[cfg(feature = "service")]
 mod demo;
+mod evidence;
 mod make;
 #[path = "../vectors/pack.rs"]
 mod pack;

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use serde::{Deserialize, Serialize};
 
 use super::Way;
-use super::count::{Line, Signer, SignerLines, Source, Status, group_by_signer, rank};
+use crate::election::evidence::count::{Line, Signer, SignerLines, Source, Status, group_by_signer, rank};
 
 /// What a reader has to know about a line.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

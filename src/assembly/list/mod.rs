@@ -1,8 +1,8 @@
 //! Named lists 签名册: what they ask, when they are open, and how their lines are counted.
 //!
-//! A list is not secret. It has no keys and no record, and rests on the service's word and on the signatures.
+//! A list is not secret. Its lines get receipts and it ends with a signed tally ([`crate::election::evidence`]), but that an owner
+//! gave a line rests on the service's word and on the signatures.
 
-mod count;
 pub(crate) mod disclosure;
 mod marks;
 mod question;
@@ -12,34 +12,21 @@ pub(crate) mod table;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use count::{Line, QuestionTotals, Signer, Source, Status, Totals, count, decide, rank};
 use jiff::civil::Date;
 pub(crate) use marks::{LineCounts, LineMark, mark, prefer_own_lines};
-pub(crate) use question::{Answer, Question};
+pub(crate) use question::{Question, count};
 use serde::{Deserialize, Serialize};
 
 use crate::assembly::convener::Convener;
 use crate::assembly::plan::{add_days, lengthen_for_holidays};
+pub(crate) use crate::election::evidence::count::{Answer, Line, QuestionTotals, Signer, Source, Status, Totals, Way, decide, rank};
+pub(crate) use crate::election::evidence::list::Purpose;
 use crate::election::outcome::Subject;
 use crate::election::package::{Annex, Part};
 use crate::election::rules::{CalendarFault, DayUnit, Rules};
 
 /// No run of holidays and weekends is longer than this.
 const LONGEST_REST_DAYS: i64 = 10;
-
-/// What a list is for.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub(crate) enum Purpose {
-    /// 意见调查: has totals, and decides nothing.
-    Opinion,
-    /// 草案意见: comments on the paragraphs of a draft.
-    Comments,
-    /// 联名: owners sign a demand.
-    Petition,
-    /// 记名表决: decides a matter by the majorities of 民法典 278.
-    SignedVote,
-}
 
 /// Where a list stands.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -52,32 +39,6 @@ pub(crate) enum State {
     Open,
     Closed,
     Cancelled,
-}
-
-/// How a line came.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub(crate) enum Way {
-    /// The owner entered a code that was sent to the phone on the roll.
-    Phone,
-    /// The owner signed on a canvasser's screen.
-    Door,
-    /// The owner signed a sheet.
-    Paper,
-    /// Somebody signed with the owner's written mandate.
-    Mandate,
-}
-
-impl Way {
-    /// Its name in a table.
-    pub(crate) const fn name(self) -> &'static str {
-        match self {
-            Self::Phone => "手机",
-            Self::Door => "上门",
-            Self::Paper => "纸质",
-            Self::Mandate => "委托",
-        }
-    }
 }
 
 /// What is frozen when a list is published.

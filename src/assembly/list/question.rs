@@ -1,6 +1,9 @@
-//! A question of a list, and an owner's answer to it.
+//! A question of a list.
 
 use serde::{Deserialize, Serialize};
+
+use crate::election::evidence::count::{Answer, Line, Totals, add_up};
+use crate::election::outcome::OutcomeFault;
 
 /// A question with fixed options.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -26,32 +29,7 @@ impl Question {
     }
 }
 
-/// The positions of the options that an owner chose. It is stored as `null`, a number or an array.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(untagged)]
-pub(crate) enum Answer {
-    Skipped,
-    One(usize),
-    /// At least two, in ascending order, so that the same choice always compares equal.
-    Several(Vec<usize>),
-}
-
-impl Answer {
-    pub(crate) fn new(mut options: Vec<usize>) -> Self {
-        options.sort_unstable();
-        options.dedup();
-        match *options.as_slice() {
-            [] => Self::Skipped,
-            [option] => Self::One(option),
-            _ => Self::Several(options),
-        }
-    }
-
-    pub(crate) fn options(&self) -> &[usize] {
-        match self {
-            Self::Skipped => &[],
-            Self::One(option) => std::slice::from_ref(option),
-            Self::Several(options) => options,
-        }
-    }
+/// Adds up the lines that count. `areas` has the area of each voter of the roll.
+pub(crate) fn count(questions: &[Question], areas: &[u64], lines: &[Line<'_>]) -> Result<Totals, OutcomeFault> {
+    add_up(questions.iter().map(|question| question.options.len()), areas, lines)
 }

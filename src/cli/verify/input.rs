@@ -4,14 +4,16 @@
 //! device never ends.
 
 use std::fs::{self, File};
-use std::io::{self, BufReader, Read, Seek, SeekFrom};
+use std::io::{self, BufRead as _, BufReader, Read, Seek, SeekFrom};
 use std::path::Path;
 
 use crate::cli::terminal::{printable, shown};
 use crate::cli::text::Chinese as _;
+use crate::crypto::hash::{Digest, Hasher};
+use crate::election::evidence::file as evidence_file;
 use crate::election::language::Language;
 use crate::election::log::note::NoteFault;
-use crate::election::record::container::NotAContainer;
+use crate::election::record::container::{Container, NotAContainer};
 use crate::election::record::{NotARecord, Record};
 
 /// How every archive begins: the name of its first member. A file that does not is none, and nothing else is said about it.
@@ -141,6 +143,26 @@ impl Input {
             NotARecord::Container(NotAContainer::NoDirectory) => Obstacle::Foreign(false),
             NotARecord::NoManifest => Obstacle::NoManifest,
         })
+    }
+
+    /// The container of an evidence file, if it is one.
+    pub(super) fn evidence(self) -> Option<Container<Watched<File>>> {
+        let container = Container::open(Watched::new(self.file), evidence_file::find_limit).ok()?;
+        (!self.is_archive && container.lists(evidence_file::MANIFEST)).then_some(container)
+    }
+
+    /// The digest of the whole file.
+    pub(super) fn digest(mut self) -> Result<Digest, Obstacle> {
+        let (mut reader, mut hasher) = (self.read()?, Hasher::default());
+        loop {
+            let bytes = reader.fill_buf().map_err(|error| Obstacle::System(0, error))?;
+            let count = bytes.len();
+            if count == 0 {
+                return Ok(hasher.finish());
+            }
+            hasher.update(bytes);
+            reader.consume(count);
+        }
     }
 
     /// The beginning of the file: one byte more than `most`, if it has them.

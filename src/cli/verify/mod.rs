@@ -1,4 +1,6 @@
-//! `yepiao verify`: checks a record or an archive and says what came of it.
+//! `yepiao verify`: checks a record, an archive or an evidence file, and says what came of it.
+//!
+//! A zip that lists `evidence.json` claims to be evidence; `docs/verify/evidence.md` has its exit codes.
 //!
 //! Exit codes of a record: a zip that can be read and lists `manifest.json` claims to be one, and anything wrong with it, or a
 //! failed `--against`, `--checkpoint`, `--later` or `--receipt`, makes it invalid (1); any other file cannot be used (2).
@@ -11,11 +13,13 @@
 //! Names only `election` and `crypto`: a stranger can check an archive without reading anything of the service.
 
 mod against;
+mod evidence;
 mod human;
 mod input;
 mod json;
 mod progress;
 mod record;
+mod sheet;
 mod totals;
 
 use std::io::BufReader;
@@ -24,6 +28,7 @@ use std::path::{Path, PathBuf};
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 
 use super::terminal::{print, shown};
+use super::vault::not_there;
 use super::{Exit, Unusable};
 use crate::election::audit::{Report, audit};
 use crate::election::language::Language;
@@ -39,12 +44,12 @@ pub(super) use record::{
 pub(super) fn command(lang: Language) -> Command {
     let file = |id: &'static str| Arg::new(id).value_parser(value_parser!(PathBuf));
     let about = lang.pick(
-        "检查选举档案（record.zip）或其中的 .bel 文件，逐项说明结果",
-        "Check a record (record.zip) or an archive (.bel), item by item",
+        "检查选举档案（record.zip）、.bel 或证据文件（evidence.zip）",
+        "Check a record (record.zip), an archive (.bel) or evidence.zip",
     );
     let exits = lang.pick(
-        "退出码：\n  0  通过：各项检查都通过\n  1  不通过：是选举文件，但有任何一处不对；或与旧文件、防改码、回执对不上\n  2  无法检查：不是选举文件，读不出来，或参数有误\n选举文件：含有 manifest.json 的 zip（record.zip），或开头是 BELENIOS 的 .bel。\n旧文件自己不是选举文件，或读不出来，也是 2；在一条记录中间断了，是 1。\n只接受普通文件，不接受管道和设备。",
-        "Exit codes:\n  0  valid: every check passed\n  1  invalid: it is a record or an archive, and anything is wrong with it; or\n     it does not agree with the older copy, the head or the receipt\n  2  unusable: neither record nor archive, not readable, or wrong arguments\nA record is a zip with manifest.json in it, an archive begins with BELENIOS.\nAn older copy that is neither or cannot be read gives 2, an archive that breaks\noff in the middle of an event gives 1. Only regular files are taken, no\npipes or devices.",
+        "退出码：\n  0  通过：各项检查都通过\n  1  不通过：是选举文件，但有任何一处不对；或与旧文件、防改码、回执对不上\n  2  无法检查：不是选举文件，读不出来，或参数有误\n  3  只用于证据文件：文件无误，但回执或防改码在恢复备份时丢失、更新或不相干\n选举文件：含有 manifest.json 的 zip（record.zip），或开头是 BELENIOS 的 .bel。\n含有 evidence.json 的 zip 是证据文件，退出码相同。\n旧文件自己不是选举文件，或读不出来，也是 2；在一条记录中间断了，是 1。\n只接受普通文件，不接受管道和设备。",
+        "Exit codes:\n  0  valid: every check passed\n  1  invalid: it is a record or an archive, and anything is wrong with it; or\n     it does not agree with the older copy, the head or the receipt\n  2  unusable: neither record nor archive, not readable, or wrong arguments\n  3  only evidence: valid, but the receipt or head was lost in a declared\n     restore, is newer, or is of something else\nA record is a zip with manifest.json in it, an archive begins with BELENIOS.\nA zip with evidence.json in it is evidence, with the same codes.\nAn older copy that is neither or cannot be read gives 2, an archive that breaks\noff in the middle of an event gives 1. Only regular files are taken, no\npipes or devices.",
     );
     Command::new("verify")
         .about(about)
@@ -52,7 +57,7 @@ pub(super) fn command(lang: Language) -> Command {
             file("file")
                 .value_name(lang.pick("文件", "FILE"))
                 .required(true)
-                .help(lang.pick("要检查的 record.zip 或 .bel", "the record.zip or .bel to check")),
+                .help(lang.pick("要检查的 record.zip、.bel 或 evidence.zip", "the record.zip, .bel or evidence.zip to check")),
         )
         .arg(file("against").long("against").value_name(lang.pick("旧文件", "OLDER")).help(
             lang.pick("您以前保存的旧文件：证明它原样是这份文件的开头", "an older copy: must be the beginning of this one"),
@@ -74,7 +79,27 @@ pub(super) fn command(lang: Language) -> Command {
             file("receipt")
                 .long("receipt")
                 .value_name(lang.pick("文件", "FILE"))
-                .help(lang.pick("您的回执：证明您的选票在公开记录里", "your receipt: your ballot must be in the log")),
+                .help(lang.pick("您的回执：证明您的选票或答复在里面", "your receipt: your ballot or line must be in it")),
+        )
+        .arg(
+            file("extract")
+                .long("extract")
+                .value_name(lang.pick("文件", "FILE"))
+                .action(ArgAction::Append)
+                .help(lang.pick("一户的参加证明；可写多次", "the signed extract for one flat of a record")),
+        )
+        .arg(
+            file("stamp")
+                .long("stamp")
+                .value_name(lang.pick("文件", "FILE"))
+                .action(ArgAction::Append)
+                .help(lang.pick("选举档案的时间戳（.tsr）；可写多次", "a time stamp (.tsr) of a record")),
+        )
+        .arg(
+            file("report")
+                .long("report")
+                .value_name(lang.pick("文件", "FILE"))
+                .help(lang.pick("另存一页可以打印的核验报告（.html）", "also write a one-page report to print (.html)")),
         )
         .arg(
             Arg::new("json")
@@ -84,10 +109,11 @@ pub(super) fn command(lang: Language) -> Command {
         )
         .after_help(exits)
         .after_long_help(format!(
-            "{exits}\n\n{}{}\n\n{}",
+            "{exits}\n\n{}{}\n\n{}\n\n{}",
             lang.pick("以下是 JSON 的格式，供写程序的人看。\n", ""),
             record::DESCRIPTION,
-            json::DESCRIPTION
+            json::DESCRIPTION,
+            evidence::DESCRIPTION
         ))
 }
 
@@ -96,20 +122,32 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let Some(path) = matches.get_one::<PathBuf>("file") else { return Err(Unusable(String::new())) };
     let older = matches.get_one::<PathBuf>("against").map(PathBuf::as_path);
     let as_json = matches.get_flag("json");
-    let [checkpoint, receipt] = ["checkpoint", "receipt"].map(|name| matches.get_one::<PathBuf>(name).map(PathBuf::as_path));
-    let later: Vec<&Path> = matches.get_many::<PathBuf>("later").into_iter().flatten().map(PathBuf::as_path).collect();
+    let [checkpoint, receipt, sheet] =
+        ["checkpoint", "receipt", "report"].map(|name| matches.get_one::<PathBuf>(name).map(PathBuf::as_path));
+    let [later, stamps, extracts] = ["later", "stamp", "extract"]
+        .map(|name| matches.get_many::<PathBuf>(name).into_iter().flatten().map(PathBuf::as_path).collect::<Vec<_>>());
+    // Told before minutes are spent.
+    sheet.map(|sheet| not_there(sheet, lang)).transpose()?;
     let unusable = |culprit: &Path, obstacle: &Obstacle| {
         if as_json {
             print(&json::unusable(&path.to_string_lossy(), &obstacle.line(culprit, Language::English)), lang)?;
         }
         Err(Unusable(obstacle.line(culprit, lang)))
     };
+    if let Some(container) = Input::open(path).ok().and_then(Input::evidence) {
+        refuse_options(matches, &["against", "later", "stamp", "extract"], lang)?;
+        let kept: Vec<&Path> = receipt.into_iter().chain(checkpoint).collect();
+        return match evidence::Checked::new(path, container, &kept) {
+            Ok(checked) => checked.report(sheet, as_json, lang),
+            Err((culprit, obstacle)) => unusable(culprit, &obstacle),
+        };
+    }
     match Input::open(path) {
         Err(obstacle) => return unusable(path, &obstacle),
         Ok(input) if !input.is_archive => {
-            let given = record::Given { path, older, checkpoint, later, receipt };
+            let given = record::Given { path, older, checkpoint, later, receipt, stamps, extracts };
             return match record::Checked::new(&given, input, lang) {
-                Ok(checked) => record::report(&given, &checked, as_json, lang),
+                Ok(checked) => record::report(&given, &checked, sheet, as_json, lang),
                 Err((culprit, obstacle)) => unusable(culprit, &obstacle),
             };
         }
@@ -124,6 +162,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
             .to_owned(),
         ));
     }
+    refuse_options(matches, &["stamp", "extract", "report"], lang)?;
     let checked = match Checked::new(path, older, lang) {
         Ok(checked) => checked,
         Err((culprit, obstacle)) => return unusable(culprit, &obstacle),
@@ -138,6 +177,15 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         print(&human::report(&shown(path), report, older.as_deref().zip(against.as_ref()), lang), lang)?;
     }
     Ok(if valid { Exit::Good } else { Exit::Invalid })
+}
+
+/// Refuses options that mean nothing for this kind of file, because to ignore one would look like a pass.
+fn refuse_options(matches: &ArgMatches, names: &[&str], lang: Language) -> Result<(), Unusable> {
+    let Some(name) = names.iter().find(|name| matches.contains_id(name)) else { return Ok(()) };
+    Err(Unusable(lang.select([
+        format!("--{name}：不能用于这种文件；请去掉它，或改为检查选举档案 record.zip"),
+        format!("--{name}: not for this kind of file; leave it out, or check a record.zip"),
+    ])))
 }
 
 /// Everything found out about the files.

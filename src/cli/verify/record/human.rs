@@ -6,6 +6,7 @@ use crate::cli::text::{
     Chinese as _, RECORD_LIMITS, meaning, name, record_check, record_conclusion, record_meaning, record_stage, state_word,
 };
 use crate::cli::verify::human::{BAD, GOOD, HEADING, Page, TEXT, check, checked_by, paint};
+use crate::cli::verify::sheet::Finding;
 use crate::election::audit::{Report, Status};
 use crate::election::certificate::{Decision, DecisionItem};
 use crate::election::envelope::EnvelopeCounts;
@@ -31,7 +32,9 @@ pub(super) fn report(given: &Given<'_>, checked: &Checked, lang: Language) -> St
         return text;
     }
     text.push_str(&page.checks());
-    text.push_str(&page.given(checked));
+    text.extend(list_given(checked, lang).iter().map(|finding| finding.to_line(lang)));
+    // A command is not wrapped: it is there to be copied.
+    text.extend(checked.beside.list_commands().iter().map(|command| format!("  {command}\n")));
     text.push_str(&page.turnout());
     if let Some(outcome) = &checked.record.decision {
         text.push_str(&page.outcome(outcome));
@@ -150,56 +153,6 @@ impl RecordPage<'_> {
             let line = format!("{}{}{}", name(ran.check, lang), lang.pick("：要求", ": required: "), meaning(ran.check, lang));
             text.push_str(&hanging("  ✗ ", &line));
             text.push_str(&page.findings(ran));
-        }
-        text
-    }
-
-    /// What was given beside the record.
-    fn given(&self, checked: &Checked) -> String {
-        let lang = self.lang;
-        let status = |holds| if holds { Status::Passed } else { Status::Failed };
-        let mut text = String::new();
-        if let Some(against) = checked.against {
-            let holds = matches!(against, RecordComparison::Continues { .. });
-            text.push_str(&check(lang, status(holds), lang.pick("旧文件比对", "Older copy"), &compared(against, lang)));
-        }
-        if let Some(outcome) = &checked.checkpoint {
-            let found = match outcome {
-                Ok(checkpoint) => match lang {
-                    Language::Chinese => format!("公开记录的前 {} 条就是当时的那些", checkpoint.size),
-                    Language::English => format!("the first {} entries of the log are those it was signed for", checkpoint.size),
-                },
-                Err(fault) if checked.head_is_later() => {
-                    format!(
-                        "{}{}",
-                        fault.say(lang),
-                        lang.pick("，要有后来的公开记录才能比对", "; the entries since are needed to compare")
-                    )
-                }
-                Err(fault) => match &checked.lost.checkpoint {
-                    Some(loss) => ballots::lost_part(loss, lang),
-                    None => printable(&fault.say(lang), TEXT),
-                },
-            };
-            let status = if checked.head_is_later() { Status::Impossible } else { status(outcome.is_ok()) };
-            text.push_str(&check(lang, status, lang.pick("留存的防改码", "Kept head"), &found));
-        }
-        if let Some(outcome) = &checked.later {
-            let found = match outcome {
-                Ok(grown) => since(grown, lang),
-                Err(fault) => printable(&fault.say(lang), TEXT),
-            };
-            text.push_str(&check(lang, status(outcome.is_ok()), lang.pick("后来的记录", "Entries since"), &found));
-        }
-        if let Some(outcome) = &checked.receipt {
-            let found = match outcome {
-                Ok(receipt) => ballots::found(&checked.record, receipt.leaf.index, lang),
-                Err(fault) => match &checked.lost.receipt {
-                    Some((loss, receipt)) => ballots::lost(&checked.record, loss, receipt, lang),
-                    None => printable(&fault.say(lang), TEXT),
-                },
-            };
-            text.push_str(&check(lang, status(outcome.is_ok()), lang.pick("回执", "Receipt"), &found));
         }
         text
     }
@@ -334,26 +287,7 @@ impl RecordPage<'_> {
 
     fn last_sentence(&self, checked: &Checked) -> String {
         let lang = self.lang;
-        let mut sentence = record_conclusion(self.report, lang);
-        if checked.is_undecided() {
-            sentence = lang
-                .pick(
-                    "这份档案自身的检查都通过。您的防改码是档案做好以后签的，还没有比对：请下载后来的公开记录，加 --later 再查一次；\
-                     下载不到，请提出异议。",
-                    "The record's own checks passed. The head was signed after it was made and is not compared yet: fetch the entries \
-                     since and check again with --later. If they cannot be had, object.",
-                )
-                .to_owned();
-        } else if self.report.is_valid() && !checked.holds() {
-            // Praise of the record would contradict what follows.
-            sentence = lang
-                .pick(
-                    "这份档案自身的检查都通过，但与您另外给的材料对不上：两者至少有一份是假的，请保留两份，提出异议。",
-                    "The record's own checks passed, but it does not agree with what you gave beside it: one of them is false. Keep \
-                     both, and object.",
-                )
-                .to_owned();
-        }
+        let sentence = conclude(checked, lang);
         let style = if checked.holds() { GOOD } else { BAD };
         let lines = hanging(lang.pick("结论：", "Conclusion: "), &sentence);
         // An address is not wrapped: it is there to be copied.
@@ -361,6 +295,84 @@ impl RecordPage<'_> {
         let address = address.map_or_else(String::new, |address| format!("{}\n", printable(&address, ADDRESS)));
         format!("\n{}\n{address}", paint(style, lines.trim_end()))
     }
+}
+
+/// What was given beside the record.
+pub(super) fn list_given(checked: &Checked, lang: Language) -> Vec<Finding> {
+    let status = |holds| if holds { Status::Passed } else { Status::Failed };
+    let mut findings = Vec::new();
+    if let Some(against) = checked.against {
+        let holds = matches!(against, RecordComparison::Continues { .. });
+        findings.push(Finding::new(status(holds), lang.pick("旧文件比对", "Older copy"), &compared(against, lang)));
+    }
+    if let Some(outcome) = &checked.checkpoint {
+        let found = match outcome {
+            Ok(checkpoint) => match lang {
+                Language::Chinese => format!("公开记录的前 {} 条就是当时的那些", checkpoint.size),
+                Language::English => format!("the first {} entries of the log are those it was signed for", checkpoint.size),
+            },
+            Err(fault) if checked.head_is_later() => {
+                format!(
+                    "{}{}",
+                    fault.say(lang),
+                    lang.pick("，要有后来的公开记录才能比对", "; the entries since are needed to compare")
+                )
+            }
+            Err(fault) => match &checked.lost.checkpoint {
+                Some(loss) => ballots::lost_part(loss, lang),
+                None => printable(&fault.say(lang), TEXT),
+            },
+        };
+        let status = if checked.head_is_later() { Status::Impossible } else { status(outcome.is_ok()) };
+        findings.push(Finding::new(status, lang.pick("留存的防改码", "Kept head"), &found));
+    }
+    if let Some(outcome) = &checked.later {
+        let found = match outcome {
+            Ok(grown) => since(grown, lang),
+            Err(fault) => printable(&fault.say(lang), TEXT),
+        };
+        findings.push(Finding::new(status(outcome.is_ok()), lang.pick("后来的记录", "Entries since"), &found));
+    }
+    if let Some(outcome) = &checked.receipt {
+        let found = match outcome {
+            Ok(receipt) => ballots::found(&checked.record, receipt.leaf.index, lang),
+            Err(fault) => match &checked.lost.receipt {
+                Some((loss, receipt)) => ballots::lost(&checked.record, loss, receipt, lang),
+                None => printable(&fault.say(lang), TEXT),
+            },
+        };
+        findings.push(Finding::new(status(outcome.is_ok()), lang.pick("回执", "Receipt"), &found));
+    }
+    findings.extend(checked.beside.list_findings(lang));
+    findings
+}
+
+/// The conclusion in a sentence or two.
+pub(super) fn conclude(checked: &Checked, lang: Language) -> String {
+    let sentence = if checked.is_undecided() {
+        lang.pick(
+            "这份档案自身的检查都通过。您的防改码是档案做好以后签的，还没有比对：请下载后来的公开记录，加 --later 再查一次；\
+             下载不到，请提出异议。",
+            "The record's own checks passed. The head was signed after it was made and is not compared yet: fetch the entries \
+             since and check again with --later. If they cannot be had, object.",
+        )
+    } else if checked.is_only_lost() {
+        lang.pick(
+            "这份档案自身的检查都通过。您留存的内容在系统声明过的一次备份恢复中丢失了：请留好它；后来没有再投的，请提出异议。",
+            "The record's own checks passed. What you kept was lost in a restore that the service declared: keep it, and object \
+             unless you voted again.",
+        )
+    } else if checked.record.report.is_valid() && !checked.holds() {
+        // Praise of the record would contradict what follows.
+        lang.pick(
+            "这份档案自身的检查都通过，但与您另外给的材料对不上：两者至少有一份是假的，请保留两份，提出异议。",
+            "The record's own checks passed, but it does not agree with what you gave beside it: one of them is false. Keep \
+             both, and object.",
+        )
+    } else {
+        return record_conclusion(&checked.record.report, lang);
+    };
+    sentence.to_owned()
 }
 
 /// Beside "failed", what would hold reads like the opposite unless it is called a demand.

@@ -71,6 +71,8 @@ pub(in crate::cli::verify) const DESCRIPTION: &str = r#"JSON (--json) for a reco
   receipt       null, or {file, holds, index, fate: "counts" | "void" |
                 "replaced" | "paper", by, message}; by: the entry that decided
                 Both have lost_by, the entry of losses, if that explains it
+  stamps        only with --stamp: [{holds, of, time} or {holds, message}]
+  extracts      only with --extract: [{holds, voter, flats} or the same]
   not_proven    [{code, text}]"#;
 
 #[derive(Serialize)]
@@ -93,6 +95,10 @@ struct Object<'r> {
     #[serde(skip_serializing_if = "Option::is_none")]
     later: Option<Since>,
     receipt: Option<KeptReceipt>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    stamps: Vec<Value>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    extracts: Vec<Value>,
     not_proven: Vec<NotProven>,
 }
 
@@ -256,6 +262,8 @@ pub(super) fn object(given: &Given<'_>, checked: &Checked) -> String {
             let lost_by = checked.lost.receipt.as_ref().map(|(loss, _)| loss.index);
             KeptReceipt { file: file.to_string_lossy().into_owned(), holds: message.is_none(), index, fate, by, message, lost_by }
         }),
+        stamps: checked.beside.stamps_to_json(),
+        extracts: checked.beside.extracts_to_json(),
         not_proven: RECORD_LIMITS
             .iter()
             .map(|limit| NotProven { code: limit.code(), text: limit.what(Language::English).to_owned() })

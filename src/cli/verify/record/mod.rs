@@ -1,11 +1,13 @@
 //! Checks a record, with the checkpoints, receipts and older copies given beside it.
 
 mod ballots;
+mod beside;
 mod human;
 mod json;
 mod json_remarks;
 mod later;
 mod remarks;
+mod report;
 
 pub(in crate::cli) use ballots::describe_losses;
 pub(super) use json::DESCRIPTION;
@@ -15,6 +17,7 @@ pub(in crate::cli) use remarks::describe_exposure;
 use std::fs::File;
 use std::path::Path;
 
+use self::beside::{Beside, BesideFiles};
 use super::input::{Input, Obstacle, Watched};
 use super::progress::Line;
 use crate::cli::files::as_utf8;
@@ -55,7 +58,7 @@ pub(in crate::cli) fn receipt_within(
     lang: Language,
 ) -> Result<Within, Unusable> {
     let trouble = |(path, obstacle): Trouble<'_>| Unusable(obstacle.line(path, lang));
-    let given = Given { path, older: None, checkpoint, later: Vec::new(), receipt: Some(receipt) };
+    let given = Given { path, older: None, checkpoint, later: Vec::new(), receipt: Some(receipt), stamps: Vec::new(), extracts: Vec::new() };
     let input = Input::open(path).map_err(|obstacle| trouble((path, obstacle)))?;
     let Checked { record, checkpoint, receipt, .. } = Checked::new(&given, input, lang).map_err(trouble)?;
     let placed = |receipt: Receipt| (ballots::found(&record, receipt.leaf.index, lang), receipt);
@@ -72,6 +75,8 @@ pub(super) struct Given<'p> {
     /// Pages of the log.
     pub(super) later: Vec<&'p Path>,
     pub(super) receipt: Option<&'p Path>,
+    pub(super) stamps: Vec<&'p Path>,
+    pub(super) extracts: Vec<&'p Path>,
 }
 
 /// Everything found out.
@@ -83,6 +88,7 @@ pub(super) struct Checked {
     receipt: Option<Result<Receipt, ReceiptFault>>,
     /// Why the log has not what the checkpoint or the receipt promises: the service was restored from a backup, and the log says so.
     lost: Lost,
+    beside: Beside,
 }
 
 /// Losses of the log that explain what it has not.
@@ -105,6 +111,7 @@ impl Checked {
         let older = given.older.map(|older| open(older)).transpose()?;
         let checkpoint = given.checkpoint.map(note).transpose()?;
         let receipt = given.receipt.map(note).transpose()?;
+        let beside_files = BesideFiles::read(given)?;
         let mut since = Vec::new();
         for &path in &given.later {
             since.extend(entries(path).map_err(|obstacle| (path, obstacle))?);
@@ -141,7 +148,8 @@ impl Checked {
             })?;
             Ok(receipt)
         });
-        Ok(Self { record, against, checkpoint, later, receipt, lost })
+        let beside = beside_files.check(&record.report);
+        Ok(Self { record, against, checkpoint, later, receipt, lost, beside })
     }
 
     /// Whether everything holds that was asked.
@@ -151,6 +159,18 @@ impl Checked {
             && self.checkpoint.as_ref().is_none_or(Result::is_ok)
             && self.later.as_ref().is_none_or(Result::is_ok)
             && self.receipt.as_ref().is_none_or(Result::is_ok)
+            && self.beside.holds()
+    }
+
+    /// Whether nothing is wrong but that something kept was lost in a restore, which the log declares.
+    fn is_only_lost(&self) -> bool {
+        (self.lost.checkpoint.is_some() || self.lost.receipt.is_some())
+            && self.record.report.is_valid()
+            && self.against.is_none_or(|against| matches!(against, RecordComparison::Continues { .. }))
+            && (self.lost.checkpoint.is_some() || self.checkpoint.as_ref().is_none_or(Result::is_ok))
+            && self.later.as_ref().is_none_or(Result::is_ok)
+            && (self.lost.receipt.is_some() || self.receipt.as_ref().is_none_or(Result::is_ok))
+            && self.beside.holds()
     }
 
     /// Whether the head was signed for a longer log than the record has, and nobody gave what came since: it proves nothing yet,
@@ -165,6 +185,7 @@ impl Checked {
             && self.record.report.is_valid()
             && self.against.is_none_or(|against| matches!(against, RecordComparison::Continues { .. }))
             && self.receipt.as_ref().is_none_or(Result::is_ok)
+            && self.beside.holds()
     }
 
     /// Where the service shows the entries that the record has not.
@@ -214,8 +235,19 @@ fn promise(note: &Note, record: &AuditedRecord) -> Result<Receipt, ReceiptFault>
     Receipt::open(note, &key, phi)
 }
 
-/// Prints what was found out.
-pub(super) fn report(given: &Given<'_>, checked: &Checked, as_json: bool, lang: Language) -> Result<Exit, Unusable> {
+/// Prints what was found out, and writes the one-page report to `sheet_path`.
+pub(super) fn report(
+    given: &Given<'_>,
+    checked: &Checked,
+    sheet_path: Option<&Path>,
+    as_json: bool,
+    lang: Language,
+) -> Result<Exit, Unusable> {
+    if let Some(sheet_path) = sheet_path {
+        let digest = Input::open(given.path).and_then(Input::digest);
+        let digest = digest.map_err(|obstacle| Unusable(obstacle.line(given.path, lang)))?;
+        report::build_sheet(checked, digest, lang).save(sheet_path)?;
+    }
     let text = if as_json { json::object(given, checked) } else { human::report(given, checked, lang) };
     print(&text, lang)?;
     Ok(if checked.holds() { Exit::Good } else { Exit::Invalid })

@@ -1,13 +1,68 @@
-//! Which lines count, their totals, and the verdict of a signed vote.
+//! Which lines count, their totals, and the verdict of a signed vote. The service and the verifier share this one count.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
-use super::{Answer, Question, Way};
 use crate::election::outcome::{Matter, MatterVerdict, MatterVotes, OutcomeFault, Subject, Turnout};
 use crate::election::rules::BlankBallots;
 use crate::election::weight::Weight;
+
+/// How a line came.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Way {
+    /// The owner entered a code that was sent to the phone on the roll.
+    Phone,
+    /// The owner signed on a canvasser's screen.
+    Door,
+    /// The owner signed a sheet.
+    Paper,
+    /// Somebody signed with the owner's written mandate.
+    Mandate,
+}
+
+impl Way {
+    /// Its name in a table.
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::Phone => "手机",
+            Self::Door => "上门",
+            Self::Paper => "纸质",
+            Self::Mandate => "委托",
+        }
+    }
+}
+
+/// The positions of the options that an owner chose. It is stored as `null`, a number or an array.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(untagged)]
+pub(crate) enum Answer {
+    Skipped,
+    One(usize),
+    /// At least two, in ascending order, so that the same choice always compares equal.
+    Several(Vec<usize>),
+}
+
+impl Answer {
+    pub(crate) fn new(mut options: Vec<usize>) -> Self {
+        options.sort_unstable();
+        options.dedup();
+        match *options.as_slice() {
+            [] => Self::Skipped,
+            [option] => Self::One(option),
+            _ => Self::Several(options),
+        }
+    }
+
+    pub(crate) fn options(&self) -> &[usize] {
+        match self {
+            Self::Skipped => &[],
+            Self::One(option) => std::slice::from_ref(option),
+            Self::Several(options) => options,
+        }
+    }
+}
 
 /// Whose line it is, by the roll that the list is counted against.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -37,11 +92,11 @@ pub(crate) enum Source<'l> {
 }
 
 impl Source<'_> {
-    pub(super) const fn is_number_changed(self) -> bool {
+    pub(crate) const fn is_number_changed(self) -> bool {
         matches!(self, Self::Direct { is_number_changed: true, .. })
     }
 
-    pub(super) const fn is_direct(self) -> bool {
+    pub(crate) const fn is_direct(self) -> bool {
         matches!(self, Self::Direct { .. })
     }
 }
@@ -61,7 +116,7 @@ pub(crate) struct Line<'l> {
 
 impl Line<'_> {
     /// Whether a later line corrects it. Its date may be the mistake, so it comes with the earliest of all times.
-    pub(super) const fn is_mistyped(&self) -> bool {
+    pub(crate) const fn is_mistyped(&self) -> bool {
         self.signed_at == i64::MIN
     }
 }
@@ -79,7 +134,7 @@ pub(crate) enum Status {
     Lapsed,
 }
 
-/// The totals of a list.
+/// The totals of a list. They stand in its signed end, so their JSON cannot change.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Totals {
     pub(crate) entitled: Weight,
@@ -103,13 +158,13 @@ pub(crate) struct QuestionTotals {
 }
 
 /// The lines of one signer.
-pub(super) struct SignerLines<'l> {
+pub(crate) struct SignerLines<'l> {
     /// The line that stands, with its position among all lines.
-    pub(super) last: Option<(usize, Line<'l>)>,
+    pub(crate) last: Option<(usize, Line<'l>)>,
     /// The lines that could stand, including `last`.
-    pub(super) admitted: Vec<Line<'l>>,
+    pub(crate) admitted: Vec<Line<'l>>,
     /// Whether a line from a changed number was kept from replacing one from another number.
-    pub(super) has_held_back: bool,
+    pub(crate) has_held_back: bool,
     /// When `last` was signed.
     latest: i64,
 }
@@ -132,7 +187,7 @@ impl<'l> SignerLines<'l> {
 }
 
 /// Decides for each signer which line stands: the one that was signed last.
-pub(super) fn group_by_signer<'l>(lines: &[Line<'l>]) -> BTreeMap<Signer<'l>, SignerLines<'l>> {
+pub(crate) fn group_by_signer<'l>(lines: &[Line<'l>]) -> BTreeMap<Signer<'l>, SignerLines<'l>> {
     let mut by_arrival: Vec<(usize, Line<'l>)> = lines.iter().copied().enumerate().collect();
     by_arrival.sort_by_key(|(_, line)| line.number);
     let mut groups = BTreeMap::new();
@@ -156,16 +211,15 @@ pub(crate) fn rank(lines: &[Line<'_>]) -> Vec<Status> {
     lines.iter().enumerate().map(find_status).collect()
 }
 
-/// Adds up the lines that count. `areas` has the area of each voter of the roll.
-pub(crate) fn count(questions: &[Question], areas: &[u64], lines: &[Line<'_>]) -> Result<Totals, OutcomeFault> {
-    let empty =
-        |question: &Question| QuestionTotals { options: vec![Weight::ZERO; question.options.len()], skipped: Weight::ZERO };
+/// Adds up the lines that count. `option_counts` has the number of options of each question, and `areas` the area of each voter.
+pub(crate) fn add_up(option_counts: impl Iterator<Item = usize>, areas: &[u64], lines: &[Line<'_>]) -> Result<Totals, OutcomeFault> {
+    let empty = |option_count| QuestionTotals { options: vec![Weight::ZERO; option_count], skipped: Weight::ZERO };
     let mut totals = Totals {
         entitled: Weight::ZERO,
         answered: Weight::ZERO,
         silent: Weight::ZERO,
         lapsed: 0,
-        questions: questions.iter().map(empty).collect(),
+        questions: option_counts.map(empty).collect(),
         verdict: None,
     };
     let mut answers_by_voter = BTreeMap::new();

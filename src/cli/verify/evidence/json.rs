@@ -1,0 +1,72 @@
+//! The report on an evidence file for programs.
+
+use serde_json::{Value, json};
+
+use super::Checked;
+use crate::cli::terminal::json_line;
+use crate::election::evidence::audit::{CheckedBoard, CheckedList, Evidence};
+use crate::election::evidence::fingerprint;
+use crate::election::evidence::kept::{Claim, Kept, Outcome};
+
+/// The format, for `yepiao verify --help`.
+pub(in crate::cli::verify) const DESCRIPTION: &str = r#"JSON (--json) for evidence.zip: one line; docs/verify/evidence.md has it all.
+  format        "yepiao/verify-evidence/v1"
+  verdict       "valid" (exit 0), "invalid" (1) or "incomplete" (3)
+  fault         null, or the first failed check: {check, file, number}
+  evidence      null, or {form, key, fingerprint, made_at, board, list, stamps}
+  kept          [{kind, number, time, outcome, status, line}]"#;
+
+pub(super) fn write_object(checked: &Checked) -> String {
+    json_line(&json!({
+        "format": "yepiao/verify-evidence/v1",
+        "verdict": checked.verdict(),
+        "fault": checked.audited.as_ref().err(),
+        "evidence": checked.audited.as_ref().ok().map(describe_evidence),
+        "kept": checked.kept.iter().map(|(kept, outcome)| describe_kept(checked, kept, *outcome)).collect::<Vec<_>>(),
+    }))
+}
+
+fn describe_evidence(Evidence { form, key, made_at, board, list, stamps }: &Evidence) -> Value {
+    let stamps = stamps.iter().map(|(file, stamp)| json!({ "file": file, "digest": stamp.digest, "time": stamp.time }));
+    json!({
+        "form": form,
+        "key": key.to_string(),
+        "fingerprint": fingerprint(key),
+        "made_at": made_at,
+        "board": board.as_ref().map(describe_board),
+        "list": list.as_ref().map(describe_list),
+        "stamps": stamps.collect::<Vec<_>>(),
+    })
+}
+
+fn describe_board(board: &CheckedBoard) -> Value {
+    let entry = board
+        .entry
+        .as_ref()
+        .map(|entry| json!({ "title": entry.title, "text": entry.text, "signature": entry.signature, "date": entry.date }));
+    json!({
+        "size": board.leaves.len(),
+        "proved_from": board.proved_from,
+        "restores": board.list_restores(),
+        "number": board.number,
+        "kind": board.kind,
+        "posted_at": board.posted_at,
+        "digest": board.digest,
+        "is_joined": board.is_joined,
+        "entry": entry,
+        "attachments": board.attachments,
+    })
+}
+
+fn describe_list(CheckedList { opening, wording, end, digest, statuses, .. }: &CheckedList) -> Value {
+    json!({ "opening": opening, "wording": wording, "end": end, "digest": digest, "is_recounted": statuses.is_some() })
+}
+
+fn describe_kept(checked: &Checked, kept: &Kept, outcome: Outcome) -> Value {
+    let (line, status) = checked.find_line(kept, outcome).unzip();
+    let kind = match kept.claim {
+        Claim::Receipt(_) => "receipt",
+        Claim::Checkpoint(_) => "checkpoint",
+    };
+    json!({ "kind": kind, "number": kept.number(), "time": kept.time(), "outcome": outcome, "status": status, "line": line })
+}

@@ -1,0 +1,88 @@
+//! Checks `evidence.zip`, with the receipt and the checkpoint that were given beside it.
+
+mod json;
+mod report;
+mod words;
+
+use std::fs::File;
+use std::path::Path;
+
+pub(super) use json::DESCRIPTION;
+
+use super::input::{Input, Obstacle, Watched};
+use crate::cli::files::as_utf8;
+use crate::cli::terminal::print;
+use crate::cli::{Exit, Unusable};
+use crate::crypto::hash::Digest;
+use crate::election::evidence::audit::{Evidence, EvidenceFault, audit};
+use crate::election::evidence::count::Status;
+use crate::election::evidence::kept::{Claim, Kept, Outcome, Verdict};
+use crate::election::evidence::list::LineLeaf;
+use crate::election::language::Language;
+use crate::election::log::note::MAX_NOTE;
+use crate::election::record::container::Container;
+
+/// Everything found out.
+pub(super) struct Checked {
+    /// Of the whole file.
+    digest: Digest,
+    audited: Result<Evidence, EvidenceFault>,
+    /// Empty after a fault.
+    kept: Vec<(Kept, Outcome)>,
+}
+
+impl Checked {
+    /// `Err`: the file that cannot be used, and why.
+    pub(super) fn new<'p>(
+        path: &'p Path,
+        container: Container<Watched<File>>,
+        kept_paths: &[&'p Path],
+    ) -> Result<Self, (&'p Path, Obstacle)> {
+        let mut notes = Vec::new();
+        for &kept_path in kept_paths {
+            notes.push(read_kept(kept_path).map_err(|obstacle| (kept_path, obstacle))?);
+        }
+        let audited = audit(&container);
+        if let Some(obstacle) = container.into_inner().obstacle() {
+            return Err((path, obstacle));
+        }
+        let digest = Input::open(path).and_then(Input::digest).map_err(|obstacle| (path, obstacle))?;
+        let compare = |kept: Kept| audited.as_ref().ok().map(|evidence| kept.compare(evidence)).map(|outcome| (kept, outcome));
+        let kept = notes.into_iter().filter_map(compare).collect();
+        Ok(Self { digest, audited, kept })
+    }
+
+    fn verdict(&self) -> Verdict {
+        let of_file = if self.audited.is_ok() { Verdict::Valid } else { Verdict::Invalid };
+        self.kept.iter().map(|(_, outcome)| outcome.verdict()).fold(of_file, Verdict::max)
+    }
+
+    /// The line of an included receipt in the full form, with its status if the list was counted.
+    fn find_line(&self, kept: &Kept, outcome: Outcome) -> Option<(&LineLeaf, Option<Status>)> {
+        let (Claim::Receipt(receipt), Outcome::Included) = (&kept.claim, outcome) else { return None };
+        let list = self.audited.as_ref().ok()?.list.as_ref()?;
+        let line = list.lines.iter().find(|line| line.number == receipt.number)?;
+        Some((line, list.statuses.as_ref().and_then(|statuses| statuses.get(&line.number)).copied()))
+    }
+
+    /// Prints what was found out, and writes the page to `sheet_path`.
+    pub(super) fn report(&self, sheet_path: Option<&Path>, as_json: bool, lang: Language) -> Result<Exit, Unusable> {
+        let sheet = report::build_sheet(self, lang);
+        sheet_path.map(|path| sheet.save(path)).transpose()?;
+        print(&if as_json { json::write_object(self) } else { sheet.to_text() }, lang)?;
+        Ok(match self.verdict() {
+            Verdict::Valid => Exit::Good,
+            Verdict::Incomplete => Exit::Incomplete,
+            Verdict::Invalid => Exit::Invalid,
+        })
+    }
+}
+
+/// Reads a file with a note or its link. The link of a QR code can also stand in place of the file's name.
+fn read_kept(path: &Path) -> Result<Kept, Obstacle> {
+    let bytes = match path.to_str().filter(|text| text.starts_with("https://") || text.starts_with("http://")) {
+        Some(link) => link.as_bytes().to_vec(),
+        None => Input::open(path)?.beginning(MAX_NOTE)?,
+    };
+    Kept::parse(&String::from_utf8_lossy(&as_utf8(bytes))).map_err(Obstacle::NoNote)
+}

@@ -1,0 +1,143 @@
+//! Time stamps and extracts. They stand beside a record, which keeps its bytes.
+
+use std::path::Path;
+
+use serde_json::{Value, json};
+
+use super::{Given, Trouble, note};
+use crate::cli::terminal::printable;
+use crate::cli::verify::human::TEXT;
+use crate::cli::verify::input::Input;
+use crate::cli::verify::sheet::{Finding, format_time};
+use crate::election::audit::Status;
+use crate::election::extract::{Extract, ExtractFault};
+use crate::election::language::Language;
+use crate::election::log::note::Note;
+use crate::election::record::RecordReport;
+use crate::election::record::files::{CERTIFICATE, OPENING};
+use crate::election::stamp::{MAX_STAMP_BYTES, Stamp, StampFault};
+
+/// The files as they were given.
+pub(super) struct BesideFiles<'p> {
+    stamps: Vec<(&'p Path, Vec<u8>)>,
+    extracts: Vec<Note>,
+}
+
+/// What became of each.
+pub(super) struct Beside {
+    stamps: Vec<Result<CheckedStamp, StampFault>>,
+    extracts: Vec<Result<Extract, ExtractFault>>,
+}
+
+struct CheckedStamp {
+    stamp: Stamp,
+    /// The file of the record that it is for.
+    subject: &'static str,
+    command: String,
+}
+
+impl<'p> BesideFiles<'p> {
+    pub(super) fn read(given: &Given<'p>) -> Result<Self, Trouble<'p>> {
+        let mut stamps = Vec::new();
+        for &path in &given.stamps {
+            let bytes = Input::open(path).and_then(|input| input.beginning(MAX_STAMP_BYTES));
+            stamps.push((path, bytes.map_err(|obstacle| (path, obstacle))?));
+        }
+        Ok(Self { stamps, extracts: given.extracts.iter().copied().map(note).collect::<Result<_, _>>()? })
+    }
+
+    pub(super) fn check(&self, report: &RecordReport) -> Beside {
+        let check_stamp = |(path, reply): &(&Path, Vec<u8>)| -> Result<CheckedStamp, StampFault> {
+            let stamp = Stamp::parse(reply)?;
+            let subject = [OPENING, CERTIFICATE].into_iter().find(|name| report.digests.get(*name) == Some(&stamp.digest));
+            let command = stamp.openssl_command(&path.to_string_lossy());
+            Ok(CheckedStamp { stamp, subject: subject.ok_or(StampFault::OtherDigest)?, command })
+        };
+        let check_extract = |note: &Note| match &report.opening {
+            _ if !Extract::is_claimed_by(note) => Err(ExtractFault::Form),
+            Some(opening) => Extract::open(note, opening, report.digests.get(CERTIFICATE).copied()),
+            None => Err(ExtractFault::OtherPoll),
+        };
+        Beside { stamps: self.stamps.iter().map(check_stamp).collect(), extracts: self.extracts.iter().map(check_extract).collect() }
+    }
+}
+
+impl Beside {
+    pub(super) fn holds(&self) -> bool {
+        self.stamps.iter().all(Result::is_ok) && self.extracts.iter().all(Result::is_ok)
+    }
+
+    /// The commands that check the authorities' signatures.
+    pub(super) fn list_commands(&self) -> Vec<String> {
+        self.stamps.iter().flatten().map(|checked| checked.command.clone()).collect()
+    }
+
+    pub(super) fn list_findings(&self, lang: Language) -> Vec<Finding> {
+        let extracts = self.extracts.iter().map(|extract| describe_extract(extract, lang));
+        extracts.chain(self.stamps.iter().map(|stamp| describe_stamp(stamp, lang))).collect()
+    }
+
+    pub(super) fn stamps_to_json(&self) -> Vec<Value> {
+        let describe = |checked: &Result<CheckedStamp, StampFault>| match checked {
+            Ok(CheckedStamp { stamp, subject, .. }) => json!({ "holds": true, "of": subject, "time": stamp.time }),
+            Err(fault) => json!({ "holds": false, "message": fault.to_string() }),
+        };
+        self.stamps.iter().map(describe).collect()
+    }
+
+    pub(super) fn extracts_to_json(&self) -> Vec<Value> {
+        let describe = |checked: &Result<Extract, ExtractFault>| match checked {
+            Ok(extract) => json!({ "holds": true, "voter": extract.voter, "flats": extract.flats }),
+            Err(fault) => json!({ "holds": false, "message": fault.to_string() }),
+        };
+        self.extracts.iter().map(describe).collect()
+    }
+}
+
+fn describe_stamp(checked: &Result<CheckedStamp, StampFault>, lang: Language) -> Finding {
+    let (status, text) = match checked {
+        Ok(CheckedStamp { stamp, subject, .. }) => {
+            let time = format_time(stamp.time, lang);
+            let text = [
+                format!("写的是北京时间 {time}，与 {subject} 相符。没有核对时间戳机构的签名，请用下面的命令核对。"),
+                format!("says {time}, Beijing time, for {subject}. The authority's signature was not checked: use the command below."),
+            ];
+            (Status::Impossible, text)
+        }
+        Err(fault) => {
+            let chinese = match fault {
+                StampFault::Form => "不是时间戳文件（.tsr），或者损坏了",
+                StampFault::NotGranted => "时间戳机构没有同意盖这个时间戳",
+                StampFault::OtherDigest => "不是为这份档案盖的",
+            };
+            (Status::Failed, [chinese.to_owned(), fault.to_string()])
+        }
+    };
+    Finding { status, name: lang.pick("时间戳", "Time stamp"), text: lang.select(text) }
+}
+
+fn describe_extract(checked: &Result<Extract, ExtractFault>, lang: Language) -> Finding {
+    let (status, text) = match checked {
+        Ok(Extract { voter, flats, .. }) => {
+            let flats = printable(&flats.join(lang.pick("、", ", ")), TEXT);
+            let text = [
+                format!("系统签名证明：{flats}（名册第 {voter} 号）有一张表决票计入了这个结果。它不说明是谁投的、怎么投的、选了什么。"),
+                format!(
+                    "The service signed that a ballot of {flats} (number {voter} of the roll) was counted in this result. It does \
+                     not say who cast it, how, or what was chosen."
+                ),
+            ];
+            (Status::Passed, text)
+        }
+        Err(fault) => {
+            let chinese = match fault {
+                ExtractFault::Form => "不是参加证明，或者复制时损坏了",
+                ExtractFault::OtherPoll => "是另一次表决的",
+                ExtractFault::Note(_) => "电子签名不对",
+                ExtractFault::OtherCertificate => "它写的结果不是这份档案里的",
+            };
+            (Status::Failed, [chinese.to_owned(), printable(&fault.to_string(), TEXT)])
+        }
+    };
+    Finding { status, name: lang.pick("参加证明", "Extract"), text: lang.select(text) }
+}

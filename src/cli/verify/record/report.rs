@@ -1,0 +1,203 @@
+//! The one-page report on a record.
+
+use super::{Checked, ballots, human};
+use crate::cli::terminal::printable;
+use crate::cli::text::{Chinese as _, record_check};
+use crate::cli::verify::sheet::{Code, Finding, Row, Sheet, label_option, name_verdict, shorten};
+use crate::crypto::hash::Digest;
+use crate::election::audit::{Report, Status};
+use crate::election::certificate::{Decision, DecisionItem, OptionTotals};
+use crate::election::evidence::kept::Verdict;
+use crate::election::language::{Language, Text};
+use crate::election::log::opening::Maker;
+use crate::election::record::files::CERTIFICATE;
+use crate::election::record::{RecordCheck, RecordCheckResult, RecordReport, RecordStage};
+
+/// The most characters of a fault on the page.
+const MAX_FAULT_LEN: usize = 200;
+
+const LIMITS: [Text<[&str; 2]>; 4] = [
+    [["是否漏收选票", "须用业主留存的回执逐户核对。"], ["Missing ballots", "Only each owner's receipt shows that a ballot reached the log."]],
+    [["手机是否如实加密", "只能由业主在投票时检查。"], ["Honest phones", "Only the voter can check the encryption, while voting."]],
+    [
+        ["纸质选票是否数对", "档案里的选择只有合计，须查封存的原票。"],
+        ["The count of paper", "The record has only its totals. See the sealed papers."],
+    ],
+    [
+        ["名册、程序是否无误", "须查不动产登记，以及召集、公告、送达的原始材料。"],
+        ["Roll and procedure", "See the land register, and the original notices and proofs of delivery."],
+    ],
+];
+
+/// `digest` is that of the whole file.
+pub(super) fn build_sheet(checked: &Checked, digest: Digest, lang: Language) -> Sheet {
+    let report = &checked.record.report;
+    let [people, _] = &report.archives;
+    let verdict = match () {
+        () if checked.holds() => Verdict::Valid,
+        () if checked.is_undecided() || checked.is_only_lost() => Verdict::Incomplete,
+        () => Verdict::Invalid,
+    };
+    let headline = match (verdict, report.stage) {
+        (Verdict::Valid, RecordStage::Counted) => ["检查全部通过，重算结果与档案一致", "Every check passed, and the recount agrees"],
+        (Verdict::Valid, RecordStage::Cancelled) => ["检查全部通过；表决已取消", "Every check passed; the poll was cancelled"],
+        (Verdict::Valid, _) => ["到此为止的检查都通过，还没有结果", "Valid so far; there is no result yet"],
+        (Verdict::Incomplete, _) => ["档案本身无误，但还不能确认您留存的内容", "The record is valid, but does not confirm what you kept"],
+        (Verdict::Invalid, _) => ["核验没有通过", "The verification failed"],
+    };
+    let [own_vote, caveat] = describe_credentials(report);
+    let caveat = if verdict == Verdict::Valid { lang.select(caveat).to_owned() } else { human::conclude(checked, lang) };
+    let mut findings = list_groups(report, lang);
+    findings.extend(human::list_given(checked, lang));
+    let decision = checked.record.decision.as_ref().filter(|_| report.is_valid());
+    let mut notes = ballots::describe_losses(&checked.record, lang);
+    notes.extend(decision.map(|_| {
+        let note = lang.pick(
+            "网上和纸质选票合计。只列同意票、当选人和得票最多的方案；全部数字和法定比例见结果公告。",
+            "Both channels together. Only votes in favour, those elected and the leading offer are listed; the result's notice has all.",
+        );
+        note.to_owned()
+    }));
+    let [own_vote_zh, own_vote_en] = own_vote;
+    Sheet {
+        lang,
+        subject: people.election.as_ref().map(|(parameters, _)| shorten(&parameters.name)).unwrap_or_default(),
+        verdict,
+        headline: lang.select(headline).to_owned(),
+        caveat,
+        findings,
+        rows_heading: lang.pick("重算的结果", "The result, counted again"),
+        rows: decision.map(|decision| list_rows(decision, lang)).unwrap_or_default(),
+        notes,
+        limits: [[["是否本人投票", own_vote_zh], ["Who voted", own_vote_en]]].into_iter().chain(LIMITS).collect(),
+        codes: list_codes(report, digest, lang),
+        commands: checked.beside.list_commands(),
+        file_name: "record.zip",
+    }
+}
+
+/// What the record cannot show of who voted: as a limit, and beside the verdict.
+fn describe_credentials(report: &RecordReport) -> [Text; 2] {
+    if report.opening.as_ref().is_some_and(|opening| opening.credentials.made_by == Maker::Authority) {
+        [
+            ["拿到别人投票通知单的人可能替他投票。须查参加名单。", "Whoever gets an owner's slip may vote with it. See the list of those who took part."],
+            [
+                "这只说明档案里的票算对了，不证明每一票都是业主本人投的。",
+                "This shows that the ballots were counted rightly, not that the owners themselves cast them.",
+            ],
+        ]
+    } else {
+        [
+            ["须查公布的参加名单：没投却在名单上，请马上提出。", "See the list of those who took part; object if you are on it and did not vote."],
+            [
+                "这只说明档案里的票算对了，不证明每一票都是业主本人投的：管系统的人在技术上能替没有投票的业主投票，请查参加名单。",
+                "This shows that the ballots were counted rightly, not that the owners cast them: whoever runs the service could \
+                 vote for owners who did not. See the list of those who took part.",
+            ],
+        ]
+    }
+}
+
+/// The checks in four groups.
+fn list_groups(report: &RecordReport, lang: Language) -> Vec<Finding> {
+    let (online, paper) = (report.log.counting, report.log.papers);
+    let ballots = lang.select([
+        format!("网上 {online} 张逐张验过，纸质 {paper} 张票数相符，没有重复计入。"),
+        format!("Each of {online} electronic ballots was checked, {paper} papers add up, and nobody counts twice."),
+    ]);
+    let groups = [
+        (
+            RecordCheck::Container..=RecordCheck::Manifest,
+            lang.pick("文件", "Files"),
+            lang.pick("选举档案齐全，每个文件都与清单相符。", "The record is complete, and each file is as its manifest says."),
+        ),
+        (
+            RecordCheck::Rules..=RecordCheck::Threshold,
+            lang.pick("约定", "Opening"),
+            lang.pick("名册、事项、规则和计票受托人，都在投票前锁定。", "Roll, items, rules and trustees were fixed before the voting."),
+        ),
+        (RecordCheck::Log..=RecordCheck::Turnout, lang.pick("选票", "Ballots"), ballots.as_str()),
+        (
+            RecordCheck::Closing..=RecordCheck::Certificate,
+            lang.pick("计票", "Count"),
+            lang.pick("解密证明和签名有效；人数、面积按民法典第二百七十八条重算。", "Proofs and signatures hold; people and area were counted again."),
+        ),
+    ];
+    let mut findings = Vec::new();
+    for (checks, name, meaning) in groups {
+        let results = || report.checks.iter().filter(|result| checks.contains(&result.check));
+        let find = |status: Status| results().find(|result| result.status == status);
+        let are_archives_wrong = checks.contains(&RecordCheck::Pair) && !report.archives.iter().all(Report::is_valid);
+        findings.push(match find(Status::Failed).or_else(|| find(Status::Impossible)) {
+            Some(result) => Finding { status: result.status, name, text: describe_failure(result, lang) },
+            None if are_archives_wrong => {
+                Finding::new(Status::Failed, name, lang.pick("加密选票的档案没有通过检查。", "An archive of the ballots is not valid."))
+            }
+            None if find(Status::NotReached).is_some() => {
+                Finding::new(Status::NotReached, name, lang.pick("这份档案还没有走完这一步。", "The record does not go this far."))
+            }
+            None => Finding::new(Status::Passed, name, meaning),
+        });
+        // The other checks fail with a damaged file, and would blame somebody.
+        if report.is_damaged() {
+            break;
+        }
+    }
+    findings
+}
+
+fn describe_failure(result: &RecordCheckResult, lang: Language) -> String {
+    let fault = result.findings.first().map(|finding| printable(&finding.fault.say(lang), MAX_FAULT_LEN));
+    let fault = fault.as_deref().unwrap_or(lang.pick("无法检查", "could not be checked"));
+    format!("{}{}{fault}", record_check(result.check, lang), lang.pick("：", ": "))
+}
+
+fn list_rows(decision: &Decision, lang: Language) -> Vec<Row> {
+    let row = |label: &str, weight| Row { label: label.to_owned(), weight, conclusion: "" };
+    let mut rows = vec![
+        row(lang.pick("全体业主", "All owners"), decision.participation.entitled),
+        row(lang.pick("参与表决（须达到三分之二）", "Took part (two thirds are needed)"), decision.participation.took_part),
+    ];
+    for (number, item) in (1_usize..).zip(&decision.items) {
+        for (index, (option, conclusion)) in choose_options(item, lang).into_iter().enumerate() {
+            let title = (index == 0).then(|| item.title());
+            let label = label_option(number, title, &shorten(&human::answer(item, &option.name, lang)));
+            rows.push(Row { label, weight: option.both, conclusion });
+        }
+    }
+    rows
+}
+
+/// The options of an item that decide it, each with its conclusion.
+fn choose_options(item: &DecisionItem, lang: Language) -> Vec<(&OptionTotals, &'static str)> {
+    let options = item.options();
+    let find_leader = |count: usize| options.iter().take(count).max_by_key(|option| (option.both.people, option.both.area));
+    let (option, conclusion) = match item {
+        DecisionItem::Committee(result) if !result.elected.is_empty() => {
+            let elected = result.elected.iter().filter_map(|candidate| options.get(candidate.position));
+            return elected.map(|option| (option, lang.pick("当选", "elected"))).collect();
+        }
+        DecisionItem::Committee(_) => (find_leader(options.len()), lang.pick("无人当选", "nobody is elected")),
+        DecisionItem::Matter(result) => (options.first(), name_verdict(result.readings.by_rule.verdict, lang)),
+        DecisionItem::Choice(result) => {
+            let reading = &result.readings.by_rule;
+            let winner = reading.winner.and_then(|winner| options.get(winner));
+            (winner.or_else(|| find_leader(reading.approvals.len())), name_verdict(reading.verdict, lang))
+        }
+    };
+    option.map(|option| (option, conclusion)).into_iter().collect()
+}
+
+fn list_codes(report: &RecordReport, digest: Digest, lang: Language) -> Vec<Code> {
+    let codes = [
+        (["文件校验码", "File"], Some(digest), ["相同即为同一份档案", "the same for the same record"]),
+        (
+            ["名册校验码", "Roll"],
+            report.opening.as_ref().map(|opening| opening.masked_roll),
+            ["开头应与名册公示上的相同", "begins as on the roll's notice"],
+        ),
+        (["结果校验码", "Result"], report.digests.get(CERTIFICATE).copied(), ["开头应与结果公告上的相同", "begins as on the result's notice"]),
+    ];
+    let to_code = |(name, digest, advice): (Text, Option<Digest>, Text)| Some(Code::from_digest(lang.select(name), digest?, lang.select(advice)));
+    codes.into_iter().filter_map(to_code).collect()
+}

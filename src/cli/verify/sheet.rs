@@ -1,0 +1,259 @@
+//! The report 核验报告 of a poll, a list or an entry: one page of HTML to print, and the same for the terminal.
+
+use std::path::Path;
+
+use jiff::Timestamp;
+use jiff::tz::Offset;
+
+use super::human::{BAD, GOOD, HEADING, check, paint};
+use crate::cli::files::NewFile;
+use crate::cli::terminal::{hanging, printable, width};
+use crate::cli::text::sign;
+use crate::cli::{Unusable, seconds_since_1970, version};
+use crate::crypto::hash::Digest;
+use crate::election::audit::Status;
+use crate::election::evidence::kept::Verdict;
+use crate::election::language::{Language, Text};
+use crate::election::outcome::MatterVerdict;
+use crate::election::weight::{SquareMetres, Weight};
+
+/// The most characters of a name or title from the file.
+const MAX_NAME_LEN: usize = 60;
+/// The most rows of figures on the page. With more, the type would be too small to read.
+const MAX_ROWS: usize = 30;
+/// The sizes of type in points, each with the columns of a line and the lines that fit beside head, headings and foot.
+const TYPE_SIZES: [(&str, usize, usize); 5] = [("10.5", 94, 27), ("9.5", 104, 33), ("8.5", 116, 39), ("7.5", 132, 47), ("6.5", 152, 57)];
+/// The columns that a term takes beside its text.
+const TERM_COLUMNS: usize = 24;
+const SMALLEST_TYPE: &str = "5.5";
+
+/// One thing that was checked.
+pub(super) struct Finding {
+    pub(super) status: Status,
+    pub(super) name: &'static str,
+    pub(super) text: String,
+}
+
+impl Finding {
+    pub(super) fn new(status: Status, name: &'static str, text: &str) -> Self {
+        Self { status, name, text: text.to_owned() }
+    }
+
+    pub(super) fn to_line(&self, lang: Language) -> String {
+        check(lang, self.status, self.name, &self.text)
+    }
+}
+
+/// A row of figures.
+pub(super) struct Row {
+    pub(super) label: String,
+    pub(super) weight: Weight,
+    pub(super) conclusion: &'static str,
+}
+
+/// A digest or fingerprint, and what to compare it with.
+pub(super) struct Code {
+    pub(super) name: &'static str,
+    pub(super) value: String,
+    pub(super) advice: &'static str,
+}
+
+impl Code {
+    /// A digest in groups of eight, as notices print it.
+    pub(super) fn from_digest(name: &'static str, digest: Digest, advice: &'static str) -> Self {
+        Self { name, value: digest.0.chunks(4).map(hex::encode).collect::<Vec<_>>().join(" "), advice }
+    }
+}
+
+/// What a report says. Texts from the file must have passed [`shorten`] or `printable`.
+pub(super) struct Sheet {
+    pub(super) lang: Language,
+    pub(super) subject: String,
+    pub(super) verdict: Verdict,
+    pub(super) headline: String,
+    /// What the verdict does not mean, or what to do.
+    pub(super) caveat: String,
+    pub(super) findings: Vec<Finding>,
+    pub(super) rows_heading: &'static str,
+    pub(super) rows: Vec<Row>,
+    pub(super) notes: Vec<String>,
+    pub(super) limits: Vec<Text<[&'static str; 2]>>,
+    pub(super) codes: Vec<Code>,
+    /// Commands that check what this program does not.
+    pub(super) commands: Vec<String>,
+    /// The usual name of the file.
+    pub(super) file_name: &'static str,
+}
+
+pub(super) fn shorten(text: &str) -> String {
+    printable(text, MAX_NAME_LEN)
+}
+
+/// The label of a row. Only the first row of a question has its `title`.
+pub(super) fn label_option(number: usize, title: Option<&str>, option: &str) -> String {
+    title.map_or_else(|| format!("{number}. {option}"), |title| format!("{number}. {} — {option}", shorten(title)))
+}
+
+/// A time in Beijing, where the estates are. The report says so once.
+pub(super) fn format_time(millis: i64, lang: Language) -> String {
+    let Ok(time) = Timestamp::from_millisecond(millis) else { return millis.to_string() };
+    Offset::constant(8).to_datetime(time).strftime(lang.pick("%Y年%-m月%-d日 %H:%M", "%Y-%m-%d %H:%M")).to_string()
+}
+
+pub(super) const fn name_verdict(verdict: MatterVerdict, lang: Language) -> &'static str {
+    match verdict {
+        MatterVerdict::Carried => lang.pick("表决通过", "passed"),
+        MatterVerdict::Rejected => lang.pick("表决未通过", "failed"),
+        MatterVerdict::NoDecision => lang.pick("未形成有效决定", "no decision"),
+        MatterVerdict::TooFewTookPart => lang.pick("未达参与比例", "too few took part"),
+    }
+}
+
+fn escape(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
+}
+
+const fn choose_colour(status: Status) -> &'static str {
+    match status {
+        Status::Passed => "passed",
+        Status::Failed => "failed",
+        Status::NotReached | Status::Impossible => "open",
+    }
+}
+
+/// A table of terms. Both halves of each are HTML.
+fn write_terms(terms: impl Iterator<Item = (String, String)>) -> String {
+    let rows: Vec<String> = terms.map(|(term, text)| format!("<tr><th>{term}</th><td>{text}</td></tr>")).collect();
+    format!("<table class=\"terms\">{}</table>", rows.concat())
+}
+
+impl Sheet {
+    fn list_limits(&self) -> impl Iterator<Item = [&'static str; 2]> {
+        self.limits.iter().map(|limit| self.lang.select(*limit))
+    }
+
+    const fn headings(&self) -> [&'static str; 3] {
+        [
+            self.lang.pick("核验了什么", "What was checked"),
+            self.lang.pick("本报告不能证明的事", "What this report does not prove"),
+            self.lang.pick("校验码", "Codes"),
+        ]
+    }
+
+    pub(super) fn to_text(&self) -> String {
+        let (lang, [checked, unproved, codes]) = (self.lang, self.headings());
+        let (heading, colon) = (|text: &str| format!("\n{}\n", paint(HEADING, text)), lang.pick("：", ": "));
+        let mut lines = vec![hanging("", &self.subject), heading(checked)];
+        lines.extend(self.findings.iter().map(|finding| finding.to_line(lang)));
+        if !self.rows.is_empty() {
+            lines.push(heading(self.rows_heading));
+        }
+        for Row { label, weight, conclusion } in &self.rows {
+            let (people, area) = (weight.people, SquareMetres(weight.area));
+            let figures = lang.select([format!("{people} 人，{area} ㎡"), format!("{people} people, {area} m²")]);
+            lines.push(hanging("  ", format!("{label}{colon}{figures}  {conclusion}").trim_end()));
+        }
+        lines.extend(self.notes.iter().map(|note| hanging("  · ", note)));
+        lines.push(heading(unproved));
+        lines.extend(self.list_limits().map(|[term, text]| hanging("  · ", &format!("{term}{colon}{text}"))));
+        lines.push(heading(codes));
+        // Codes and commands are not wrapped: they are there to be compared and copied.
+        lines.extend(self.codes.iter().map(|Code { name, value, advice }| format!("  {name}{colon}{advice}\n    {value}\n")));
+        lines.extend(self.commands.iter().map(|command| format!("  {command}\n")));
+        let program = version::label();
+        lines.push(lang.select([format!("  核对程序：yepiao {program}；北京时间\n"), format!("  Checked by yepiao {program}; Beijing time\n")]));
+        let conclusion = format!("{}{}{}", self.headline, lang.pick("。", ". "), self.caveat);
+        let conclusion = hanging(lang.pick("结论：", "Conclusion: "), &conclusion);
+        lines.push(format!("\n{}\n", paint(if self.verdict == Verdict::Valid { GOOD } else { BAD }, conclusion.trim_end())));
+        lines.concat()
+    }
+
+    /// The largest type in which everything fits on one page.
+    fn choose_type_size(&self) -> &'static str {
+        let beside_terms = self.findings.iter().map(|finding| width(&finding.text));
+        let beside_terms = beside_terms.chain(self.list_limits().map(|[_, text]| width(text)));
+        let beside_terms = beside_terms.chain(self.codes.iter().map(|code| width(&code.value).saturating_add(width(code.advice))));
+        let labels = self.rows.iter().take(MAX_ROWS).map(|row| width(&row.label).saturating_add(TERM_COLUMNS));
+        let paragraphs = self.notes.iter().chain(&self.commands).chain([&self.subject, &self.caveat]).map(|text| width(text));
+        let widths: Vec<usize> = beside_terms.chain(labels).map(|used| used.saturating_add(TERM_COLUMNS)).chain(paragraphs).collect();
+        let fits = |columns: usize, lines: usize| widths.iter().map(|used| used.div_ceil(columns)).sum::<usize>() <= lines;
+        TYPE_SIZES.into_iter().find(|(_, columns, lines)| fits(*columns, *lines)).map_or(SMALLEST_TYPE, |(size, ..)| size)
+    }
+
+    fn write_figures(&self) -> String {
+        let lang = self.lang;
+        let mut html = Vec::new();
+        if !self.rows.is_empty() {
+            let (people, area) = (lang.pick("人数", "People"), lang.pick("面积（㎡）", "Area (m²)"));
+            html.push(format!("<h2>{}</h2><table class=\"totals\">", self.rows_heading));
+            html.push(format!("<tr><th></th><th>{people}</th><th>{area}</th><th></th></tr>"));
+            for Row { label, weight, conclusion } in self.rows.iter().take(MAX_ROWS) {
+                let (label, people, area) = (escape(label), weight.people, SquareMetres(weight.area));
+                html.push(format!("<tr><td>{label}</td><td>{people}</td><td>{area}</td><td>{conclusion}</td></tr>"));
+            }
+            html.push("</table>".to_owned());
+        }
+        let left_out = self.rows.len().checked_sub(MAX_ROWS).filter(|count| *count > 0).map(|count| {
+            lang.select([format!("另有 {count} 行印不下，见命令的输出。"), format!("{count} more rows are in the command's output.")])
+        });
+        html.extend(left_out.iter().chain(&self.notes).map(|note| format!("<p><small>{}</small></p>", escape(note))));
+        html.concat()
+    }
+
+    fn to_html(&self, now: i64) -> String {
+        let (lang, [checked, unproved, codes_heading]) = (self.lang, self.headings());
+        let status = match self.verdict {
+            Verdict::Valid => Status::Passed,
+            Verdict::Incomplete => Status::Impossible,
+            Verdict::Invalid => Status::Failed,
+        };
+        let findings = write_terms(self.findings.iter().map(|Finding { status, name, text }| {
+            (format!("<span class=\"{}\">{}</span> {name}", choose_colour(*status), sign(*status)), escape(text))
+        }));
+        let limits = write_terms(self.list_limits().map(|[term, text]| (term.to_owned(), text.to_owned())));
+        let codes = write_terms(self.codes.iter().map(|Code { name, value, advice }| {
+            ((*name).to_owned(), format!("<code>{}</code> <small>{advice}</small>", escape(value)))
+        }));
+        let commands: Vec<String> = self.commands.iter().map(|command| format!("<p><code>{}</code></p>", escape(command))).collect();
+        let (title, time, program) = (lang.pick("核验报告", "Verification report"), format_time(now, lang), version::label());
+        let command = format!("<code>yepiao verify {}</code>", self.file_name);
+        let [time, again, signature, date, imprint, disclaimer] = lang.select([
+            [
+                format!("<b>{time} 核验</b><br>时间均为北京时间"),
+                format!("<b>任何人都能重做：</b>在业票的 /verify 页面打开同一个文件，或运行 {command}。"),
+                "核验人签名".to_owned(),
+                "日期".to_owned(),
+                format!("业票 {program}，在核验人的设备上算出"),
+                "不是公证书或鉴定意见，请连同文件提交".to_owned(),
+            ],
+            [
+                format!("<b>Checked on {time}</b><br>All times are Beijing time"),
+                format!("<b>Anybody can repeat this:</b> open the same file on Yepiao's page /verify, or run {command}."),
+                "Checked by".to_owned(),
+                "Date".to_owned(),
+                format!("Yepiao {program}, on the checker's own device"),
+                "No notarial act or expert opinion; hand it in with the file".to_owned(),
+            ],
+        ]);
+        let (tag, style, size) = (lang.pick("zh-CN", "en"), include_str!("sheet.css"), self.choose_type_size());
+        let (subject, headline, caveat) = (escape(&self.subject), escape(&self.headline), escape(&self.caveat));
+        let (colour, mark, figures, commands) = (choose_colour(status), sign(status), self.write_figures(), commands.concat());
+        format!(
+            "<!doctype html>\n<html lang=\"{tag}\"><meta charset=\"utf-8\"><title>{title}</title>\n\
+             <style>{style}body {{ font-size: {size}pt; }}</style>\n\
+             <header><div><p>{subject}</p><h1>{title}</h1></div><p>{time}</p></header>\n\
+             <div class=\"verdict\"><i class=\"{colour}\">{mark}</i><p><strong>{headline}</strong>{caveat}</p></div>\n\
+             <h2>{checked}</h2>{findings}\n{figures}\n\
+             <section class=\"framed\"><h2>{unproved}</h2>{limits}</section>\n\
+             <h2>{codes_heading}</h2>{codes}{commands}<p>{again}</p>\n\
+             <p class=\"blanks\"><span>{signature}</span><span>{date}</span></p>\n\
+             <footer><span>{imprint}</span><span>{disclaimer}</span></footer></html>\n"
+        )
+    }
+
+    /// Writes the page. It overwrites nothing.
+    pub(super) fn save(&self, path: &Path) -> Result<(), Unusable> {
+        let now = i64::try_from(seconds_since_1970(self.lang)?).unwrap_or_default().saturating_mul(1000);
+        NewFile::holding(path, self.to_html(now).as_bytes(), self.lang)?.finish()
+    }
+}
