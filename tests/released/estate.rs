@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use super::service::{Person, Service, waits};
+use super::service::{Person, Service, waits, yepiao};
 use super::stored::Stored;
 use super::{DAY, opened, output};
 
@@ -83,6 +83,17 @@ impl<'s> Estate<'s> {
         self.service.post(&format!("{base}/pass"), &body)["secret"].as_str().unwrap().to_owned()
     }
 
+    /// What `yepiao verify` finds in an evidence file, which has to include the receipt at `pointer` in an owner's `reply`.
+    fn verify_list(&self, file: &[u8], reply: &[u8], pointer: &str) -> Value {
+        let (folder, reply) = (self.stored.folder(), serde_json::from_slice::<Value>(reply).unwrap());
+        std::fs::write(folder.join("evidence.zip"), file).unwrap();
+        std::fs::write(folder.join("line.txt"), reply.pointer(pointer).unwrap()["note"].as_str().unwrap()).unwrap();
+        let report = yepiao(folder, &["verify", "evidence.zip", "--receipt", "line.txt", "--json"]);
+        let mut report: Value = serde_json::from_str(&report).unwrap();
+        assert_eq!(json!([report["kept"][0]["outcome"], report["evidence"]["list"]["is_recounted"]]), json!(["included", true]));
+        report["evidence"]["list"]["end"].take()
+    }
+
     /// Everybody is told what the release told them, with the passes that it gave them. Files have the same bytes.
     fn check_answers(&self) {
         let answers = self.released["answers"].as_array().unwrap();
@@ -110,9 +121,11 @@ impl<'s> Estate<'s> {
         let list = format!("lists/{}", self.id("vote"));
         assert_eq!(self.chair.get(&self.path(&format!("{list}/progress")))["answered"]["people"], 7);
         assert_eq!(self.read_public(&list)["entry_ends_at"], "2026-08-22T16:00:00Z", "48 hours after its deadline");
+        let own_path = self.public(&format!("{list}/own"));
+        let stored_line = self.send_with_pass(&self.stored.text("passes/owner"), "GET", &own_path, &Value::Null);
         let pass = self.get_pass(&self.public("owner"), &VOTER, VOTER.to_json());
         let line = json!({ "id": "1".repeat(32), "answers": [0] });
-        self.send_with_pass(&pass, "POST", &self.public(&format!("{list}/own")), &line);
+        self.send_with_pass(&pass, "POST", &own_path, &line);
         self.service.wait(11 * DAY);
         self.chair.send("POST", &self.path(&format!("{list}/close")), &[], b"");
         let closed = self.read_public(&list);
@@ -122,18 +135,30 @@ impl<'s> Estate<'s> {
         assert_eq!(closed["digest"], Digest::of(&table).to_string());
         let table = String::from_utf8(table).unwrap();
         assert!(table.contains("丁文华") && table.contains(VOTER.name), "{table}");
+
+        // The seven stored lines have joined, and are proved from the upgrade on.
+        let end = self.verify_list(&self.chair.download(&self.path(&format!("{list}/evidence.zip"))), &stored_line, "/receipts/0");
+        assert_eq!(json!([end["joined"], end["size"]]), json!([7, 9]));
+        let parse = |time: &Value| time.as_str().unwrap().parse::<jiff::Timestamp>().unwrap().as_millisecond();
+        assert_eq!(end["proved_from"], parse(&closed["signed_end"]["proved_from"]));
+        assert!(parse(&closed["published_at"]) < parse(&closed["signed_end"]["proved_from"]), "{closed}");
+        let survey = self.public(&format!("lists/{}/evidence.zip", self.id("survey")));
+        assert!(self.service.send("GET", &survey, &[], b"").as_str().unwrap().contains("list_without_evidence"));
     }
 
     /// The fifth of 24 reaches the threshold. The code goes to a phone that the release sealed with the petition.
     fn sign_and_hand_in_petition(&self) {
         let petition = format!("petitions/{}", self.id("petition"));
         let pass = self.get_pass(&self.public(&petition), &SIGNER, json!({ "owner": SIGNER.to_json() }));
-        self.send_with_pass(&pass, "PUT", &self.public(&format!("{petition}/signature")), &Value::Null);
+        let signed = self.send_with_pass(&pass, "PUT", &self.public(&format!("{petition}/signature")), &Value::Null);
         assert_eq!(self.chair.get(&self.path("petitions"))["items"], json!([]));
         let hand_in = self.public(&format!("initiator/{petition}/hand-in"));
         self.send_with_pass(&self.stored.text("passes/initiator"), "POST", &hand_in, &Value::Null);
         let seen = &self.chair.get(&self.path("petitions"))["items"][0];
         assert_eq!(json!([seen["id"], seen["state"], seen["signed"]["people"]]), json!([self.id("petition"), "handed_in", 5]));
+        let evidence = self.public(&format!("initiator/{petition}/evidence.zip"));
+        let file = self.send_with_pass(&self.stored.text("passes/initiator"), "GET", &evidence, &Value::Null);
+        assert_eq!(self.verify_list(&file, &signed, "/receipt")["joined"], 4);
     }
 
     fn answer_issue(&self) {

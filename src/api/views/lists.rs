@@ -7,6 +7,7 @@ use crate::api::to_rfc3339;
 use crate::api::views::PeopleAndArea;
 use crate::api::views::agenda::{Annex, ExtentPart, convert_all};
 use crate::api::views::polls::BilingualText;
+use crate::api::views::receipts::ListSignedEnd;
 use crate::api::views::take_downs::TakeDownMark;
 use crate::assembly::convener::Convener;
 use crate::assembly::list::disclosure::{Disclosure, HeadCount, Remark};
@@ -295,6 +296,9 @@ pub(in crate::api) struct ListView {
     /// SHA-256 of `table.csv`. Present once the list is closed.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     digest: Option<String>,
+    /// Present once it has ended, unless a program before 0.4.0 ended it. There is then an `evidence.zip`.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    signed_end: Option<ListSignedEnd>,
     /// Whether owners get an SMS when the staff enter a response for them. This depends on the operator's SMS provider and
     /// templates.
     tells_owner: bool,
@@ -335,6 +339,7 @@ impl ListView {
             disclosure: figures.disclosure.map(ListDisclosure::from),
             head_count: figures.head_count.as_ref().map(ListHeadCount::from),
             digest: figures.digest.map(|digest| digest.to_string()),
+            signed_end: figures.end.map(ListSignedEnd::from),
             tells_owner: trace::can_notify_owners(ctx)?,
         })
     }

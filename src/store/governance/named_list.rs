@@ -177,6 +177,11 @@ pub(crate) fn find_line(conn: &mut Connection, list: &str, id: &str) -> Result<O
     Ok(row.select(LineRow::as_select()).first(conn).optional()?)
 }
 
+pub(crate) fn find_line_by_number(conn: &mut Connection, list: &str, number: i64) -> Result<Option<LineRow>> {
+    let row = list_lines::table.filter(list_lines::list_id.eq(list)).filter(list_lines::number.eq(number));
+    Ok(row.select(LineRow::as_select()).first(conn).optional()?)
+}
+
 /// The lines that were stored under these voters' keys, in the order of arrival.
 pub(crate) fn list_lines_of_voters(conn: &mut Connection, list: &str, voters: &[&str]) -> Result<Vec<LineRow>> {
     let mut lines = Vec::new();
@@ -199,6 +204,11 @@ pub(crate) fn list_lines_in_order(conn: &mut Connection, list: &str) -> Result<V
 /// The id and the encrypted evidence of each line of a list.
 pub(crate) fn list_evidence(conn: &mut Connection, list: &str) -> Result<Vec<(String, String)>> {
     Ok(list_lines::table.filter(list_lines::list_id.eq(list)).select((list_lines::id, list_lines::evidence)).load(conn)?)
+}
+
+/// Like [`list_evidence`], for the lines with these ids.
+pub(crate) fn list_evidence_of_lines(conn: &mut Connection, ids: &[&str]) -> Result<Vec<(String, String)>> {
+    Ok(load_where_in!(conn, list_lines::table.select((list_lines::id, list_lines::evidence)), list_lines::id, ids))
 }
 
 pub(crate) fn add_comment(conn: &mut Connection, comment: &CommentRow) -> Result<()> {

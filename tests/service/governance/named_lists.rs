@@ -133,7 +133,7 @@ impl<'s> Estate<'s> {
         self.server.post(&self.public("owner/pass"), &proof).ok(201)["secret"].as_str().unwrap().to_owned()
     }
 
-    pub(super) fn answer(&self, list: &str, pass: &str, line: &Value) -> Answer {
+    pub(crate) fn answer(&self, list: &str, pass: &str, line: &Value) -> Answer {
         let request = self.server.request("POST", &self.public(&format!("{list}/own"))).header("Yepiao-Secret", pass);
         request.json(&merge(json!({ "id": self.new_id() }), line)).send()
     }
@@ -143,14 +143,14 @@ impl<'s> Estate<'s> {
     }
 
     /// A line at the door of a flat, with what `more` adds or replaces.
-    pub(super) fn line(&self, list: &str, building: &str, room: u32, more: &Value) -> Value {
+    pub(crate) fn line(&self, list: &str, building: &str, room: u32, more: &Value) -> Value {
         let households = self.read(list, "households");
         let is_it = |home: &&Value| home["building"] == building && home["room"] == json!(room.to_string());
         let voter = &households["items"].as_array().unwrap().iter().find(is_it).unwrap()["voter"];
         merge(json!({ "id": self.new_id(), "voter": voter, "way": "door", "signature": SIGNATURE }), more)
     }
 
-    pub(super) fn enter(&self, person: &Person<'_>, list: &str, line: &Value) -> Answer {
+    pub(crate) fn enter(&self, person: &Person<'_>, list: &str, line: &Value) -> Answer {
         person.post(&self.path(&format!("{list}/lines")), line)
     }
 

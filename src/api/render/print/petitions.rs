@@ -3,6 +3,7 @@
 use maud::{Markup, html};
 
 use crate::api::render::print::annexes::describe_digest;
+use crate::api::render::print::board::describe_fingerprint;
 use crate::api::render::print::frame::{Frame, Sheet};
 use crate::api::render::print::{Document, PAGE_NUMBER_STYLE, QrLink, report};
 use crate::api::state::service::Service;
@@ -153,7 +154,11 @@ pub(in crate::api) fn render_table(
         }
     };
     let signers = ["发起人", "收件人"].map(str::to_owned);
-    let imprint = petition.list.figures.digest.iter().map(|digest| describe_digest("签名册", &digest.to_string())).collect();
+    let figures = &petition.list.figures;
+    let mut imprint: Vec<String> = figures.digest.iter().map(|digest| describe_digest("签名册", &digest.to_string())).collect();
+    if let Some(end) = figures.end {
+        imprint.extend([describe_digest("结果", &end.digest.to_string()), describe_fingerprint(ctx, &community.id)?]);
+    }
     let frame = build_frame(ctx, service, &community);
     let sheet = Sheet { class: CLASS, title: "业主联名签名册", body, ending: html! {}, signers: &signers, imprint };
     Ok(Document::new(&frame.letterhead, sheet.title, &[PAGE_NUMBER_STYLE, report::STYLE, STYLE], frame.render(&sheet)))

@@ -10,11 +10,12 @@ use crate::flows::base::limits::ENVELOPE_GRACE_HOURS;
 use crate::flows::base::{clock, fields};
 use crate::flows::governance::board::{self, NewEntry};
 use crate::flows::governance::lists::disclosure::Tally;
-use crate::flows::governance::lists::{self, NamedList, steps, trace};
+use crate::flows::governance::lists::{self, NamedList, lines, signed_end, steps, trace};
 use crate::flows::governance::take_downs;
 use crate::flows::{CommunityAccess, Context, Error, Fault, Refusal, Result};
 use crate::store::Millis;
 use crate::store::accounts::community;
+use crate::store::governance::list_end;
 use crate::store::governance::named_list::{self, ListRow, StoredListState};
 use crate::store::upkeep::erasure;
 
@@ -120,11 +121,12 @@ fn post_entry(ctx: &mut Context<'_>, account: Option<&str>, list: &NamedList) ->
         origin: Origin::Result,
         signer: list.content.convener,
         relayed_by: list.relayed_by(),
-        names: list.figures.digest.into_iter().collect(),
+        names: list.figures.digest.into_iter().chain(list.figures.end.map(|end| end.digest)).collect(),
         link: Some(format!("lists/{}", list.row.id)),
         ..NewEntry::new(if has_verdict { EntryKind::Decision } else { EntryKind::Notice }, title, text)
     };
-    board::post_entry(ctx, &list.row.community_id, account, entry).map(drop)
+    let posted = board::post_entry(ctx, &list.row.community_id, account, entry)?;
+    Ok(list_end::set_entry(ctx.conn, &list.row.id, &posted.row.id)?)
 }
 
 /// Cancels a locked list. The reason is public. The staff know how a vote stands, so its count of people is published too, and
@@ -138,6 +140,10 @@ pub(crate) fn cancel_list(ctx: &mut Context<'_>, access: &CommunityAccess, list:
         }
     }
     let reason = fields::text("reason", reason, MAX_REASON_LEN)?;
+    if !erasure::is_erased(ctx.conn, &list.row.id)? {
+        let opened = lines::open_lines(ctx, list)?;
+        signed_end::sign_end(ctx, list, &opened.iter().map(|(row, content)| (row, content)).collect::<Vec<_>>(), None)?;
+    }
     if is_vote && named_list::count_lines(ctx.conn, &list.row.id)? > 0 {
         let tally = Tally::load(ctx, list)?;
         list.figures.head_count = Some(HeadCount::new(tally.fullest_totals()));

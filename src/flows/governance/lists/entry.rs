@@ -11,6 +11,7 @@ use crate::election::roll::UnitAddress;
 use crate::flows::accounts::audit::Action;
 use crate::flows::base::fields;
 use crate::flows::governance::lists::lines::{self, Evidence, NewLine, RankedLine};
+use crate::flows::governance::lists::receipts::{self, IssuedReceipt};
 use crate::flows::governance::lists::voters::{Electorate, ListVoter};
 use crate::flows::governance::lists::{NamedList, scans, trace};
 use crate::flows::owners::rolls;
@@ -40,6 +41,7 @@ pub(crate) struct LineEntryOutcome {
     /// Whether this call queued an SMS to the owner.
     pub(crate) is_owner_notified: bool,
     pub(crate) household: Household,
+    pub(crate) receipt: Option<IssuedReceipt>,
 }
 
 /// The voters of a list in the caller's buildings.
@@ -143,7 +145,9 @@ pub(crate) fn enter_line(
     let counts = list.row.purpose == Purpose::Comments
         || ranked_lines.iter().any(|line| line.row.id == append_outcome.id && line.is_latest());
     let household = build_households(ctx, access, &[(position, voter)], &ranked_lines)?.pop().ok_or(Refusal::VoterGone)?;
-    Ok(LineEntryOutcome { counts, is_owner_notified, household })
+    let entered: Vec<RankedLine> = ranked_lines.into_iter().filter(|line| line.row.id == append_outcome.id).collect();
+    let receipt = receipts::issue_receipts(ctx, list, &entered, &|_| false)?.pop();
+    Ok(LineEntryOutcome { counts, is_owner_notified, household, receipt })
 }
 
 /// Looks up the voter with this key, and returns its position. A line may have waited in a canvasser's phone while a co-owner

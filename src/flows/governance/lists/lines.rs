@@ -13,7 +13,7 @@ use crate::flows::base::fields;
 use crate::flows::base::files::room;
 use crate::flows::base::limits::MAX_LINES_PER_VOTER;
 use crate::flows::governance::lists::voters::{Electorate, ListVoter};
-use crate::flows::governance::lists::{NamedList, steps, trace};
+use crate::flows::governance::lists::{NamedList, leaves, steps, trace};
 use crate::flows::owners::rolls::lookup;
 use crate::flows::{CommunityAccess, Context, Error, FieldFault, Refusal, Result, ResultExt as _, StorageLocation};
 use crate::store::Millis;
@@ -103,19 +103,22 @@ pub(crate) struct LineContent {
     pub(crate) area: u64,
     pub(crate) way: Way,
     pub(crate) statement: Response,
-    corrects: Option<i64>,
+    pub(super) corrects: Option<i64>,
     /// The lookup keys of the right holders.
     #[serde(default)]
-    holders: Vec<String>,
+    pub(super) holders: Vec<String>,
+    /// Keeps the line's public hash from being guessed. A line of an older program has none.
+    #[serde(default)]
+    pub(super) salt: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    sender: Option<Sender>,
+    pub(super) sender: Option<Sender>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) petition_note: Option<PetitionNote>,
 }
 
 impl LineContent {
     /// The lookup keys and names of those who may have signed: the sender if that is known, otherwise all right holders.
-    fn signers(&self) -> (&[String], &[String]) {
+    pub(super) fn signers(&self) -> (&[String], &[String]) {
         match &self.sender {
             Some(sender) => (std::slice::from_ref(&sender.holder), std::slice::from_ref(&sender.name)),
             None => (self.holders.as_slice(), self.names.as_slice()),
@@ -210,6 +213,7 @@ pub(crate) fn append_line(
         statement: validate_response(list, statement)?,
         corrects,
         holders: voter.holders.clone(),
+        salt: Some(leaves::draw_salt(ctx)),
         sender,
         petition_note,
     };
@@ -412,8 +416,19 @@ pub(crate) fn load_current_totals(ctx: &mut Context<'_>, list: &NamedList) -> Re
 
 /// Returns the evidence of each line, by line id. The caller must have checked the permission.
 pub(crate) fn load_evidence(ctx: &mut Context<'_>, list: &NamedList) -> Result<HashMap<String, Evidence>> {
+    let rows = named_list::list_evidence(ctx.conn, &list.row.id)?;
+    decrypt_evidence(ctx, rows)
+}
+
+/// Like [`load_evidence`], for the few lines with these ids.
+pub(super) fn load_evidence_of_lines(ctx: &mut Context<'_>, ids: &[&str]) -> Result<HashMap<String, Evidence>> {
+    let rows = named_list::list_evidence_of_lines(ctx.conn, ids)?;
+    decrypt_evidence(ctx, rows)
+}
+
+fn decrypt_evidence(ctx: &Context<'_>, rows: Vec<(String, String)>) -> Result<HashMap<String, Evidence>> {
     let mut evidence_by_line = HashMap::new();
-    for (id, sealed_evidence) in named_list::list_evidence(ctx.conn, &list.row.id)? {
+    for (id, sealed_evidence) in rows {
         let evidence = ctx.vault.open_json(StorageLocation(EVIDENCE_COLUMN, &id), &sealed_evidence)?;
         evidence_by_line.insert(id, evidence);
     }

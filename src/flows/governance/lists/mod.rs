@@ -1,5 +1,5 @@
 //! Named lists (签名册): owners respond under their own names, without encryption keys or voting slips. Each response is called a
-//! line. Only totals are published.
+//! line, and gets a signed receipt. Only totals and salted hashes are published.
 //!
 //! A petition is stored as a list too, but it is often directed against the staff. So [`load_for_staff`], [`lock_for_staff`] and the functions for
 //! the public treat petitions as not found, and [`trace`] writes no audit entry or message for them.
@@ -9,11 +9,15 @@ mod disclosure;
 pub(crate) mod draft;
 pub(crate) mod ending;
 pub(crate) mod entry;
+pub(crate) mod evidence;
 pub(crate) mod lapses;
+mod leaves;
 pub(crate) mod lines;
 pub(crate) mod own;
+pub(crate) mod receipts;
 pub(crate) mod scans;
 pub(crate) mod shares;
+pub(crate) mod signed_end;
 pub(crate) mod steps;
 pub(crate) mod table;
 pub(crate) mod trace;
@@ -31,6 +35,7 @@ use crate::crypto::hash::Digest;
 use crate::election::weight::Weight;
 use crate::flows::accounts::communities;
 use crate::flows::base::{column, expiry};
+use crate::flows::governance::lists::signed_end::EndSummary;
 use crate::flows::voting::annexes;
 use crate::flows::{CommunityAccess, Context, Error, Result};
 use crate::store::Millis;
@@ -68,6 +73,12 @@ pub(crate) struct PublishedTotals {
     /// The role that published the list in the name of another body.
     #[serde(default)]
     relayed_by: Option<Enterer>,
+    /// The digest of the wording that the receipts name, once a take-down has changed the content.
+    #[serde(default)]
+    published_wording: Option<Digest>,
+    /// Set when the list ends, unless a petition is abandoned. A list that an older program ended has none.
+    #[serde(default)]
+    pub(crate) end: Option<EndSummary>,
 }
 
 /// A list with its JSON columns parsed.
@@ -111,6 +122,12 @@ impl NamedList {
 
     /// Stores the changes as the next version. The list must be locked.
     pub(crate) fn save(&mut self, ctx: &mut Context<'_>) -> Result<()> {
+        if self.row.published_at.is_some() && self.figures.published_wording.is_none() {
+            let stored_content: Content = column::from_json(CONTENT_COLUMN, &self.row.content)?;
+            if stored_content != self.content {
+                self.figures.published_wording = Some(leaves::digest_wording(&stored_content)?);
+            }
+        }
         self.row.version = self.row.version.saturating_add(1);
         self.row.content = column::to_json(CONTENT_COLUMN, &self.content)?;
         self.row.figures = Some(column::to_json(FIGURES_COLUMN, &self.figures)?);
@@ -245,7 +262,7 @@ pub(crate) fn list_annex_digests(
     Ok(digests)
 }
 
-/// Erases the names, signatures and scans of a list. Its text, its totals and the published comments stay.
+/// Erases the names, salts, signatures and scans of a list. Its text, its totals, its signed end and the published comments stay.
 pub(crate) fn erase_personal_data(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<()> {
     named_list::lock(ctx.conn, community, id)?;
     list_share::erase_payers(ctx.conn, id)?;

@@ -7,6 +7,7 @@ use crate::election::roll::{UnitAddress, UnitUse};
 use crate::flows::base::expiry::add_days;
 use crate::flows::governance::lists::comments::{self, Comment};
 use crate::flows::governance::lists::lines::{self, Evidence, NewLine, RankedLine, Response, Sender};
+use crate::flows::governance::lists::receipts::{self, IssuedReceipt};
 use crate::flows::governance::lists::voters::{Electorate, ListVoter};
 use crate::flows::governance::lists::{self, NamedList};
 use crate::flows::owners::pass::Owner;
@@ -21,6 +22,8 @@ pub(crate) struct Participation {
     /// The voter's latest line, whoever entered it. Always `None` for a list that collects comments.
     pub(crate) last: Option<RankedLine>,
     pub(crate) comments: Vec<Comment>,
+    /// One for each of the voter's lines, whoever entered it.
+    pub(crate) receipts: Vec<IssuedReceipt>,
     /// Whether the owner was a voter at the publication, and was taken off the roll before the deadline.
     pub(crate) is_left_out: bool,
 }
@@ -125,6 +128,11 @@ fn build_participation(ctx: &mut Context<'_>, list: &NamedList, electorate: &Ele
     let (position, voter) = electorate.find_owner(owner).ok_or(Refusal::NotOnList)?;
     let own_lines = lines::load_lines_of_voter(ctx, list, electorate, position)?;
     let comments = comments::load_of_lines(ctx, list, &own_lines)?;
+    // A co-owner's earlier answers are not shown, so their receipts come without them.
+    let is_shown = |number: i64| {
+        list.row.purpose == Purpose::Comments || own_lines.iter().any(|line| line.row.number == number && line.is_latest())
+    };
+    let receipts = receipts::issue_receipts(ctx, list, &own_lines, &is_shown)?;
     let last_line = own_lines.into_iter().find(RankedLine::is_latest).filter(|_| list.row.purpose != Purpose::Comments);
-    Ok(Participation { units: voter.units.clone(), area: voter.area, last: last_line, comments, is_left_out: false })
+    Ok(Participation { units: voter.units.clone(), area: voter.area, last: last_line, comments, receipts, is_left_out: false })
 }

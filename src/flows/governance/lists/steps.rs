@@ -7,6 +7,7 @@ use crate::election::rules::RuleSet;
 use crate::flows::accounts::audit::Action;
 use crate::flows::accounts::{committee, estate_rules, relay};
 use crate::flows::governance::lists::lines::RankedLine;
+use crate::flows::governance::lists::signed_end::{self, SignedCount};
 use crate::flows::governance::lists::voters::Electorate;
 use crate::flows::governance::lists::{NamedList, draft, ending, lines, table, trace};
 use crate::flows::{CommunityAccess, Context, Error, Faults, Refusal, Result, ResultExt as _};
@@ -70,7 +71,7 @@ pub(crate) fn mark_published(
     list.save(ctx)
 }
 
-/// Marks an open list as closed, and stores its final totals and table.
+/// Marks an open list as closed, and stores its final totals, its table and its signed end.
 pub(crate) fn store_final_result(ctx: &mut Context<'_>, list: &mut NamedList, electorate: &Electorate) -> Result<()> {
     let ranked_lines = lines::load_ranked_lines(ctx, list, electorate)?;
     store_counted_result(ctx, list, electorate, &ranked_lines)
@@ -85,7 +86,10 @@ pub(super) fn store_counted_result(
 ) -> Result<()> {
     let mut totals = lines::count_totals(list, electorate, ranked_lines)?;
     totals.verdict = decide(list, &totals)?;
-    list.figures.digest = Some(table::store_table(ctx, list, electorate, ranked_lines)?);
+    let count = SignedCount::new(ctx, list, electorate, ranked_lines, &totals)?;
+    list.figures.digest = Some(table::store_table(ctx, list, electorate, ranked_lines, &count.voters)?);
+    let counted_lines: Vec<_> = ranked_lines.iter().map(|line| (&line.row, &line.content)).collect();
+    signed_end::sign_end(ctx, list, &counted_lines, Some(count))?;
     list.figures.entitled = Some(totals.entitled);
     list.figures.totals = Some(totals);
     list.row.state = StoredListState::Closed;

@@ -2,7 +2,6 @@
 
 use std::collections::HashMap;
 
-use rand_core::Rng as _;
 use serde::{Deserialize, Serialize};
 
 use crate::assembly::extent::add_to_title;
@@ -14,7 +13,7 @@ use crate::flows::accounts::audit::Action;
 use crate::flows::accounts::communities;
 use crate::flows::governance::lists::lines::{self, RankedLine};
 use crate::flows::governance::lists::voters::Electorate;
-use crate::flows::governance::lists::{NamedList, trace};
+use crate::flows::governance::lists::{NamedList, leaves, trace};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, StorageLocation};
 use crate::store::accounts::community;
 use crate::store::governance::named_list;
@@ -28,6 +27,9 @@ pub(crate) struct FinalTable {
     /// The CSV file whose digest is published. It is stored rather than regenerated, so that a later version of the program
     /// cannot change it.
     pub(crate) csv: String,
+    /// The electorate as the signed end names it. A table of an older program has none.
+    #[serde(default)]
+    pub(super) voters: Option<String>,
 }
 
 /// Builds and stores the table, and returns the digest of its CSV file.
@@ -36,6 +38,7 @@ pub(super) fn store_table(
     list: &NamedList,
     electorate: &Electorate,
     lines: &[RankedLine],
+    signed_voters: &str,
 ) -> Result<Digest> {
     let mut valid_lines: Vec<&RankedLine> = lines.iter().filter(|line| line.status == Status::Counts).collect();
     valid_lines.sort_by_key(|line| line.voter);
@@ -55,12 +58,11 @@ pub(super) fn store_table(
     let community = community::by_id(ctx.conn, &list.row.community_id)?.ok_or(Error::NotFound)?;
     let rows_with_dates =
         rows.iter().map(|row| Ok((row, communities::local_date(&community, row.at)?))).collect::<Result<Vec<_>>>()?;
-    let mut salt = [0_u8; 16];
-    ctx.rng.fill_bytes(&mut salt);
     let title = format!("{} {}", community.name, add_to_title(&list.content.title, &list.content.extent));
-    let csv = write_csv(&title, &list.content.questions, &rows_with_dates, &hex::encode(salt));
+    let csv = write_csv(&title, &list.content.questions, &rows_with_dates, &leaves::draw_salt(ctx));
     let digest = Digest::of(csv.as_bytes());
-    let sealed_table = ctx.vault.seal_json(ctx.rng, StorageLocation(TABLE_COLUMN, &list.row.id), &FinalTable { rows, csv })?;
+    let table = FinalTable { rows, csv, voters: Some(signed_voters.to_owned()) };
+    let sealed_table = ctx.vault.seal_json(ctx.rng, StorageLocation(TABLE_COLUMN, &list.row.id), &table)?;
     named_list::add_table(ctx.conn, &list.row.id, &sealed_table)?;
     Ok(digest)
 }

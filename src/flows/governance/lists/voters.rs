@@ -1,9 +1,10 @@
 //! The eligible voters of a list: the owners in its buildings and stairs, according to one version of the roll.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::BTreeSet;
 
 use crate::assembly::list::Purpose;
 use crate::assembly::roll_import::typed;
+use crate::election::evidence::signers::{People, VoterIndex};
 use crate::election::package::{Part, extent_covers};
 use crate::election::roll::{Roll, UnitAddress, masked_name};
 use crate::election::weight::Weight;
@@ -30,11 +31,9 @@ pub(crate) struct ListVoter {
 }
 
 impl ListVoter {
-    /// Whether one of these people is a right holder. A lookup key changes when an ID number is added or corrected, so a name
-    /// matches too.
+    /// Whether one of these people is a right holder.
     fn includes_any(&self, holders: &[String], names: &[String]) -> bool {
-        holders.iter().any(|holder| self.holders.contains(holder))
-            || names.iter().any(|name| self.names.iter().any(|own| typed::name(own) == typed::name(name)))
+        People { holders: &self.holders, names: &self.names }.includes_any(People { holders, names }, typed::name)
     }
 }
 
@@ -63,18 +62,13 @@ pub(crate) struct Electorate {
     pub(crate) roll_id: Option<String>,
     pub(crate) voters: Vec<ListVoter>,
     pub(crate) total: Weight,
-    position_by_key: HashMap<String, usize>,
-    position_by_unit: HashMap<UnitAddress, usize>,
+    index: VoterIndex,
 }
 
 impl Electorate {
     pub(crate) fn new(roll_id: Option<String>, voters: Vec<ListVoter>, total: Weight) -> Self {
-        let (mut position_by_key, mut position_by_unit) = (HashMap::new(), HashMap::new());
-        for (position, voter) in voters.iter().enumerate() {
-            position_by_key.insert(voter.key.clone(), position);
-            position_by_unit.extend(voter.units.iter().map(|unit| (unit.clone(), position)));
-        }
-        Self { roll_id, voters, total, position_by_key, position_by_unit }
+        let index = VoterIndex::new(roll_id.is_some(), voters.iter().map(|voter| (voter.key.as_str(), voter.units.as_slice())));
+        Self { roll_id, voters, total, index }
     }
 
     pub(crate) fn load(ctx: &mut Context<'_>, community: &str, version: &str, extent: &[Part]) -> Result<Self> {
@@ -148,20 +142,20 @@ impl Electorate {
     /// Whether there are fewer voters than in `earlier`, or one of its flats is missing.
     pub(super) fn is_smaller_than(&self, earlier: &Self) -> bool {
         self.total.people < earlier.total.people
-            || earlier.position_by_unit.keys().any(|unit| !self.position_by_unit.contains_key(unit))
+            || earlier.voters.iter().flat_map(|voter| &voter.units).any(|unit| self.index.find_by_unit(unit).is_none())
     }
 
     /// Sums the voters whom `other` does not have with the same flats and area, and counts those whom it has under other names.
     pub(super) fn find_missing_in(&self, other: &Self) -> Result<(Weight, usize)> {
         let (mut missing, mut renamed) = (Vec::new(), 0_usize);
         for voter in &self.voters {
-            let position = voter.units.first().and_then(|unit| other.position_by_unit.get(unit));
+            let position = voter.units.first().and_then(|unit| other.index.find_by_unit(unit));
             let is_same = |same: &&ListVoter| {
                 same.units == voter.units
                     && same.area == voter.area
                     && (same.key == voter.key || same.includes_any(&voter.holders, &voter.names))
             };
-            match position.and_then(|position| other.voters.get(*position)).filter(is_same) {
+            match position.and_then(|position| other.voters.get(position)).filter(is_same) {
                 None => missing.push(voter),
                 Some(same) if same.names != voter.names => renamed = renamed.saturating_add(1),
                 Some(_) => {}
@@ -183,24 +177,13 @@ impl Electorate {
 
     /// The voter with this key, and its index.
     pub(crate) fn find_by_key(&self, key: &str) -> Option<(usize, &ListVoter)> {
-        let position = *self.position_by_key.get(key)?;
+        let position = self.index.find_by_key(key)?;
         Some((position, self.voters.get(position)?))
     }
 
-    /// Finds the indexes of the voters for whom a line counts: the one with its key, and each who has one of its flats and one
-    /// of its signers. There are two if a co-owner was added to one of the signer's two flats. Without a roll only the key
-    /// matches, because anybody could enter a neighbour's flat and name.
+    /// Finds the indexes of the voters for whom a line counts.
     pub(super) fn find_signers(&self, key: &str, units: &[UnitAddress], holders: &[String], names: &[String]) -> BTreeSet<usize> {
-        let mut positions: BTreeSet<usize> = self.position_by_key.get(key).copied().into_iter().collect();
-        if self.roll_id.is_none() {
-            return positions;
-        }
-        for &position in units.iter().filter_map(|unit| self.position_by_unit.get(unit)) {
-            if !positions.contains(&position) && self.voters.get(position).is_some_and(|voter| voter.includes_any(holders, names))
-            {
-                positions.insert(position);
-            }
-        }
-        positions
+        let has_signer = |position: usize| self.voters.get(position).is_some_and(|voter| voter.includes_any(holders, names));
+        self.index.find_signers(key, units, has_signer)
     }
 }

@@ -11,6 +11,7 @@
 mod directory;
 pub(crate) mod disclosure;
 pub(crate) mod erasure;
+pub(crate) mod evidence;
 pub(crate) mod initiator;
 pub(crate) mod opening;
 pub(crate) mod proof;

@@ -28,6 +28,15 @@ export const CHANNEL_LABELS: Readonly<Record<PetitionDetails['signatures'][numbe
 
 export const UNCHECKED = said('未核对', 'Not checked');
 export const TABLE_TITLE = said('联名签名册', 'Table of signatures');
+export const EVIDENCE = {
+  name: said('联名证据文件', 'Evidence of the petition'),
+  save: said('保存证据文件', 'Save the evidence file'),
+  open: said('打开核验页', 'Open the verifier’s page'),
+  note: said(
+    '证据文件里有姓名，不要公开。在核验页打开它，可以重算签名、打印核验报告。',
+    'The evidence file has names; do not publish it. The verifier’s page counts it again and prints a report.',
+  ),
+};
 export const DIGEST_LABEL = said('签名册校验码', 'Digest of the list');
 export const ENTERED_AGAIN = said('撤回后重新登记', 'Entered again after a withdrawal');
 

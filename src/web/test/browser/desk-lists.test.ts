@@ -223,6 +223,8 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
   expect([shown.length, shown[0], shown[17]]).toEqual([18, '8,333.34', '45,833.33']);
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, '汇总表存为 Excel')]);
   expect(readFileSync(await download.path()).toString('latin1', 0, 2)).toBe('PK');
+  const [evidence] = await Promise.all([page.waitForEvent('download'), press(page, '下载完整的证据文件')]);
+  expect(readFileSync(await evidence.path(), 'latin1')).toContain('list/voters.json');
 
   const phone = track(
     await open(browser, program, link.slice(program.url.length), await browser.newContext({ viewport: { width: 390, height: 844 }, locale: 'zh-CN' })),

@@ -131,6 +131,8 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await neighbour.getByText('已撤回').waitFor();
   await tap(neighbour, '确定签名');
   await neighbour.getByText('已记下您的签名').waitFor();
+  await neighbour.getByRole('img', { name: /业主联名回执 第 4 条记录/ }).waitFor();
+  expect(await neighbour.getByRole('alert').count()).toBe(0);
   await look(neighbour, 'signed');
   await follow(neighbour, '完成');
   await follow(neighbour, '您已签名');
@@ -240,6 +242,8 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await later.getByText('存成文件').click();
   const [download] = await Promise.all([later.waitForEvent('download'), tap(later, '保存签名册')]);
   expect(await readFile(await download.path(), 'utf8')).toContain('签名 6 人，691.35 ㎡，已达到');
+  const [evidence] = await Promise.all([later.waitForEvent('download'), tap(later, '保存证据文件')]);
+  expect(await readFile(await evidence.path(), 'latin1')).toContain('list/lines.jsonl');
 
   await tap(neighbour, '撤回签名');
   await neighbour.getByRole('alert').getByText('已经递交或结束').waitFor();

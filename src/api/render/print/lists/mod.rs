@@ -6,6 +6,7 @@ mod table;
 
 pub(in crate::api) use table::TableData;
 
+use crate::api::render::print::board::describe_fingerprint;
 use crate::api::render::print::frame::Frame;
 use crate::api::render::print::{QrLink, heading};
 use crate::api::state::service::Service;
@@ -36,6 +37,8 @@ pub(in crate::api) struct ListSheets<'l> {
     title: String,
     /// The list on the estate's page.
     link: String,
+    /// The estate's fingerprint, with its name.
+    fingerprint: String,
     objections: IssueCount,
     phone_votes: PhoneVotes,
     now: Millis,
@@ -56,6 +59,7 @@ impl<'l> ListSheets<'l> {
             frame: Frame::new(service, &community, &issuer, ctx.now).with_subject(&heading(&community.name, &title)),
             title,
             link: format!("{}/e/{}#/lists/{}", service.web_origin(), community.id, list.row.id),
+            fingerprint: describe_fingerprint(ctx, &community.id)?,
             objections: issues::count_issues(ctx, &community.id, Some(&list.row.id))?,
             phone_votes: steps::find_phone_votes(ctx, list)?,
             now: ctx.now,

@@ -25,13 +25,14 @@ impl ListSheets<'_> {
         let mut lines = vec![Line::Salutation(format!("{owners}业主："))];
         lines.extend(paragraphs.into_iter().map(Line::Text));
         let frame = Frame { date: self.describe_day(dated_at), ..self.frame_with_qr(caption) };
+        let table_digest = self.list.figures.digest.map(|digest| describe_digest("汇总表", &digest.to_string()));
         let sheet = Sheet {
             class: &format!("notice pt{}", choose_font_size(&lines, FIXED_HEIGHT_UM)),
             title: &format!("{}{}", self.title, if totals.is_some() { "：结果" } else { "" }),
             body: render_lines(&lines),
             ending: html! { p.marked { (self.describe_nature()) } },
             signers: &[],
-            imprint: self.list.figures.digest.iter().map(|digest| describe_digest("汇总表", &digest.to_string())).collect(),
+            imprint: table_digest.into_iter().chain([self.fingerprint.clone()]).collect(),
         };
         let pages = html! {
             (frame.clone().with_subject("").render(&sheet))

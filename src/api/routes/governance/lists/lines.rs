@@ -9,6 +9,7 @@ use crate::api::state::clock::parse_time_field;
 use crate::api::state::uploads::Uploader;
 use crate::api::views::agenda::convert_all;
 use crate::api::views::lists::{ListPath, parse_answers, to_answer_fields};
+use crate::api::views::receipts::ListReceipt;
 use crate::api::views::rolls::Address;
 use crate::api::{Answer, Body, Call, PathParams, PendingAnswer, QueryParams, Router, add_routes, to_rfc3339};
 use crate::assembly::list::{LineMark, Status, Way};
@@ -170,6 +171,9 @@ struct LineEntryResult {
     /// Whether this request queued an SMS to the owner.
     told: bool,
     household: ListHousehold,
+    /// The receipt, which the owner can also fetch with a pass.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    receipt: Option<ListReceipt>,
 }
 
 /// One response (line) of a voter, with the owner's name.
@@ -322,9 +326,10 @@ fn enter_line(call: Call, path: PathParams<ListPath>, body: Body<NewListLine>) -
         let is_correction = line.corrects;
         let (voter, new_line) = line.parse(ctx.now)?;
         let id = new_line.id.clone();
-        let LineEntryOutcome { counts, is_owner_notified, household } =
+        let LineEntryOutcome { counts, is_owner_notified, household, receipt } =
             entry::enter_line(ctx, &access, &list, &voter, new_line, is_correction)?;
-        reply::json(200, &LineEntryResult { id, counts, told: is_owner_notified, household: household.into() })
+        let (household, receipt) = (household.into(), receipt.map(ListReceipt::from));
+        reply::json(200, &LineEntryResult { id, counts, told: is_owner_notified, household, receipt })
     })
 }
 

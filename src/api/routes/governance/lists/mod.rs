@@ -1,6 +1,7 @@
 //! Named lists (签名册): the staff write, publish and close them. These routes treat petitions as not found.
 
 mod comments;
+mod evidence;
 mod lines;
 mod public;
 mod shares;
@@ -85,6 +86,7 @@ pub(in crate::api::routes) fn routes(router: &mut Router) {
     add_routes!(router, publish_list, close_list, cancel_list, show_progress);
     lines::routes(router);
     table::routes(router);
+    evidence::routes(router);
     shares::routes(router);
     sheets::routes(router);
     comments::routes(router);

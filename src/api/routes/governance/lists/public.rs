@@ -10,6 +10,7 @@ use crate::api::routes::governance::lists::lines::ListRemark;
 use crate::api::routes::governance::lists::{NamedLists, close_due_lists, respond_with_lists};
 use crate::api::views::agenda::convert_all;
 use crate::api::views::lists::{ListPath, ListView, parse_answers, to_answer_fields};
+use crate::api::views::receipts::ListReceipt;
 use crate::api::views::rolls::Address;
 use crate::api::{Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, to_rfc3339};
 use crate::assembly::list::{LineMark, Way};
@@ -62,6 +63,9 @@ struct MyParticipation {
     line: Option<MyResponse>,
     /// The owner's comments on a draft.
     comments: Vec<ListComment>,
+    /// A receipt for each of the voter's lines, oldest first, also for those that the staff entered. Empty if a program before
+    /// 0.4.0 ended the list.
+    receipts: Vec<ListReceipt>,
     /// Whether the owner was taken off the roll between the publication and the deadline. The response then does not count.
     left_out: bool,
 }
@@ -94,9 +98,9 @@ impl From<RankedLine> for MyResponse {
 }
 
 impl From<Participation> for MyParticipation {
-    fn from(Participation { units, area, last, comments, is_left_out }: Participation) -> Self {
+    fn from(Participation { units, area, last, comments, receipts, is_left_out }: Participation) -> Self {
         let (line, comments) = (last.map(MyResponse::from), convert_all(comments));
-        Self { units: convert_all(units), area, line, comments, left_out: is_left_out }
+        Self { units: convert_all(units), area, line, comments, receipts: convert_all(receipts), left_out: is_left_out }
     }
 }
 

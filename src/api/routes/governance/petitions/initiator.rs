@@ -14,7 +14,7 @@ use crate::api::routes::governance::petitions::views::{
 use crate::api::views::rolls::Unit;
 use crate::api::{Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes};
 use crate::flows::governance::petitions::proof::Claimant;
-use crate::flows::governance::petitions::{Petition, initiator};
+use crate::flows::governance::petitions::{Petition, evidence, initiator};
 use crate::flows::owners::claimed_identity::ClaimedIdentity;
 use crate::flows::{Context, Result};
 
@@ -89,6 +89,7 @@ pub(super) fn routes(router: &mut Router) {
         list_own_petitions,
         show_own_petition,
         print_own_petition,
+        download_own_evidence,
         enter_signature,
         strike_signature,
         hand_in_petition,
@@ -167,6 +168,22 @@ fn print_own_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnsw
         let petition = initiator::load_own_petition(ctx, &path.community, &path.petition, &pass)?;
         Ok(reply::page(&render_table(ctx, &service, &petition, false)?.to_html()))
     })
+}
+
+/// Download the `evidence.zip` of your own petition, once it is handed in.
+///
+/// It has what the roll says of everybody who signed or withdrew. So it is refused while `area_is_withheld` is true, and if you
+/// removed more than ten signers; supervisors still get it.
+#[utoipa::path(get, path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/evidence.zip",
+    tag = "petitions", security(()), params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
+    responses((status = 200, description = "A zip", body = Vec<u8>, content_type = "application/zip")))]
+async fn download_own_evidence(call: Call, path: PathParams<PetitionPath>) -> Answer {
+    let pass = call.secret();
+    let file_future = call.query_anonymous_value(move |ctx| {
+        let petition = initiator::load_own_petition(ctx, &path.community, &path.petition, &pass)?;
+        Ok(evidence::pack_for_initiator(ctx, &petition)?)
+    });
+    Ok(reply::file("application/zip", "evidence.zip", &file_future.await?))
 }
 
 /// Enter a signature collected on paper or at the door, as the initiator.

@@ -12,6 +12,7 @@ use crate::api::routes::governance::petitions::views::{
 };
 use crate::api::state::limits::Submission;
 use crate::api::views::agenda::convert_all;
+use crate::api::views::receipts::ListReceipt;
 use crate::api::views::rolls::{Address, Unit};
 use crate::api::{Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, to_rfc3339};
 use crate::assembly::list::Way;
@@ -19,6 +20,7 @@ use crate::assembly::petition::PetitionKind;
 use crate::election::weight::Weight;
 use crate::flows::accounts::communities;
 use crate::flows::base::{fields, law};
+use crate::flows::governance::lists::receipts;
 use crate::flows::governance::petitions::opening::{self, NewPetition};
 use crate::flows::governance::petitions::proof::Claimant;
 use crate::flows::governance::petitions::signing::{self, Signer};
@@ -133,6 +135,9 @@ struct SignatureStatus {
     /// The owner's latest signature or withdrawal.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     line: Option<LatestSignatureAction>,
+    /// The receipt for `line`. Missing if the petition was abandoned, or handed in under a program before 0.4.0.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    receipt: Option<ListReceipt>,
 }
 
 /// An owner's latest signature or withdrawal.
@@ -154,13 +159,14 @@ impl SignatureStatus {
         let last_line = signing::find_own_line(ctx, petition, signer)?;
         let is_other_flat = last_line.as_ref().is_some_and(|line| signer.has_signed_for_other_flat(line));
         let has_signed = !is_other_flat && last_line.as_ref().is_some_and(signatures::is_signature);
+        let receipt = receipts::issue_receipts(ctx, &petition.list, last_line.as_slice(), &|_| true)?.pop().map(ListReceipt::from);
         let line = last_line.map(|line| LatestSignatureAction {
             units: convert_all(line.content.units),
             area: line.content.area,
             way: line.content.way,
             at: to_rfc3339(line.row.signed_at),
         });
-        Ok(Self { signed: has_signed, signed_for_other_flat: is_other_flat.then_some(true), line })
+        Ok(Self { signed: has_signed, signed_for_other_flat: is_other_flat.then_some(true), line, receipt })
     }
 }
 

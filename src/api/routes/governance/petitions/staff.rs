@@ -10,7 +10,7 @@ use crate::api::routes::governance::petitions::views::{PetitionDetails, Petition
 use crate::api::{Answer, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes};
 use crate::flows::Right;
 use crate::flows::accounts::access;
-use crate::flows::governance::petitions::supervision;
+use crate::flows::governance::petitions::{evidence, supervision};
 
 /// The petitions that the caller may see.
 #[derive(Serialize, ToSchema)]
@@ -22,7 +22,7 @@ struct StaffPetitions {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, list_petitions, read_petition, print_petition);
+    add_routes!(router, list_petitions, read_petition, print_petition, download_petition_evidence);
 }
 
 /// List petitions.
@@ -52,6 +52,21 @@ async fn read_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
         reply::json(200, &PetitionDetails::new(ctx, &petition, ViewerRole::Supervisor)?)
     });
     Ok(reply::send(details.await?))
+}
+
+/// Download the `evidence.zip` of a petition that was handed in, as a supervisor.
+///
+/// It has the signers' names, so the initiator can see who has downloaded it.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/petitions/{petition}/evidence.zip",
+    tag = "petitions", params(PetitionPath),
+    responses((status = 200, description = "A zip", body = Vec<u8>, content_type = "application/zip")))]
+async fn download_petition_evidence(call: Call, path: PathParams<PetitionPath>) -> Answer {
+    let file_future = call.write_signed_in_value(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeePetitioners)?;
+        let petition = supervision::load_and_record_access(ctx, &access, &path.petition)?;
+        Ok(evidence::pack_for_supervisor(ctx, &petition)?)
+    });
+    Ok(reply::file("application/zip", "evidence.zip", &file_future.await?))
 }
 
 /// Get the signatures of a petition as a printable page, as a supervisor.

@@ -8,6 +8,7 @@ use crate::api::to_rfc3339;
 use crate::api::views::PeopleAndArea;
 use crate::api::views::agenda::convert_all;
 use crate::api::views::law::{Citation, DueDay};
+use crate::api::views::receipts::ListSignedEnd;
 use crate::api::views::rolls::Address;
 use crate::api::views::take_downs::TakeDownMark;
 use crate::assembly::duties::{Measure, Threshold};
@@ -17,7 +18,7 @@ use crate::election::rules::Ruled;
 use crate::election::weight::Weight;
 use crate::flows::governance::lists::table;
 use crate::flows::governance::petitions::tally::SignatureTally;
-use crate::flows::governance::petitions::{Petition, PetitionState, disclosure, initiator, signatures, supervision};
+use crate::flows::governance::petitions::{Petition, PetitionState, disclosure, evidence, initiator, signatures, supervision};
 use crate::flows::{Context, Result};
 use crate::store::Millis;
 
@@ -132,6 +133,9 @@ pub(super) struct PetitionView {
     /// SHA-256 of the table that was handed in.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     digest: Option<String>,
+    /// Present once it is handed in, unless that was under a program before 0.4.0.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    signed_end: Option<ListSignedEnd>,
     /// Whether owners get an SMS when the initiator enters a signature for them.
     tells_owner: bool,
 }
@@ -172,6 +176,7 @@ impl PetitionView {
             handed_in_at: row.handed_in_at.map(to_rfc3339),
             due: petition.find_due_day(ctx)?.map(|due| DueDay::new(due.value, &due)),
             digest: list.figures.digest.map(|digest| digest.to_string()),
+            signed_end: list.figures.end.map(ListSignedEnd::from),
             tells_owner: initiator::can_notify_owners(ctx, petition)?,
         })
     }
@@ -252,6 +257,8 @@ pub(super) struct PetitionDetails {
     /// get it if a signature's area is withheld.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     csv: Option<String>,
+    /// Whether the caller can download `evidence.zip`.
+    has_evidence: bool,
 }
 
 impl PetitionDetails {
@@ -292,6 +299,7 @@ impl PetitionDetails {
             readers: readers.map(|(name, at)| PetitionReader { name, at: to_rfc3339(at) }).collect(),
             has_supervisor: supervision::has_supervisor(ctx, petition)?,
             csv: if is_handed_in && !is_reduced { Some(table::load_table(ctx, &petition.list)?.csv) } else { None },
+            has_evidence: petition.list.figures.end.is_some() && (is_supervisor || evidence::is_open_to_initiator(ctx, petition)?),
         })
     }
 }

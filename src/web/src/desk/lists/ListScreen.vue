@@ -12,6 +12,7 @@ import { labelled } from '../words.ts';
 import { isInGroup, loadWork, usePlace } from '../work.ts';
 import CommentsPart from './CommentsPart.vue';
 import DraftPart from './DraftPart.vue';
+import EvidenceCard from './EvidenceCard.vue';
 import ResponsesPart from './ResponsesPart.vue';
 import { readList } from './list.ts';
 import ListContent from './ListContent.vue';
@@ -56,6 +57,7 @@ async function reload(): Promise<void> {
         <AnnounceCard :path="path" :list="list" />
       </template>
       <RunningPart v-else :path="path" :list="list" :may-act="mayAct" :on-changed="reload"><VoteParts :path="path" :list="list" /></RunningPart>
+      <EvidenceCard v-if="list.ended_at" :path="path" :list="list" />
       <FoldPart :title="say(T.content)"><ListContent :community="community" :list="list" /></FoldPart>
       <FoldPart :title="say(T.responses)" :hint="say(T.responsesHint)" @toggle="showsResponses = ($event.target as HTMLDetailsElement).open"
         ><ResponsesPart v-if="showsResponses" :path="path" :list="list" /></FoldPart

@@ -135,6 +135,16 @@ export const T = {
   saveTable: said('汇总表存为 Excel', 'Save the table for Excel'),
   saveCsv: said('下载原始数据', 'Download the file it is made from'),
   table: said('汇总表', 'table to hand in'),
+  evidenceFile: said('证据文件', 'Evidence file'),
+  evidenceNote: said(
+    '有人质疑的，请他核对：事后有没有改过，查得出来。',
+    'Whoever doubts the result can check that nothing was changed afterwards.',
+  ),
+  saveFullEvidence: said('下载完整的证据文件', 'Download the full evidence file'),
+  fullEvidenceHint: said(
+    '完整的文件可以重新计票，里面有姓名和各户的选择，只交给街道或法院。下载会记入操作记录。',
+    'The full file can be counted again. It has names and choices, so give it only to the authorities or a court. The download is logged.',
+  ),
   tableHint: said(
     '汇总表上有姓名和每户的回答，只交给受理的部门，不要张贴，不要发到群里。',
     'The table has names and answers. Hand it to the office; never hang it up or send it to a group.',

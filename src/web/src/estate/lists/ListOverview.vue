@@ -11,6 +11,7 @@ import { apiUrl, estateId, path } from '../estate.ts';
 import ListObjections from '../issues/ListObjections.vue';
 import DisclosurePart from './DisclosurePart.vue';
 import DraftComments from './DraftComments.vue';
+import EvidencePart from './EvidencePart.vue';
 import { takesPhoneAnswers, type NamedList } from './list.ts';
 import ListShares from './ListShares.vue';
 import ListWording from './ListWording.vue';
@@ -46,7 +47,7 @@ const hasTakenPart = ask(async () => {
     <p class="small">{{ say(T.objectionsNote) }}</p>
   </template>
   <p v-if="takesPhoneAnswers(list)" class="small">{{ say(T.alternativesToPhone) }}</p>
-  <p class="small soft">{{ say(T.sourceNote) }}</p>
+  <EvidencePart :list="list" />
   <FoldPart v-if="list.digest" :title="say(T.digest)">
     <code class="digest">{{ list.digest }}</code>
     <p class="small">{{ say(T.digestHint) }}</p>
@@ -56,5 +57,5 @@ const hasTakenPart = ask(async () => {
       say(ACTION_LABELS[list.purpose][hasTakenPart.value ? 'again' : 'begin'])
     }}</a></div
   >
-  <a v-else-if="list.state !== 'published' && !isCancelled" class="button" :href="myResponseLink">{{ say(T.viewMyResponse) }}</a>
+  <a v-else-if="list.state !== 'published' && (!isCancelled || list.signed_end)" class="button" :href="myResponseLink">{{ say(T.viewMyResponse) }}</a>
 </template>

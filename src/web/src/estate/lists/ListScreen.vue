@@ -21,7 +21,7 @@ const listQuery = ask(async () => toNamedList(await fetchJson(path(`lists/${enco
   <AskedPart v-slot="{ value: list }" :asked="listQuery">
     <ListHead :list="list"><h1 tabindex="-1" lang="zh-CN" :class="{ 'list-title': view === 'own' }">{{ list.title }}</h1></ListHead>
     <RestoreNote v-if="isRunning(list)" :estate="estate" about="list" :since="list.published_at" />
-    <ResponseScreen v-if="view === 'own'" :list="list" @outdated="listQuery.again()" />
+    <ResponseScreen v-if="view === 'own'" :list="list" :estate-name="estate.name" @outdated="listQuery.again()" />
     <ListOverview v-else :list="list" />
   </AskedPart>
 </template>

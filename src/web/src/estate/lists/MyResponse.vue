@@ -10,18 +10,22 @@ import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { linkTo } from '../../public/place.ts';
 import { path } from '../estate.ts';
 import { T as ISSUES } from '../issues/words.ts';
+import type { ReceiptLine } from '../receipts/receipt.ts';
+import ReceiptPart from '../receipts/ReceiptPart.vue';
 import AnswerFields from './AnswerFields.vue';
 import { validateResponseInput, createResponseInput, toResponseBody, type ResponseInput } from './answers.ts';
 import CommentPart from './CommentPart.vue';
+import { PURPOSES } from './headline.ts';
 import ResponseCard from './ResponseCard.vue';
 import { takesPhoneAnswers, type NamedList, type MyResponse } from './list.ts';
 import { ACTION_LABELS, warnOfSkippedQuestion, paragraphLabel, T } from './words.ts';
 
-const { list, pass } = defineProps<{ list: NamedList; pass: string }>();
+const { list, estateName, pass } = defineProps<{ list: NamedList; estateName: string; pass: string }>();
 const emit = defineEmits<{ leave: [reason: 'expired' | 'other_owner'] /** The list has ended since it was loaded. */; outdated: [] }>();
 const input = defineModel<ResponseInput>({ required: true });
 
@@ -43,6 +47,17 @@ const mayAnswer = computed(() => takesPhoneAnswers(list) && !myResponse.value?.l
 const step = computed(() => (!mayAnswer.value ? 'read' : hasResponded.value ? (chosenAction.value ?? 'read') : 'change'));
 const takesComments = computed(() => list.purpose === 'comments');
 const mayObject = computed(() => list.purpose === 'signed_vote' && list.state !== 'cancelled');
+
+/** Whether a line that a receipt covers says what this screen shows. */
+function isShown({ number, answers, comment, is_withdrawal }: ReceiptLine): boolean {
+  const { line: shown, comments = [] } = myResponse.value ?? {};
+  if (!shown) return comments.some((own) => own.number === number && own.text === comment?.text);
+  return shown.withdrawn === is_withdrawal && shown.comment?.text === comment?.text && JSON.stringify(shown.choices) === JSON.stringify(answers);
+}
+const receiptProps = computed(() => {
+  const receipts = myResponse.value?.receipts ?? [];
+  return receipts.length > 0 ? { receipts, list: list.id, title: list.title, estateName, kind: PURPOSES[list.purpose], isShown } : undefined;
+});
 
 const topElement = useTemplateRef<HTMLElement>('top');
 watch([step, line], async () => {
@@ -95,6 +110,9 @@ function startEditing(): void {
   <AskedPart v-slot="{ value }" :asked="myResponse">
     <p v-if="value.left_out" class="panel warn" role="status">{{ say(T.leftOut) }}</p>
     <p v-if="value.line?.withdrawn" class="panel" role="status">{{ say(T.responseWithdrawn) }} {{ value.line.way === 'phone' ? '' : say(T.enteredByStaff) }}</p>
+    <FoldPart v-if="receiptProps && step === 'change' && !hasResponded" :title="say(T.withdrawalReceipt)">
+      <ReceiptPart :key="value.receipts.length" v-bind="receiptProps" />
+    </FoldPart>
     <p v-if="value.line?.marks.includes('kept_over_changed_number')" class="panel warn" role="status">{{ say(T.changeHeldBack) }}</p>
     <p v-if="list.phone_note && list.takes_lines" class="panel warn">{{ say(list.phone_note) }}</p>
     <form v-if="step === 'change'" class="task" novalidate @submit.prevent="submit">
@@ -128,11 +146,14 @@ function startEditing(): void {
           <button type="button" class="button" @click="startEditing">{{ say(takesComments ? T.addComment : T.changeResponse) }}</button>
           <button v-if="!takesComments" type="button" class="button" @click="chosenAction = 'withdraw'">{{ say(T.withdrawResponse) }}</button>
         </div>
-        <p v-if="mayObject" class="small">{{ say(T.objectionIsSeparate) }}</p>
-        <div class="foot" :class="{ two: mayObject }">
-          <a v-if="mayObject" class="button" :href="`#/issues/list/${list.id}`">{{ say(ISSUES.raiseObjection) }}</a>
-          <a class="button main" :href="linkTo('lists', list.id)">{{ say(T.done) }}</a>
-        </div>
+        <template v-if="mayObject">
+          <p class="small">{{ say(T.objectionIsSeparate) }}</p>
+          <a class="button" :href="`#/issues/list/${list.id}`">{{ say(ISSUES.raiseObjection) }}</a>
+        </template>
+        <ReceiptPart v-if="receiptProps" :key="value.receipts.length" v-bind="receiptProps">
+          <a class="button" :href="linkTo('lists', list.id)">{{ say(T.done) }}</a>
+        </ReceiptPart>
+        <div v-else class="foot"><a class="button main" :href="linkTo('lists', list.id)">{{ say(T.done) }}</a></div>
       </template>
     </template>
   </AskedPart>

@@ -8,7 +8,7 @@ import OwnerGate from './OwnerGate.vue';
 import MyResponse from './MyResponse.vue';
 import ReadersNote from './ReadersNote.vue';
 
-const { list } = defineProps<{ list: NamedList }>();
+const { list } = defineProps<{ list: NamedList; estateName: string }>();
 defineEmits<{ outdated: [] }>();
 const input = ref(createResponseInput(list));
 keepDraft(`list.${list.id}`, input.value);
@@ -21,6 +21,6 @@ function clearInput(): void {
 <template>
   <ReadersNote :list="list" is-brief />
   <OwnerGate v-slot="{ pass, leave }" @other-owner="clearInput">
-    <MyResponse v-model="input" :list="list" :pass="pass" @leave="leave" @outdated="$emit('outdated')" />
+    <MyResponse v-model="input" :list="list" :estate-name="estateName" :pass="pass" @leave="leave" @outdated="$emit('outdated')" />
   </OwnerGate>
 </template>

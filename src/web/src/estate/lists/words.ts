@@ -1,16 +1,33 @@
 import { majorityOf } from '../../audit/outcome/law.ts';
 import { said, type Said } from '../../audit/said.ts';
 import { CONVENERS } from '../../base/conveners.ts';
+import { day } from '../../base/figures.ts';
 import type { RecordedResponse, NamedList, Purpose } from './list.ts';
 
 export const T = {
   notSecret: said('记名，不保密。', 'Not secret.'),
   readersNote: said('工作人员、街道社区可见。', 'The staff and the supervisor read it.'),
   noDecision: said('不是表决，不产生决定', 'This is no vote and decides nothing'),
-  sourceNote: said(
-    '这里的数字依据本系统的记录和业主的签字，不能像无记名投票那样由他人独立核对。',
-    'These figures rest on this service’s records and the owners’ signatures. Unlike a secret poll, nobody can check them independently.',
+  evidenceLater: said(
+    '每条记录都有一张回执。结束以后，凭回执可以核对自己那一条有没有被改。',
+    'Each entry gets a receipt. After the end, it shows whether your entry was changed.',
   ),
+  noEvidence: said(
+    '这件事在系统升级以前就结束了，没有回执和证据文件，只能依据本系统的记录和业主的签字。',
+    'This ended before the service was upgraded. It has no receipts and no evidence file, and rests on the service’s records and the signatures.',
+  ),
+  checkHeading: said('自己核对', 'Check it yourself'),
+  checkNote: said(
+    '谁都可以核对这里的结果事后有没有被改；存了回执的，扫回执上的码，还能查到自己那一条。',
+    'Anybody can check that this was not changed afterwards. Scan a receipt that you kept to find your own entry too.',
+  ),
+  evidenceLimits: said(
+    '查不出来的：登记当时就作假的记录，和名册本身的错误。',
+    'It cannot show an entry that was forged at the time, or an error in the roll.',
+  ),
+  checkResult: said('核对结果，打印核验报告', 'Check it, and print a report'),
+  saveEvidence: said('下载证据文件', 'Download the evidence file'),
+  withdrawalReceipt: said('撤回的回执', 'The receipt for the withdrawal'),
   questions: said('要问的', 'The questions'),
   chooseLater: said('点“我要回答”，验证身份以后再选答案。', 'Press “Answer”; you choose once you have shown who you are.'),
   showOptions: said('先看看有哪些选项', 'Read the options first'),
@@ -165,6 +182,13 @@ export function describeReaders({ purpose, convener }: NamedList): Said {
     `${staff.zh}的工作人员和街道、社区的监督人员能看到您的房号、姓名和所填内容。${published.zh}`,
     `${staff.en}’s staff and the supervisor see your flat, your name and what you enter. ${published.en}`,
   );
+}
+
+/** Only for a list that was running when the service was upgraded. */
+export function describeProvedFrom({ signed_end: end, published_at }: Pick<NamedList, 'signed_end' | 'published_at'>): Said | undefined {
+  if (!end || end.proved_from === published_at) return undefined;
+  const { zh, en } = day(end.proved_from);
+  return said(`系统在${zh}升级，这以前的改动也查不出来。`, `Nor can it show changes before the service was upgraded on ${en}.`);
 }
 
 export const paragraphLabel = (number: number | undefined): Said => (number ? said(`第 ${number} 段`, `Paragraph ${number}`) : T.wholeDraft);

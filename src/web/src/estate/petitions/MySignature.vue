@@ -9,21 +9,30 @@ import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
-import { CHANNEL_LABELS, type Petition } from '../../base/petition.ts';
+import { CHANNEL_LABELS, TITLES, type Petition } from '../../base/petition.ts';
 import { linkTo } from '../../public/place.ts';
 import { path } from '../estate.ts';
+import type { ReceiptLine } from '../receipts/receipt.ts';
+import ReceiptPart from '../receipts/ReceiptPart.vue';
 import { withPass, useStoredPass } from './passes.ts';
 import PetitionerForm from './PetitionerForm.vue';
 import ReadersNote from './ReadersNote.vue';
 import { T } from './words.ts';
 
-const { petition, signsAtOnce } = defineProps<{ petition: Petition /** Whether entering the SMS code also signs the petition. */; signsAtOnce: boolean }>();
+const { petition, signsAtOnce } = defineProps<{
+  petition: Petition;
+  estateName: string;
+  /** Whether entering the SMS code also signs the petition. */
+  signsAtOnce: boolean;
+}>();
 const emit = defineEmits<{ /** The petition has ended since it was loaded. */ outdated: [] }>();
 
 const route = `petitions/${petition.id}` as const;
 const pass = useStoredPass(petition.id);
 const mySignature = ask(async () => (pass.value ? withPass(pass, (options) => fetchJson(path(`${route}/signature`), options)) : undefined));
 const { sending, problem, send } = useForm();
+
+const isShown = ({ is_withdrawal }: ReceiptLine): boolean => is_withdrawal !== Boolean(mySignature.value?.signed || mySignature.value?.signed_for_other_flat);
 
 const changeSignature = (method: 'PUT' | 'DELETE'): Promise<void> =>
   send(async () => {
@@ -94,6 +103,20 @@ async function submitCode(body: object, key: Form['key']): Promise<void> {
     </section>
     <FormProblem :problem="problem" />
     <p><button type="button" class="quiet" @click="pass = ''">{{ say(T.otherOwner) }}</button></p>
-    <div class="foot"><a class="button" :class="{ main: value?.line }" :href="linkTo('petitions', petition.id)">{{ say(T.done) }}</a></div>
+    <template v-if="value?.receipt">
+      <p class="small">{{ say(T.receiptIsPrivate) }}</p>
+      <ReceiptPart
+        :key="value.receipt.number"
+        :receipts="[value.receipt]"
+        :list="petition.id"
+        :title="say(TITLES[petition.kind])"
+        :estate-name="estateName"
+        :kind="T.petitions"
+        :is-shown="isShown"
+      >
+        <a class="button" :href="linkTo('petitions', petition.id)">{{ say(T.done) }}</a>
+      </ReceiptPart>
+    </template>
+    <div v-else class="foot"><a class="button" :class="{ main: value?.line }" :href="linkTo('petitions', petition.id)">{{ say(T.done) }}</a></div>
   </AskedPart>
 </template>

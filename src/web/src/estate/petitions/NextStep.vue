@@ -2,13 +2,13 @@
 /** Highlights the initiator's next task: share a new petition, or deliver the signature table of a petition that was handed in. */
 import { Check } from 'lucide';
 import { shallowRef } from 'vue';
-import { text } from '../../base/api.ts';
+import { bytes, text } from '../../base/api.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
-import { describeRollCheck, DIGEST_LABEL, TABLE_TITLE, type PetitionDetails } from '../../base/petition.ts';
+import { describeRollCheck, DIGEST_LABEL, EVIDENCE, TABLE_TITLE, type PetitionDetails } from '../../base/petition.ts';
 import { saveBytes } from '../../base/save.ts';
 import CopyButton from '../../desk/parts/CopyButton.vue';
 import SheetView from '../../desk/parts/SheetView.vue';
@@ -31,6 +31,11 @@ async function showTable(): Promise<void> {
 
 async function saveTable(): Promise<void> {
   saveBytes(new Blob([await fetchTable()], { type: 'text/html' }), `${TABLE_TITLE.zh}.html`);
+}
+
+async function saveEvidence(): Promise<void> {
+  const file = await withPass(initiatorPass, (options) => bytes(path(`initiator/petitions/${id}/evidence.zip`), options));
+  saveBytes(new Blob([new Uint8Array(file)], { type: 'application/zip' }), `${EVIDENCE.name.zh}.zip`);
 }
 
 const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/csv' }), `${TABLE_TITLE.zh}.csv`);
@@ -58,6 +63,11 @@ const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/c
       <button type="button" class="button" :disabled="sending" @click="send(saveTable)">{{ say(T.saveTable) }}</button>
       <button v-if="details.csv" type="button" class="button" @click="saveCsv(details.csv)">{{ say(T.saveCsv) }}</button>
       <p class="small">{{ say(DIGEST_LABEL) }} <code class="digest">{{ details.petition.digest }}</code></p>
+      <template v-if="details.has_evidence">
+        <button type="button" class="button" :disabled="sending" @click="send(saveEvidence)">{{ say(EVIDENCE.save) }}</button>
+        <p class="small">{{ say(EVIDENCE.note) }} <a href="/verify">{{ say(EVIDENCE.open) }}</a></p>
+      </template>
+      <p v-else-if="details.petition.signed_end" class="small">{{ say(T.evidenceWithheld) }}</p>
     </FoldPart>
     <SheetView v-if="table" :html="table" :name="say(TABLE_TITLE)" @close="table = undefined" />
   </template>

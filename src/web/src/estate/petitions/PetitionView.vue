@@ -72,6 +72,7 @@ if (part === 'enter' && cachedDetails) petitionQuery.value = { details: cachedDe
       <MySignature
         v-if="part === 'sign' || part === 'own'"
         :petition="petition"
+        :estate-name="estate.name"
         :signs-at-once="part === 'sign' && petition.state === 'open'"
         @outdated="petitionQuery.again()"
       />

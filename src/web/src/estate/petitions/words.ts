@@ -154,6 +154,8 @@ export const T = {
     'Nobody of the subdistrict office supervises this estate in this service. Unless you take the table there, they never get it.',
   ),
   showTable: said('查看、打印签名册', 'See and print the table'),
+  receiptIsPrivate: said('下面的回执说明您参加过这份联名，请自己留着，不要发到群里。', 'The receipt below shows that you took part. Keep it to yourself.'),
+  evidenceWithheld: said('证据文件里有业主名册的内容，要由街道、社区下载。', 'The evidence file has data of the roll, so only the supervisor can download it.'),
   saveAsFile: said('存成文件', 'Save as a file'),
   saveTable: said('保存签名册', 'Save the table'),
   saveCsv: said('保存电子表格', 'Save the spreadsheet'),

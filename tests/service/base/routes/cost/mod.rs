@@ -2,6 +2,7 @@
 
 mod estate;
 mod kinds;
+mod lines;
 mod meter;
 
 use std::collections::BTreeSet;
@@ -126,8 +127,9 @@ fn compare_sizes(
     estates: Option<[usize; 2]>,
 ) -> Vec<String> {
     type Part = fn(&Server, &Meter<'_>, usize);
-    let parts: [(&str, Option<[usize; 2]>, Part); 3] = [
+    let parts: [(&str, Option<[usize; 2]>, Part); 4] = [
         ("estate", flats, estate::measure_between_polls),
+        ("lines", flats, lines::measure_next_line),
         ("poll", flats, estate::measure_poll),
         ("service", estates, measure_service),
     ];

@@ -1,0 +1,23 @@
+<script setup lang="ts">
+/** How a list can be checked, and what that does not prove. */
+import { computed } from 'vue';
+import { query } from '../../base/asked.ts';
+import { say } from '../../base/lang.ts';
+import { apiUrl, estateId } from '../estate.ts';
+import type { NamedList } from './list.ts';
+import { describeProvedFrom, T } from './words.ts';
+
+const { list } = defineProps<{ list: NamedList }>();
+const provedFrom = computed(() => describeProvedFrom(list));
+</script>
+
+<template>
+  <section v-if="list.signed_end" class="card list-evidence">
+    <h2>{{ say(T.checkHeading) }}</h2>
+    <p class="small">{{ say(T.checkNote) }} {{ say(T.evidenceLimits) }}</p>
+    <p v-if="provedFrom" class="small">{{ say(provedFrom) }}</p>
+    <a class="button" :href="`/verify${query({ estate: estateId, list: list.id })}`">{{ say(T.checkResult) }}</a>
+    <p><a class="quiet" :href="apiUrl(`lists/${list.id}/evidence.zip`)" download>{{ say(T.saveEvidence) }}</a></p>
+  </section>
+  <p v-else class="small soft">{{ say(list.ended_at ? T.noEvidence : T.evidenceLater) }}</p>
+</template>

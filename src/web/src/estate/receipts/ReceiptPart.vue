@@ -1,0 +1,77 @@
+<script setup lang="ts">
+/** An owner's receipts, one at a time, as a picture to keep. With a slot, saving it is the screen's main button, beside the slot's own. */
+import { computed, ref, useTemplateRef } from 'vue';
+import type { Said } from '../../audit/said.ts';
+import { ask } from '../../base/asked.ts';
+import { moment } from '../../base/figures.ts';
+import { say } from '../../base/lang.ts';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import { pictureOf } from '../../base/picture.ts';
+import type { Receipt, ReceiptLine } from './receipt.ts';
+import './receipts.css';
+import { nameFingerprint, nameLine, nameReceipt, T } from './words.ts';
+
+const { receipts, list, title, estateName, kind, isShown } = defineProps<{
+  /** At least one. They are checked once, so new ones need another `key`. */
+  receipts: readonly Receipt[];
+  /** The id of the list or petition. */
+  list: string;
+  title: string;
+  estateName: string;
+  kind: Said;
+  isShown: (line: ReceiptLine) => boolean;
+}>();
+defineSlots<{ default?(): unknown }>();
+
+const checked = ask(async () => {
+  const { checkReceipt } = await import('./check.ts');
+  return receipts.map((receipt) => checkReceipt(receipt, list, isShown));
+});
+// The line that stands, or the newest comment.
+const chosenNumber = ref(receipts.filter(({ line }) => line !== undefined).pop()?.number);
+const chosen = computed(() => checked.value?.find(({ number }) => number === chosenNumber.value) ?? checked.value?.[0]);
+
+const lines = computed((): [string, ...string[]] => {
+  if (!chosen.value) return [title];
+  const { number, time, fingerprint } = chosen.value;
+  const recorded = [nameLine(number), ...(time === undefined ? [] : [moment(time)])].map(say).join(' · ');
+  return [title, say(nameReceipt(estateName, kind)), recorded, say(nameFingerprint(fingerprint))];
+});
+const picture = computed(() => chosen.value && pictureOf(lines.value, chosen.value.link, say(T.scan)));
+const fileName = computed(() => `yepiao-${list.slice(-8)}-${chosen.value?.number ?? 0}.png`);
+
+const section = useTemplateRef<HTMLElement>('section');
+/** WeChat's browser saves no files, so the owner has to see the picture and how to hold it. */
+const showPicture = (): void => section.value?.scrollIntoView();
+</script>
+
+<template>
+  <section ref="section" class="line-receipt">
+    <h2>{{ say(T.receipt) }}</h2>
+    <AskedPart v-slot="{ value }" :asked="checked">
+      <p v-if="value.some(({ isSound }) => !isSound)" class="panel bad" role="alert">{{ say(T.unsound) }}</p>
+      <p class="small">{{ say(T.why) }} {{ say(picture ? T.hold : T.notDrawn) }}</p>
+      <img v-if="picture" class="kept" :src="picture" :alt="lines.join(' ')" />
+      <a v-if="picture && !$slots['default']" class="button" :href="picture" :download="fileName">{{ say(T.save) }}</a>
+      <p><a class="quiet" :href="chosen?.link">{{ say(T.check) }}</a></p>
+      <template v-if="value.length > 1">
+        <p class="small soft">{{ say(T.choose) }}</p>
+        <div class="numbers">
+          <button
+            v-for="{ number } in value"
+            :key="number"
+            type="button"
+            class="quiet"
+            :aria-pressed="number === chosen?.number"
+            @click="chosenNumber = number"
+            >{{ say(nameLine(number)) }}</button
+          >
+        </div>
+      </template>
+    </AskedPart>
+  </section>
+  <div v-if="$slots['default']" class="foot" :class="{ two: picture }">
+    <slot />
+    <a v-if="picture" class="button main" :href="picture" :download="fileName" @click="showPicture">{{ say(T.save) }}</a>
+  </div>
+</template>

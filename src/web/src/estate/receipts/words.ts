@@ -1,0 +1,20 @@
+import { said, type Said } from '../../audit/said.ts';
+
+export const T = {
+  receipt: said('回执', 'Receipt'),
+  why: said('请存好这张回执。以后记录如果被改，凭它就查得出来。', 'Keep this receipt. If your entry is ever changed, it shows that.'),
+  hold: said('微信里存不下来的，按住图片，选“保存图片”。', 'If it is not saved, as in WeChat, hold the picture and choose “save”.'),
+  save: said('保存回执图片', 'Save the receipt'),
+  check: said('核对这张回执', 'Check this receipt'),
+  scan: said('扫码查记录有没有被改。图上不写姓名，也不写选择。', 'Scan it to see whether the entry was changed. It shows no name and no choice.'),
+  notDrawn: said('这部手机画不出图片，请点“核对这张回执”，收藏那一页。', 'This phone cannot draw the picture. Check the receipt, and bookmark that page.'),
+  unsound: said(
+    '这张回执和本页显示的内容对不上。请保存回执图片，给本页截屏，一起交给居委会或街道。',
+    'This receipt does not match what the page shows. Save it, take a screenshot, and give both to the subdistrict office.',
+  ),
+  choose: said('您家有几条记录，每条一张回执', 'Your home has several entries, each with a receipt'),
+} satisfies Record<string, Said>;
+
+export const nameLine = (number: number): Said => said(`第 ${number} 条记录`, `Entry ${number}`);
+export const nameReceipt = (estate: string, kind: Said): Said => said(`${estate} · ${kind.zh}回执`, `${estate} · ${kind.en}: receipt`);
+export const nameFingerprint = (digits: string): Said => said(`小区印记 ${digits}`, `Fingerprint ${digits}`);
