@@ -376,13 +376,11 @@ fn a_phone_gets_seven_codes_a_day_without_a_slip_even_if_each_is_entered(server:
         }
         server.wait(20 * 60);
     }
-    assert_eq!(ask_voting_codes(&open)[0].status, 201);
-    let count_sent = |template: &str| {
-        let outbox = server.get("/api/test-outbox").ok(200);
-        outbox.as_array().unwrap().iter().filter(|sms| sms["phone"] == phone && sms["template"] == template).count()
-    };
-    wait_for("the code for voting", || count_sent("otp_vote") == 1);
-    assert_eq!(codes(server, phone).len(), 8);
+    let session = open.page(&open.voters[0]).session;
+    let sent = server.post(&open.path("cast-sessions/code"), &json!({ "session": session })).ok(201);
+    // The eighth that came is the one for voting.
+    let body = json!({ "session": session, "level": "sms", "challenge": sent["challenge"], "typed": next_code(server, phone, 7) });
+    server.post(&open.path("cast-sessions/confirm"), &body).ok(200);
 }
 
 /// One estate uploads files of so many bytes until it is refused; then every voter of `open` casts a ballot.

@@ -7,7 +7,6 @@ use crate::base::routes::OVERLAPPING;
 use crate::governance::issues::{Raised, leak};
 use crate::governance::terms::{current, day};
 use crate::stories;
-use crate::support::election::id_number;
 use crate::support::server::{PASSWORD, Person, Server};
 use crate::upkeep::retention::{wait_days, wait_for};
 use crate::voting::casting::world::{Open, alter};
@@ -336,10 +335,8 @@ fn a_part_of_the_estate_has_the_step_only_when_its_roll_can_be_published(server:
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
-    let row = |flat: &str, name: &str, serial: usize| format!("{flat},80.00,{name},{}\n", id_number(serial));
-    let first = [row("1,1,101", "张三", 1), row("1,1,102", "张三", 1), row("1,1,102", "李四", 2)].concat();
-    let headings = "楼栋,单元,房号,专有面积,权利人姓名,证件号码\n";
-    chair.takes(&community, format!("{headings}{first}{}", row("2,1,101", "王五", 3)).as_bytes());
+    let roll_with = |building: u8| format!("{OVERLAPPING}{building},1,101,80.00,王五,99010419781216883X,,\n");
+    chair.takes(&community, roll_with(2).as_bytes());
     let polls = ["1", "2"].map(|building| {
         let items = json!([{ "type": "matter", "subject": "use_of_fund", "title": "是否维修屋顶", "text": "重做防水。" }]);
         let draft = json!({ "title": "屋顶维修", "convener": "owners_committee", "items": items, "extent": [{ "building": building }] });
@@ -350,7 +347,7 @@ fn a_part_of_the_estate_has_the_step_only_when_its_roll_can_be_published(server:
         polls.each_ref().map(|id| list["tasks"].as_array().unwrap().iter().find(|task| task["poll"] == *id).unwrap()["title"]["zh"].clone())
     };
     assert_eq!(read_titles(), ["定下 1 组房屋怎么算票", "公布业主名册"]);
-    chair.takes(&community, format!("{headings}{first}{}", row("3,1,101", "王五", 3)).as_bytes());
+    chair.takes(&community, roll_with(3).as_bytes());
     assert_eq!(read_titles()[1], "重新选表决范围");
 }
 
@@ -390,7 +387,18 @@ fn a_title_has_the_year_in_which_the_owners_will_vote(server: &Server) {
     assert_eq!(draft["title"], "湖光小区2027年补选业主委员会委员");
 }
 
+fn paper_ballots_are_asked_for_until_one_is_printed(server: &Server) {
+    let open = Open::new(server, 2);
+    let (chair, community) = (&open.poll.chair, &open.poll.community);
+    let tellers = [open.poll.appoints("teller"), open.poll.appoints("teller")];
+    assert_eq!(list_kinds(&read_list(&tellers[0], community)), ["print_papers"]);
+    assert_eq!(find_task(&read_list(chair, community), "print_papers")["title"]["zh"], "请计票人印好纸质选票");
+    tellers[0].post(&format!("{}/papers", open.poll.path), &json!({ "count": 1 })).ok(201);
+    assert!([chair, &tellers[1]].iter().all(|person| !read_list(person, community).to_string().contains("print_papers")));
+}
+
 stories!(
+    paper_ballots_are_asked_for_until_one_is_printed,
     the_count_of_deliveries_minds_retractions_void_slips_and_failed_messages,
     a_part_of_the_estate_has_the_step_only_when_its_roll_can_be_published,
     a_list_is_named_during_its_late_entry_and_for_a_week_after_its_end,

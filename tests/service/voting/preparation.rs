@@ -43,7 +43,7 @@ fn hints_are_no_part_of_a_question_or_a_notice(server: &Server) {
 fn a_draft_that_was_stored_with_a_hint_is_announced_without_it(server: &Server) {
     let mut item = matter("是否通过《管理规约》");
     item["text"] = json!("管理规约（草案）\n第一条");
-    let mut stage = Stage::new(server, &[item]);
+    let stage = Stage::new(server, &[item]);
     alter(server, &format!("UPDATE polls SET items = replace(items, '第一条', '{HINT}\\n第一条　爱护公物。')"));
     assert_eq!(stage.seen()["items"][0]["text"], "管理规约（草案）\n第一条　爱护公物。");
     stage.publishes(ROLL);

@@ -32,6 +32,7 @@ pub(crate) enum Errand {
     CancelLapsed,
     DecideOpening,
     NameTellers,
+    PrintPapers,
     RemindVoters,
     FinishCount,
     MakeFinal,

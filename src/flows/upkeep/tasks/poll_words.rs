@@ -255,6 +255,33 @@ pub(super) const NAME_TELLERS: Template = Template {
     },
 };
 
+pub(super) const PRINT_PAPERS: Template = Template {
+    kind: TaskKind::Errand(Errand::PrintPapers),
+    area: Area::Poll,
+    roles: TELLER,
+    stakes: Stakes::Usual,
+    wording: Wording {
+        title: ["印好纸质选票", "Print the paper ballots"],
+        hint: ["给不用手机的业主；还一张都没有印", "For owners without a phone; none is printed yet"],
+        button: ["去打印", "Print"],
+        screen: Screen::Poll("papers"),
+    },
+};
+
+/// Only a suggestion, because it may be that no owner wants paper.
+pub(super) const ASK_FOR_PAPERS: Template = Template {
+    kind: TaskKind::Errand(Errand::PrintPapers),
+    area: Area::Poll,
+    roles: GROUP,
+    stakes: Stakes::Nothing,
+    wording: Wording {
+        title: ["请计票人印好纸质选票", "Have the tellers print paper ballots"],
+        hint: ["只有计票人能印，请他们用自己的账号登录", "Only they can, with their own accounts"],
+        button: ["看计票人是谁", "See who they are"],
+        screen: Screen::Poll("staff"),
+    },
+};
+
 pub(super) const REMIND_VOTERS: Template = Template {
     kind: TaskKind::Errand(Errand::RemindVoters),
     area: Area::Poll,

@@ -32,7 +32,7 @@ use crate::store::Millis;
 use crate::store::accounts::{community, membership};
 use crate::store::governance::duty_tick::DutyHolder;
 use crate::store::voting::poll_step::StepAction;
-use crate::store::voting::{poll_staff, slip_delivery};
+use crate::store::voting::{opening, paper, poll_staff, slip_delivery};
 
 /// A result becomes final by itself. Only if that has not happened after so long is it somebody's task, in milliseconds.
 const FINAL_GRACE_MS: Millis = 15 * 60 * 1000;
@@ -110,6 +110,9 @@ pub(super) fn list_poll_tasks(
     tasks.extend(list_counted_tasks(ctx, &facts)?);
     if oversees {
         tasks.extend(list_road_tasks(ctx, &facts)?);
+    }
+    if tasks.iter().all(|task| task.kind != words::NAME_TELLERS.kind) {
+        tasks.extend(find_paper_task(ctx, &facts)?);
     }
     tasks.extend(find_box_photo_task(ctx, &facts)?);
 
@@ -204,7 +207,10 @@ fn list_counted_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Ve
         };
         let Some(task) = task else { continue };
         let waits_since = backlog.oldest_at.map(|at| polls::local_day(poll, at)).transpose()?;
-        let task = Task { waits_since, ..task.with_due(backlog.due.map(|end| find_last_day(poll, end)).transpose()?) };
+        let task = match backlog.due {
+            Some(until) => warn_of_envelopes(date_count(task, poll)?, poll, until),
+            None => Task { waits_since, ..task },
+        };
         tasks.push(if backlog.kind == BacklogKind::Objections { date_objections(task, poll, facts.duties) } else { task });
     }
     Ok(tasks)
@@ -386,18 +392,19 @@ fn find_count_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
     if own_work.into_iter().any(|kind| facts.has_backlog(kind)) {
         return Ok(None);
     }
-    let template = match timeline::load_phase_progress(ctx, facts.poll)? {
-        Some(PhaseProgress::Counting { papers_pending, entries_until, .. }) if papers_pending || entries_until.is_some() => {
-            words::CALL_TELLERS
+    let task = match timeline::load_phase_progress(ctx, facts.poll)? {
+        Some(PhaseProgress::Counting { entries_until: Some(until), .. }) => {
+            warn_of_envelopes(words::CALL_TELLERS.build(), facts.poll, until)
         }
+        Some(PhaseProgress::Counting { papers_pending: true, .. }) => words::CALL_TELLERS.build(),
         Some(PhaseProgress::Counting { submitted_count, required_trustee_count, .. })
             if submitted_count < required_trustee_count =>
         {
-            words::CALL_TRUSTEES
+            words::CALL_TRUSTEES.build()
         }
         _ => return Ok(None),
     };
-    date_count(template.build(), facts.poll).map(Some)
+    date_count(task, facts.poll).map(Some)
 }
 
 /// The task to publish a result that is counted.
@@ -485,6 +492,28 @@ fn list_door_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec<T
         task.with_due(due)
     });
     Ok(tasks)
+}
+
+fn find_paper_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
+    let (poll, access, id) = (facts.poll, &facts.counted.access, &facts.poll.row.id);
+    let template = match poll.phase() {
+        Phase::Announced | Phase::Open if access.is_appointed(ctx, id, &[Role::Teller])? => words::PRINT_PAPERS,
+        Phase::Announced | Phase::Open if access.has_right(Right::SeeTerm) => words::ASK_FOR_PAPERS,
+        _ => return Ok(None),
+    };
+    let is_due = opening::is_prepared(ctx.conn, id)? && paper::count(ctx.conn, id)? == 0;
+    Ok(find_readiness_day(poll)?.filter(|_| is_due).map(|day| template.build().with_due(Some(day))))
+}
+
+/// The end of the envelopes' entry is no day to wait for, since the count stands still until then. So it is no task's date.
+fn warn_of_envelopes(mut task: Task, poll: &Poll, until: Millis) -> Task {
+    if let Ok([zh, en]) = poll.rules.rules().calendar.value.end_in_words(until) {
+        task.details.push([
+            format!("票箱里的信封请现在就登记；到 {zh} 还没有登记的，不再计入。"),
+            format!("The envelopes in the boxes should be recorded now. Those that are not by {en} do not count."),
+        ]);
+    }
+    task
 }
 
 fn find_box_photo_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {

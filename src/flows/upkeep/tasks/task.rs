@@ -247,10 +247,11 @@ impl Task {
     }
 }
 
-/// Sorts by urgency and date. Tasks that are equal in both stay in the order in which they are best done.
+/// Sorts by urgency and date. Of tasks that are equal in both, what a voting needs comes first, and the others stay in the order
+/// in which they are best done.
 pub(super) fn sort_by_urgency(tasks: &mut [Task], today: Date) {
     tasks.sort_by_key(|task| {
         let undated = if task.stakes == Stakes::Vote { today } else { Date::MAX };
-        (task.rate_urgency(today), task.due.unwrap_or(undated))
+        (task.rate_urgency(today), task.due.unwrap_or(undated), task.stakes != Stakes::Vote)
     });
 }

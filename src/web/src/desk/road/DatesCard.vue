@@ -1,12 +1,14 @@
 <script setup lang="ts">
 /** 全部日程: the days that are fixed, and those that are proposed. */
+import { computed } from 'vue';
 import { say } from '../../base/lang.ts';
 import { serviceNow } from '../../base/service.ts';
 import { dayAt, nameDay, type Milestone } from './dates.ts';
 import './road.css';
 import { T } from './words.ts';
 
-defineProps<{ milestones: readonly Milestone[] }>();
+const { milestones } = defineProps<{ milestones: readonly Milestone[] }>();
+const hasYears = computed(() => milestones.some(({ day }) => /\d{4}/.test(nameDay(day).zh)));
 </script>
 
 <template>
@@ -15,7 +17,7 @@ defineProps<{ milestones: readonly Milestone[] }>();
       ><h2>{{ say(T.allDates) }}</h2><p v-if="milestones.some(({ plan }) => plan)">{{ say(T.plannedDates) }}</p></header
     >
     <p v-if="milestones.length === 0" class="empty">{{ say(T.noDates) }}</p>
-    <ol v-else class="list milestones">
+    <ol v-else class="list milestones" :class="{ 'with-years': hasYears }">
       <li v-for="{ day, name, plan } in milestones" :key="name.en" :class="{ soft: day < dayAt(serviceNow()) }">
         <b>{{ say(nameDay(day)) }}</b><span class="grow">{{ say(name) }}</span>
         <span v-if="plan" class="tag" :class="{ warn: plan === 'provisional' }">{{ say(T[plan]) }}</span>

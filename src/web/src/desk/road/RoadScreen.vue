@@ -26,9 +26,10 @@ import ClockPart from './ClockPart.vue';
 import { closeOf, listDates, withShortDays } from './dates.ts';
 import DatesCard from './DatesCard.vue';
 import LossPart from './LossPart.vue';
+import { findNextStep } from './next-step.ts';
 import NextCard from './NextCard.vue';
 import { readProgress } from './progress.ts';
-import { REMEDIES } from './remedies.ts';
+import { REMEDIES, REMOVED_BLOCKERS } from './remedies.ts';
 import ReturnDialog from './ReturnDialog.vue';
 import RoadStrip from './RoadStrip.vue';
 import StepButton from './StepButton.vue';
@@ -45,6 +46,18 @@ const tasks = computed(() => listTasks(place.community.value, (task) => task.pol
 const first = computed(() => tasks.value.find(({ task }) => isDue(task)));
 const further = computed(() => tasks.value.filter((line) => line !== first.value));
 const hasLapsed = computed(() => first.value?.task.kind === 'cancel_lapsed');
+/** Without the one that the card above is about. */
+const blockers = computed(() => {
+  const shown = REMOVED_BLOCKERS[first.value?.task.kind ?? ''];
+  return hasLapsed.value ? [] : (asked.value?.road.next?.blockers.filter(({ code }) => code !== shown) ?? []);
+});
+/** The card of a task that is no part of the poll's road leaves the early step to the card of the blockers. */
+const earlyStep = computed(() => {
+  if (!asked.value || !first.value || first.value.task.area === 'poll' || blockers.value.length === 0) return undefined;
+  const own = tasks.value.map(({ task }) => task);
+  const next = findNextStep(asked.value, roles.value, first.value.task, own);
+  return next.step === 'aside' ? next : undefined;
+});
 const milestones = computed(() => {
   const own = tasks.value.map(({ task }) => task);
   return asked.value ? listDates(asked.value.poll, asked.value.road, own, place.community.value?.group_until).milestones : [];
@@ -105,17 +118,17 @@ async function done(): Promise<void> {
     <FormProblem :problem="problem" />
     <div class="grid dashboard uneven">
       <div>
-        <NextCard :progress="progress" :line="first" offers-early-step @done="refresh">
+        <NextCard :progress="progress" :line="first" :offers-early-step="!earlyStep" @done="refresh">
           <template #buttons>
             <button v-if="leads && state === 'cancelled'" type="button" class="button main" :disabled="sending" @click="beginAgain">{{
               say(T.beginAgain)
             }}</button>
           </template>
         </NextCard>
-        <section v-if="!hasLapsed && (progress.road.next?.blockers.length || needsOffers)" class="card">
+        <section v-if="blockers.length > 0 || needsOffers" class="card">
           <header><h2>{{ say(T.missing) }}</h2></header>
           <ul class="list">
-            <li v-for="(blocker, index) in progress.road.next?.blockers" :key="index">
+            <li v-for="(blocker, index) in blockers" :key="index">
               <span class="tile" :class="{ warn: !blocker.until }"><AppIcon :icon="blocker.until ? Clock : CircleAlert" /></span>
               <div class="grow"
                 >{{ say(blocker.code === 'too_early' && progress.road.next?.action === 'open' ? T.notOpenYet : withShortDays(blocker.words))
@@ -130,6 +143,7 @@ async function done(): Promise<void> {
               <RouterLink v-if="mayOpen('items/edit', roles)" :to="linkTo('items/edit', community, poll)" class="small-button">{{ say(T.handle) }}</RouterLink>
             </li>
           </ul>
+          <StepButton v-if="earlyStep" :progress="progress" :main="false" :label="earlyStep.stepName" @done="refresh" />
         </section>
         <section v-if="further.length > 0" class="card">
           <header><h2>{{ say(T.beside) }}</h2></header>

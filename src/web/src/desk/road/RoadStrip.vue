@@ -13,7 +13,7 @@ import { tasksOf, usePlace } from '../work.ts';
 import { dayFrom, findFilingDay, nameDay } from './dates.ts';
 import { isCounted, type Progress } from './progress.ts';
 import './road.css';
-import { STOPS, T } from './words.ts';
+import { aboutDay, STOPS } from './words.ts';
 
 const { progress, brief = false } = defineProps<{ progress: Progress /** Without the stages that pass by themselves. */; brief?: boolean }>();
 const place = usePlace();
@@ -35,7 +35,7 @@ function dateOf({ state, reached_at: reached }: Schema<'RoadStop'>): Said | unde
   if (date === undefined) return undefined;
   const named = short(nameDay(dayFrom(date)));
   if (stage?.provisional) return said(`暂定${named.zh}`, `${named.en}?`);
-  return state === 'filed' ? said(`${named.zh}前`, `by ${named.en}`) : T.about(named);
+  return state === 'filed' ? said(`${named.zh}前`, `by ${named.en}`) : aboutDay(named);
 }
 
 const stops = computed(() => {

@@ -13,6 +13,7 @@ import { dayNamed } from '../calendar.ts';
 import { gapsIn } from '../notices/known.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import NoticeText from '../parts/NoticeText.vue';
+import SecrecyNote from '../parts/SecrecyNote.vue';
 import TimeField from '../parts/TimeField.vue';
 import { labelled, W } from '../words.ts';
 import './road.css';
@@ -83,6 +84,8 @@ const notice = computed(() => preview.value?.notice);
 const warnings = computed(() => preview.value?.warnings ?? road.warnings);
 const against = computed(() => warnings.value.filter((one) => speaksAgainst(one, next.action)));
 const isSettled = ref(false);
+const isNoteShown = ref(false);
+const awaitsNote = computed(() => next.action === 'publish_result' && !isNoteShown.value);
 const lastDayToPost = computed(() => (next.action === 'announce' ? preview.value?.plan.find(({ state }) => state === 'announced')?.post_by : undefined));
 
 const take = (): Promise<void> =>
@@ -106,6 +109,7 @@ const take = (): Promise<void> =>
         <div>
           <FormProblem :problem="problem" />
           <StepChecks :warnings="warnings" :against="against" :reminder="reminder" />
+          <SecrecyNote v-if="next.action === 'publish_result'" :community="community" :poll="poll" stage="counted" @ready="isNoteShown = true" />
           <template v-if="next.action === 'announce'">
             <div class="voting-times">
               <TimeField v-model="opens" :label="say(T.opens)" :wrong="wrong['opens']" />
@@ -146,7 +150,7 @@ const take = (): Promise<void> =>
       </div>
       <div class="actions">
         <!-- Nobody takes the step before they can read the notice, and no button moves away under the pointer. -->
-        <button type="submit" class="button main" :disabled="sending || isStale || preview.waiting || !isSettled">{{ say(words.name) }}</button>
+        <button type="submit" class="button main" :disabled="sending || isStale || preview.waiting || awaitsNote || !isSettled">{{ say(words.name) }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
         <WarningsTick :against="against" @settled="isSettled = $event" />
       </div>

@@ -120,6 +120,8 @@ function addToTask({ kind, days_left: daysLeft }: Task, roles: readonly Role[]):
     case 'deliveries':
     case 'door_wishes':
       return { lines: [], ways: toDoors };
+    case 'name_trustees':
+      return { lines: [T.whoTrusteesAre], ways: [] };
     case 'envelopes':
       return { lines: [NEXT.emptyBoxesHow], ways: [{ name: NEXT.toOpening, path: 'count' }] };
     case 'finish_count':

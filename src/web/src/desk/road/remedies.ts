@@ -39,3 +39,12 @@ export const REMEDIES: Readonly<Record<string, Remedy>> = {
   notice_not_posted: { of: 'poll', path: 'notices', name: said('先把公告贴出去', 'First hang the notice') },
   sheet_missing: { of: 'poll', path: 'count', name: said('先清点纸质选票', 'First count the paper ballots') },
 };
+
+/** The blocker that a task of the preparation removes, by the task's kind. */
+export const REMOVED_BLOCKERS: Readonly<Record<string, string>> = {
+  name_trustees: 'trustees_missing',
+  make_keys: 'trustees_missing',
+  lock_voters: 'voters_not_frozen',
+  make_credentials: 'points_missing',
+  lock_opening: 'no_opening',
+};

@@ -87,7 +87,7 @@ export const T = {
   handle: said('去处理', 'Go there'),
   beside: said('还有这些要做', 'There is also this to do'),
   byItself: said('现在没有要您做的一步，到时间会自动进行。', 'There is no step for you now; the next one comes by itself.'),
-  chairOnly: said('这一步由组长来做。', 'The chair takes this step.'),
+  chairOnly: said('这一步由负责人来做。', 'The chair takes this step.'),
   fixes: said('请注意', 'Please note'),
   why: said('为什么不等满？原因会公开。', 'why not wait until it ends? The reason is published.'),
   whyUnanswered: said(
@@ -103,7 +103,7 @@ export const T = {
   begunAgain: said('新的表决已经建好，请检查。', 'The new vote is there; please check it.'),
   opens: said('投票开始', 'The voting begins'),
   closes: said('投票截止', 'The voting ends'),
-  asideFirst: said('组长可以不等，但要写明原因，原因会公开', 'The chair can go on with a public reason'),
+  asideFirst: said('负责人可以不等，但要写明原因，原因会公开', 'The chair can go on with a public reason'),
   whoTrusteesAre: said(
     '受托人保管手机票的开票钥匙；清点纸质选票的叫计票人，要另外指定。',
     'Trustees keep the key to the phone ballots. Tellers count the paper ballots, and are named separately.',
@@ -127,8 +127,6 @@ export const T = {
     '公示期从贴好的第二天算起；它的最后一天是休息日的，顺延到下一个工作日。',
     'The day of posting is not counted, and a period that would end on a rest day ends on the next working day.',
   ),
-  /** For a day that is only proposed. */
-  about: ({ zh, en }: Said): Said => said(`约${zh}`, `c. ${en}`),
   proposed: said('建议', 'proposed'),
   provisional: said('暂定', 'provisional'),
   provisionalWhy: said(
@@ -149,6 +147,8 @@ export const T = {
 
 export const readWarnings = (count: number): Said =>
   said(`我看过上面 ${count} 条提醒，仍要继续`, `I have read the ${count === 1 ? 'warning' : `${count} warnings`} and want to go on`);
+/** For a day that is only proposed. */
+export const aboutDay = ({ zh, en }: Said): Said => said(`约${zh}`, `c. ${en}`);
 export const votingEnds = (time: Said): Said => said(`投票 ${time.zh} 截止`, `The voting ends ${time.en}`);
 export const postBy = (day: Said): Said =>
   said(
@@ -195,7 +195,7 @@ export const NEXT = {
   mayObject: said('公示期间，业主可以提异议。', 'Meanwhile owners can object.'),
   early: said('要提前，须写明原因，原因会公开。', 'Going on early takes a reason, which is published.'),
   despite: said('也可以不等，但要写明原因，原因会公开。', 'You can also go on now, with a reason that is published.'),
-  groupOnly: said('这一步由组长和成员来做。', 'The chair and members see to this.'),
+  groupOnly: said('这一步由负责人和同事来做。', 'The chair and members see to this.'),
   deliver: said('把投票通知单送到每一户', 'Deliver a slip to every home'),
   waitsForVoting: said('等投票开始', 'Waiting for the voting to begin'),
   isFinal: said('结果已经生效', 'The result is final'),
@@ -220,7 +220,7 @@ export const NEXT = {
     'By the end, two people have to seal each ballot box and write the time on the seal.',
   ),
   mayExtend: said(
-    '“全部锁定”时选了可以延长的，组长可以在截止以前到“投票情况”延长一次。',
+    '“全部锁定”时选了可以延长的，负责人可以在截止以前到“投票情况”延长一次。',
     'If an extension was reserved, the chair can extend once under “Turnout”, before the end.',
   ),
   toTurnout: said('看投票情况', 'See the turnout'),

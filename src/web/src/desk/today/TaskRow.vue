@@ -6,6 +6,7 @@ import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { byDay, citeLaw } from '../law.ts';
 import { COLON, labelled } from '../words.ts';
+import { usePlace } from '../work.ts';
 import TaskButton from './TaskButton.vue';
 import type { TaskLine } from './tasks.ts';
 import TickButton from './TickButton.vue';
@@ -14,7 +15,13 @@ import { T } from './words.ts';
 const { line, poll } = defineProps<{ line: TaskLine; isLarge: boolean; poll: string | undefined }>();
 defineSlots<{ /** In place of the usual button. */ default?(): unknown }>();
 const task = computed(() => line.task);
-const about = computed(() => (poll !== undefined && task.value.poll === poll ? undefined : task.value.about));
+const place = usePlace();
+/** Without the name of the estate that is open, with which most titles begin. */
+const about = computed(() => {
+  const [{ about: title, poll: own }, estate] = [task.value, place.community.value];
+  if (poll !== undefined && own === poll) return undefined;
+  return (estate?.community === line.community && title?.startsWith(estate.name) && title.slice(estate.name.length)) || title;
+});
 /** The task has a screen, but may also have been done outside the service. */
 const hasSecondWay = computed(() => task.value.mine && task.value.takes_tick && !task.value.only_tick);
 const isUnfolded = ref(false);

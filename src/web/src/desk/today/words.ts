@@ -33,13 +33,13 @@ export const T = {
   noPoll: said('这个小区现在没有进行中的业主大会表决。', 'No vote of the assembly is under way in this estate.'),
   toFiled: said('看以往的表决', 'See past votes'),
   onlyOperator: said(
-    '这个小区由它的组长办理。您是系统管理员，看不到其中的表决。设置街道，请到“系统”。',
+    '这个小区由它的负责人办理。您是系统管理员，看不到其中的表决。设置街道，请到“系统”。',
     'This estate is in the hands of its chair. As the operator you do not see its votes. Street offices are under System.',
   ),
   newCommunity: said('新建小区', 'New estate'),
-  noRole: said('您还没有加入任何小区。请打开邀请链接，或请组长发一个。', 'You belong to no estate yet. Open your invitation link, or ask the chair for one.'),
+  noRole: said('您还没有加入任何小区。请打开邀请链接，或请负责人发一个。', 'You belong to no estate yet. Open your invitation link, or ask the chair for one.'),
   noEstate: said('还没有小区，请先新建一个', 'Enter the first estate'),
-  noEstateHint: said('然后邀请组长，由组长导入业主名册、发起表决。', 'Then invite its chair, who imports the roll and begins the vote.'),
+  noEstateHint: said('然后邀请负责人，由负责人导入业主名册、发起表决。', 'Then invite its chair, who imports the roll and begins the vote.'),
 } satisfies Record<string, Said>;
 
 /** From Monday on. */
