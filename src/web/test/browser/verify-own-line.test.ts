@@ -9,6 +9,7 @@ import { itOn } from './engines.ts';
 import { Estate, OWNERS } from './estate.ts';
 import { proveOwner, publishList } from './lists.ts';
 import { makeOld } from './oldest.ts';
+import { PASSWORD } from './program.ts';
 import { printReport } from './report.ts';
 import { axeViolations, launch, shoot, tooSmall } from './site.ts';
 
@@ -48,7 +49,7 @@ itOn('SQLite', 'from the poster in the stair to a printed report with his own li
   const picture = { name: '回执.png', mimeType: 'image/png', buffer: readFileSync(await (await saving).path()) };
 
   await follow('核对这张回执');
-  await page.getByRole('heading', { name: '回执是真的，这一条还在' }).waitFor();
+  await page.getByRole('heading', { name: '回执是真的，记录还在' }).waitFor();
   expect(await page.innerText('main')).toMatch(new RegExp(`${title}[^]*回执：第 1 条[^]*只是系统现在的说法[^]*${fingerprint}`));
   expect([await axeViolations(page), await tooSmall(page)]).toEqual([[], []]);
   await shoot(page, 'receipt-running');
@@ -68,5 +69,12 @@ itOn('SQLite', 'from the poster in the stair to a printed report with his own li
   await page.goto(link);
   await page.locator('.verdict.passed .own').waitFor();
   expect(await printReport(page, 'own-line')).toMatch(new RegExp(`${title}[^]*回执：第 1 条[^]*没有重算[^]*不能证明[^]*${fingerprint}`));
+
+  // The chair's full form is counted again, and shows what his line says.
+  const session = await program.ok<{ access_token: string }>('POST', '/api/v1/sessions', { body: { login: estate.chair.login, password: PASSWORD } });
+  const full = await context.request.get(`${program.url}${estate.path}/lists/${id}/evidence.zip`, { headers: { Authorization: `Bearer ${session.access_token}` } });
+  await page.locator('input[type=file]').setInputFiles({ name: 'evidence.zip', mimeType: 'application/zip', buffer: await full.body() });
+  await page.getByRole('heading', { name: '重算结果一致' }).waitFor();
+  expect(await page.locator('.verdict .own').innerText()).toMatch(/3栋1单元101.*同意。已计入/);
   expect([...complaints, ...outside]).toEqual([]);
 });

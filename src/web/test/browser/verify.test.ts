@@ -231,6 +231,7 @@ describe('a good record', () => {
     expect(names.filter((name) => shown.split(name).length !== 2)).toEqual([]);
     expect(await page.locator('.verdict').innerText()).toContain('业主委员会未能产生');
     expect((await page.locator('.candidates > li > span').allInnerTexts()).join()).toBe('未当选,未当选,未当选,都未过半,都未过半,都未过半,都未过半');
+    expect(await printReport(page, 'committee')).toContain('未能产生');
     expect([...(await axeViolations(page)), ...(await tooSmall(page))]).toEqual([]);
     await context.close();
   });
@@ -407,6 +408,18 @@ describe('what somebody kept', () => {
     expect(await kept.locator('li.failed:visible').textContent()).toContain('回执上的承诺没有兑现');
     expect(await conclusion(page).textContent()).toContain('两者至少有一份是假的');
     expect(await page.locator('.band.passed').count()).toBe(0);
+    await context.close();
+  });
+
+  it('may be an extract or a time stamp', async () => {
+    const { page, context } = await visit();
+    await audit(page, 'record.zip', record);
+    const certificate = hex(digest(utf8(textOf('certificate.jws'))));
+    const lines = ['yepiao/extract/v1', opening.origin, certificate, 3, '["1栋101"]', '这一户有一张表决票计入了结果。A ballot of this household was counted.'];
+    const extract = note(noteKey(opening.origin, 2), 2, `${lines.join('\n')}\n`);
+    await page.locator('.kept input[type=file]').setInputFiles([named('extract.txt', extract), named('other.tsr', Buffer.from(vectors<{ reply: string }>('stamp-v1.json').reply, 'base64'))]);
+    expect(await page.locator('.kept li.passed').innerText()).toMatch(/参加证明[^]*1栋101/);
+    expect(await page.locator('.kept li.failed').innerText()).toMatch(/时间戳[^]*别的内容/);
     await context.close();
   });
 

@@ -14,7 +14,7 @@ const { status } = defineProps<{ status: ReceiptStatus }>();
 defineEmits<{ files: [files: File[]] }>();
 
 const T = {
-  genuine: said('回执是真的，这一条还在', 'The receipt is genuine, and its line is there'),
+  genuine: said('回执是真的，记录还在', 'The receipt is genuine, and its line is there'),
   goneHeadline: said('回执是真的，系统里却没有这件事', 'The receipt is genuine, but the service has no such list'),
   gone: said(
     '可能是保存期满删除了，或在恢复备份时丢了。请留好回执，问工作人员；说不清的，请提出异议。',

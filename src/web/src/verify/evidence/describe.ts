@@ -185,7 +185,7 @@ function findQuery({ key, list }: Evidence): string | undefined {
 
 /** `query` is that of the page, if it fetched the file. */
 export function describeEvidence({ report, digest }: AuditedEvidence, kept: readonly Judged[], query: string): Sheet {
-  const fileCode = { label: S.fileCode, code: groupDigits(digest, 64) };
+  const fileCode = { label: S.fileCode, code: groupDigits(digest, 64), hint: said('每次下载不同', 'new with each download') };
   const file = 'evidence.zip';
   if (report.fault) return { ...describeRefusal(report.fault), codes: [fileCode], file, query };
   const { evidence } = report;
