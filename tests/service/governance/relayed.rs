@@ -131,13 +131,13 @@ fn a_committee_that_signs_a_poll_as_another_group_is_marked_with_the_role(server
     assert_eq!(server.get(&freeze(&own, None)).ok(200)["relayed_by"], Value::Null);
     for signature in ["湖光小区业主委员会换届小组", "湖光小区业主委员会、筹备组", "物业管理委员会"]
     {
-        assert_eq!(server.get(&freeze(&own, Some(signature))).ok(200)["relayed_by"], "chair", "{signature}");
+        assert_eq!(server.get(&freeze(&own, Some(signature))).ok(200)["relayed_by"], "director", "{signature}");
     }
     for convener in ["preparatory_group", "renewal_group", "management_board", "street_office"] {
         let poll = create(convener);
-        assert_eq!(server.get(&publish(&poll)).ok(200)["relayed_by"], "chair", "{convener}");
+        assert_eq!(server.get(&publish(&poll)).ok(200)["relayed_by"], "director", "{convener}");
         let notice = freeze(&poll, None);
-        assert_eq!(server.get(&notice).ok(200)["relayed_by"], "chair", "{convener}");
+        assert_eq!(server.get(&notice).ok(200)["relayed_by"], "director", "{convener}");
         assert!(server.get(&format!("{notice}/print")).text.contains("代录］"), "{convener}");
     }
 }
